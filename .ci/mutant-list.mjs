@@ -197,11 +197,7 @@ export const MUTANTS = [
     "answer-by-index",
     "who lost the lead waits on, and takes another leader's entry at the same index for its own",
     edit("src/driver/request-desk.ts", "accepted.term === term ? response : OVERRULED", "response"),
-    edit(
-      "src/driver/request-desk.ts",
-      "    const accepted = [...this.#accepted.values()];\n    this.#accepted.clear();\n",
-      "    const accepted: Accepted[] = [];\n",
-    ),
+    edit("src/driver/request-desk.ts", "of this.#accepted.takeAll())", "of [])"),
   ),
   mutant(
     "read-too-early",

@@ -9,6 +9,7 @@
 import type { Answer, Refusal } from "../core/effect.ts";
 import type { Index, Term } from "../core/types.ts";
 import type { ClientErrorCode, ClientRequest, ClientResponse, Respond } from "../ports/client-door.ts";
+import { NumberedQueue } from "./numbered-queue.ts";
 
 export type Command = Exclude<ClientRequest, { type: "read" }>;
 
@@ -43,9 +44,10 @@ const PENDING_MS_MAX = 10_000;
 
 export class RequestDesk {
   readonly #nextRequestId: () => number;
-  /** Asked of the core, not answered by it yet. */
-  readonly #pending = new Map<number, Pending>();
-  readonly #accepted = new Map<Index, Pending>();
+  /** Asked of the core, not answered by it yet; by their ids. */
+  readonly #pending = new NumberedQueue<Pending>();
+  /** By the indexes of their entries. */
+  readonly #accepted = new NumberedQueue<Pending>();
   /** The newest command of each session that waits, in either of them. */
   readonly #ofClient = new Map<number, Pending>();
   #reads: WaitingRead[] = [];
@@ -99,14 +101,14 @@ export class RequestDesk {
 
   /** The core's word. `leader`: who leads, as far as is known. */
   answer(requestId: number, answer: Answer, leader: string | null): void {
-    const pending = this.#pending.get(requestId);
+    const pending = this.#pending.take(requestId);
     if (pending === undefined) return;
-    this.#pending.delete(requestId);
     if (answer.type === "accepted") {
       pending.term = answer.term;
       this.#accepted.set(answer.index, pending);
     } else if (answer.type === "readAt" && pending.serve !== null)
-      this.#read({ ...pending, index: answer.index, serve: pending.serve });
+      // Field by field: a spread that adds one takes V8 microseconds.
+      this.#read({ index: answer.index, openedMs: pending.openedMs, respond: pending.respond, serve: pending.serve });
     else if (answer.type === "refused") this.#settle(pending, refused(answer.refusal, leader));
   }
 
@@ -117,9 +119,8 @@ export class RequestDesk {
 
   /** The entry of `index` and `term` has been executed, with this outcome. */
   executed(index: Index, term: Term, response: ClientResponse): void {
-    const accepted = this.#accepted.get(index);
+    const accepted = this.#accepted.take(index);
     if (accepted === undefined) return;
-    this.#accepted.delete(index);
     this.#settle(accepted, accepted.term === term ? response : OVERRULED);
   }
 
@@ -134,16 +135,14 @@ export class RequestDesk {
 
   /** Since when the accepted command waits that is executed next; Infinity: there is none. */
   get oldestCommandMs(): number {
-    const [next] = this.#accepted.values();
-    return next?.openedMs ?? Number.POSITIVE_INFINITY;
+    return this.#accepted.first?.openedMs ?? Number.POSITIVE_INFINITY;
   }
 
   /** When `expire` has something to do; Infinity: never. */
   get expiresAtMs(): number {
-    const [pending] = this.#pending.values();
     const [read] = this.#reads;
     const openedMs = Math.min(
-      pending?.openedMs ?? Number.POSITIVE_INFINITY,
+      this.#pending.first?.openedMs ?? Number.POSITIVE_INFINITY,
       read?.openedMs ?? Number.POSITIVE_INFINITY,
     );
     return openedMs + PENDING_MS_MAX;
@@ -156,11 +155,9 @@ export class RequestDesk {
   expire(nowMs: number): void {
     while (nowMs - (this.#reads[0]?.openedMs ?? nowMs) >= PENDING_MS_MAX)
       this.#reads.shift()?.respond(failure("NOT_LEADER", "this node did not get so far in time", false, null));
-    for (const [requestId, pending] of this.#pending) {
-      if (nowMs - pending.openedMs < PENDING_MS_MAX) return;
-      this.#pending.delete(requestId);
+    if (nowMs - (this.#pending.first?.openedMs ?? nowMs) < PENDING_MS_MAX) return;
+    for (const pending of this.#pending.takeAll(({ openedMs }) => nowMs - openedMs >= PENDING_MS_MAX))
       this.#settle(pending, failure("NOT_LEADER", "no leader has confirmed the read in time", false, null));
-    }
   }
 
   /**
@@ -168,21 +165,15 @@ export class RequestDesk {
    * `unasked`: reads that the core has not been asked for yet, and will be.
    */
   lostTheLead(leader: string | null, unasked: ReadonlySet<number> = NONE): void {
-    for (const [requestId, { respond, serve }] of [...this.#pending]) {
-      if (serve === null || unasked.has(requestId)) continue;
-      this.#pending.delete(requestId);
+    for (const { respond } of this.#pending.takeAll(({ serve }, id) => serve !== null && !unasked.has(id)))
       respond(failure("NOT_LEADER", "the lead was lost before the read was confirmed", false, leader));
-    }
-    const accepted = [...this.#accepted.values()];
-    this.#accepted.clear();
-    for (const pending of accepted) this.#settle(pending, uncertain(leader));
+    for (const pending of this.#accepted.takeAll()) this.#settle(pending, uncertain(leader));
   }
 
   /** The node stops: what it had accepted is uncertain, the rest is surely not executed. */
   close(): void {
     this.lostTheLead(null);
-    const [pending, reads] = [[...this.#pending.values()], this.#reads];
-    this.#pending.clear();
+    const [pending, reads] = [this.#pending.takeAll(), this.#reads];
     this.#reads = [];
     for (const one of pending) this.#settle(one, STOPPED);
     for (const { respond } of reads) respond(STOPPED);
