@@ -169,7 +169,8 @@ function queryBody(reader: Reader, kind: number): KvQuery | null {
 const REVISION_RESULT_BYTES = 10;
 
 export function encodeResult(result: KvResult): Uint8Array {
-  const writer = new Writer(REVISION_RESULT_BYTES).u8(VERSION).u8(STATUS[result.type]);
+  const valueBytes = result.type === "found" ? Uint32Array.BYTES_PER_ELEMENT + result.value.length : 0;
+  const writer = new Writer(REVISION_RESULT_BYTES + valueBytes).u8(VERSION).u8(STATUS[result.type]);
   if (result.type === "written" || result.type === "conflict") writer.u64(result.revision);
   if (result.type === "found") writer.u64(result.revision).value(result.value);
   if (result.type === "page") {

@@ -8,6 +8,9 @@
  * Each node names the edition of the map that made it. A map changes the nodes of its own edition in place, and copies the
  * others on its way to them; `frozen` begins a new edition for both. So after a snapshot a path is copied once, and until the
  * next one a change costs no more than in a map that is never frozen. Whatever leads to a node of this edition is of it, too.
+ *
+ * A path costs a comparison of texts at each node, most of them in no cache. So what `get` has found in this edition is also
+ * kept by its hash.
  */
 interface Node<V> {
   readonly edition: number;
@@ -23,10 +26,15 @@ type Link<V> = Node<V> | null;
 /** Of all maps: no two of them share one. */
 let editions = 0;
 
+/** A hash table grows in one step: one of millions of keys would hold up the heartbeats. */
+const FOUND_MAX = 65_536;
+
 export class Tree<V> {
   #root: Link<V> = null;
   #size = 0;
   #edition = ++editions;
+  /** Some of the keys, with the values that they have in the tree. */
+  readonly #found = new Map<string, V>();
 
   get size(): number {
     return this.#size;
@@ -38,10 +46,16 @@ export class Tree<V> {
   }
 
   get(key: string): V | null {
-    return find(this.#root, key)?.value ?? null;
+    const found = this.#found.get(key);
+    if (found !== undefined) return found;
+    const node = find(this.#root, key);
+    if (node === null) return null;
+    if (this.#found.size < FOUND_MAX) this.#found.set(node.key, node.value);
+    return node.value;
   }
 
   set(key: string, value: V): void {
+    if (this.#found.has(key)) this.#found.set(key, value);
     const node = find(this.#root, key);
     if (node !== null && node.edition === this.#edition) {
       node.value = value;
@@ -53,6 +67,7 @@ export class Tree<V> {
 
   delete(key: string): void {
     if (find(this.#root, key) === null) return;
+    this.#found.delete(key);
     this.#size -= 1;
     this.#root = removed(this.#root, key, this.#edition);
   }
@@ -63,6 +78,7 @@ export class Tree<V> {
     copy.#root = this.#root;
     copy.#size = this.#size;
     this.#edition = ++editions;
+    this.#found.clear();
     return copy;
   }
 

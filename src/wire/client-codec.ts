@@ -13,7 +13,7 @@ import { boundsProblem } from "./bounds.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { countBytes, varintBytes, writeCount, writeVarint } from "./entries.ts";
 import { copyOf } from "./fields.ts";
-import { doneFrom, proposalFrom } from "./hot-messages.ts";
+import { doneFrom, proposalFrom, readFrom } from "./hot-messages.ts";
 import { isName } from "./names.ts";
 import { Proposal } from "./proposal.ts";
 import {
@@ -109,7 +109,7 @@ function contentOf(request: ClientRequest): Uint8Array {
 
 function decodeRequest(bytes: Uint8Array, commandBytesMax: number): DecodedRequest {
   if (bytes.length > commandBytesMax + REQUEST_OVERHEAD_BYTES) return refused("tooLarge");
-  const request = proposalFrom(bytes) ?? decodeAnyRequest(bytes);
+  const request = proposalFrom(bytes) ?? readFrom(bytes) ?? decodeAnyRequest(bytes);
   if (typeof request === "string") return refused(request);
   return contentOf(request).length > commandBytesMax ? refused("tooLarge") : { ok: true, request };
 }

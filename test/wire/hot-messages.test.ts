@@ -1,7 +1,7 @@
 /** What is read by hand is read as protobufjs reads it, whatever the bytes; and all that our own encoder writes is read so. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { doneFrom, proposalFrom } from "../../src/wire/hot-messages.ts";
+import { doneFrom, proposalFrom, readFrom } from "../../src/wire/hot-messages.ts";
 import { ClientRequest, ClientResponse } from "../../src/wire/schema.ts";
 
 const count = fc.oneof(fc.maxSafeNat(), fc.nat(300), fc.constantFrom(0, 127, 128, 2 ** 32, Number.MAX_SAFE_INTEGER));
@@ -59,6 +59,33 @@ describe("a proposal", () => {
       { numRuns: 5000 },
     );
     expect(understood).toBeGreaterThan(500);
+  });
+});
+
+describe("a read", () => {
+  const written = fc
+    .record({ stale: fc.boolean(), query: content })
+    .map((read) => ClientRequest.encode({ read }).finish());
+
+  function expectAsDecoded(bytes: Uint8Array): void {
+    const { body, read } = ClientRequest.decode(Uint8Array.from(bytes));
+    const understood = readFrom(bytes);
+    bytes.fill(0xff);
+    const consistency = read?.stale === true ? "stale" : "linearizable";
+    expect({ ...understood, query: plain(understood?.query) }).toEqual({
+      type: body,
+      consistency,
+      query: plain(read?.query),
+    });
+  }
+
+  test("that protobufjs has written is understood, and holds no view of it", () => {
+    fc.assert(fc.property(written, expectAsDecoded), { numRuns: 500 });
+  });
+
+  test("is never understood otherwise than by protobufjs", () => {
+    const understood = mangled(written).filter((bytes) => readFrom(bytes) !== null);
+    fc.assert(fc.property(understood, expectAsDecoded), { numRuns: 1000 });
   });
 });
 
