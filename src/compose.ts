@@ -27,6 +27,7 @@ import type { Formation, Identity, Storage } from "./ports/storage.ts";
 import { ALL_HINTS } from "./ports/transport.ts";
 import { type FormationFile, openFormationFile } from "./storage/formation-file.ts";
 import { openStorage } from "./storage/open-storage.ts";
+import type { LogState } from "./storage/record.ts";
 import { createAppliedWords } from "./transport/applied-words.ts";
 import { openClusterKeys } from "./transport/cluster-keys.ts";
 import { hasDouble } from "./transport/double-check.ts";
@@ -96,7 +97,6 @@ export class OpenNode {
   /** A member has said so. */
   #isRemoved = false;
   #hasStarted = false;
-  #isClosed = false;
   #driver: Driver | null = null;
 
   constructor(options: NodeOptions, world: World, { storage, link, machine, keys }: OpenParts) {
@@ -188,7 +188,6 @@ export class OpenNode {
     const { formation } = this;
     if (formation === null) throw new GraftError("INVALID_OPTION", "a node is formed before it is started");
     refuseShortTimeout(this.#options.timing, formation);
-    if (this.#world.looksForDouble === true && !this.#isNew) await this.#refuseDouble(formation);
     if (this.#isRemoved) throw nodeRemoved(this.#options);
     const driver = this.#drive(formation);
     this.#driver = driver;
@@ -198,21 +197,8 @@ export class OpenNode {
     return driver;
   }
 
-  /** Before it writes to its log, which may be another's as well. */
-  async #refuseDouble({ clusterId }: Formation): Promise<void> {
-    const { clock, randomHex, createCodec } = this.#world;
-    const { clusterName, nodeId, incarnation } = this.identity;
-    const parts = { link: this.#link, codec: createCodec(this.#keys), clock, boot: randomHex() };
-    const looking = hasDouble(parts, { clusterName, clusterId, nodeId, incarnation });
-    // What is wrong with the connection is for the start itself to say.
-    if (await looking.catch(() => false)) throw duplicateId(nodeId);
-    if (this.#isClosed)
-      throw new GraftError("NODE_STOPPED", `${nodeId} was closed before it started`, { node: nodeId });
-  }
-
   /** Also while it starts. */
   async close(): Promise<void> {
-    this.#isClosed = true;
     if (this.#driver !== null) return this.#driver.close();
     await Promise.allSettled([this.#link.close(), this.#storage.close()]);
   }
@@ -371,7 +357,25 @@ const coreSizes = ({ trailingEntries, batchEntries }: Sizes) => ({
   ...(batchEntries === undefined ? {} : { batchEntries }),
 });
 
-function openFolder({ folder, clusterName, nodeId, sizes = {} }: NodeOptions, world: World): Promise<Storage> {
+/** On a shared folder each machine has the lock to itself, and what looks like a torn write to one may be the other's next. */
+async function refuseDouble(
+  { identity, formation }: LogState,
+  { clock, randomHex, createCodec }: World,
+  connecting: Promise<NatsLink>,
+  keys: KeySource,
+): Promise<void> {
+  if (formation === null) return;
+  const parts = { link: await connecting, codec: createCodec(keys), clock, boot: randomHex() };
+  const looking = hasDouble(parts, { ...identity, clusterId: formation.clusterId });
+  // What is wrong with a connection that was made is for the start to say.
+  if (await looking.catch(() => false)) throw duplicateId(identity.nodeId);
+}
+
+function openFolder(
+  { folder, clusterName, nodeId, sizes = {} }: NodeOptions,
+  world: World,
+  beforeRepair: (state: LogState) => Promise<void>,
+): Promise<Storage> {
   const { fileSystem, randomHex: makeIncarnation } = world;
   const { segmentBytes, segmentBytesMax } = sizes;
   return openStorage({
@@ -380,6 +384,7 @@ function openFolder({ folder, clusterName, nodeId, sizes = {} }: NodeOptions, wo
     clusterName,
     nodeId,
     makeIncarnation,
+    ...(world.looksForDouble === true ? { beforeRepair } : {}),
     ...(segmentBytes === undefined ? {} : { segmentBytes }),
     ...(segmentBytesMax === undefined ? {} : { segmentBytesMax }),
   });
@@ -394,11 +399,11 @@ const warningsOf =
 const keysOf = (options: NodeOptions, { clock }: World): KeySource =>
   options.clusterKeyFile === undefined ? noKeys : openClusterKeys(options.clusterKeyFile, clock, warningsOf(options));
 
-/** @throws GraftError of the storage (DATA_FOLDER_*, LOG_DAMAGED) or of the connection (NATS_*). */
+/** @throws GraftError of the storage (DATA_FOLDER_*, LOG_DAMAGED) or of the connection (NATS_*); DUPLICATE_ID */
 export async function openNode(options: NodeOptions, world: World = realWorld): Promise<OpenNode> {
   const { clusterName, nodeId, natsServers, security = {} } = options;
   const keys = keysOf(options, world);
-  const opening = openFolder(options, world);
+  const opening = openFolder(options, world, (state) => refuseDouble(state, world, connecting, keys));
   const name = `graft-${clusterName}-${nodeId}`;
   const connecting = world.connect({ ...securityFor(nodeId, security), servers: [...natsServers], name });
   const [storage, link] = await Promise.allSettled([opening, connecting]);

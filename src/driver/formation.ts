@@ -121,7 +121,7 @@ export const initialFormation = (
   aim,
   stance,
   changeIndex: 0,
-  placeIndex: stance.type === "formed" && isAmong(stance.formation.configuration.voters, self) ? 0 : null,
+  placeIndex: stance.type === "formed" ? firstPlaceIndex(stance.formation, self) : null,
   saving: null,
   peers: new Map(),
   sayAtMs: Number.NEGATIVE_INFINITY,
@@ -130,6 +130,10 @@ export const initialFormation = (
   over: false,
   waitsOn: null,
 });
+
+/** A founder has had its place from the beginning. The log of one that has joined may end before the entry that took it in. */
+const firstPlaceIndex = ({ configuration, admittedIndex }: Formation, self: Member): Index | null =>
+  isAmong(configuration.voters, self) ? 0 : (admittedIndex ?? null);
 
 /** When to wake it, at the latest; Infinity: only a word can change anything. */
 export const formationWakesAtMs = ({ stance, aim, over, sayAtMs }: FormationState): number =>
@@ -268,7 +272,7 @@ function decide(state: FormationState, moment: FormationMoment, effects: Formati
 function decideFree(state: FormationState, moment: FormationMoment, effects: FormationEffect[]): void {
   const clusters = formedOf(state);
   const own = clusters.find(({ learners }) => isAmong(learners, state.self));
-  if (own !== undefined) return join(state, own, effects);
+  if (own !== undefined) return form(state, joined(own), effects);
   const [cluster] = clusters;
   if (state.aim === "join" && !clusters.some(({ isClosed }) => isClosed))
     return wait(state, { type: "admission", members: cluster?.members.map(({ id }) => id) ?? [] }, effects);
@@ -296,7 +300,7 @@ function decideBound(
 ): void {
   for (const { clusterId, from } of formedOf(state)) {
     if (!isAmong(proposal.members, from)) continue;
-    if (clusterId === proposal.clusterId) return found(state, proposal, effects);
+    if (clusterId === proposal.clusterId) return form(state, proposed(proposal), effects);
     // Who is of another cluster has said yes to that; so not to this one, or this one was abandoned before.
     return save(state, { type: "free" }, effects);
   }
@@ -315,7 +319,7 @@ function decideProposing(
   if (lower !== undefined)
     return save(state, canTake(state, lower) ? { type: "bound", proposal: lower } : { type: "free" }, effects);
   const silent = proposal.members.filter((member) => !hasSaidYes(state, proposal, member));
-  if (silent.length === 0) return found(state, proposal, effects);
+  if (silent.length === 0) return form(state, proposed(proposal), effects);
   if (state.proposedAtMs === Number.POSITIVE_INFINITY) state.proposedAtMs = nowMs;
   if (nowMs - state.proposedAtMs >= PROPOSAL_MS) return save(state, { type: "free" }, effects);
   wait(state, { type: "answers", from: silent.map(({ id }) => id) }, effects);
@@ -335,23 +339,15 @@ const proposed = ({ clusterId, members, leaseMs }: FormationProposal): Formation
   configuration: configurationOfVoters(members, leaseMs),
 });
 
-/** What a learner has to know: whom it may hear from. The log will tell the rest. */
-const joined = ({ clusterId, members, learners, leaseMs }: FormedPeer): Formation => ({
+/** What a learner has to know: whom it may hear from, and since when it has a place. The log will tell the rest. */
+const joined = ({ clusterId, members, learners, leaseMs, changeIndex }: FormedPeer): Formation => ({
   clusterId,
   configuration: { ...configurationOfVoters(members, leaseMs), learners },
+  admittedIndex: changeIndex,
 });
 
-function found(state: FormationState, proposal: FormationProposal, effects: FormationEffect[]): void {
-  state.placeIndex = 0;
-  form(state, proposed(proposal), effects);
-}
-
-function join(state: FormationState, cluster: FormedPeer, effects: FormationEffect[]): void {
-  state.placeIndex = cluster.changeIndex;
-  form(state, joined(cluster), effects);
-}
-
 function form(state: FormationState, formation: Formation, effects: FormationEffect[]): void {
+  state.placeIndex = firstPlaceIndex(formation, state.self);
   state.saving = { type: "formed", formation };
   effects.push({ type: "form", formation });
 }

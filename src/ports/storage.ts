@@ -4,7 +4,7 @@
  * full is no such error: nothing was written, and the store goes on.
  */
 import type { Entry } from "../core/entry.ts";
-import type { Configuration, HardState, LogPosition, NodeId } from "../core/types.ts";
+import type { Configuration, HardState, Index, LogPosition, NodeId } from "../core/types.ts";
 import type { SnapshotStore } from "./snapshots.ts";
 
 /** Made with the data folder and never changed. */
@@ -20,6 +20,8 @@ export interface Formation {
   /** 16 random bytes in hex. */
   readonly clusterId: string;
   readonly configuration: Configuration;
+  /** Of a node that has joined: the index of a committed change of members that has a place for it. */
+  readonly admittedIndex?: Index;
 }
 
 /** Null fields are left as they are. */

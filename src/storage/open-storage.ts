@@ -51,6 +51,8 @@ export interface StorageOptions {
   readonly segmentBytes?: number;
   /** To which segments grow while entries fill them. Default 8 MiB; never below `segmentBytes`. */
   readonly segmentBytesMax?: number;
+  /** Told what a sound log says, before anything in the folder is changed; refuses it by rejecting with a GraftError. */
+  readonly beforeRepair?: (state: LogState) => Promise<void>;
 }
 
 interface OpenSegment extends SegmentFile {
@@ -84,7 +86,7 @@ function notOpened(folder: string, error: unknown): GraftError {
   return error.code === "DISK_FULL" ? folderUnreadable(folder, error.cause) : error;
 }
 
-type Options = Required<StorageOptions>;
+type Options = StorageOptions & { readonly segmentBytes: number; readonly segmentBytesMax: number };
 
 /** `opened` collects the files, so that the caller can close them whatever happens. */
 async function openLocked(options: Options, lock: FileLock, opened: File[]): Promise<Wal> {
@@ -99,6 +101,7 @@ async function openLocked(options: Options, lock: FileLock, opened: File[]): Pro
     throw folderOfAnother(folder, options, recovery.log.state.identity);
   const snapshots = await openSnapshots(fileSystem, folder, names, opened);
   const joined = joinLogAndSnapshot(folder, recovery.type === "found" ? recovery.log : null, snapshots);
+  if (joined !== null && options.beforeRepair !== undefined) await options.beforeRepair(joined.log.state);
   // Until here the folder was only looked at.
   for (const name of names)
     if (isUnfinishedName(name) || name === UNFINISHED_SNAPSHOT_NAME) await fileSystem.remove(join(folder, name));

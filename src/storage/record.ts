@@ -14,6 +14,7 @@
  *   entries   10   see entry-record.ts: what the log held from the first one's index on is replaced
  *   seal      11   generation u64: the log goes on in that segment, and nowhere else
  *   formation 12   clusterId text | configuration, see entry-record.ts
+ *   admitted 128   index u64: belongs to the formation before it, of a node that has joined
  *
  *   text       length u16 | UTF-8
  *
@@ -42,6 +43,7 @@ const ENTRIES = 10;
 const SEAL = 11;
 const FORMATION = 12;
 const FIRST_SKIPPABLE = 128;
+const ADMITTED = 128;
 
 /** All that every checkpoint repeats. */
 export interface LogState {
@@ -100,6 +102,8 @@ export function checkpointState(facts: Facts): LogState | null {
 export function writeFacts(writer: ByteWriter, facts: Facts): void {
   if (facts.identity !== null) writeRecord(writer, IDENTITY, facts.identity, writeIdentity);
   if (facts.formation !== null) writeRecord(writer, FORMATION, facts.formation, writeFormation);
+  const admittedIndex = facts.formation?.admittedIndex;
+  if (admittedIndex !== undefined) writeRecord(writer, ADMITTED, admittedIndex, (to, index) => to.u64(index));
   if (facts.hardState !== null) writeRecord(writer, HARD_STATE, facts.hardState, writeHardState);
   if (facts.extent !== null) writeRecord(writer, EXTENT, facts.extent, writeExtent);
   if (facts.restartFrom !== null) writeRecord(writer, RESTART, facts.restartFrom, writePosition);
@@ -121,24 +125,23 @@ function readFacts(reader: ByteReader): DecodedFacts {
   while (reader.left > 0) {
     const kind = reader.u8();
     const bytes = reader.view(reader.u32());
-    if (kind >= FIRST_SKIPPABLE) continue;
-    const fact = readFact(kind, bytes);
-    if (fact === null) return { ok: false, problem: "unknownKind", kind };
+    const fact = readFact(kind, bytes, facts);
+    if (fact === null && kind < FIRST_SKIPPABLE) return { ok: false, problem: "unknownKind", kind };
     facts = { ...facts, ...fact };
   }
   return { ok: true, facts };
 }
 
-/** null: of an unknown kind. */
-function readFact(kind: number, bytes: Buffer): Partial<Facts> | null {
+/** null: of an unknown kind. `before`: what the batch has said so far. */
+function readFact(kind: number, bytes: Buffer, before: Facts): Partial<Facts> | null {
   if (kind === ENTRIES) return { entries: readEntries(bytes) };
   const body = new ByteReader(bytes);
-  const fact = readSmallFact(kind, body);
+  const fact = readSmallFact(kind, body, before);
   if (fact !== null && body.left > 0) throw new MalformedBytes("a record longer than what it says");
   return fact;
 }
 
-function readSmallFact(kind: number, body: ByteReader): Partial<Facts> | null {
+function readSmallFact(kind: number, body: ByteReader, { formation }: Facts): Partial<Facts> | null {
   switch (kind) {
     case IDENTITY:
       return { identity: readIdentity(body) };
@@ -146,6 +149,8 @@ function readSmallFact(kind: number, body: ByteReader): Partial<Facts> | null {
       return { hardState: readHardState(body) };
     case FORMATION:
       return { formation: { clusterId: body.text(), configuration: readConfiguration(body) } };
+    case ADMITTED:
+      return formation === null ? null : { formation: { ...formation, admittedIndex: body.u64() } };
     case EXTENT:
       return { extent: { base: readPosition(body), oldest: body.u64() } };
     case RESTART:

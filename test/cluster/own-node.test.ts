@@ -13,6 +13,7 @@ import { decodeResult, encodeCommand, encodeQuery } from "../../src/kv/format.ts
 import type { FormationWait } from "../../src/ports/formation.ts";
 import { type ElectedNode, startNode } from "../../src/start-node.ts";
 import type { RaftNodeOptions } from "../../src/start-raft-node.ts";
+import { UNFINISHED_SNAPSHOT_NAME } from "../../src/storage/snapshots.ts";
 import { startCluster } from "../../src/supervisor/cluster.ts";
 import { QUICK, STEADY, testFolder } from "../supervisor/bench.ts";
 
@@ -375,7 +376,7 @@ describe("a node by itself", () => {
     },
   );
 
-  test("that joins, and is removed before it votes, waits for that no more", async () => {
+  test("that joins, and is removed before it votes, waits for that no more, nor when it is started again", async () => {
     const { start, url } = await bench();
     const one = await start("n1", { thread: "same", timing: STEADY, cluster: { name: "zy", size: 1 } });
     await leaderOf(one);
@@ -391,6 +392,8 @@ describe("a node by itself", () => {
     };
     const joining = start("n2", { thread: "same", timing: STEADY, nats: { connection }, join: true, onWait });
     await expect(joining).rejects.toMatchObject({ code: "NODE_REMOVED", values: { node: "n2" } });
+    const again = start("n2", { thread: "same", timing: STEADY, join: true });
+    await expect(again).rejects.toMatchObject({ code: "NODE_REMOVED" });
   });
 
   test("whose removal is in its log, and was never done, comes back: the others may need its vote for that", async () => {
@@ -438,7 +441,7 @@ describe("a node by itself", () => {
     expect((await back.report()).voters.map((voter) => voter.id)).toContain(id);
   });
 
-  test("writes nothing to its log where another runs on the same data, also if that answers late", async () => {
+  test("neither writes nor tidies up where another runs on the same data, also if that answers late", async () => {
     const { start, url } = await bench();
     const [dataDir, same] = [join(await testFolder(), "n1"), join(await testFolder(), "n1")];
     const options = { thread: "same", timing: QUICK, cluster: { name: "zy", size: 1 } } as const;
@@ -455,8 +458,10 @@ describe("a node by itself", () => {
       return Buffer.concat(await Promise.all(names.map((name) => readFile(join(same, name)))));
     };
     const before = await logOf();
+    await writeFile(join(same, UNFINISHED_SNAPSHOT_NAME), "what the other is writing");
     await expect(start("n1", { ...options, dataDir: same })).rejects.toMatchObject({ code: "DUPLICATE_ID" });
     expect(before.equals(await logOf())).toBe(true);
+    expect(await readdir(same)).toContain(UNFINISHED_SNAPSHOT_NAME);
     expect(await told).toMatchObject({ code: "DUPLICATE_ID" });
   });
 

@@ -90,7 +90,7 @@ describe("records", () => {
     const known = encodeFacts({ ...nothing, hardState: { term: 3, votedFor: null } });
     const record = (kind: number): Buffer => Buffer.from([kind, 2, 0, 0, 0, 9, 9]);
     expect(decodeFacts(Buffer.concat([known, record(77)]))).toEqual({ ok: false, problem: "unknownKind", kind: 77 });
-    expect(decodeFacts(Buffer.concat([record(128), known]))).toMatchObject({
+    expect(decodeFacts(Buffer.concat([record(129), known]))).toMatchObject({
       ok: true,
       facts: { hardState: { term: 3 } },
     });
