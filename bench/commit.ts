@@ -9,7 +9,7 @@
 import type { Consistency } from "../src/ports/client-door.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { allMeasures, contest, countOf, type Pressure, pressures, titleOf, warmUp } from "./peers/contest.ts";
-import { drive, type Operation } from "./peers/load.ts";
+import { driveSteadily, type Operation } from "./peers/load.ts";
 import { ours } from "./peers/ours.ts";
 import type { Peer } from "./peers/peer.ts";
 import { linesOf } from "./picture.ts";
@@ -111,10 +111,8 @@ async function measure(run: BenchRun, peer: Peer, cell: Cell, part: Part, pressu
       `${part.title}, ${which}: left out, more than ${OUTSTANDING_BYTES_MAX / 1024 / 1024} MiB under way`,
     );
   const most = Math.max(outstanding, Math.floor(CELL_BYTES_MAX / valueBytes));
-  const count = Math.min(countOf(pressure, run.options.trials), most);
-  const { operation } = part;
-  await drive(peer, { ...pressure, operation, count: Math.ceil(count / 4) }, run.signal);
-  const { tookMs, elapsedMs, cpuUs } = await drive(peer, { ...pressure, operation, count }, run.signal);
+  const load = { ...pressure, operation: part.operation, count: countOf(pressure, run.options.trials) };
+  const { tookMs, elapsedMs, cpuUs } = await driveSteadily(peer, load, run.signal, most);
   if (tookMs.length === 0) return;
   const place = {
     line: `${part.title}, ${nodes} nodes, ${valueBytes} B, ${pressure.connections} conn.`,

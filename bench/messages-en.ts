@@ -12,7 +12,7 @@ export const EN = {
   endurance   memory and disk over millions of commits
 
 options of all:
-  --trials N          how many trials a case has (a default takes one to four minutes; endurance has --commits)
+  --trials N          how many trials a case has (a default takes one to six minutes; endurance has --commits)
   --nodes N           nodes of the cluster; several sizes, by commas, where it makes a case of each
   --case NAME,NAME    only these parts of the benchmark
   --out DIR           writes NAME.json, with all samples, and a picture as NAME.svg and NAME.png

@@ -14,7 +14,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   endurance   数百万次提交期间的内存与磁盘
 
 通用选项：
-  --trials 次数       每个用例重复多少次（默认值大约跑一到四分钟；endurance 用 --commits）
+  --trials 次数       每个用例重复多少次（默认值大约跑一到六分钟；endurance 用 --commits）
   --nodes 数目        集群节点数；能按规模分别测量的项目可以写多个，用逗号隔开
   --case 名称,名称    只跑其中几个用例
   --out 目录          写出 名称.json（含全部样本），并画成 名称.svg 和 名称.png

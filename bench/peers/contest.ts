@@ -12,7 +12,7 @@ import type { Recorder } from "../record.ts";
 import { summarise } from "../summary.ts";
 import { etcd } from "./etcd.ts";
 import { jetStream } from "./jetstream.ts";
-import { drive, type Operation } from "./load.ts";
+import { drive, driveSteadily, type Operation } from "./load.ts";
 import { model } from "./model.ts";
 import { ours } from "./ours.ts";
 import { KEYS, type Peer, type PeerKind, READ_NOTHING } from "./peer.ts";
@@ -53,7 +53,7 @@ export const allMeasures = (options: BenchOptions): Measure[] =>
 export const titleOf = ({ outstanding, connections }: Pressure): string =>
   `${outstanding} outstanding on ${connections} connection${connections === 1 ? "" : "s"}`;
 
-/** How many are measured: of one at a time the trials, of many so many rounds of them. */
+/** How many are measured at least: of one at a time the trials, of many so many rounds of them. */
 export const countOf = ({ outstanding }: Pressure, trials: number): number =>
   Math.max(trials, outstanding * PER_OUTSTANDING);
 
@@ -107,7 +107,7 @@ const clusterOf = (options: BenchOptions) => ({ nodes: sizeOf(options), valueByt
 
 async function present({ options, tell: say }: BenchRun, measures: readonly Measure[]): Promise<Contender[]> {
   const { peers, broker } = options;
-  const kinds: PeerKind[] = [ours({ broker, consistency: "linearizable" }), model];
+  const kinds: PeerKind[] = [ours({ broker, consistency: "linearizable" }), model(broker)];
   if (peers.includes("etcd")) kinds.push(etcd);
   if (peers.includes("jetstream")) kinds.push(jetStream({ syncAlways: false }), jetStream({ syncAlways: true }));
   if (peers.includes("graft")) say("Go graft: skipped, it elects and replicates nothing");
@@ -135,8 +135,7 @@ async function block({ kind, pools }: Contender, { options, signal }: BenchRun):
 
   async function take(one: Peer, measure: Measure, pool: Pool): Promise<void> {
     const count = countOf(measure, options.trials);
-    await drive(one, { ...measure, count: Math.ceil(count / 4) }, signal);
-    const { tookMs, elapsedMs, cpuUs, ownCpuUs } = await drive(one, { ...measure, count }, signal);
+    const { tookMs, elapsedMs, cpuUs, ownCpuUs } = await driveSteadily(one, { ...measure, count }, signal);
     for (const took of tookMs) pool.tookMs.push(took);
     pool.elapsedMs += elapsedMs;
     pool.cpuUs += cpuUs;

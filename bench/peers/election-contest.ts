@@ -1,9 +1,9 @@
 /**
  * Failover and idle CPU of ours beside the Go library graft: processes of both kinds, each over a nats-server, and ours as the
- * threads that `cluster.js` starts, over its broker. In alternating blocks, at the same timeouts, which are once the library's
+ * threads that `cluster.js` starts, over `--broker`. In alternating blocks, at the same timeouts, which are once the library's
  * constants and our defaults, and once short ones.
  */
-import { type BenchOptions, sizeOf } from "../arguments.ts";
+import { type BenchOptions, type Broker, sizeOf } from "../arguments.ts";
 import type { BenchRun } from "../bench.ts";
 import { summarise } from "../summary.ts";
 import {
@@ -24,7 +24,7 @@ interface Contender {
   readonly name: string;
   /** What is done to the leader. */
   readonly harm: string;
-  start(timeouts: Timeouts, nodes: number): Promise<ContestedCluster>;
+  start(timeouts: Timeouts, nodes: number, broker: Broker): Promise<ContestedCluster>;
 }
 
 interface ContestedCluster {
@@ -43,7 +43,7 @@ const processesOf = (kind: ElectionKind): Contender => ({
 const THREADS: Contender = {
   name: `${graftTs.name} in threads`,
   harm: "crash of the leader's worker",
-  start: (timeouts, nodes) => ThreadCluster.start(timeouts, nodes),
+  start: (timeouts, nodes, broker) => ThreadCluster.start(timeouts, nodes, broker),
 };
 
 const OURS = [THREADS, processesOf(graftTs)];
@@ -81,7 +81,7 @@ export async function contestElections(run: BenchRun): Promise<void> {
 }
 
 async function block(side: Side, timeouts: Timeouts, options: BenchOptions, signal: AbortSignal): Promise<void> {
-  const cluster = await side.by.start(timeouts, sizeOf(options));
+  const cluster = await side.by.start(timeouts, sizeOf(options), options.broker);
   try {
     if (cluster.idlePercent !== undefined) side.idlePercents.push(await cluster.idlePercent(IDLE_MS));
     const failovers = Math.ceil(options.trials / ROUNDS);

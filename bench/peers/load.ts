@@ -41,6 +41,26 @@ export async function drive(peer: Peer, load: Load, signal: AbortSignal): Promis
   return { tookMs, elapsedMs, cpuUs: peer.cpuUs() - cpuBeforeUs, ownCpuUs: user + system };
 }
 
+const RUN_UP_MS = 1_000;
+const STEADY_MS = 3_000;
+
+/**
+ * After a run-up, `load.count` operations or as many as take some seconds, up to `countMax`. What is over in a fraction of a second
+ * meets a collection of the whole heap, a new segment or a snapshot by luck alone.
+ */
+export async function driveSteadily(
+  peer: Peer,
+  load: Load,
+  signal: AbortSignal,
+  countMax = Number.POSITIVE_INFINITY,
+): Promise<Driven> {
+  const some = (count: number) => drive(peer, { ...load, count: Math.ceil(Math.min(count, countMax)) }, signal);
+  const perMs = ({ tookMs, elapsedMs }: Driven): number => tookMs.length / Math.max(1, elapsedMs);
+  const probe = await some(load.count / 4);
+  const runUp = await some(RUN_UP_MS * perMs(probe));
+  return some(Math.max(load.count, STEADY_MS * perMs(runUp)));
+}
+
 class Run {
   readonly done: Promise<Float64Array>;
   readonly #load: Load;

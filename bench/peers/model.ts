@@ -4,11 +4,13 @@
  * leader replies. No terms, no checks, no machine, no recovery: it is of no use but to compare with.
  */
 import { Worker } from "node:worker_threads";
-import { type BrokerHandle, openBroker } from "../../src/supervisor/broker-handle.ts";
+import { startNatsServer } from "../../src/broker/nats-server.ts";
+import { openBroker } from "../../src/supervisor/broker-handle.ts";
 import { WORKER_LIMITS } from "../../src/supervisor/memory.ts";
 import type { NatsLink } from "../../src/transport/link-transport.ts";
 import { createRequester, type Requester } from "../../src/transport/nats-requester.ts";
 import { createClientCodec } from "../../src/wire/client-codec.ts";
+import type { Broker } from "../arguments.ts";
 import { PROGRAM } from "../program.ts";
 import { MODEL_NODE, type ModelNodeData, PROPOSE } from "./model-node.ts";
 import { openLinks, preparedPuts } from "./over-nats.ts";
@@ -17,15 +19,31 @@ import { cpuUsOf, Scratch } from "./scratch.ts";
 
 const ASK_MS_MAX = 10_000;
 
-export const model: PeerKind = {
+export const model = (broker: Broker): PeerKind => ({
   name: "floor",
   absent: async () => null,
-  start: startModel,
-};
+  start: (options) => startModel(options, broker),
+});
 
-async function startModel(options: PeerOptions): Promise<Peer> {
+interface CountedBroker {
+  readonly servers: readonly string[];
+  /** Whose CPU time counts beside that of this process. */
+  readonly pids: readonly number[];
+  close(): Promise<void>;
+}
+
+async function openCountedBroker(kind: Broker): Promise<CountedBroker> {
+  if (kind === "nats-server") {
+    const server = await startNatsServer();
+    return { servers: [server.url], pids: [server.pid], close: () => server.close() };
+  }
+  const broker = await openBroker([], kind);
+  return { servers: broker.servers, pids: [], close: () => broker.close() };
+}
+
+async function startModel(options: PeerOptions, kind: Broker): Promise<Peer> {
   const scratch = new Scratch();
-  const broker = await openBroker([], "embedded");
+  const broker = await openCountedBroker(kind);
   const workers = Array.from({ length: options.nodes }, (_, place) => {
     const workerData: ModelNodeData = { place, nodes: options.nodes, servers: broker.servers, folder: scratch.path };
     return new Worker(PROGRAM, { argv: [MODEL_NODE], workerData, resourceLimits: WORKER_LIMITS });
@@ -42,14 +60,14 @@ class Model implements Peer {
   readonly connections: readonly PeerConnection[];
   readonly #links: readonly NatsLink[];
   readonly #workers: readonly Worker[];
-  readonly #broker: BrokerHandle;
+  readonly #broker: CountedBroker;
   readonly #scratch: Scratch;
   readonly #requesters: readonly Requester[];
 
   constructor(
     links: readonly NatsLink[],
     workers: readonly Worker[],
-    broker: BrokerHandle,
+    broker: CountedBroker,
     scratch: Scratch,
     { valueBytes }: PeerOptions,
   ) {
@@ -74,7 +92,7 @@ class Model implements Peer {
   }
 
   cpuUs(): number {
-    return cpuUsOf([]);
+    return cpuUsOf(this.#broker.pids);
   }
 
   async close(): Promise<void> {

@@ -3,6 +3,7 @@
  *
  * Law: measured as those are: from the harm to the word that another leads, then the crashed one comes back, and all settle.
  */
+import type { Broker } from "../arguments.ts";
 import { patient } from "../harness.ts";
 import { WorkerElectorate } from "../worker-electorate.ts";
 import { settled, type Timeouts } from "./elections.ts";
@@ -15,9 +16,9 @@ export class ThreadCluster {
     this.#electorate = electorate;
   }
 
-  static async start({ minMs, maxMs, heartbeatMs }: Timeouts, nodes: number): Promise<ThreadCluster> {
+  static async start({ minMs, maxMs, heartbeatMs }: Timeouts, nodes: number, broker: Broker): Promise<ThreadCluster> {
     const timing = { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs };
-    const cluster = new ThreadCluster(await WorkerElectorate.open({ nodes, broker: "embedded", timing }));
+    const cluster = new ThreadCluster(await WorkerElectorate.open({ nodes, broker, timing }));
     await settled();
     return cluster;
   }

@@ -51,7 +51,7 @@ describe.each([["graft-ts", graftTs] as const, ["Go graft", goGraft] as const])(
 });
 
 test("our nodes in threads elect another leader when theirs crashes, twice", { timeout: CLUSTER_MS_MAX }, async () => {
-  const cluster = await ThreadCluster.start({ minMs: 150, maxMs: 300, heartbeatMs: 30 }, 3);
+  const cluster = await ThreadCluster.start({ minMs: 150, maxMs: 300, heartbeatMs: 30 }, 3, "embedded");
   try {
     for (let time = 0; time < 2; time += 1) expect(await cluster.failOver()).toBeGreaterThan(0);
   } finally {

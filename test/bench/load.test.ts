@@ -1,5 +1,6 @@
-import { describe, expect, test } from "vitest";
-import { drive, type Load } from "../../bench/peers/load.ts";
+import { performance } from "node:perf_hooks";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { drive, driveSteadily, type Load } from "../../bench/peers/load.ts";
 import type { Done, Peer, PeerConnection } from "../../bench/peers/peer.ts";
 
 const NEVER = new AbortController().signal;
@@ -102,4 +103,19 @@ describe("the load that all peers get", () => {
     expect((await drive(peer, load({ connections: 1 }), AbortSignal.abort())).tookMs.length).toBe(0);
     expect(peer.asked).toEqual([]);
   });
+});
+
+test.each([
+  ["lasts for seconds", 20, undefined, 3_000],
+  ["has no fewer than were asked for", 5_000, undefined, 5_000],
+  ["has no more than are allowed", 5_000, 100, 100],
+])("a steady load on a peer that answers once a ms %s", async (_, count, countMax, expected) => {
+  const peer = new FakePeer(2);
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => peer.asked.length);
+  const answering = setInterval(() => peer.answerAll());
+  onTestFinished(() => {
+    clearInterval(answering);
+    clock.mockRestore();
+  });
+  expect((await driveSteadily(peer, load({ count }), NEVER, countMax)).tookMs.length).toBe(expected);
 });

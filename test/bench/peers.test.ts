@@ -17,7 +17,7 @@ const PEER_MS_MAX = 60_000;
 const KINDS: readonly (readonly [string, PeerKind])[] = [
   ["graft-ts", ours({ broker: "embedded", consistency: "linearizable" })],
   ["graft-ts with stale reads", ours({ broker: "embedded", consistency: "stale" })],
-  ["the floor", model],
+  ["the floor", model("embedded")],
   ["etcd", etcd],
   ["JetStream", jetStream({ syncAlways: false })],
   ["JetStream, synced", jetStream({ syncAlways: true })],
