@@ -121,7 +121,7 @@ export function parse(
     throw new UsageProblem("usage.oneNumber", { option: "--nodes", value: nodes.join(",") });
   const valueBytes = list("value-bytes", values["value-bytes"], [256], 1, VALUE_BYTES_MAX);
   const peers = words("peers", values.peers, PEERS) ?? [];
-  if (peers.length > 0) refuseBesidePeers(name, given, { nodes, "value-bytes": valueBytes });
+  if (peers.length > 0) refuseBesidePeers(given, { nodes, "value-bytes": valueBytes });
   const options: BenchOptions = {
     trials: one("trials", values.trials, bench.trials, 1, 1_000_000),
     nodes,
@@ -198,12 +198,10 @@ function refuseForeign(flag: FlagName, bench: string): void {
 
 /** All are measured alike: one size of cluster, one of value, and all that can be compared. */
 function refuseBesidePeers(
-  bench: string,
   given: readonly FlagName[],
   sizes: Readonly<Record<"nodes" | "value-bytes", readonly number[]>>,
 ): void {
-  const unheeded = given.find((flag) => flag === "case" || (flag === "broker" && bench === "failover"));
-  if (unheeded !== undefined) throw new UsageProblem("usage.notBesidePeers", { option: `--${unheeded}` });
+  if (given.includes("case")) throw new UsageProblem("usage.notBesidePeers", { option: "--case" });
   for (const [flag, each] of Object.entries(sizes))
     if (each.length > 1) throw new UsageProblem("usage.oneBesidePeers", { option: `--${flag}`, value: each.join(",") });
 }

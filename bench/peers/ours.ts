@@ -25,6 +25,7 @@ import { cpuUsOf, Scratch } from "./scratch.ts";
 
 const CLUSTER = "bench";
 const ASK_MS_MAX = 10_000;
+const OVERLOADED_WAIT_MS = 10;
 
 export interface OursOptions {
   readonly broker: "embedded" | "nats-server";
@@ -135,6 +136,9 @@ function asking(requester: Requester): (subject: string, request: Uint8Array, ex
       if (outcome.kind === "leaderChanged") return ask(subject, request, expected, done);
       if (outcome.kind !== "reply") return done(new Error(`graft-ts: ${outcome.kind}`));
       const decoded = codec.decodeResponse(outcome.bytes);
+      // As any client does; the wait is part of the operation's time.
+      if (decoded.ok && decoded.response.type === "error" && decoded.response.code === "OVERLOADED")
+        return void setTimeout(ask, OVERLOADED_WAIT_MS, subject, request, expected, done);
       const isExpected = decoded.ok && decoded.response.type === "ok" && decoded.response.result[1] === expected;
       done(isExpected ? null : new Error(`graft-ts: ${JSON.stringify(decoded)}`));
     });

@@ -20,6 +20,10 @@ function options(...args: string[]) {
 }
 
 describe("the command line of the benchmarks", () => {
+  test("takes a broker beside peers", () => {
+    expect(options("failover", "--peers", "graft", "--broker", "nats-server").options.broker).toBe("nats-server");
+  });
+
   test("gives each benchmark its own defaults", () => {
     for (const [name, bench] of Object.entries(BENCHES)) {
       const { options: own } = options(name);
@@ -67,7 +71,6 @@ describe("the command line of the benchmarks", () => {
     [["commit", "--peers", "etcd", "--nodes", "3,5"], "--nodes 3,5: with --peers it takes one number"],
     [["commit", "--peers", "etcd", "--value-bytes", "1,2"], "--value-bytes 1,2: with --peers it takes one number"],
     [["commit", "--peers", "etcd", "--case", "put"], "--case does not go with --peers"],
-    [["failover", "--peers", "graft", "--broker", "embedded"], "--broker does not go with --peers"],
     [["election", "--out", ""], "--out is empty"],
   ])("refuses %j, and says what is allowed", (args, expected) => {
     expect(problem(...args)).toContain(expected);
