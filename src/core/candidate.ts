@@ -16,14 +16,23 @@ import { lastPosition } from "./log.ts";
 import type { Message, PreVoteResponse, VoteResponse } from "./message.ts";
 import { isLost, isQuorum, isVoter } from "./quorum.ts";
 import { nextBetween, nextLot } from "./random.ts";
-import { type Candidate, configurationIn, type PreCandidate, type Seeker } from "./state.ts";
+import { type Candidate, configurationIn, type PreCandidate, type Seeker, type ServerState } from "./state.ts";
 import { say, type Turn, writeIdOfThisTurn } from "./turn.ts";
+
+const FEW_VOTERS_MAX = 9;
+
+/**
+ * By how much a large cluster waits longer before it asks again. Where all ask all, messages grow with the square of the voters;
+ * once their answers take longer than the wait, asking again only makes them later.
+ */
+const crowding = (state: ServerState): number =>
+  Math.max(1, configurationIn(state).voters.length / FEW_VOTERS_MAX) ** 2;
 
 /** Soon where a hint made it ask: others may have to look for the leader first. */
 function planNextRequest({ nowMs, state }: Turn, role: Seeker): void {
   const { heartbeatMs, earlyStartStepMs } = state.timing;
   const soonMs = role.isHinted ? earlyStartStepMs * (1 << Math.min(role.asked, 20)) : heartbeatMs;
-  role.retryAtMs = nowMs + Math.min(heartbeatMs, soonMs);
+  role.retryAtMs = nowMs + crowding(state) * Math.min(heartbeatMs, soonMs);
   role.asked += 1;
 }
 
@@ -147,7 +156,7 @@ export function countVote(turn: Turn, message: Message, response: VoteResponse):
 function soonMs({ state, nowMs }: Turn, deadlineMs: number): number {
   if (deadlineMs === Number.POSITIVE_INFINITY) return deadlineMs;
   const { heartbeatMs } = state.timing;
-  return Math.min(deadlineMs, nowMs + nextBetween(state.random, heartbeatMs, 2 * heartbeatMs));
+  return Math.min(deadlineMs, nowMs + crowding(state) * nextBetween(state.random, heartbeatMs, 2 * heartbeatMs));
 }
 
 /** The disk has confirmed writes: perhaps our own vote. */
