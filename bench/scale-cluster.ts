@@ -9,7 +9,7 @@ import { tuneGarbageCollection } from "../src/supervisor/memory.ts";
 import { pause } from "./harness.ts";
 import { warmUp } from "./peers/contest.ts";
 import { drive } from "./peers/load.ts";
-import { type Ours, startOurs } from "./peers/ours.ts";
+import { type Ours, PATIENTLY, startOurs } from "./peers/ours.ts";
 
 export const SCALE_CLUSTER = "scale-cluster";
 
@@ -94,7 +94,7 @@ const resident = (): number =>
   Number(/VmRSS:\s+(\d+) kB/.exec(readFileSync("/proc/self/status", "utf8"))?.[1] ?? 0) / 1024;
 
 async function failOver(cluster: Cluster): Promise<number> {
-  const leader = await cluster.waitForLeader();
+  const leader = await cluster.waitForLeader(PATIENTLY);
   const ledMs = momentOfNext(cluster, leader);
   const startedMs = performance.now();
   const crashed = cluster.node(leader).crash();
@@ -117,7 +117,7 @@ const momentOfNext = (cluster: Cluster, leader: string): Promise<number> =>
 
 /** The node has applied what the leader had committed when it was asked. */
 async function inStep(cluster: Cluster, node: string): Promise<void> {
-  const { commitIndex } = await cluster.node(await cluster.waitForLeader()).report();
+  const { commitIndex } = await cluster.node(await cluster.waitForLeader(PATIENTLY)).report();
   while ((await cluster.node(node).report()).appliedIndex < commitIndex) await pause(LOOK_AGAIN_MS);
 }
 
@@ -149,7 +149,7 @@ async function logJob(job: Extract<ScaleJob, { type: "log" }>): Promise<LogResul
 }
 
 async function restartAFollower(cluster: Cluster): Promise<number> {
-  const leader = await cluster.waitForLeader();
+  const leader = await cluster.waitForLeader(PATIENTLY);
   const follower = cluster.nodeIds.find((id) => id !== leader) ?? leader;
   await cluster.node(follower).crash();
   const startedMs = performance.now();

@@ -27,6 +27,9 @@ const CLUSTER = "bench";
 const ASK_MS_MAX = 10_000;
 const OVERLOADED_WAIT_MS = 10;
 
+/** Dozens of nodes on a few cores take seconds over an election. */
+export const PATIENTLY = { timeoutMs: 60_000 };
+
 export interface OursOptions {
   readonly broker: "embedded" | "nats-server";
   readonly consistency: Consistency;
@@ -68,7 +71,7 @@ async function startedCluster(
       if (event.type === "clusterStarted") nats = event.nats;
     },
   });
-  await cluster.waitForLeader();
+  await cluster.waitForLeader(PATIENTLY);
   return { cluster, nats };
 }
 
