@@ -73,12 +73,17 @@ export class LeadDesk {
     }
   }
 
-  /** The lease may have begun or ended. */
+  /**
+   * The lease may have begun or ended. One reading decides what happens now and when to look next: of two, the second might
+   * find that to have come which the first has left for later.
+   */
   look(): void {
-    const held = this.#over ? null : this.#held();
+    const found = this.#over ? null : this.#word.look();
+    const held = found === "beingWritten" ? null : begun(found);
+    // Before any listener runs, which may take its time, or look itself.
+    this.#lookIn(found === null ? null : nextLookMs(found));
     for (const running of [...this.#running]) if (running.term !== held?.term) this.#abort(running);
     if (held !== null) for (const { begin } of [...this.#waiting]) begin(held);
-    this.#setTimer();
   }
 
   /** The node's worker is gone. */
@@ -90,8 +95,7 @@ export class LeadDesk {
   }
 
   #held(): LeaseNow | null {
-    const lease = this.#word.read();
-    return lease === null || lease.beginsInMs > 0 ? null : lease;
+    return begun(this.#word.read());
   }
 
   #lease(signal: AbortSignal | undefined): Promise<LeaseNow> {
@@ -125,15 +129,18 @@ export class LeadDesk {
     running.controller.abort(new GraftError("LEAD_LOST", `${node} has lost its lease of the lead`, { node }));
   }
 
-  /** At the next moment at which a lease begins for those who wait, or may have ended for those who work. */
-  #setTimer(): void {
+  /** null: not until told to. */
+  #lookIn(ms: number | null): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = null;
-    if (this.#over || this.#waiting.size + this.#running.size === 0) return;
-    const lease = this.#word.read();
-    if (lease === null && this.#word.isBeingWritten) this.#timer = setTimeout(() => this.look(), AGAIN_MS);
-    if (lease === null) return;
-    const inMs = lease.beginsInMs > 0 ? lease.beginsInMs : lease.endsInMs;
-    this.#timer = setTimeout(() => this.look(), Math.ceil(inMs));
+    const isWanted = ms !== null && this.#waiting.size + this.#running.size > 0;
+    this.#timer = isWanted ? setTimeout(() => this.look(), ms) : null;
   }
+}
+
+const begun = (lease: LeaseNow | null): LeaseNow | null => (lease?.beginsInMs === 0 ? lease : null);
+
+/** Until a lease begins for those who wait, or may have ended for those who work. */
+function nextLookMs(found: LeaseNow | "beingWritten"): number {
+  if (found === "beingWritten") return AGAIN_MS;
+  return Math.ceil(found.beginsInMs > 0 ? found.beginsInMs : found.endsInMs);
 }

@@ -18,6 +18,9 @@ const WALL_AHEAD_US = 4;
 const ASLEEP_US = 5;
 const WORDS = 6;
 
+type Values = readonly (readonly [word: number, value: bigint])[];
+const NO_LEASE: Values = [[UNTIL_NS, 0n]];
+
 const READ_TRIES = 100;
 /** By so much at most, between two looks at a clock, a reader may find a lease over before its writer does. */
 const LOOK_MS = 5;
@@ -78,9 +81,10 @@ export class LeaseWord {
     const before = this.#written;
     const wasHeld = this.read() !== null;
     this.#written = lease;
+    // Made before: while the word is being written nobody holds the lease.
+    const values = lease === null ? NO_LEASE : this.#valuesOf(lease, nowMs);
     Atomics.add(this.#words, VERSION, 1n);
-    Atomics.store(this.#words, UNTIL_NS, 0n);
-    if (lease !== null) this.#put(lease, nowMs);
+    for (const [word, value] of values) Atomics.store(this.#words, word, value);
     Atomics.add(this.#words, VERSION, 1n);
     if (before === null || lease === null) return before !== lease;
     return !wasHeld || before.untilMs - LOOK_MS <= nowMs();
@@ -88,34 +92,40 @@ export class LeaseWord {
 
   /** null: none, now or later. One that is yet to begin may have to be renewed before it does. */
   read(): LeaseNow | null {
+    const found = this.look();
+    return found === "beingWritten" ? null : found;
+  }
+
+  /** As `read`. A word that is being written holds nothing either, but is worth another look: nobody tells of a renewal. */
+  look(): LeaseNow | "beingWritten" | null {
     for (let tries = 0; tries < READ_TRIES; tries += 1) {
       const version = Atomics.load(this.#words, VERSION);
-      const [fromNs, untilNs, term, aheadUs, asleepUs] = [FROM_NS, UNTIL_NS, TERM, WALL_AHEAD_US, ASLEEP_US].map(
-        (word) => Atomics.load(this.#words, word),
-      );
-      if (version % 2n !== 0n || version !== Atomics.load(this.#words, VERSION)) continue;
-      if (fromNs === undefined || untilNs === undefined || aheadUs === undefined || asleepUs === undefined) return null;
-      if (wallAheadUs(this.#clocks) - aheadUs > asleepUs) return null;
-      const nowNs = this.#clocks.monotonicNs();
-      if (untilNs <= nowNs) return null;
-      return { term: Number(term), beginsInMs: Math.max(0, msOf(fromNs - nowNs)), endsInMs: msOf(untilNs - nowNs) };
+      // The clocks too are read under that version, or a lease that was renewed meanwhile would seem to be over.
+      const lease = this.#leaseNow();
+      if (version % 2n === 0n && version === Atomics.load(this.#words, VERSION)) return lease;
     }
-    return null;
+    return "beingWritten";
   }
 
-  /** What was read meanwhile holds nothing, and is worth another look. */
-  get isBeingWritten(): boolean {
-    return Atomics.load(this.#words, VERSION) % 2n !== 0n;
+  #leaseNow(): LeaseNow | null {
+    const load = (word: number): bigint => Atomics.load(this.#words, word);
+    const [fromNs, untilNs, term] = [load(FROM_NS), load(UNTIL_NS), Number(load(TERM))];
+    if (wallAheadUs(this.#clocks) - load(WALL_AHEAD_US) > load(ASLEEP_US)) return null;
+    const nowNs = this.#clocks.monotonicNs();
+    if (untilNs <= nowNs) return null;
+    return { term, beginsInMs: Math.max(0, msOf(fromNs - nowNs)), endsInMs: msOf(untilNs - nowNs) };
   }
 
-  #put({ fromMs, untilMs, term, marginMs }: Lease, nowMs: () => number): void {
+  #valuesOf({ fromMs, untilMs, term, marginMs }: Lease, nowMs: () => number): Values {
     const beforeNs = this.#clocks.monotonicNs();
     const atMs = nowMs();
     const afterNs = this.#clocks.monotonicNs();
-    Atomics.store(this.#words, FROM_NS, afterNs + nsOf(fromMs - atMs));
-    Atomics.store(this.#words, TERM, BigInt(term));
-    Atomics.store(this.#words, WALL_AHEAD_US, wallAheadUs(this.#clocks));
-    Atomics.store(this.#words, ASLEEP_US, nsOf(marginMs + WALL_STEP_MS) / 1000n);
-    Atomics.store(this.#words, UNTIL_NS, beforeNs + nsOf(untilMs - atMs));
+    return [
+      [FROM_NS, afterNs + nsOf(fromMs - atMs)],
+      [UNTIL_NS, beforeNs + nsOf(untilMs - atMs)],
+      [TERM, BigInt(term)],
+      [WALL_AHEAD_US, wallAheadUs(this.#clocks)],
+      [ASLEEP_US, nsOf(marginMs + WALL_STEP_MS) / 1000n],
+    ];
   }
 }

@@ -10,11 +10,11 @@ class Node {
   readonly #word: LeaseWord;
   readonly desk: LeadDesk;
 
-  constructor() {
+  constructor(readerClocks = CLOCKS) {
     const buffer = newLeaseBuffer();
     this.buffer = buffer;
     this.#word = new LeaseWord(buffer, CLOCKS);
-    this.desk = new LeadDesk("n1", new LeaseWord(buffer, CLOCKS));
+    this.desk = new LeadDesk("n1", new LeaseWord(buffer, readerClocks));
   }
 
   /** Written, as the node's thread does it, without a word to anybody. */
@@ -250,5 +250,48 @@ describe("lead", () => {
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
     expect(node.desk.isLeader()).toBe(false);
     await expect(node.desk.lead(() => undefined)).rejects.toMatchObject({ code: "NODE_STOPPED" });
+  });
+});
+
+describe.each([0, 1, 2, 3, 4, 5])("where the thread loses its core after %i looks at the clock", (looks) => {
+  /** `lead` has been called under such a lease; then the desk looks, and `meanwhile` happens in the middle of that, or behind it. */
+  async function interrupted(inMs: number, meanwhile: (node: Node) => void) {
+    let left = Number.POSITIVE_INFINITY;
+    const monotonicNs = (): bigint => {
+      if (left-- === 0) meanwhile(node);
+      return CLOCKS.monotonicNs();
+    };
+    const node: Node = new Node({ ...CLOCKS, monotonicNs });
+    node.renew(300, { inMs });
+    const { seen, run } = work();
+    void node.desk.lead(run);
+    await vi.advanceTimersByTimeAsync(0);
+    left = looks;
+    node.desk.look();
+    while (left >= 0) monotonicNs();
+    return seen;
+  }
+
+  const pass = (ms: number): void => void vi.setSystemTime(Date.now() + ms);
+
+  test("work begins with a lease that begins meanwhile", async () => {
+    const seen = await interrupted(5, () => pass(5));
+    await vi.advanceTimersByTimeAsync(5);
+    expect(seen).toEqual(["began under 3"]);
+  });
+
+  test("work is aborted with a lease that ends meanwhile, though the node says nothing", async () => {
+    const seen = await interrupted(0, () => pass(300));
+    await vi.advanceTimersByTimeAsync(300);
+    expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
+  });
+
+  test("work goes on under a lease that is renewed in time meanwhile", async () => {
+    const seen = await interrupted(0, (node) => {
+      pass(200);
+      node.renew(300);
+      pass(200);
+    });
+    expect(seen).toEqual(["began under 3"]);
   });
 });

@@ -91,6 +91,16 @@ describe("the lease word", () => {
     }
   });
 
+  test("holds the lease before while its writer still looks at the clocks for the next", () => {
+    const { clocks, buffer, reader, lease, write } = fresh();
+    write(lease(0, 300));
+    new LeaseWord(buffer, clocks.shared).write(lease(0, 400), () => {
+      expect(reader.read()).toMatchObject({ endsInMs: 300 });
+      return clocks.driverMs();
+    });
+    expect(reader.read()).toMatchObject({ endsInMs: 400 });
+  });
+
   test("does not mind a calendar that is set back", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(0, 300));
