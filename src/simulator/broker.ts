@@ -11,10 +11,10 @@
  */
 import type { LinkFrame } from "../compose.ts";
 import type { Dice } from "../scenario/dice.ts";
-import { matches } from "../wire/subject-pattern.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { Host } from "./host.ts";
 import { SimulatedLink } from "./link.ts";
+import { Subscriptions } from "./subscriptions.ts";
 import type { Weather } from "./weather.ts";
 
 export interface BrokerOptions {
@@ -52,21 +52,9 @@ export interface EndedEvents {
 const SERVER_ID = "SIM";
 const DISCONNECTS = "graft.disconnect";
 
-/** Who is subscribed to a subject. */
-interface Matching {
-  /** The same string for each frame of this subject, so that Node hashes and splits it once. */
-  readonly subject: string;
-  readonly all: readonly Subscription[];
-  readonly hasQueues: boolean;
-}
-
 export class Broker {
   readonly options: BrokerOptions;
-  #subscriptions: Subscription[] = [];
-  /** Who is subscribed, by subject, of those subjects that are used again and again. */
-  readonly #matches = new Map<string, Matching>();
-  /** Who may be subscribed to a subject, by its first token: of those few, each inbox is looked for anew. */
-  readonly #likely = new Map<string, readonly Subscription[]>();
+  readonly #subscriptions = new Subscriptions<Subscription>();
   readonly #links = new Set<SimulatedLink>();
   readonly #ended: EndedEvents;
   #inboxes = 0;
@@ -103,7 +91,7 @@ export class Broker {
     const event = { server: { id: SERVER_ID }, client: { id: Number(connection.slice(SERVER_ID.length + 1)) } };
     const bytes = new TextEncoder().encode(JSON.stringify(event));
     loop.after(dice.scaled(0.1, this.#ended.lateMs), () => {
-      for (const { link, onFrame } of this.#subscribedTo(DISCONNECTS).all)
+      for (const { link, onFrame } of this.#subscriptions.to(DISCONNECTS).all)
         link.deliver(null, () => onFrame({ subject: DISCONNECTS, bytes, reply: "", isNoResponders: false }));
     });
   }
@@ -129,19 +117,16 @@ export class Broker {
 
   /** What a connection said has arrived. */
   subscribe(subscription: Subscription): void {
-    this.#subscriptions.push(subscription);
-    this.#forgetMatches();
+    this.#subscriptions.add(subscription);
   }
 
   unsubscribe(subscription: Subscription): void {
-    this.#subscriptions = this.#subscriptions.filter((one) => one !== subscription);
-    this.#forgetMatches();
+    this.#subscriptions.remove((one) => one === subscription);
   }
 
   /** All that a connection had subscribed to is gone, for the time being. */
   forget(link: SimulatedLink): void {
-    this.#subscriptions = this.#subscriptions.filter((one) => one.link !== link);
-    this.#forgetMatches();
+    this.#subscriptions.remove((one) => one.link === link);
   }
 
   /** The connection has ended for good. */
@@ -152,10 +137,10 @@ export class Broker {
   }
 
   publish(from: SimulatedLink, subject: string, bytes: Uint8Array, reply: string): void {
-    const { subject: known, all, hasQueues } = this.#subscribedTo(subject);
+    const { subject: known, all } = this.#subscriptions.to(subject);
     const frame = { subject: known, bytes, reply, isNoResponders: false };
     let receivers = 0;
-    for (const receiver of hasQueues ? this.#chosen(all, from) : all) {
+    for (const receiver of all.some(({ queue }) => queue !== null) ? this.#chosen(all, from) : all) {
       if (receiver.link === from) continue;
       receivers += 1;
       this.#route(from, receiver, frame);
@@ -166,37 +151,11 @@ export class Broker {
   /** Of each queue group one. */
   #chosen(all: readonly Subscription[], from: SimulatedLink): readonly Subscription[] {
     const matching = all.filter((one) => one.link !== from);
-    const queues = new Set(matching.flatMap(({ queue }) => (queue === null ? [] : [queue])));
-    const picked = [...queues].map((name) => this.options.dice.pick(matching.filter(({ queue }) => queue === name)));
-    return [...matching.filter(({ queue }) => queue === null), ...picked];
-  }
-
-  #subscribedTo(subject: string): Matching {
-    const known = this.#matches.get(subject);
-    if (known !== undefined) return known;
-    const tokens = subject.split(".");
-    const all = this.#likelyFor(tokens[0] ?? "").filter((one) => matches(one.subject, tokens));
-    const hasQueues = all.some(({ queue }) => queue !== null);
-    if (tokens[0] !== "graft") return { subject, all, hasQueues };
-    const matching = { subject: interned(subject), all, hasQueues };
-    this.#matches.set(subject, matching);
-    return matching;
-  }
-
-  #likelyFor(first: string): readonly Subscription[] {
-    const known = this.#likely.get(first);
-    if (known !== undefined) return known;
-    const likely = this.#subscriptions.filter(
-      ({ subject: [token] }) => token === first || token === "*" || token === ">",
-    );
-    this.#likely.set(first, likely);
-    return likely;
-  }
-
-  /** After each change of the subscriptions. */
-  #forgetMatches(): void {
-    this.#matches.clear();
-    this.#likely.clear();
+    const chosen = matching.filter(({ queue }) => queue === null);
+    for (const { queue } of matching)
+      if (!chosen.some((one) => one.queue === queue))
+        chosen.push(this.options.dice.pick(matching.filter((one) => one.queue === queue)));
+    return chosen;
   }
 
   #route(from: SimulatedLink, { link, onFrame }: Subscription, frame: LinkFrame): void {
@@ -210,7 +169,7 @@ export class Broker {
 
   /** Sends on what was intercepted, to whoever has the receiver's name and subscriptions by now. */
   pass({ from, to, frame }: Passing): void {
-    for (const { link, onFrame } of this.#subscribedTo(frame.subject).all.filter((one) => one.link.name === to))
+    for (const { link, onFrame } of this.#subscriptions.to(frame.subject).all.filter((one) => one.link.name === to))
       link.deliver(null, () => {
         this.options.onDelivery(from, to, frame.bytes);
         onFrame(frame);
@@ -218,11 +177,8 @@ export class Broker {
   }
 
   #noResponders(to: SimulatedLink, reply: string): void {
-    for (const { link, onFrame } of this.#subscribedTo(reply).all)
+    for (const { link, onFrame } of this.#subscriptions.to(reply).all)
       if (link === to)
         link.deliver(null, () => onFrame({ subject: reply, bytes: EMPTY, reply: "", isNoResponders: true }));
   }
 }
-
-/** As a name of a property: only of such strings does Node remember how they are split. */
-const interned = (text: string): string => Object.keys({ [text]: null })[0] ?? text;

@@ -22,7 +22,8 @@ export class SimulatedCluster {
   readonly #asked = new Map<SimulatedNode, string>();
   /** What its processes form themselves; null: the operator forms it. */
   #selfFormed: { readonly size: number; readonly leaseMs: number } | null = null;
-  readonly #touched = new Set<SimulatedNode>();
+  /** Who has had a turn since the last look: an event is of one process. */
+  readonly #touched: SimulatedNode[] = [];
 
   /** `nameOf`: of the process of an id; the id itself, unless somebody else has that name. */
   constructor(
@@ -38,7 +39,7 @@ export class SimulatedCluster {
       const name = nameOf(id, at);
       return new SimulatedNode(id, dice.fork(name), around, { syncMs, stuckUntilMs: 0 }, name);
     });
-    for (const node of this.nodes) node.onTurn = () => this.#touched.add(node);
+    for (const node of this.nodes) node.onTurn = () => this.#touched.push(node);
   }
 
   get isFormed(): boolean {
@@ -79,9 +80,7 @@ export class SimulatedCluster {
 
   /** After every event: what the nodes that did something look like now. */
   look(): void {
-    if (this.#touched.size === 0) return;
-    for (const node of this.#touched) node.look();
-    this.#touched.clear();
+    while (this.#touched.length > 0) this.#touched.pop()?.look();
   }
 
   /** Looks after what has died, or lost its disk; `soon`: now rather than when there is time. */

@@ -65,7 +65,7 @@ export class Weather {
 
   hopMs(): number {
     const { hopMs, spikeChance, spikeMs } = this.#climate;
-    const usualMs = this.#dice.between(...hopMs);
+    const usualMs = this.#dice.between(hopMs[0], hopMs[1]);
     return this.#dice.chance(spikeChance) ? usualMs + this.#dice.unit() * spikeMs : usualMs;
   }
 

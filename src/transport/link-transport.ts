@@ -226,8 +226,9 @@ export class LinkTransport implements Transport {
     const receive = ({ subject, bytes }: LinkFrame): void => {
       if (subject !== applied) endpoint.receive(subject, bytes);
     };
+    const own = ownPrefix(identity);
     const receiveOthers = ({ subject, bytes }: LinkFrame): void => {
-      if (!subject.startsWith(ownPrefix(identity))) endpoint.receive(subject, bytes);
+      if (!subject.startsWith(own)) endpoint.receive(subject, bytes);
     };
     this.#listen(subscriptionToAll(clusterName), receiveOthers);
     this.#listen(subscriptionToOne(clusterName, nodeId), receiveOthers);
