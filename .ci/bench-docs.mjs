@@ -16,14 +16,14 @@ const overBoth = (name, command) => ({
   [`${name}-server`]: `${command} --broker nats-server`,
 });
 
-/** Folder of the results, and the command that fills it. About two hours in all. */
+/** Folder of the results, and the command that fills it. About three hours in all. */
 const RUNS = {
   peers: "commit --peers etcd,jetstream --outstanding 1,256,1024 --trials 2000",
   "peers-server": "commit --peers etcd --outstanding 1,256,1024 --trials 2000 --broker nats-server",
   sizes: "commit --nodes 1,3,5,7,9 --case put --outstanding 1,1024 --connections 1 --trials 1000",
   "sizes-server": "commit --nodes 3,9 --case put --outstanding 1024 --connections 1 --broker nats-server",
   ...overBoth("crash", "failover --case crash --trials 200"),
-  ...overBoth("kill", "failover --case kill --trials 50"),
+  ...overBoth("kill", "failover --case kill --trials 200"),
   ...overBoth("transfer", "transfer --trials 100"),
   ...overBoth("election", "election --trials 50"),
   ...overBoth("heartbeat", "heartbeat --trials 30"),
@@ -32,7 +32,7 @@ const RUNS = {
   values: "commit --value-bytes 16,4096,65536 --case put --outstanding 1,128 --connections 1 --trials 1000",
   commit: "commit --case put,linearizable,stale --outstanding 1,16,128,1024 --connections 1 --trials 1000",
   scale: "scale --nodes 3,9,25,51 --trials 3",
-  ...overBoth("timeout12", "failover --case timeout-12 --trials 200"),
+  ...overBoth("timeout12", "failover --case timeout-12 --trials 1000"),
   idle: "failover --case crash-503-idle --trials 100",
   fall: "failover --case crash,kill,crash-503,crash-503-idle,timeout-500,timeout-150,timeout-50,timeout-12 --trials 40",
   other: "failover --case pause,cut-out,cut-in,nats-lost,nats-restart --trials 8",
