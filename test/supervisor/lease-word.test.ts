@@ -135,6 +135,18 @@ describe("the lease word", () => {
     expect(write(lease(0, 300))).toBe(true);
   });
 
+  test("begins later and ends sooner by the time that passes around the writer's look at its own clock", () => {
+    const { clocks, buffer, reader, lease } = fresh();
+    new LeaseWord(buffer, clocks.shared).write(lease(50, 300), () => {
+      clocks.nowMs += 10;
+      const atMs = clocks.driverMs();
+      clocks.nowMs += 10;
+      return atMs;
+    });
+    // In truth it begins in 30 ms and ends in 280.
+    expect(reader.read()).toEqual({ term: 7, beginsInMs: 40, endsInMs: 270 });
+  });
+
   test("is never longer than the lease, on either side, wherever the writer is preempted", () => {
     fc.assert(
       fc.property(fc.double({ min: 0, max: 40, noNaN: true }), fc.nat(100), (lagMs, fromMs) => {
