@@ -14,7 +14,7 @@ export interface Matching<T> {
   /** The same string for each frame of this subject, so that Node hashes and compares it once. */
   readonly subject: string;
   readonly tokens: readonly string[];
-  readonly all: readonly T[];
+  all: readonly T[];
 }
 
 /** Subjects of a cluster are used again and again; all others are inboxes, used once. */
@@ -29,16 +29,14 @@ export class Subscriptions<T extends Listening> {
   add(one: T): void {
     this.#all.push(one);
     if (one.subject[0] !== LASTING) this.#others.push(one);
-    for (const known of this.#known.values())
-      if (matches(one.subject, known.tokens)) this.#remember(known, [...known.all, one]);
+    for (const known of this.#known.values()) if (matches(one.subject, known.tokens)) known.all = [...known.all, one];
   }
 
   remove(isGone: (one: T) => boolean): void {
     const stays = (one: T): boolean => !isGone(one);
     this.#all = this.#all.filter(stays);
     this.#others = this.#others.filter(stays);
-    for (const known of this.#known.values())
-      if (known.all.some(isGone)) this.#remember(known, known.all.filter(stays));
+    for (const known of this.#known.values()) if (known.all.some(isGone)) known.all = known.all.filter(stays);
   }
 
   to(subject: string): Matching<T> {
@@ -49,12 +47,9 @@ export class Subscriptions<T extends Listening> {
     const tokens = subject.split(".");
     const isLasting = tokens[0] === LASTING;
     const all = (isLasting ? this.#all : this.#others).filter((one) => matches(one.subject, tokens));
-    return isLasting ? this.#remember({ subject: interned(subject), tokens, all }, all) : { subject, tokens, all };
-  }
-
-  #remember({ subject, tokens }: Matching<T>, all: readonly T[]): Matching<T> {
-    const matching = { subject, tokens, all };
-    this.#known.set(subject, matching);
+    if (!isLasting) return { subject, tokens, all };
+    const matching = { subject: interned(subject), tokens, all };
+    this.#known.set(matching.subject, matching);
     return matching;
   }
 }
