@@ -1,9 +1,11 @@
 /**
  * The records of why the lead has changed, kept from testimonies as they come in. Laws: a record is told when it is made and
  * again whenever a later testimony changes it, and at no other time; what is kept is bounded; who says the same again (it may
- * not have been heard) changes nothing.
+ * not have been heard) changes nothing. Each testimony has the open records explained anew, on a thread that owes heartbeats: so what they
+ * cannot rest on is forgotten, or every change of leader would make the next one slower.
  */
 import { explain, type Lead, type Why } from "./explain.ts";
+import { SLACK_MS } from "./stops.ts";
 import type { Testimony } from "./testimony.ts";
 
 const RECORDS_MAX = 32;
@@ -43,12 +45,13 @@ export class WhyBook {
   /** Older ones are settled, and what they rest on may have been forgotten. */
   #look(): void {
     const leads = this.#testimonies
-      .flatMap((one) => (one.type === "leads" ? [one] : []))
+      .filter((one) => one.type === "leads")
       .sort((a, b) => a.term - b.term)
       .slice(-OPEN_MAX - 1);
+    const settled = leads.at(-OPEN_MAX - 1);
+    if (settled !== undefined) this.#testimonies = stillOfUse(this.#testimonies, settled);
     for (const [at, lead] of leads.entries())
-      if (at > 0 || leads.length <= OPEN_MAX)
-        this.#keep(explain(lead, newer(leads[at - 1], lead.previous), this.#testimonies));
+      if (lead !== settled) this.#keep(explain(lead, newer(leads[at - 1], lead.previous), this.#testimonies));
   }
 
   #keep(why: Why): void {
@@ -61,6 +64,20 @@ export class WhyBook {
     if (this.#records.length > RECORDS_MAX) this.#records.shift();
     this.#onWhy({ why, refined: at >= 0 });
   }
+}
+
+/**
+ * Of what came before `lead`, each node's last word of each type: it tells since when that node lives, or that it is down. Calendars
+ * may be wrong and words late, so "before" is by calendar, by term and by arrival alike.
+ */
+function stillOfUse(all: readonly Testimony[], lead: Testimony & Lead): Testimony[] {
+  const before = all
+    .slice(0, all.indexOf(lead))
+    .filter((one) => one.atMs < lead.atMs - SLACK_MS && !("term" in one && one.term >= lead.term))
+    .sort((a, b) => a.atMs - b.atMs);
+  const outdated = new Set(before);
+  for (const last of new Map(before.map((one) => [`${one.node} ${one.type}`, one])).values()) outdated.delete(last);
+  return all.filter((one) => !outdated.has(one));
 }
 
 /** Whom others know to have led, or whom the new leader does: of the later term. */

@@ -526,3 +526,40 @@ describe("what comes over NATS", () => {
     fc.assert(fc.property(fc.anything(), (value) => testimonyFrom("n1", value) === null));
   });
 });
+
+describe("a book that has seen many changes", () => {
+  const nodeOf = (term: number): string => `n${1 + (term % 2)}`;
+  const won = (term: number): Leads => leads({ node: nodeOf(term), boot: `b${1 + (term % 2)}`, term, atMs: term * T });
+  function bookOf(first: readonly Testimony[], terms: number): WhyBook {
+    const book = new WhyBook(() => undefined);
+    for (const one of first) book.hear(one);
+    for (let term = 2; term <= terms; term++) book.hear(won(term));
+    return book;
+  }
+
+  test("looks no more at what was said of the first", () => {
+    let looks = 0;
+    const get = (target: Leads, key: keyof Leads): unknown => {
+      looks += 1;
+      return target[key];
+    };
+    const book = bookOf([new Proxy(won(1), { get })], 20);
+    looks = 0;
+    book.hear(won(21));
+    expect(looks).toBe(0);
+  });
+
+  test("still knows since when a node lives, which wins and dies before it can say so", () => {
+    const lives = [started("n3", 3_000), { ...started("n3", 1_000), boot: "before" }];
+    const book = bookOf([...lives, ended({ node: "n3", atMs: 2_000, how: "closed" })], 20);
+    book.hear(ended({ node: "n3", atMs: 21 * T }));
+    book.hear({ ...won(22), previous: { node: "n3", term: 21 } });
+    expect(book.whys[0]).toMatchObject({ term: 22, cause: "crash", blamed: ["n3"] });
+  });
+
+  test("keeps the words of a node whose calendar is far behind", () => {
+    const book = bookOf([], 20);
+    for (const term of [14, 16, 18]) book.hear(lost({ term, atMs: term, cause: "diskStalled" }));
+    expect(book.whys.filter(({ cause }) => cause === "diskStalled").map(({ term }) => term)).toEqual([19, 17, 15]);
+  });
+});
