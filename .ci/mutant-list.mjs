@@ -49,7 +49,7 @@ export const MUTANTS = [
     ),
     edit(
       "src/core/invariants.ts",
-      '  must(!role.granted.has(self.id) || state.durableWriteId >= writeOfOwnVote, "ownVoteIsDurable", state);',
+      '  must(!votes.granted.has(self.id) || state.durableWriteId >= writeOfOwnVote, "ownVoteIsDurable", state);',
       "  void writeOfOwnVote;",
     ),
   ),

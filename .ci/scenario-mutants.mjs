@@ -24,6 +24,11 @@ export const SCENARIO_MUTANTS = [
     ),
   ),
   mutant(
+    "late-votes-dropped",
+    "a candidate whose time has run out counts no more votes",
+    edit("src/core/candidate.ts", "candidacy: candidacyOf(state.role),", "candidacy: null,"),
+  ),
+  mutant(
     "transfer-to-learner",
     "the lead is handed to whoever is a member",
     edit(

@@ -7,6 +7,9 @@
  *
  * A candidate that is refused shares the votes with another, and perhaps nobody wins (§5.2). It asks anew after a heartbeat or
  * two, by lot: a PreVote harms nobody, so that need not take a whole timeout. Sooner, and answers on their way would be lost.
+ *
+ * Asking for the next term does not give up this one: votes that come late still count. Otherwise a voter whose sync takes longer than
+ * an election timeout would be late in every term, and where its vote is needed nobody would ever lead.
  */
 import type { Cause } from "./effect.ts";
 import { becomeFollower, drawElectionDeadlineMs, enterTerm } from "./follower.ts";
@@ -16,7 +19,14 @@ import { lastPosition } from "./log.ts";
 import type { Message, PreVoteResponse, VoteResponse } from "./message.ts";
 import { isLost, isQuorum, isVoter } from "./quorum.ts";
 import { nextBetween, nextLot } from "./random.ts";
-import { type Candidate, configurationIn, type PreCandidate, type Seeker, type ServerState } from "./state.ts";
+import {
+  type Candidate,
+  candidacyOf,
+  configurationIn,
+  type PreCandidate,
+  type Seeker,
+  type ServerState,
+} from "./state.ts";
 import { say, type Turn, writeIdOfThisTurn } from "./turn.ts";
 
 const FEW_VOTERS_MAX = 9;
@@ -46,6 +56,7 @@ export function startPreVote(turn: Turn, cause: Cause): void {
     isHinted: cause === "leaderGone",
     electionDeadlineMs: drawElectionDeadlineMs(turn),
     lot: nextLot(state.random),
+    candidacy: candidacyOf(state.role),
     retryAtMs: Number.POSITIVE_INFINITY,
     asked: 0,
   };
@@ -141,8 +152,8 @@ export function countPreVote(turn: Turn, message: Message, response: PreVoteResp
 
 /** An answer of the current term to our candidacy in it. */
 export function countVote(turn: Turn, message: Message, response: VoteResponse): void {
-  const { role } = turn.state;
-  if (role.name !== "candidate") return;
+  const role = candidacyOf(turn.state.role);
+  if (role === null) return;
   const wasRefused = role.refused.size > 0;
   count(turn, role, message, response.granted);
   if (!wasRefused && role.refused.size > 0) role.electionDeadlineMs = soonMs(turn, role.electionDeadlineMs);
@@ -162,8 +173,8 @@ function soonMs({ state, nowMs }: Turn, deadlineMs: number): number {
 /** The disk has confirmed writes: perhaps our own vote. */
 export function countOwnVote(turn: Turn): void {
   const { state } = turn;
-  const { role } = state;
-  if (role.name !== "candidate" || state.durableWriteId < role.ownVoteWriteId) return;
+  const role = candidacyOf(state.role);
+  if (role === null || state.durableWriteId < role.ownVoteWriteId) return;
   if (role.granted.has(state.self.id)) return;
   role.granted.add(state.self.id);
   decide(turn, role);
@@ -171,12 +182,12 @@ export function countOwnVote(turn: Turn): void {
 
 /**
  * A quorum without our own vote waits for it: a leader's own promise to its term is durable before it leads. Who has lost waits for no
- * longer than it would have.
+ * longer than it would have; one that asks for the next term already goes on with that.
  */
 function decide(turn: Turn, role: Candidate): void {
   const { state } = turn;
   const own = role.granted.has(state.self.id);
   if (own && isQuorum(configurationIn(state), role.granted)) becomeLeader(turn, role);
-  else if (isLost(configurationIn(state), role.refused))
+  else if (state.role === role && isLost(configurationIn(state), role.refused))
     becomeFollower(turn, "electionLost").electionDeadlineMs = role.electionDeadlineMs;
 }

@@ -4,7 +4,7 @@
  */
 import { lastPosition } from "./log.ts";
 import { isQuorum } from "./quorum.ts";
-import { configurationIn, maySeekLead, type ServerState } from "./state.ts";
+import { candidacyOf, configurationIn, maySeekLead, type ServerState } from "./state.ts";
 import { type Index, type Member, sameMember, type Term } from "./types.ts";
 
 export type Invariant =
@@ -43,6 +43,7 @@ export interface Snapshot {
   readonly term: Term;
   readonly votedFor: Member | null;
   readonly role: ServerState["role"]["name"];
+  readonly countsVotes: boolean;
   readonly durableWriteId: number;
   readonly commitIndex: Index;
 }
@@ -51,6 +52,7 @@ export const snapshot = (state: ServerState): Snapshot => ({
   term: state.term,
   votedFor: state.votedFor,
   role: state.role.name,
+  countsVotes: candidacyOf(state.role) !== null,
   durableWriteId: state.durableWriteId,
   commitIndex: state.commitIndex,
 });
@@ -68,10 +70,11 @@ export function checkState(state: ServerState): void {
   }
   must(state.connected, "disconnectedFollows", state);
   must(role.name === "leader" || maySeekLead(state), "onlyVotersSeekTheLead", state);
-  if (role.name === "preCandidate") return;
+  const votes = role.name === "leader" ? role : candidacyOf(role);
+  if (votes === null) return;
   must(state.votedFor !== null && sameMember(state.votedFor, self), "campaignsForItself", state);
-  const writeOfOwnVote = role.name === "candidate" ? role.ownVoteWriteId : 0;
-  must(!role.granted.has(self.id) || state.durableWriteId >= writeOfOwnVote, "ownVoteIsDurable", state);
+  const writeOfOwnVote = votes.name === "candidate" ? votes.ownVoteWriteId : 0;
+  must(!votes.granted.has(self.id) || state.durableWriteId >= writeOfOwnVote, "ownVoteIsDurable", state);
   if (role.name === "leader") {
     must(role.granted.has(self.id), "ownVoteIsDurable", state);
   }
@@ -94,7 +97,7 @@ export function checkStep(before: Snapshot, state: ServerState): void {
   const kept = before.votedFor === null || (state.votedFor !== null && sameMember(state.votedFor, before.votedFor));
   must(kept, "oneVotePerTerm", state);
   const newlyLeads = state.role.name === "leader" && before.role !== "leader";
-  must(!newlyLeads || before.role === "candidate", "leaderHasQuorum", state);
+  must(!newlyLeads || before.countsVotes, "leaderHasQuorum", state);
   if (newlyLeads && state.role.name === "leader")
     must(isQuorum(configurationIn(state), state.role.granted), "leaderHasQuorum", state);
 }

@@ -55,6 +55,8 @@ export interface PreCandidate extends Asking {
   readonly name: "preCandidate";
   /** Against others who ask at the same time (`PreVoteRequest`). */
   readonly lot: number;
+  /** Its own of the current term, whose time has run out; votes for it may still arrive. null: there was none. */
+  readonly candidacy: Candidate | null;
 }
 
 export interface Candidate extends Asking {
@@ -131,6 +133,12 @@ export interface Stopped {
 export type Role = Follower | Seeker | Leader | Stopped;
 
 export const isSeeker = (role: Role): role is Seeker => role.name === "preCandidate" || role.name === "candidate";
+
+/** What the votes of the current term count for; null: for nothing. */
+export function candidacyOf(role: Role): Candidate | null {
+  if (role.name === "preCandidate") return role.candidacy;
+  return role.name === "candidate" ? role : null;
+}
 
 export interface ServerState {
   readonly self: Member;

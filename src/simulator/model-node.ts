@@ -18,7 +18,7 @@ import type { Event } from "../core/event.ts";
 import { checkState, checkStep, snapshot } from "../core/invariants.ts";
 import type { Message } from "../core/message.ts";
 import { newProgress } from "../core/progress.ts";
-import { initialState, type Role, type ServerState } from "../core/state.ts";
+import { type Candidate, initialState, type Role, type Seeker, type ServerState } from "../core/state.ts";
 import { step } from "../core/step.ts";
 import {
   configurationOfVoters,
@@ -224,16 +224,20 @@ const byKey = ([a]: readonly [string, unknown], [b]: readonly [string, unknown])
 function canonicalRole({ self }: ServerState, role: Role, numbered: (writeId: number) => number): Role {
   const waits = { electionDeadlineMs: DEADLINE_MS, retryAtMs: DEADLINE_MS };
   const sorted = (ids: ReadonlySet<NodeId>): Set<NodeId> => new Set([...ids].sort());
+  const asking = ({ granted, refused }: Seeker) => ({ granted: sorted(granted), refused: sorted(refused), ...waits });
+  const campaigning = (candidate: Candidate): Candidate => ({
+    ...candidate,
+    ...asking(candidate),
+    early: new Set(),
+    ownVoteWriteId: numbered(candidate.ownVoteWriteId),
+  });
   switch (role.name) {
     case "follower":
       return { ...role, heir: null, electionDeadlineMs: DEADLINE_MS };
     case "preCandidate":
-      return { ...role, granted: sorted(role.granted), refused: sorted(role.refused), ...waits };
-    case "candidate": {
-      const { ownVoteWriteId, ...rest } = role;
-      const sets = { granted: sorted(role.granted), refused: sorted(role.refused), early: new Set<NodeId>() };
-      return { ...rest, ...sets, ownVoteWriteId: numbered(ownVoteWriteId), ...waits };
-    }
+      return { ...role, ...asking(role), candidacy: role.candidacy && campaigning(role.candidacy) };
+    case "candidate":
+      return campaigning(role);
     case "leader": {
       const others = MODEL_IDS.filter((id) => id !== self.id).map(memberOf);
       // Something is on its way to each of them, and never arrives.

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { InvariantBroken } from "../../src/core/invariants.ts";
 import { deadlineMs } from "../../src/core/turn.ts";
+import { configurationOfVoters } from "../../src/core/types.ts";
 import {
   a,
   b,
@@ -24,6 +25,7 @@ import {
   started,
   TIMING,
   voteGranted,
+  voteGrantedEarly,
   voteRefused,
   voteRequest,
   written,
@@ -163,6 +165,67 @@ describe("§5.2 (b): another server wins while it waits for votes", () => {
     const { state, nowMs } = candidate({ hardState: { term: 4, votedFor: null } });
     expect(held(hear(state, c, 4, heartbeat(1), nowMs))).toMatchObject([{ to: "c", term: 5 }]);
     expect(state).toMatchObject({ term: 5, role: { name: "candidate" } });
+  });
+});
+
+describe("§5.2: votes that come after the candidate's time has run out", () => {
+  function overdue(voters = [a, b, c]) {
+    const { state, nowMs } = candidate({ configuration: configurationOfVoters(voters, 300) });
+    persisted(state, nowMs);
+    const lateMs = nowMs + TIMING.electionTimeoutMaxMs;
+    on(state, { type: "wake" }, lateMs);
+    expect(state.role.name).toBe("preCandidate");
+    return { state, lateMs };
+  }
+
+  test("elect it, however often it has asked for the next term meanwhile", () => {
+    const { state, lateMs } = overdue(FIVE);
+    hear(state, b, 1, voteGranted, lateMs);
+    const laterMs = lateMs + TIMING.electionTimeoutMaxMs;
+    on(state, { type: "wake" }, laterMs);
+    expect(causes(hear(state, c, 1, voteGranted, laterMs))).toEqual(["electionWon"]);
+    expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
+  });
+
+  test("its own among them", () => {
+    const { state, nowMs } = candidate();
+    hear(state, b, 1, voteRefused, nowMs);
+    const lateMs = nowMs + 2 * TIMING.heartbeatMs;
+    on(state, { type: "wake" }, lateMs);
+    hear(state, c, 1, voteGranted, lateMs);
+    expect(state.role.name).toBe("preCandidate");
+    persisted(state, lateMs);
+    expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
+  });
+
+  test("make no majority together with PreVotes", () => {
+    const { state, lateMs } = overdue(FIVE);
+    hear(state, b, 1, preVoteGranted(2), lateMs);
+    hear(state, c, 1, voteGranted, lateMs);
+    expect(state).toMatchObject({ term: 1, role: { name: "preCandidate" } });
+  });
+
+  test("are worth nothing in the next term", () => {
+    const { state, lateMs } = overdue(FIVE);
+    hear(state, b, 1, voteGranted, lateMs);
+    for (const voter of [d, e]) hear(state, voter, 1, preVoteGranted(2), lateMs);
+    persisted(state, lateMs);
+    hear(state, c, 1, voteGranted, lateMs);
+    hear(state, d, 2, voteGranted, lateMs);
+    expect(state).toMatchObject({ term: 2, role: { name: "candidate" } });
+  });
+
+  test("put off its lease where they were given early", () => {
+    const { state, lateMs } = overdue();
+    hear(state, b, 1, voteGrantedEarly, lateMs);
+    expect(state.role.name === "leader" && state.role.leaseFromMs).toBeGreaterThan(lateMs);
+  });
+
+  test("refusals do not keep it from the next term", () => {
+    const { state, lateMs } = overdue();
+    for (const voter of [b, c]) hear(state, voter, 1, voteRefused, lateMs);
+    hear(state, b, 1, preVoteGranted(2), lateMs);
+    expect(state).toMatchObject({ term: 2, role: { name: "candidate" } });
   });
 });
 
