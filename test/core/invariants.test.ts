@@ -20,6 +20,8 @@ describe("checkState finds", () => {
     ["campaignsForItself", { ...leader().state, self: member("a", "a-disk-2") }],
     ["campaignsForItself", { ...candidate().state, votedFor: b }],
     ["campaignsForItself", { ...leader().state, votedFor: null }],
+    ["campaignsForItself", { ...overdue(candidate().state), votedFor: b }],
+    ["ownVoteIsDurable", overdue(withGrants(candidate().state, ["a"]))],
     ["ownVoteIsDurable", withGrants(candidate().state, ["a"])],
     ["ownVoteIsDurable", withGrants(leader().state, ["b", "c"])],
     ["writesAreConfirmedInOrder", { ...follower(), log: { ...follower().log, durableIndex: 1 } }],
@@ -33,7 +35,13 @@ describe("checkState finds", () => {
   });
 
   test("nothing in a sound state", () => {
-    for (const state of [follower(), preCandidate().state, candidate().state, leader().state])
+    for (const state of [
+      follower(),
+      preCandidate().state,
+      candidate().state,
+      overdue(candidate().state),
+      leader().state,
+    ])
       expect(() => checkState(state)).not.toThrow();
   });
 });
@@ -42,6 +50,13 @@ function withGrants(state: ServerState, ids: readonly string[]): ServerState {
   const { role } = state;
   if (role.name !== "candidate" && role.name !== "leader") throw new Error("nobody votes for it");
   return { ...state, role: { ...role, granted: new Set(ids) } };
+}
+
+/** The same candidate after its time has run out: it asks for PreVotes, and still counts votes. */
+function overdue(state: ServerState): ServerState {
+  const { role } = preCandidate().state;
+  if (state.role.name !== "candidate" || role.name !== "preCandidate") throw new Error("it does not campaign");
+  return { ...state, role: { ...role, candidacy: state.role } };
 }
 
 describe("checkStep finds", () => {
@@ -53,6 +68,7 @@ describe("checkStep finds", () => {
     ["writesAreConfirmedInOrder", leader().state, { ...leader().state, durableWriteId: 0 }],
     ["leaderHasQuorum", { ...preCandidate().state, term: 1 }, leader().state],
     ["leaderHasQuorum", candidate().state, withGrants(leader().state, ["a"])],
+    ["leaderHasQuorum", overdue(candidate().state), withGrants(leader().state, ["a"])],
     ["committedIsKept", { ...follower(), commitIndex: 1 }, follower()],
   ])("%s broken", (invariant, before, after) => {
     expect(() => checkStep(snapshot(before), after)).toThrow(`invariant ${invariant} is broken`);
