@@ -16,6 +16,9 @@ const UNITS = ["cli", "core", "driver", "kv", "scenario", "storage", "style", "w
   (folder) => `test/${folder}/**/*.test.ts`,
 );
 
+/** Keeps two cores busy by itself, so it runs after the others: beside it, live clusters would wait for a core, and so would it. */
+const SEEDS = "test/simulator/seeds.test.ts";
+
 export default defineConfig({
   root: fileURLToPath(new URL("..", import.meta.url)),
   test: {
@@ -27,9 +30,13 @@ export default defineConfig({
         test: {
           name: "whole",
           include: ["test/**/*.test.ts"],
-          exclude: ["test/long/**", "test/interop/**", ...UNITS],
+          exclude: ["test/long/**", "test/interop/**", ...UNITS, SEEDS],
           globalSetup: ["test/build-first.ts"],
         },
+      },
+      {
+        extends: true,
+        test: { name: "seeds", include: [SEEDS], globalSetup: ["test/build-first.ts"], sequence: { groupOrder: 1 } },
       },
     ],
   },

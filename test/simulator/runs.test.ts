@@ -1,12 +1,10 @@
-/** Whole runs: the same for the same seed, without violation, and through everything that can go wrong. */
+/** Whole runs: the same for the same seed, as they were asked for, and the command that starts them. */
 import { describe, expect, test } from "vitest";
 import { runCampaign } from "../../src/simulator/campaign.ts";
 import { failureText, runSimulateCommand } from "../../src/simulator/command.ts";
 import { PROFILES } from "../../src/simulator/faults/profiles.ts";
 import { simulate } from "../../src/simulator/run.ts";
 import { parseSummary } from "../../src/simulator/summary.ts";
-
-const SEEDS = 300;
 
 describe("a run", () => {
   test("has the same trace whenever it is run, and another with another seed", async () => {
@@ -46,17 +44,6 @@ describe("a run", () => {
     const said = (what: RegExp) => expect.stringMatching(new RegExp(`^\\S+ n\\d > n\\d t\\d+ ${what.source}`));
     expect(lines).toContainEqual(said(/voteRequest last 0:t0/));
     expect(lines).toContainEqual(said(/appendEntries prev \d+:t\d+, .*command\(\d+\)/));
-  });
-});
-
-describe("a campaign", () => {
-  // That threads change nothing is asked in `determinism.test.ts`.
-  test(`of ${SEEDS} seeds finds no violation`, { timeout: 240_000 }, async () => {
-    const shared = await runCampaign({ from: 1, count: SEEDS, nodes: null, threads: 2, onProgress: () => undefined });
-    expect(shared.failed === null ? "" : failureText(shared.failed, { nodes: null })).toBe("");
-    expect(shared.seeds).toBe(SEEDS);
-    expect(Object.keys(shared.faults).length).toBeGreaterThan(15);
-    expect(shared.operations).toBeGreaterThan(1_000);
   });
 });
 
