@@ -3,7 +3,7 @@
  *
  * Laws: while it is shut it is subscribed to nothing, and NATS tells clients so (503); every request that arrives is answered
  * at most once, and what is not understood is answered here. An answer leaves only while the link is up; one that cannot leave
- * is dropped and counted, and the client's time runs out.
+ * is dropped and counted, and the client's time runs out. Of an attempt that arrives twice, only the first copy is taken (`seen-attempts`).
  *
  * The server may have sent a request before it heard that the door was shut. Such a one is still taken (`drain`), and told
  * that nobody leads here, so that its client need not wait; or served, if the door has been opened again.
@@ -19,11 +19,12 @@
 import type { ClientDoor, ClientRequest, ClientResponse, Respond } from "../ports/client-door.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
 import { batchFrom } from "../wire/client-batches.ts";
-import { COMMAND_BYTES_MAX, createClientCodec, RESPONSE_BYTES_MAX } from "../wire/client-codec.ts";
+import { COMMAND_BYTES_MAX, createClientCodec, type DecodedRequest, RESPONSE_BYTES_MAX } from "../wire/client-codec.ts";
 import { AnswerSheet } from "./answer-sheet.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "./link-transport.ts";
 import { listensWord } from "./listens.ts";
 import { noLog, type OnceLog, onceLog, type TransportLog } from "./log.ts";
+import { SeenAttempts } from "./seen-attempts.ts";
 import { atDoorOf, events, isInbox, LEADERS, proposals, reads, whoListens } from "./subjects.ts";
 
 export interface NatsDoorOptions {
@@ -69,11 +70,14 @@ const READS: readonly RequestType[] = ["read"];
 /** Where clients wait for answers, as far as we can tell: a borrowed connection also says what others say. */
 const INBOXES = "_INBOX.";
 
+const REPEATED = "a command came again with the same reply subject, and is ignored: each attempt needs its own";
+
 class Door implements NatsDoor {
   readonly #link: NatsLink;
   readonly #clusterName: string;
   readonly #nodeId: string;
   readonly #codec = createClientCodec();
+  readonly #seen = new SeenAttempts();
   readonly #logOnce: OnceLog;
   #onRequest: OnRequest | null = null;
   #subscriptions: LinkSubscription[] = [];
@@ -143,18 +147,28 @@ class Door implements NatsDoor {
       this.counters.unanswerable += batch?.length ?? 1;
       return;
     }
-    if (batch === null) return this.#take(bytes, subject, allowed, this.#onlyAnswer(reply), 0);
-    const sheet = new AnswerSheet(this.#bytesMax, (answers) => this.#publish(reply, answers));
+    const requests = (batch ?? [bytes]).map((each) => this.#codec.decodeRequest(each));
+    if (this.#seen.isRepeated(reply, requests)) return this.#logOnce(REPEATED, subject, { subject });
+    const answers = batch === null ? this.#onlyAnswer(reply) : this.#sheet(reply);
     let position = 0;
-    for (const each of batch) this.#take(each, subject, allowed, sheet, position++);
+    for (const each of requests) this.#take(each, subject, allowed, answers, position++);
+  }
+
+  #sheet(reply: string): Answers {
+    return new AnswerSheet(this.#bytesMax, (answers) => this.#publish(reply, answers));
   }
 
   #onlyAnswer(reply: string): Answers {
     return { add: (_, response) => this.#publish(reply, response) };
   }
 
-  #take(bytes: Uint8Array, subject: string, allowed: readonly RequestType[], answers: Answers, position: number): void {
-    const decoded = this.#codec.decodeRequest(bytes);
+  #take(
+    decoded: DecodedRequest,
+    subject: string,
+    allowed: readonly RequestType[],
+    answers: Answers,
+    position: number,
+  ): void {
     if (!decoded.ok) return this.#refuse(answers, position, complaint(decoded.problem));
     const { request } = decoded;
     if (allowed.includes(request.type)) return this.#serve(request, answers, position);

@@ -39,6 +39,10 @@ test.each([
     5_008_111,
     "a server sought the lead while a snapshot that made it a learner was on its way to the disk, sought on, and stopped by the rule",
   ],
+  [
+    110_125_966,
+    "a command was refused as surely not executed, and a copy that the network had made was executed 3 s later",
+  ],
   [5_000_010, "the checker took minutes and gigabytes to put a third of writes of unknown outcome on one key in order"],
 ])("seed %i passes: %s", { timeout: 60_000 }, async (seed) => {
   expect((await simulate({ seed, nodes: null })).violations).toEqual([]);

@@ -4,6 +4,7 @@ import type { ClientRequest, ClientResponse, Respond } from "../../src/ports/cli
 import { createNatsDoor } from "../../src/transport/nats-door.ts";
 import { createRequester, type RequestOutcome } from "../../src/transport/nats-requester.ts";
 import { connectNats, type NatsLink } from "../../src/transport/nats-transport.ts";
+import { encodeBatch } from "../../src/wire/client-batches.ts";
 import { createClientCodec } from "../../src/wire/client-codec.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 import { WeakLine } from "./weak-line.ts";
@@ -63,6 +64,41 @@ function responseOf(outcome: RequestOutcome): ClientResponse {
   if (!decoded.ok) throw new Error(decoded.problem);
   return decoded.response;
 }
+
+describe("an attempt that arrives twice", () => {
+  const command = codec.encodeRequest({ ...propose, clientId: 7, sequence: 1 });
+  const refusal = { type: "error", code: "OVERLOADED", message: "", mayHaveExecuted: false, leader: null } as const;
+
+  test.each([
+    ["alone", command],
+    ["in a batch", encodeBatch([codec.encodeRequest({ type: "register" }), command])],
+  ])("is not executed once it was refused, though the next attempt is: %s", async (_, bytes) => {
+    const { link, door, requests, serve } = await node("n1");
+    const asking = await linkTo("client");
+    const send = async (reply: string): Promise<void> => {
+      await link.flush();
+      asking.publish(PROPOSE, bytes, reply);
+      await settled(asking, link);
+    };
+    door.open((_request, respond) => respond(refusal));
+    await send("_INBOX.first");
+    door.open(serve);
+    await send("_INBOX.first");
+    expect(requests).toEqual([]);
+    await send("_INBOX.second");
+    expect(requests.at(-1)).toMatchObject({ clientId: 7 });
+  });
+
+  test("is not refused once it was taken, though the door was shut between the copies", async () => {
+    const { link, door } = await node("n1");
+    const asking = await linkTo("client");
+    door.open(() => door.shut());
+    await link.flush();
+    for (let copy = 0; copy < 2; copy++) asking.publish(PROPOSE, command, "_INBOX.first");
+    await settled(asking, link);
+    expect(door.counters).toMatchObject({ requests: 2, late: 0 });
+  });
+});
 
 describe("the door", () => {
   test("serves requests while it is open, and NATS says that nobody is there before and afterwards", async () => {
