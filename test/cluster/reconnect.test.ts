@@ -1,7 +1,7 @@
 /** The server goes away and comes back: what a leader without NATS is, and how the cluster finds itself again. */
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { startBroker } from "../../src/broker/server.ts";
-import { startCluster } from "../../src/supervisor/cluster.ts";
+import { type Cluster, startCluster } from "../../src/supervisor/cluster.ts";
 import type { ClusterEvent } from "../../src/supervisor/events.ts";
 
 /** All events, and a way to wait for one that is yet to come. */
@@ -31,6 +31,14 @@ const leads = (event: ClusterEvent): event is Change<"leaderChange"> => event.ty
 const resigns = (event: ClusterEvent): event is Change<"stateChange"> =>
   event.type === "stateChange" && event.from === "leader";
 
+/** Who has just won may yet lose to an election that was under way already; not so once all follow it. */
+async function followedByAll(cluster: Cluster): Promise<{ node: string; term: number } | null> {
+  const [first, ...others] = await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).report()));
+  if (first === undefined || first.leader === null) return null;
+  const { leader, term } = first;
+  return others.every((one) => one.leader === leader && one.term === term) ? { node: leader, term } : null;
+}
+
 test("a leader that loses NATS steps down and says so; when the server is back there is one leader, a term or two later", async () => {
   const first = await startBroker();
   const { port, url } = first;
@@ -39,14 +47,14 @@ test("a leader that loses NATS steps down and says so; when the server is back t
   const cluster = await startCluster({
     size: 3,
     nats: [url],
-    timing: { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 },
     logLevel: "silent",
     onEvent: (event) => events.hear(event),
   });
   onTestFinished(() => cluster.close());
-  let { node, term } = await elected;
+  await elected;
   let broker = first;
   for (let outage = 1; outage <= 5; outage++) {
+    const { node, term } = await vi.waitUntil(() => followedByAll(cluster), { timeout: 10_000 });
     const resigned = events.next(resigns);
     await broker.close();
     expect(await resigned).toMatchObject({ node, to: "follower", term, cause: "disconnected" });
@@ -55,7 +63,6 @@ test("a leader that loses NATS steps down and says so; when the server is back t
     const next = await again;
     expect(next.term - term).toBeGreaterThanOrEqual(1);
     expect(next.term - term).toBeLessThanOrEqual(3);
-    ({ node, term } = next);
   }
   const terms = events.all.filter(leads).map((event) => event.term);
   expect(new Set(terms).size).toBe(terms.length);
