@@ -10,6 +10,9 @@ import { type Finished, type Line, Running } from "./run-cluster.ts";
 
 const QUICK = ["--election-timeout", "150-300", "--heartbeat", "30", "--log-level", "silent"];
 
+/** Where a test counts on who leads: no stall of a busy machine is as long as this. */
+const PATIENT = ["--election-timeout", "5000-10000"];
+
 async function house() {
   const broker = await startBroker();
   onTestFinished(() => broker.close());
@@ -115,7 +118,7 @@ describe("graft-members", () => {
 
   test("shows who is silent, removes it for good, and hands the lead over", async () => {
     const { start, members } = await house();
-    const nodes = new Map(["n1", "n2", "n3", "n4"].map((id) => [id, start(id, "--size", "4")]));
+    const nodes = new Map(["n1", "n2", "n3", "n4"].map((id) => [id, start(id, "--size", "4", ...PATIENT)]));
     const [told] = await Promise.all([...nodes.values()].map((node) => node.line(follows)));
     const leader = String(told?.node);
     const [victim = "", heir = "", ...others] = [...nodes.keys()].filter((id) => id !== leader);
