@@ -34,6 +34,11 @@ export type ErrorCode =
   /** The data folder cannot be read or written. */
   | "DATA_FOLDER_UNREADABLE"
   /**
+   * The data folder, or a file of its log, was deleted, replaced or unmounted while the node ran. The node has stopped, because a
+   * restart would not find what it writes. Mount the volume again and restart, or let the node `join` with an empty folder.
+   */
+  | "DATA_FOLDER_LOST"
+  /**
    * Damage before the end of the log, or to the snapshot: the node must not vote on what is left. Nothing was changed. Put the
    * folder aside and let the node come back as a new member: a new incarnation, which learns before it votes.
    */

@@ -257,6 +257,8 @@ export const EN = {
   "error.DATA_FOLDER_OF_ANOTHER":
     "the data folder {folder} belongs to {found}, not to {expected}; nothing was changed.",
   "error.DATA_FOLDER_UNREADABLE": "the data folder {folder} cannot be used: {reason}.",
+  "error.DATA_FOLDER_LOST":
+    "{file} was deleted, replaced or unmounted while the node was running, so the node has stopped. If the volume was unmounted, mount it and restart the node. If the data is gone, start the node on an empty folder with --join while the others run.",
   "error.LOG_DAMAGED":
     "{file} is damaged at byte {offset}; the node must not vote on what is left of it. Nothing was changed. The way back: move the node's folder away, and start the node again with --join while the others run; where one program runs the whole cluster, start that again, or have the node replaced (cluster.replace). It comes back as a learner with a new incarnation, and votes once it has caught up.",
   "error.NATS_LOST": "the connection to NATS is gone ({reason}); the node follows until it is back.",

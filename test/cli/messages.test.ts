@@ -27,6 +27,7 @@ const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
   DATA_FOLDER_IN_USE: { folder: "/data/n1" },
   DATA_FOLDER_OF_ANOTHER: { folder: "/data/n1", expected: "n1 of graft", found: "n2 of graft" },
   DATA_FOLDER_UNREADABLE: { folder: "/data/n1", reason: "EACCES" },
+  DATA_FOLDER_LOST: { folder: "/data/n1", file: "/data/n1/1.log" },
   LOG_DAMAGED: { file: "/data/n1/1.log", offset: 4096 },
   NATS_LOST: { reason: "the connection to nats://127.0.0.1:1 was lost" },
   NATS_CLOSED: { servers: "nats://127.0.0.1:1" },
