@@ -4,7 +4,7 @@
  */
 import { randomBytes, randomInt } from "node:crypto";
 import type { ServerState } from "./core/state.ts";
-import type { Timing } from "./core/types.ts";
+import type { Preferences, Timing } from "./core/types.ts";
 import type { DriverObserver } from "./driver/driver-parts.ts";
 import { createStateMachine } from "./kv/machine.ts";
 import type { Clock, WallClock } from "./ports/clock.ts";
@@ -103,6 +103,8 @@ export interface NodeOptions {
   readonly createStateMachine?: StateMachineFactory;
   /** How much this node would rather lead than others; a whole number from 0. */
   readonly priority: number;
+  /** The cluster-wide settings that this node asks for. Without them it behaves like a node of version 0.1. */
+  readonly preferences?: Preferences;
   readonly sizes?: Sizes;
   /** By what it may learn that a leader is gone. Default: all that there is. */
   readonly hints?: HintSources;

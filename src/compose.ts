@@ -253,13 +253,14 @@ export class OpenNode {
 
   /** `first`: the configuration that the cluster was formed with. */
   #stateOf(first: Configuration): ServerState {
-    const { timing, priority, sizes = {} } = this.#options;
+    const { timing, priority, preferences, sizes = {} } = this.#options;
     const { hardState, base, entries } = this.#storage.recovered;
     const snapshot = this.#storage.snapshots.latest;
     const configuration = snapshot?.configuration ?? first;
     const seed = this.#world.randomSeed();
     const recovered = { configuration, hardState, base, snapshot, entries, isNew: this.#isNew };
-    const state = initialState({ self: this.#self, timing, seed, priority, ...recovered, ...coreSizes(sizes) });
+    const asked = { timing, priority, ...(preferences === undefined ? {} : { preferences }) };
+    const state = initialState({ self: this.#self, seed, ...asked, ...recovered, ...coreSizes(sizes) });
     this.#world.onState?.(state);
     return state;
   }

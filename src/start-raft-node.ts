@@ -18,7 +18,7 @@ import { apart } from "./supervisor/apart.ts";
 import { loadMachine } from "./supervisor/machine-module.ts";
 import { NodeHandle } from "./supervisor/node-handle.ts";
 import { LOG_LEVELS, type LogLevel, type NodeEvent, type PlainError } from "./supervisor/node-protocol.ts";
-import { type CheckedOptions, checkOptions, isName, type RecordOptions } from "./supervisor/options.ts";
+import { type CheckedOptions, checkOptions, isName, preferencesOf, type RecordOptions } from "./supervisor/options.ts";
 
 export interface RaftNodeOptions {
   readonly protocol?: "raft";
@@ -39,6 +39,11 @@ export interface RaftNodeOptions {
   readonly timing?: Partial<Timing>;
   /** Of a new cluster, the same for all of its nodes. Default: 60% of the least election timeout. */
   readonly leaseMs?: number;
+  /**
+   * The highest feature level that this node agrees to. The cluster raises its level as soon as all members agree, and version
+   * 0.1 cannot run in it afterwards. Pass 1 to postpone that. Default: 2, the highest.
+   */
+  readonly featureLevel?: number;
   /** The lead is handed to the node of the highest one that has caught up. Default 0. */
   readonly priority?: number;
   /** Entries between two snapshots, from 100 up; fewer where they are large. Default 100,000. */
@@ -155,7 +160,8 @@ async function untilItVotes(engine: NodeEngine, options: RaftNodeOptions): Promi
 /** What a node is told, wherever it runs. */
 function ownOptions({ options: { priority = 0 }, checked, id, folder }: Asked) {
   const { name: clusterName, fullTiming: timing, snapshotEvery, recording, security } = checked;
-  return { nodeId: id, clusterName, folder, timing, snapshotEvery, priority, recording, security };
+  const preferences = preferencesOf(checked);
+  return { nodeId: id, clusterName, folder, timing, snapshotEvery, priority, preferences, recording, security };
 }
 
 /** Not started by anybody else than this process, and not started again: who ends is seen by whoever runs the process. */
@@ -187,7 +193,7 @@ async function ownThread(asked: Asked, hooks: EngineHooks): Promise<NodeEngine> 
 /** Also what the compiler would refuse: who calls may have none. */
 function check(options: RaftNodeOptions): Asked {
   const { cluster, nats, dataDir, timing, leaseMs, snapshotEvery, record, logLevel, thread = "worker" } = options;
-  const { clusterKeyFile, stateMachine } = options;
+  const { clusterKeyFile, stateMachine, featureLevel } = options;
   if (typeof cluster !== "object" || cluster === null) throw invalidOption("cluster", cluster, "a name, and a size");
   if (typeof dataDir !== "string" || dataDir === "" || dataDir.includes("\0"))
     throw invalidOption("dataDir", dataDir, "a folder");
@@ -205,7 +211,7 @@ function check(options: RaftNodeOptions): Asked {
     name: cluster.name,
     priorities: { [id]: priority },
     ...given({ size: cluster.size, nats: access, timing, leaseMs, snapshotEvery, record, logLevel }),
-    ...given({ clusterKeyFile, stateMachine }),
+    ...given({ clusterKeyFile, stateMachine, featureLevel }),
   };
   const names = new Map([
     ["size", "cluster.size"],

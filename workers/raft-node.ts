@@ -126,6 +126,7 @@ const api: NodeApi = {
       sizes,
       ...(hints === undefined ? {} : { hints }),
       priority,
+      ...(given.preferences === undefined ? {} : { preferences: given.preferences }),
       recording,
       log,
       observer: {

@@ -55,6 +55,7 @@ export type Refusal =
   | "transferring"
   | "overloaded"
   | "changeUnderWay"
+  | "changingSettings"
   | "noOwnCommitYet"
   | "alreadyMember"
   | "lastVoter"

@@ -103,6 +103,8 @@ export function countHeartbeatAck(turn: Turn, leader: Leader, { from }: Message,
   if (answered !== undefined) progress.answeredMs = Math.max(progress.answeredMs, answered.sentAtMs);
   progress.answeredRound = Math.max(progress.answeredRound, Math.min(ack.round, leader.round));
   progress.priority = ack.priority;
+  if (ack.status !== undefined) progress.status = ack.status;
+  else if (progress.status !== undefined && ack.round > 0) delete progress.status;
   renewLease(turn.state, leader);
   noticeLoss(turn, leader, progress, ack);
 }

@@ -11,7 +11,8 @@
 import type { Refusal } from "./effect.ts";
 import { type Entry, entryBytes } from "./entry.ts";
 import type { MemberChange } from "./event.ts";
-import { configurationIndex, lastPosition } from "./log.ts";
+import { raiseFeatureLevel } from "./feature-level.ts";
+import { configurationAt, configurationIndex, lastPosition } from "./log.ts";
 import { newProgress } from "./progress.ts";
 import { allMembers } from "./quorum.ts";
 import { configurationIn, type Leader, progressOf, type ServerState } from "./state.ts";
@@ -32,6 +33,7 @@ export function changeMembers(turn: Turn, requestId: number, change: MemberChang
 function refusalOf(state: ServerState, leader: Leader, change: MemberChange, nowMs: number): Refusal | null {
   const configuration = configurationIn(state);
   if (state.commitIndex < leader.firstIndex) return "noOwnCommitYet";
+  if (isChangingSettings(state)) return "changingSettings";
   if (!isSettled(state)) return "changeUnderWay";
   if (leader.transfer !== null) return "transferring";
   const members = allMembers(configuration);
@@ -78,6 +80,17 @@ const idOf = (change: MemberChange): NodeId => (change.type === "add" ? change.m
 const isSettled = (state: ServerState): boolean =>
   !isJoint(configurationIn(state)) && configurationIndex(state.log) <= state.commitIndex;
 
+/** Whether the uncommitted configuration changes a setting, such as the feature level, and leaves the members as they are. */
+function isChangingSettings({ log, commitIndex }: ServerState): boolean {
+  const index = configurationIndex(log);
+  if (index <= commitIndex) return false;
+  const [before, after] = [configurationAt(log, index - 1), configurationAt(log, index)];
+  return (["voters", "outgoing", "learners"] as const).every((list) => sameMembers(before[list], after[list]));
+}
+
+const sameMembers = (some: readonly Member[], others: readonly Member[]): boolean =>
+  some.length === others.length && some.every((one) => others.some((other) => sameMember(one, other)));
+
 const without = (members: readonly Member[], id: NodeId): Member[] => members.filter((member) => member.id !== id);
 
 function changed(before: Configuration, change: MemberChange): Configuration {
@@ -89,9 +102,7 @@ function changed(before: Configuration, change: MemberChange): Configuration {
 
 /** Joint where the voters change; at once where they stay. */
 function towards(before: Configuration, voters: readonly Member[], learners: readonly Member[]): Configuration {
-  const same =
-    before.voters.length === voters.length &&
-    before.voters.every((voter) => voters.some((other) => sameMember(voter, other)));
+  const same = sameMembers(before.voters, voters);
   return { ...before, voters, outgoing: same ? [] : before.voters, learners };
 }
 
@@ -119,7 +130,9 @@ export function followMembership(turn: Turn, leader: Leader): void {
     return;
   }
   if (!configuration.voters.some((voter) => sameMember(voter, state.self))) return layDownLead(turn, leader, "removed");
-  promote(turn, leader, configuration);
+  const settings = leader.transfer === null ? raiseFeatureLevel(state, leader) : null;
+  if (settings === null) promote(turn, leader, configuration);
+  else enter(turn, leader, settings);
 }
 
 /**

@@ -5,13 +5,15 @@
  * Requests may be repeated and answers may be duplicated or late: each answer says enough to be recognised.
  */
 import type { Entry } from "./entry.ts";
-import type { Configuration, Index, LogPosition, Member, NodeId, Term } from "./types.ts";
+import type { Configuration, Index, LogPosition, Member, NodeId, Preferences, Term } from "./types.ts";
 
 export interface Envelope {
   readonly from: Member;
   /** null: to all. */
   readonly to: NodeId | null;
   readonly term: Term;
+  /** The feature level that a receiver must understand, or else drop the message. Absent means level 1. */
+  readonly featureLevel?: number;
 }
 
 /** "Would you vote for me in `nextTerm`?" Changes nothing at whoever answers (thesis 9.6). */
@@ -70,7 +72,12 @@ export interface HeartbeatAck {
   readonly matchIndex: Index;
   /** How much this server would rather lead than others; a whole number from 0. */
   readonly priority: number;
+  /** Servers of version 0.1 send no status. */
+  readonly status?: MemberStatus;
 }
+
+/** What a follower reports about itself with each heartbeat acknowledgement. */
+export interface MemberStatus extends Preferences {}
 
 /** Figure 2, AppendEntries RPC. `entries` follow `prev` without a gap. */
 export interface AppendEntries {

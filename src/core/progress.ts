@@ -10,6 +10,7 @@
  * *snapshot*. Who has just voted for the leader most likely has its log, and is streamed to from the beginning: what clients ask
  * of a new leader need not wait until its no-op has been answered.
  */
+import type { MemberStatus } from "./message.ts";
 import type { Index, LogPosition, Member } from "./types.ts";
 
 export type ProgressMode = "probe" | "stream" | "snapshot";
@@ -42,6 +43,8 @@ export interface Progress {
   answeredMs: number;
   /** As it said last. */
   priority: number;
+  /** From its latest heartbeat acknowledgement. Absent if it has not answered yet, or runs version 0.1. */
+  status?: MemberStatus;
   /** A learner gets no entries before this. */
   paceUntilMs: number;
   /** The growth of the log up to here is accounted for; between two entries at times. */

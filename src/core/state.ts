@@ -16,6 +16,7 @@ import {
   type LogPosition,
   type Member,
   type NodeId,
+  type Preferences,
   type SnapshotMeta,
   sameMember,
   type Term,
@@ -173,6 +174,8 @@ export interface ServerState {
   /** The lease that was told last. */
   lease: Lease | null;
   readonly priority: number;
+  /** Without preferences a server behaves like version 0.1: it reports no status and changes no setting. */
+  preferences?: Preferences;
   /** The last write asked for, and the last known to be on disk; always durable <= asked. */
   writeId: number;
   durableWriteId: number;
@@ -204,6 +207,7 @@ export interface ServerOptions {
   readonly isNew?: boolean;
   /** Default 0. */
   readonly priority?: number;
+  readonly preferences?: Preferences;
   /** Default TRAILING_ENTRIES. */
   readonly trailingEntries?: number;
   /** Default BATCH_ENTRIES_MAX. */
@@ -252,6 +256,7 @@ export function initialState(options: ServerOptions): ServerState {
     lastAckAtMs: options.isNew === true ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY,
     lease: null,
     priority: options.priority ?? 0,
+    ...(options.preferences === undefined ? {} : { preferences: options.preferences }),
     writeId: 0,
     durableWriteId: 0,
     hardStateWriteId: 0,

@@ -33,7 +33,7 @@ import { countHeartbeatAck, followUp, leaderWakes } from "./leader.ts";
 import { isEarly, startsNow, suspended } from "./lease.ts";
 import { slice, written } from "./log.ts";
 import { changeMembers } from "./membership.ts";
-import type { Heartbeat, Message } from "./message.ts";
+import type { Heartbeat, HeartbeatAck, Message } from "./message.ts";
 import { propose } from "./propose.ts";
 import { memberOf, rank } from "./quorum.ts";
 import { addRead, readIndex } from "./read-index.ts";
@@ -271,7 +271,8 @@ function hearHeartbeat(turn: Turn, message: Message, { round, commitIndex, heir,
     state.role.leaderConnection = connection ?? "";
   }
   followCommit(turn, commitIndex);
-  const { verifiedIndex, priority } = state;
+  const { verifiedIndex, priority, preferences } = state;
   const matchIndex = Math.min(verifiedIndex, state.log.durableIndex);
-  reply(turn, message.from.id, { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority });
+  const ack: HeartbeatAck = { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
+  reply(turn, message.from.id, preferences === undefined ? ack : { ...ack, status: preferences });
 }

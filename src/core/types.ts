@@ -34,14 +34,32 @@ export interface Configuration {
   readonly learners: readonly Member[];
   /** How long a lease runs, less the margin; whole ms. 0: there are none. The same in all configurations of a cluster. */
   readonly leaseMs: number;
+  /** The feature level of the cluster (`feature-level.ts`). It never decreases. Absent means level 1. */
+  readonly featureLevel?: number;
+}
+
+/**
+ * The highest feature level that this code understands.
+ *
+ * Level 1 is the behaviour of version 0.1. Level 2 adds random client ids and changes of the lease duration.
+ */
+export const FEATURE_LEVEL_MAX = 2;
+
+export const featureLevelOf = (configuration: Configuration): number => configuration.featureLevel ?? 1;
+
+/** The cluster-wide settings that one server asks for. The leader changes a setting when the members agree. */
+export interface Preferences {
+  /** The highest feature level that the server agrees to, from 1 to FEATURE_LEVEL_MAX. */
+  readonly featureLevel: number;
 }
 
 /** A configuration with these voters and nobody else. */
-export const configurationOfVoters = (voters: readonly Member[], leaseMs = 0): Configuration => ({
+export const configurationOfVoters = (voters: readonly Member[], leaseMs = 0, featureLevel = 1): Configuration => ({
   voters,
   outgoing: [],
   learners: [],
   leaseMs,
+  ...(featureLevel === 1 ? {} : { featureLevel }),
 });
 
 export const isJoint = (configuration: Configuration): boolean => configuration.outgoing.length > 0;

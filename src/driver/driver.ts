@@ -10,6 +10,7 @@
 import type { Effect, Standing } from "../core/effect.ts";
 import type { Entry } from "../core/entry.ts";
 import type { Event, MemberChange } from "../core/event.ts";
+import { withFeatureLevel } from "../core/feature-level.ts";
 import { checkState, checkStep, snapshot } from "../core/invariants.ts";
 import { changeAt } from "../core/log.ts";
 import { mayJoin } from "../core/membership.ts";
@@ -38,6 +39,7 @@ import { reportOfMembers } from "./members-report.ts";
 import { Persister } from "./persist.ts";
 import { type NodeReport, NodeTally } from "./report.ts";
 import { RequestDesk, STOPPED } from "./request-desk.ts";
+import { SettingsLog } from "./settings-log.ts";
 import { SleepWatch } from "./sleep-watch.ts";
 import { SnapshotKeeper } from "./snapshot-keeper.ts";
 import { hashOf, type StateHash } from "./state-hash.ts";
@@ -72,6 +74,7 @@ export class Driver {
   readonly #inbox: Inbox<Event>;
   readonly #witness: Witness | null;
   readonly #sleep: SleepWatch;
+  readonly #settings: SettingsLog;
   #isDoorOpen = false;
   /** The state machine has been given entries, and the core does not know yet that it is done with them. */
   #hasApplied = false;
@@ -84,6 +87,7 @@ export class Driver {
     this.#inbox = new Inbox(parts.clock, (drained) => this.#drain(drained));
     this.#tally = new NodeTally(parts.clock.nowMs());
     this.#sleep = new SleepWatch(parts.clock);
+    this.#settings = new SettingsLog(parts.state, parts.log);
     // Starts elsewhere in each life: the leader's late answer to a read of a former life must not allow one of this life.
     let lastRequestId = (parts.state.random.seed >>> 0) * 2 ** 20;
     const nextRequestId = (): number => ++lastRequestId;
@@ -217,9 +221,10 @@ export class Driver {
    * A process asks to be a member, and goes on asking until it is one. Where this node leads, it is made a learner, in the place of
    * whoever had its id and is silent.
    */
-  admit(member: Member): void {
+  admit(member: Member, featureLevel: number): void {
     const { state, clock, log } = this.#parts;
     if (this.#stopping !== null || !mayJoin(state, member, clock.nowMs())) return;
+    if (!this.#settings.allowsJoin(member, featureLevel)) return;
     log.info({ member }, "takes in a node that asks to be a member");
     this.#push({ type: "changeMembers", requestId: this.#nextRequestId(), change: { type: "add", member } });
   }
@@ -291,6 +296,7 @@ export class Driver {
       this.#persister.flush();
       this.#turnDoor();
       this.#members.look(this.#parts.state);
+      this.#settings.logChanges();
       this.#requests.expire(nowMs);
       this.#inbox.wakeAt(Math.min(this.#parts.state.wakeAtMs, this.#requests.expiresAtMs), nowMs);
       this.#room.watch();
@@ -411,7 +417,7 @@ export class Driver {
     // Before it leaves: when the heir says that it listens, NATS sends clients to nobody else.
     if (message.body.type === "timeoutNow") this.#turnDoor();
     if (message.body.type === "heartbeat") this.#tally.heartbeats += 1;
-    this.#parts.transport.send(message);
+    this.#parts.transport.send(withFeatureLevel(this.#parts.state, message));
   }
 
   #fail(error: GraftError): void {

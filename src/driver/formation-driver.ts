@@ -25,7 +25,7 @@ export interface Participant {
   /** Who the members are, as is committed; and the index of the entry that made them so. */
   readonly membership: Membership;
   /** `member` asks to be one of them. It asks again until it is, so nobody waits for an answer. */
-  admit(member: Member): void;
+  admit(member: Member, featureLevel: number): void;
 }
 
 export interface FormationParts extends FormationAsked {
@@ -117,7 +117,7 @@ export class FormationDriver {
       case "formed":
         return this.#settle?.resolve(effect.formation);
       case "admit":
-        return participant()?.admit(effect.member);
+        return participant()?.admit(effect.member, effect.featureLevel);
       case "waits":
         return onWait(effect.on);
       case "removed":

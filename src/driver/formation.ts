@@ -22,7 +22,14 @@
  * The lowest id proposes, and a proposer gives way to a lower one. Whoever knows that a proposal is under way makes none:
  * it might be formed already, and a second cluster of the same name is worse than to wait for the one who knows.
  */
-import { type Configuration, configurationOfVoters, type Index, type Member, sameMember } from "../core/types.ts";
+import {
+  type Configuration,
+  configurationOfVoters,
+  FEATURE_LEVEL_MAX,
+  type Index,
+  type Member,
+  sameMember,
+} from "../core/types.ts";
 import type {
   FormationAim,
   FormationBody,
@@ -102,7 +109,7 @@ export type FormationEffect =
   | { readonly type: "form"; readonly formation: Formation }
   | { readonly type: "formed"; readonly formation: Formation }
   /** It asks to be a member: who leads decides. */
-  | { readonly type: "admit"; readonly member: Member }
+  | { readonly type: "admit"; readonly member: Member; readonly featureLevel: number }
   /** The members of its cluster have removed it. */
   | { readonly type: "removed" }
   /** Another cluster of this name is there, of these members. */
@@ -243,7 +250,7 @@ function answer(state: FormationState, word: FormationWord, effects: FormationEf
     const isFormed = body.type === "formed" || body.type === "abandoned";
     if (!isFormed || isForgotten(state, stance.formation, word)) effects.push(say(state, bodyOf(state)));
     if (body.type === "joining" && aim !== "answer" && body.changeIndex >= state.changeIndex)
-      effects.push({ type: "admit", member: from });
+      effects.push({ type: "admit", member: from, featureLevel: body.featureLevel ?? 1 });
   }
   if (body.type !== "bound" || !sameMember(body.proposer, self)) return;
   const held = stance.type === "formed" ? stance.formation.clusterId : clusterIdOf(stance);
@@ -380,7 +387,8 @@ function bodyOf(state: FormationState): FormationBody {
   const { stance, aim, changeIndex } = state;
   switch (stance.type) {
     case "free":
-      return aim === "join" ? { type: "joining", changeIndex: latestChangeOf(state) } : stance;
+      if (aim !== "join") return stance;
+      return { type: "joining", changeIndex: latestChangeOf(state), featureLevel: FEATURE_LEVEL_MAX };
     case "bound":
       return { type: "bound", clusterId: stance.proposal.clusterId, proposer: stance.proposal.proposer };
     case "proposing":

@@ -9,7 +9,7 @@
  */
 import type { Answer, Refusal } from "../core/effect.ts";
 import type { MemberChange } from "../core/event.ts";
-import { configurationAt } from "../core/log.ts";
+import { configurationAt, configurationIndex } from "../core/log.ts";
 import { allMembers } from "../core/quorum.ts";
 import type { ServerState } from "../core/state.ts";
 import { type Index, isJoint, sameMember } from "../core/types.ts";
@@ -21,11 +21,14 @@ interface Waiting {
   readonly timer: Timer;
   /** Of its first entry in the log; null: the core has not taken it. */
   index: Index | null;
-  /** Came before the leader had committed in its term: to be asked again. */
+  /** The leader could not take it yet: it is asked for again. */
   early: boolean;
   readonly resolve: () => void;
   readonly reject: (error: GraftError) => void;
 }
+
+/** These refusals end by themselves with the next commit, so the change is asked for again. */
+const PASSING_REFUSALS: ReadonlySet<Refusal> = new Set(["noOwnCommitYet", "changingSettings"] as const);
 
 export class MemberDesk {
   readonly #clock: Clock;
@@ -58,7 +61,7 @@ export class MemberDesk {
     const waiting = this.#waiting.get(requestId);
     if (waiting === undefined) return;
     if (answer.type === "accepted") waiting.index = answer.index;
-    else if (answer.type === "refused" && answer.refusal === "noOwnCommitYet") waiting.early = true;
+    else if (answer.type === "refused" && PASSING_REFUSALS.has(answer.refusal)) waiting.early = true;
     else if (answer.type === "refused") this.#take(requestId)?.reject(refusalError(answer.refusal, waiting.change));
   }
 
@@ -66,7 +69,8 @@ export class MemberDesk {
   look(state: ServerState): void {
     if (this.#waiting.size === 0) return;
     const { role, commitIndex } = state;
-    const mayAskAgain = role.name === "leader" && commitIndex >= role.firstIndex;
+    const mayAskAgain =
+      role.name === "leader" && commitIndex >= Math.max(role.firstIndex, configurationIndex(state.log));
     for (const [requestId, waiting] of [...this.#waiting]) {
       if (waiting.early && mayAskAgain) {
         waiting.early = false;

@@ -1,5 +1,6 @@
 /** What a node says of itself. Law: a plain value, cloneable, made anew for each who asks; term and vote are the durable ones. */
 import type { Cause, RoleName, Standing } from "../core/effect.ts";
+import { enabledFeatureLevel } from "../core/feature-level.ts";
 import { quorumContactMs } from "../core/leader.ts";
 import { lastPosition } from "../core/log.ts";
 import { configurationIn, type ServerState } from "../core/state.ts";
@@ -16,6 +17,8 @@ export interface NodeReport {
   readonly outgoing: readonly Member[];
   /** Receive the log, and count for nothing yet. */
   readonly learners: readonly Member[];
+  /** The feature level of the cluster, as far as this node knows it to be committed. */
+  readonly featureLevel: number;
   readonly role: RoleName;
   readonly term: Term;
   readonly votedFor: Member | null;
@@ -84,6 +87,7 @@ export class NodeTally {
       voters: configurationIn(state).voters,
       outgoing: configurationIn(state).outgoing,
       learners: configurationIn(state).learners,
+      featureLevel: enabledFeatureLevel(state),
       role,
       term,
       votedFor,

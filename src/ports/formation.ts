@@ -26,7 +26,12 @@ export type FormationRecord =
 export type FormationBody =
   | { readonly type: "free" }
   /** In no cluster, and wants to be taken in by the one that there is: it neither proposes one nor says yes. `changeIndex`: the highest that it heard. */
-  | { readonly type: "joining"; readonly changeIndex: Index }
+  | {
+      readonly type: "joining";
+      readonly changeIndex: Index;
+      /** The highest feature level that the sender understands. Absent means level 1. */
+      readonly featureLevel?: number;
+    }
   /** The yes itself; said to all, for its proposer. */
   | { readonly type: "bound"; readonly clusterId: string; readonly proposer: Member }
   | { readonly type: "proposing"; readonly proposal: FormationProposal }

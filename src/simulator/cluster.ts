@@ -3,7 +3,13 @@
  * what has died, and replaces a member whose disk is gone by a change of members, never in another way.
  */
 import type { MemberChange } from "../core/event.ts";
-import { type Configuration, configurationOfVoters, type Member, sameMember } from "../core/types.ts";
+import {
+  type Configuration,
+  configurationOfVoters,
+  FEATURE_LEVEL_MAX,
+  type Member,
+  sameMember,
+} from "../core/types.ts";
 import type { Formation } from "../ports/storage.ts";
 import type { Dice } from "../scenario/dice.ts";
 import { SimulatedNode, type Surroundings } from "./node.ts";
@@ -51,14 +57,14 @@ export class SimulatedCluster {
     return leaders.sort((a, b) => (b.state?.term ?? 0) - (a.state?.term ?? 0))[0] ?? null;
   }
 
-  /** The first `voters` of the nodes become the cluster; the rest wait to be asked in. */
-  async form(voters: number, leaseMs: number): Promise<void> {
+  /** The first `voters` of the nodes become the cluster; the rest wait to be asked in. The nodes raise a lower `featureLevel`. */
+  async form(voters: number, leaseMs: number, featureLevel = FEATURE_LEVEL_MAX): Promise<void> {
     const first = this.nodes.slice(0, voters);
     const opened = await Promise.all(first.map((node) => node.open()));
     const members = opened.map(({ identity: { nodeId, incarnation } }) => ({ id: nodeId, incarnation }));
     const formation = {
       clusterId: this.#dice.hex().slice(0, 2 * CLUSTER_ID_BYTES),
-      configuration: configurationOfVoters(members, leaseMs),
+      configuration: configurationOfVoters(members, leaseMs, featureLevel),
     };
     await Promise.all(opened.map((node) => node.form(formation)));
     this.#formation = formation;

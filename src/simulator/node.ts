@@ -7,6 +7,7 @@
 import { type OpenNode, openNode } from "../compose.ts";
 import type { Message } from "../core/message.ts";
 import type { ServerState } from "../core/state.ts";
+import { FEATURE_LEVEL_MAX } from "../core/types.ts";
 import type { Driver } from "../driver/driver.ts";
 import type { Announcement } from "../driver/driver-parts.ts";
 import { isGraftError } from "../errors.ts";
@@ -141,6 +142,7 @@ export class SimulatedNode {
         timing,
         snapshotEvery: this.#snapshotEvery,
         priority: this.priority,
+        preferences: { featureLevel: FEATURE_LEVEL_MAX },
         sizes,
         log: QUIET,
         observer: {

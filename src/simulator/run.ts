@@ -4,7 +4,7 @@
  *
  * Law: the seed and the options decide everything; two runs of them have the same trace, whatever the machine.
  */
-import { DEFAULT_TIMING, DRIFT_MAX, type Timing } from "../core/types.ts";
+import { DEFAULT_TIMING, DRIFT_MAX, FEATURE_LEVEL_MAX, type Timing } from "../core/types.ts";
 import { Dice } from "../scenario/dice.ts";
 import { History } from "../scenario/history.ts";
 import { Broker } from "./broker.ts";
@@ -131,6 +131,8 @@ class World {
   readonly #reader: Reader;
   readonly voters: number;
   readonly #leaseMs: number;
+  /** At formation. Level 1 stands for a cluster that has just been upgraded. */
+  readonly #featureLevel: number;
   readonly #faultMs: number;
   #recoveryMs = 0;
 
@@ -199,6 +201,7 @@ class World {
     const leasePart = scale.pick(isTight ? [1] : [0, 0.5, 0.9, 1]);
     this.#leaseMs = Math.max(0, Math.ceil(timing.electionTimeoutMinMs * leasePart) - 1);
     const drawnMs = Math.max(3_000, timing.electionTimeoutMaxMs * scale.between(6, 20));
+    this.#featureLevel = dice.fork("feature level").pick([1, FEATURE_LEVEL_MAX]);
     this.#faultMs = faultMs ?? drawnMs;
     loop.afterEvent = () => this.#cluster.look();
   }
@@ -222,7 +225,7 @@ class World {
   async #form(): Promise<void> {
     let problem: unknown = null;
     let isDone = false;
-    this.#cluster.form(this.voters, this.#leaseMs).then(
+    this.#cluster.form(this.voters, this.#leaseMs, this.#featureLevel).then(
       () => {
         isDone = true;
       },

@@ -6,10 +6,11 @@
  *
  *   entries        first index u64 | count u32 | each: type u8 | term u64 | length u32 | body of that length
  *   body           noOp 1: none | command 2: its bytes | configuration 3: a configuration
- *   configuration  voters | outgoing | learners, each: count u16 | members, each: id text | incarnation text; lease ms u64
+ *   configuration  voters | outgoing | learners, each: count u16 | members, each: id text | incarnation text; lease ms u64;
+ *                  from feature level 2 on: feature level u32
  */
 import type { Entry } from "../core/entry.ts";
-import type { Configuration, Member } from "../core/types.ts";
+import { type Configuration, featureLevelOf, type Member } from "../core/types.ts";
 import { ByteReader, type ByteWriter, MalformedBytes } from "./bytes.ts";
 
 const NO_OP = 1;
@@ -39,14 +40,23 @@ export function writeConfiguration(writer: ByteWriter, configuration: Configurat
   writeMembers(writer, configuration.outgoing);
   writeMembers(writer, configuration.learners);
   writer.u64(configuration.leaseMs);
+  if (featureLevelOf(configuration) === 1) return;
+  writer.u32(featureLevelOf(configuration));
 }
 
-export const readConfiguration = (reader: ByteReader): Configuration => ({
-  voters: readMembers(reader),
-  outgoing: readMembers(reader),
-  learners: readMembers(reader),
-  leaseMs: reader.u64(),
-});
+/** The configuration must be the last value in `reader`: the bytes that are left show whether it has a feature level. */
+export function readConfiguration(reader: ByteReader): Configuration {
+  const configuration = {
+    voters: readMembers(reader),
+    outgoing: readMembers(reader),
+    learners: readMembers(reader),
+    leaseMs: reader.u64(),
+  };
+  if (reader.left === 0) return configuration;
+  const featureLevel = reader.u32();
+  if (featureLevel < 2) throw new MalformedBytes("a stored feature level below 2");
+  return { ...configuration, featureLevel };
+}
 
 /** At least one. Throws RangeError where they have a gap. */
 export function writeEntries(writer: ByteWriter, entries: readonly Entry[]): void {

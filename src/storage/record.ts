@@ -14,6 +14,8 @@
  *   entries   10   see entry-record.ts: what the log held from the first one's index on is replaced
  *   seal      11   generation u64: the log goes on in that segment, and nowhere else
  *   formation 12   clusterId text | configuration, see entry-record.ts
+ *   level     13   feature level u32: comes first in a batch that holds a configuration above level 1, so that a version
+ *                  which does not understand that level refuses the folder before it reads the configuration
  *   admitted 128   index u64: belongs to the formation before it, of a node that has joined
  *
  *   text       length u16 | UTF-8
@@ -23,7 +25,7 @@
  * extended; a fact that needs more becomes a new kind.
  */
 import type { Entry } from "../core/entry.ts";
-import type { HardState, LogPosition } from "../core/types.ts";
+import { FEATURE_LEVEL_MAX, featureLevelOf, type HardState, type LogPosition } from "../core/types.ts";
 import type { Formation, Identity, StorageBatch } from "../ports/storage.ts";
 import { ByteReader, type ByteWriter, MalformedBytes } from "./bytes.ts";
 import {
@@ -42,6 +44,7 @@ const EXTENT = 9;
 const ENTRIES = 10;
 const SEAL = 11;
 const FORMATION = 12;
+const FEATURE_LEVEL = 13;
 const FIRST_SKIPPABLE = 128;
 const ADMITTED = 128;
 
@@ -100,6 +103,8 @@ export function checkpointState(facts: Facts): LogState | null {
 
 /** Throws RangeError where a number is not a safe integer, a text is too long, or the entries have a gap. */
 export function writeFacts(writer: ByteWriter, facts: Facts): void {
+  const featureLevel = featureLevelIn(facts);
+  if (featureLevel > 1) writeRecord(writer, FEATURE_LEVEL, featureLevel, (to, level) => to.u32(level));
   if (facts.identity !== null) writeRecord(writer, IDENTITY, facts.identity, writeIdentity);
   if (facts.formation !== null) writeRecord(writer, FORMATION, facts.formation, writeFormation);
   const admittedIndex = facts.formation?.admittedIndex;
@@ -109,6 +114,13 @@ export function writeFacts(writer: ByteWriter, facts: Facts): void {
   if (facts.restartFrom !== null) writeRecord(writer, RESTART, facts.restartFrom, writePosition);
   if (facts.entries.length > 0) writeRecord(writer, ENTRIES, facts.entries, writeEntries);
   if (facts.sealedBy !== null) writeRecord(writer, SEAL, facts.sealedBy, (to, generation) => to.u64(generation));
+}
+
+function featureLevelIn({ formation, entries }: Facts): number {
+  let level = formation === null ? 1 : featureLevelOf(formation.configuration);
+  for (const entry of entries)
+    if (entry.type === "configuration") level = Math.max(level, featureLevelOf(entry.configuration));
+  return level;
 }
 
 export function decodeFacts(bytes: Buffer): DecodedFacts {
@@ -157,6 +169,8 @@ function readSmallFact(kind: number, body: ByteReader, { formation }: Facts): Pa
       return { restartFrom: readPosition(body) };
     case SEAL:
       return { sealedBy: body.u64() };
+    case FEATURE_LEVEL:
+      return body.u32() <= FEATURE_LEVEL_MAX ? {} : null;
     default:
       return null;
   }

@@ -16,10 +16,18 @@
  *   meta      last index u64 | last term u64 | configuration (see entry-record.ts)
  *   trailer   data bytes u64 | meta bytes u32 | crc32 u32 over all before it and the version | version u16 | magic u32
  *             the trailer keeps its form in every version
+ *
+ * The version is the feature level of the configuration plus one, so a node refuses a snapshot that it could not understand.
  */
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import type { Configuration, LogPosition, SnapshotMeta } from "../core/types.ts";
+import {
+  type Configuration,
+  FEATURE_LEVEL_MAX,
+  featureLevelOf,
+  type LogPosition,
+  type SnapshotMeta,
+} from "../core/types.ts";
 import { codeOf } from "../errors.ts";
 import type { File, FileSystem } from "../ports/file-system.ts";
 import type { SnapshotSink, SnapshotStore } from "../ports/snapshots.ts";
@@ -31,7 +39,7 @@ import { logDamaged, needingRoom, onDisk, otherVersion } from "./refusals.ts";
 export const SNAPSHOT_NAME = "snapshot.dat";
 export const UNFINISHED_SNAPSHOT_NAME = `${SNAPSHOT_NAME}.new`;
 const MAGIC = 0x4e535247;
-const VERSION = 2;
+const versionAt = (featureLevel: number): number => featureLevel + 1;
 const TRAILER_BYTES = 22;
 /** From the crc on. */
 const SEAL_BYTES = 10;
@@ -219,8 +227,9 @@ function encodeEnd({ last, configuration, bytes }: SnapshotMeta, dataCrc: number
   const metaBytes = writer.length;
   writer.u64(bytes);
   writer.u32(metaBytes);
-  writer.u32(withVersion(crc32(writer.bytes(), dataCrc), VERSION));
-  writer.u16(VERSION);
+  const version = versionAt(featureLevelOf(configuration));
+  writer.u32(withVersion(crc32(writer.bytes(), dataCrc), version));
+  writer.u16(version);
   writer.u32(MAGIC);
   return writer.bytes();
 }
@@ -276,7 +285,7 @@ async function readChecked(file: File): Promise<Found> {
   if (bytes + metaBytes + TRAILER_BYTES !== fileBytes) throw new MalformedBytes("lengths that do not add up");
   const found = withVersion(await crcOf(file, fileBytes - SEAL_BYTES), version);
   if (found !== crc) throw new MalformedBytes("a wrong checksum");
-  if (version !== VERSION) return { type: "otherVersion", version };
+  if (version < versionAt(1) || version > versionAt(FEATURE_LEVEL_MAX)) return { type: "otherVersion", version };
   const reader = new ByteReader(await readAt(file, bytes, metaBytes));
   const last = readPosition(reader);
   const configuration = readConfiguration(reader);

@@ -24,7 +24,7 @@ import { LeaderWatch } from "./leader-watch.ts";
 import { Membership } from "./membership.ts";
 import type { LifeEnd } from "./node-life.ts";
 import type { NodeEvent, PlainError } from "./node-protocol.ts";
-import { type CheckedOptions, type ClusterOptions, checkOptions, SIZE_DEFAULT } from "./options.ts";
+import { type CheckedOptions, type ClusterOptions, checkOptions, preferencesOf, SIZE_DEFAULT } from "./options.ts";
 import { startNodes } from "./start-up.ts";
 import { Warden } from "./warden.ts";
 import { withinMs } from "./within.ts";
@@ -258,7 +258,7 @@ export class Cluster {
     const folder = join(this.#data.path, nodeId);
     const priority = priorities[nodeId] ?? 0;
     const { stateMachine = null, clusterKeyFile = null } = this.#options;
-    const own = { nodeId, folder, priority, clusterKeyFile, recording };
+    const own = { nodeId, folder, priority, preferences: preferencesOf(this.#options), clusterKeyFile, recording };
     const wanted = { clusterName: name, timing, snapshotEvery, sizes, stateMachine, logLevel, security };
     const options = { ...own, ...wanted, ...hints, faulty: true };
     const servers = async (): Promise<readonly string[]> => (await this.#broker).servers;

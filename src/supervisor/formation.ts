@@ -14,6 +14,7 @@ import {
 import { GraftError } from "../errors.ts";
 import type { Formation } from "../ports/storage.ts";
 import type { OpenedNode } from "./node-protocol.ts";
+import type { CheckedOptions } from "./options.ts";
 
 export interface Roster {
   /** For members whose folder is empty: the cluster's id and its latest configuration. */
@@ -69,10 +70,14 @@ export function strayed({ configuration }: Formation, opened: ReadonlyMap<NodeId
   });
 }
 
-/** All of `nodes` are voters, under the incarnations of their folders. */
-export function newFormation(nodes: ReadonlyMap<NodeId, OpenedNode>, leaseMs: number, clusterId: string): Formation {
+/** All of `nodes` are voters, under the incarnations of their folders. They run the same code, so they start at its feature level. */
+export function newFormation(
+  nodes: ReadonlyMap<NodeId, OpenedNode>,
+  { leaseMs, featureLevel }: Pick<CheckedOptions, "leaseMs" | "featureLevel">,
+  clusterId: string,
+): Formation {
   const voters = [...nodes].map(([id, { incarnation }]) => ({ id, incarnation }));
-  return { clusterId, configuration: configurationOfVoters(voters, leaseMs) };
+  return { clusterId, configuration: configurationOfVoters(voters, leaseMs, featureLevel) };
 }
 
 const ofTwoClusters = (

@@ -4,7 +4,7 @@
  */
 import type { MessagePort } from "node:worker_threads";
 import type { MemberChange } from "../core/event.ts";
-import type { Configuration, LogPosition, Timing } from "../core/types.ts";
+import type { Configuration, LogPosition, Preferences, Timing } from "../core/types.ts";
 import type { Announcement } from "../driver/driver-parts.ts";
 import type { NodeReport } from "../driver/report.ts";
 import type { StateHash } from "../driver/state-hash.ts";
@@ -45,6 +45,7 @@ export interface NodeWorkerData {
   /** The module of its state machine, as a URL; null: the key-value store. */
   readonly stateMachine: string | null;
   readonly priority: number;
+  readonly preferences?: Preferences;
   readonly recording: Recording | null;
   /** Who the node is to NATS; `{node}` in it stands for its id. */
   readonly security: NatsSecurity;

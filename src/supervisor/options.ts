@@ -3,7 +3,14 @@
  * the cluster lives, wherever the process works by then.
  */
 import { resolve } from "node:path";
-import { filledTiming, type Timing, timingProblem, WAIT_MS_MAX } from "../core/types.ts";
+import {
+  FEATURE_LEVEL_MAX,
+  filledTiming,
+  type Preferences,
+  type Timing,
+  timingProblem,
+  WAIT_MS_MAX,
+} from "../core/types.ts";
 import { GraftError } from "../errors.ts";
 import type { NatsAccess, NatsSecurity } from "../ports/nats.ts";
 import type { HintSources } from "../ports/transport.ts";
@@ -36,6 +43,11 @@ export interface ClusterOptions {
    * two heartbeats to be of use. 0: none. Kept for good when the cluster is formed. Default: 60% of the least election timeout.
    */
   readonly leaseMs?: number;
+  /**
+   * The highest feature level that the nodes agree to. Pass 1 while you may still want to go back to version 0.1. The level of a
+   * cluster never decreases. Default: 2, the highest.
+   */
+  readonly featureLevel?: number;
   /** The lead is handed to the node of the highest one that has caught up; whole numbers from 0. Default: 0 for all. */
   readonly priorities?: Readonly<Record<string, number>>;
   /**
@@ -106,6 +118,7 @@ export interface CheckedOptions extends Omit<ClusterOptions, "size" | "nats" | "
   readonly broker: "embedded" | "nats-server";
   readonly fullTiming: Timing;
   readonly leaseMs: number;
+  readonly featureLevel: number;
   readonly priorities: Readonly<Record<string, number>>;
   readonly snapshotEvery: number;
   readonly sizes: NodeSizes;
@@ -163,6 +176,8 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
   must(isWhole(hungAfterMs, HUNG_AFTER_MS_MIN, DURATION_MS_MAX), "hungAfterMs", hungAfterMs, hungAllowed);
   for (const [node, priority] of Object.entries(priorities))
     must(isWhole(priority, 0), `priorities.${node}`, priority, "whole numbers from 0");
+  const { featureLevel = FEATURE_LEVEL_MAX } = options;
+  must(isWhole(featureLevel, 1, FEATURE_LEVEL_MAX), "featureLevel", featureLevel, `1 to ${FEATURE_LEVEL_MAX}`);
   const fullTiming = filledTiming(options.timing);
   checkTiming(fullTiming);
   const { servers, ...security } = accessOf(options.nats ?? []);
@@ -182,9 +197,13 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
     hungAfterMs,
     fullTiming,
     leaseMs: checkLease(options, fullTiming),
+    featureLevel,
     priorities,
   };
 }
+
+/** The cluster-wide settings that a node with these options asks for. */
+export const preferencesOf = ({ featureLevel }: CheckedOptions): Preferences => ({ featureLevel });
 
 function checkLease({ leaseMs }: ClusterOptions, { electionTimeoutMinMs: minMs }: Timing): number {
   if (leaseMs === undefined) return Math.floor(minMs * LEASE_SHARE);

@@ -28,7 +28,7 @@ type Opened = Map<NodeId, OpenedNode>;
 
 /** Resolves once all members run: to those that have come back with an empty folder, and are none until they are admitted anew. */
 export async function startNodes({ nodes, folder, options, servers, tell }: StartParts): Promise<readonly Member[]> {
-  const { name, size, leaseMs } = options;
+  const { name, size } = options;
   const opened = await openAll(nodes.all);
   const roster = rosterOf(folder, opened);
   if (roster !== null) refuseOtherSize(folder, roster, size ?? roster.members.length);
@@ -37,7 +37,7 @@ export async function startNodes({ nodes, folder, options, servers, tell }: Star
   if (roster === null) await refuseSecond(nodes, options);
   tell({ type: "clusterStarted", size: nodes.all.length, name, nats: servers.map(withoutCredentials).join(",") });
   for (const node of roster?.strangers ?? []) tell({ type: "nodeRemoved", node });
-  const formation = roster?.formation ?? newFormation(opened, leaseMs, randomBytes(16).toString("hex"));
+  const formation = roster?.formation ?? newFormation(opened, options, randomBytes(16).toString("hex"));
   await all(nodes.all.filter(({ id }) => opened.get(id)?.formation === null).map((node) => node.form(formation)));
   await all(nodes.all.map((node) => node.start()));
   return strayed(formation, opened);

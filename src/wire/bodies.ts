@@ -62,6 +62,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         verifiedIndex: checkedCount(body.verifiedIndex, "verifiedIndex"),
         matchIndex: checkedCount(body.matchIndex, "matchIndex"),
         priority: checkedCount(body.priority, "priority"),
+        featureLevel: checkedCount(body.status?.featureLevel ?? 0, "featureLevel"),
       };
       return;
     case "timeoutNow":
@@ -149,5 +150,8 @@ function heartbeatAck(wire: Wire<"heartbeatAck">): HeartbeatAck | null {
   const matchIndex = wire?.matchIndex ?? 0;
   const priority = wire?.priority ?? 0;
   if (!isCount(round) || !isCount(verifiedIndex) || !isCount(matchIndex) || !isCount(priority)) return null;
-  return { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
+  const ack: HeartbeatAck = { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
+  const featureLevel = wire?.featureLevel ?? 0;
+  if (!isCount(featureLevel)) return null;
+  return featureLevel === 0 ? ack : { ...ack, status: { featureLevel } };
 }

@@ -10,10 +10,15 @@
  * the fields mean is left to the decoder. Groups (wire types 3 and 4) do not occur in proto3 and are refused. Lists are
  * counted over all parts of a message, since a decoder joins the parts of one that comes in several.
  */
+import { FEATURE_LEVEL_MAX } from "../core/types.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
 import { type Bound, COUNTERS, ENTRIES, ENVELOPE, FIRST_MEMBERS, type Shape } from "./shapes.ts";
 
+/** The version of formation messages, and of frames that need no more than feature level 1. */
 export const PROTOCOL_VERSION = 1;
+
+/** The version of a frame is the feature level that its receiver must understand. */
+export const isKnownVersion = (version: number): boolean => version >= PROTOCOL_VERSION && version <= FEATURE_LEVEL_MAX;
 
 const VARINT = 0;
 const FIXED64 = 1;
@@ -38,7 +43,7 @@ export function signsOf(envelope: Uint8Array): EnvelopeSigns {
   const problem = scan.message(ENVELOPE, envelope.length);
   const { version, hasHead, holdsBytes } = scan;
   return {
-    problem: version === null || version === PROTOCOL_VERSION ? problem : "unknownVersion",
+    problem: version === null || isKnownVersion(version) ? problem : "unknownVersion",
     hasHead,
     holdsBytes,
   };

@@ -18,7 +18,7 @@ import type { AppendEntries, Message } from "../core/message.ts";
 import { type Member, sameMember } from "../core/types.ts";
 import type { Codec, Decoded, DecodeProblem, Frame } from "../ports/codec.ts";
 import { bodyFromWire, putBody } from "./bodies.ts";
-import { PROTOCOL_VERSION, signsOf } from "./bounds.ts";
+import { isKnownVersion, PROTOCOL_VERSION, signsOf } from "./bounds.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { EntryRuns } from "./entries.ts";
 import { envelopeOf, FRAME_BYTES_MAX, frameOf } from "./frame.ts";
@@ -108,9 +108,9 @@ function putMessage(wire: WireEnvelope, message: Message): void {
 function decode(bytes: Uint8Array, { heads, hot }: Decoder): Decoded {
   const head = heads.find(bytes);
   if (head === null) return decodeWhole(bytes, heads);
-  const { clusterId, from, boot } = head;
+  const { version, clusterId, from, boot } = head;
   const message = hot.read(bytes, head.start.length, from);
-  if (message !== null) return { ok: true, frame: { clusterId, boot, from, message } };
+  if (message !== null) return { ok: true, frame: { clusterId, boot, from, message: ofVersion(message, version) } };
   return decodeBehind(head, bytes) ?? decodeWhole(bytes, heads);
 }
 
@@ -121,7 +121,7 @@ function decodeBehind(head: Head, bytes: Uint8Array): Decoded | null {
   if (hasHead) return null;
   if (problem !== null) return refused(problem);
   const wire = wireFrom(rest, holdsBytes);
-  return wire === null ? refused("malformed") : frameFrom(wire, head.clusterId, head.from, head.boot);
+  return wire === null ? refused("malformed") : frameFrom(wire, head);
 }
 
 function decodeWhole(bytes: Uint8Array, heads: KnownHeads): Decoded {
@@ -130,12 +130,19 @@ function decodeWhole(bytes: Uint8Array, heads: KnownHeads): Decoded {
   if (problem !== null) return refused(problem);
   const wire = wireFrom(envelope, holdsBytes);
   if (wire === null) return refused("malformed");
-  if (wire.version !== PROTOCOL_VERSION) return refused("unknownVersion");
+  const version = wire.version ?? 0;
+  if (!isKnownVersion(version)) return refused("unknownVersion");
   const { clusterId, from: id, incarnation, boot } = wire;
   if (!isName(clusterId) || !isName(id) || !isName(incarnation) || !isName(boot)) return refused("malformed");
-  const decoded = frameFrom(wire, clusterId, { id, incarnation }, boot);
+  const decoded = frameFrom(wire, { version, clusterId, from: { id, incarnation }, boot });
   if (decoded.ok) heads.learn(decoded.frame, bytes);
   return decoded;
+}
+
+function ofVersion(message: Message, featureLevel: number): Message {
+  if (featureLevel === PROTOCOL_VERSION) return message;
+  const { from, to, term, body } = message;
+  return { from, to, term, body, featureLevel };
 }
 
 const refused = (problem: DecodeProblem): Decoded => ({ ok: false, problem });
@@ -153,9 +160,10 @@ function wireFrom(fields: Uint8Array, holdsBytes: boolean): WireEnvelope | null 
 }
 
 /** `wire`: what follows the head, or all. */
-function frameFrom(wire: WireEnvelope, clusterId: string, from: Member, boot: string): Decoded {
-  const message = messageFrom(wire, from);
-  if (typeof message === "string") return refused(message);
+function frameFrom(wire: WireEnvelope, { version, clusterId, from, boot }: Omit<Head, "start">): Decoded {
+  const decoded = messageFrom(wire, from);
+  if (typeof decoded === "string") return refused(decoded);
+  const message = decoded === null ? null : ofVersion(decoded, version);
   const answers = message === null ? (wire.presence?.answers ?? "") : "";
   if (answers === "") return { ok: true, frame: { clusterId, boot, from, message } };
   return isName(answers) ? { ok: true, frame: { clusterId, boot, from, message, answers } } : refused("malformed");

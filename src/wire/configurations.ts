@@ -4,19 +4,23 @@
  * Law: one that arrives has a voter, at most 128 members in each list, their ids distinct, and no id that is both a voter and
  * a learner; its ids and incarnations are names.
  */
-import type { Configuration, Member } from "../core/types.ts";
+import { type Configuration, FEATURE_LEVEL_MAX, type Member } from "../core/types.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { checkedName, isName } from "./names.ts";
 import type { WireConfiguration, WireMember } from "./schema.ts";
 import { MEMBERS_MAX } from "./shapes.ts";
 
-export const wireConfiguration = ({ voters, outgoing, learners, leaseMs }: Configuration): WireConfiguration => ({
-  voters: wireMembers(voters),
-  outgoing: wireMembers(outgoing),
-  learners: wireMembers(learners),
-  leaseMs: checkedCount(leaseMs, "leaseMs"),
-});
+export function wireConfiguration(configuration: Configuration): WireConfiguration {
+  const { voters, outgoing, learners, leaseMs, featureLevel } = configuration;
+  return {
+    voters: wireMembers(voters),
+    outgoing: wireMembers(outgoing),
+    learners: wireMembers(learners),
+    leaseMs: checkedCount(leaseMs, "leaseMs"),
+    ...(featureLevel === undefined ? {} : { featureLevel: checkedCount(featureLevel, "featureLevel") }),
+  };
+}
 
 export function wireMembers(members: readonly Member[]): WireMember[] {
   if (members.length > MEMBERS_MAX) throw new RangeError(`${members.length} members: at most ${MEMBERS_MAX}`);
@@ -31,10 +35,13 @@ export function configurationFrom(wire: WireConfiguration | null | undefined): C
   const outgoing = membersFrom(wire?.outgoing);
   const learners = membersFrom(wire?.learners);
   const leaseMs = wire?.leaseMs ?? 0;
-  if (!isCount(leaseMs)) return "outOfRange";
+  const featureLevel = wire?.featureLevel ?? 0;
+  if (!isCount(leaseMs) || !isCount(featureLevel)) return "outOfRange";
+  if (featureLevel > FEATURE_LEVEL_MAX) return "unknownVersion";
   if (voters === null || outgoing === null || learners === null) return "malformed";
   if (voters.length === 0 || learners.some(({ id }) => voters.some((voter) => voter.id === id))) return "malformed";
-  return { voters, outgoing, learners, leaseMs };
+  const configuration = { voters, outgoing, learners, leaseMs };
+  return featureLevel > 1 ? { ...configuration, featureLevel } : configuration;
 }
 
 /** null: one of them has no name, or two have the same. */

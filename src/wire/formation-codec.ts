@@ -49,7 +49,10 @@ const wireOf = (cluster: string, { from, size, leaseMs, body }: FormationWord): 
 
 function wireBody(body: FormationBody): Partial<WireFormationWord> {
   if (body.type === "free") return { free: {} };
-  if (body.type === "joining") return { joining: { changeIndex: checkedCount(body.changeIndex, "changeIndex") } };
+  if (body.type === "joining") {
+    const changeIndex = checkedCount(body.changeIndex, "changeIndex");
+    return { joining: { changeIndex, featureLevel: checkedCount(body.featureLevel ?? 0, "featureLevel") } };
+  }
   const { clusterId: id } = body.type === "proposing" ? body.proposal : body;
   const clusterId = checkedName(id, "clusterId");
   switch (body.type) {
@@ -110,7 +113,9 @@ function bodyFrom(
       return { type: "free" };
     case "joining": {
       const changeIndex = joining?.changeIndex ?? 0;
-      return isCount(changeIndex) ? { type: "joining", changeIndex } : "outOfRange";
+      const featureLevel = joining?.featureLevel ?? 0;
+      if (!isCount(changeIndex) || !isCount(featureLevel)) return "outOfRange";
+      return { type: "joining", changeIndex, ...(featureLevel === 0 ? {} : { featureLevel }) };
     }
     case "bound": {
       const proposer = membersFrom(bound?.proposer ? [bound.proposer] : [])?.[0];

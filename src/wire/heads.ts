@@ -1,6 +1,6 @@
 /**
- * The beginning of an envelope, which its sender never changes while it runs: version, cluster id, id, incarnation and boot
- * (fields 1 to 5), in the order in which protobufjs writes them.
+ * The beginning of an envelope: version, cluster id, id, incarnation and boot (fields 1 to 5), in the order in which protobufjs
+ * writes them. While a sender runs, only the version varies.
  *
  * Law: what is read by its head is what would be read without it. A head is known only once a whole envelope that begins with
  * it has been decoded and checked; and who finds a field of the head again behind it must read the envelope as a whole.
@@ -19,6 +19,7 @@ import { Envelope } from "./schema.ts";
 const HEADS_MAX = 32;
 
 export interface Head {
+  readonly version: number;
   readonly clusterId: string;
   readonly from: Member;
   readonly boot: string;
@@ -26,10 +27,14 @@ export interface Head {
   readonly start: Uint8Array;
 }
 
+const versionOf = ({ message }: Frame): number => message?.featureLevel ?? PROTOCOL_VERSION;
+
 /** @throws TypeError where a name is none */
-export function headOf({ clusterId, from, boot }: Frame): Head {
+export function headOf(frame: Frame): Head {
+  const { clusterId, from, boot } = frame;
+  const version = versionOf(frame);
   const fields = Envelope.encode({
-    version: PROTOCOL_VERSION,
+    version,
     clusterId: checkedName(clusterId, "clusterId"),
     from: checkedName(from.id, "from.id"),
     incarnation: checkedName(from.incarnation, "from.incarnation"),
@@ -37,7 +42,7 @@ export function headOf({ clusterId, from, boot }: Frame): Head {
   }).finish();
   const start = new Uint8Array(TAG_BYTES + fields.length);
   start.set(fields, TAG_BYTES);
-  return { clusterId, from: { id: from.id, incarnation: from.incarnation }, boot, start };
+  return { version, clusterId, from: { id: from.id, incarnation: from.incarnation }, boot, start };
 }
 
 /** Of what leaves: that of the last frame, as a rule. */
@@ -52,7 +57,8 @@ export class OwnHead {
   }
 }
 
-const isOf = ({ clusterId, from, boot }: Head, frame: Frame): boolean =>
+const isOf = ({ version, clusterId, from, boot }: Head, frame: Frame): boolean =>
+  version === versionOf(frame) &&
   clusterId === frame.clusterId &&
   boot === frame.boot &&
   from.id === frame.from.id &&

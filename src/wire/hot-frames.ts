@@ -1,5 +1,5 @@
 /**
- * The four bodies of which there are many, read and written by hand: heartbeats and entries, and the answers to them.
+ * The three most frequent bodies, read and written by hand: heartbeats, entries, and acknowledgements of entries.
  *
  * Law: what is written here is what protobufjs would write, to the byte. What is read here is read as the long way would: only
  * fields in the order in which protobufjs writes them, each at most once, nothing in between or behind, every value in its
@@ -21,7 +21,6 @@ const TERM = 0x38;
 const FIRST = 0x08;
 const SECOND = 0x10;
 const THIRD = 0x18;
-const FOURTH = 0x20;
 const ENTRIES = 0x22;
 const HEIR = 0x1a;
 const CONNECTION = 0x22;
@@ -30,7 +29,6 @@ const COMMAND = 0x1a;
 
 /** Of two bytes, as a varint gives them. */
 const HEARTBEAT = 170;
-const HEARTBEAT_ACK = 178;
 const APPEND_ENTRIES = 258;
 const APPEND_ACK = 266;
 
@@ -100,14 +98,6 @@ export class HotReader {
 
 function bodyFrom(reader: Reader, tag: number, bytes: Uint8Array, term: Term): Body | null {
   switch (tag) {
-    case HEARTBEAT_ACK: {
-      const round = reader.count(FIRST);
-      const verifiedIndex = reader.count(SECOND);
-      const matchIndex = reader.count(THIRD);
-      const priority = reader.count(FOURTH);
-      if (round < 0 || verifiedIndex < 0 || matchIndex < 0 || priority < 0) return null;
-      return { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
-    }
     case APPEND_ACK: {
       const matchIndex = reader.count(FIRST);
       return matchIndex < 0 ? null : { type: "appendAck", matchIndex };
@@ -166,8 +156,8 @@ function entriesFrom(
   return entries;
 }
 
-/** Of a body without its entries: tags with a name and a term, one with a length, four counts, and the names of a heartbeat. */
-const BYTES_MAX = 2 + NAME_BYTES_MAX + 9 + 7 + 4 * 9 + 4 + NAME_BYTES_MAX + CONNECTION_BYTES_MAX;
+/** Of a body without its entries: tags with a name and a term, one with a length, three counts, and the names of a heartbeat. */
+const BYTES_MAX = 2 + NAME_BYTES_MAX + 9 + 7 + 3 * 9 + 4 + NAME_BYTES_MAX + CONNECTION_BYTES_MAX;
 
 /** Writes what follows the head of a frame. */
 export class HotWriter {
@@ -195,16 +185,6 @@ export class HotWriter {
       case "heartbeat":
         this.#heartbeat(body);
         return true;
-      case "heartbeatAck":
-        this.#fields(
-          HEARTBEAT_ACK,
-          0,
-          checkedCount(body.round, "round"),
-          checkedCount(body.verifiedIndex, "verifiedIndex"),
-          checkedCount(body.matchIndex, "matchIndex"),
-          checkedCount(body.priority, "priority"),
-        );
-        return true;
       case "appendAck":
         this.#fields(APPEND_ACK, 0, checkedCount(body.matchIndex, "matchIndex"));
         return true;
@@ -223,13 +203,12 @@ export class HotWriter {
   }
 
   /** A body of counts, and of `moreBytes` that follow. */
-  #fields(tag: number, moreBytes: number, first: number, second = 0, third = 0, fourth = 0): void {
+  #fields(tag: number, moreBytes: number, first: number, second = 0, third = 0): void {
     this.#varint(tag);
-    this.#varint(countBytes(first) + countBytes(second) + countBytes(third) + countBytes(fourth) + moreBytes);
+    this.#varint(countBytes(first) + countBytes(second) + countBytes(third) + moreBytes);
     this.#count(FIRST, first);
     this.#count(SECOND, second);
     this.#count(THIRD, third);
-    this.#count(FOURTH, fourth);
   }
 
   #heartbeat({ round, commitIndex, heir, connection }: Heartbeat): void {

@@ -63,6 +63,7 @@ export const reportOf = (id: string, changes: Partial<NodeReport> = {}): NodeRep
   voters: [],
   outgoing: [],
   learners: [],
+  featureLevel: 2,
   role: "follower",
   term: 1,
   votedFor: null,

@@ -50,7 +50,7 @@ class Three {
     const opened = new Map<NodeId, OpenedNode>();
     for (const { id, life } of lives) opened.set(id, await life.call((api) => api.open(broker.servers)));
     opened.set("n3", { incarnation: n3.identity.incarnation, formation: n3.formation, latest: n3.latest });
-    const formation = newFormation(opened, 0, "f".repeat(32));
+    const formation = newFormation(opened, { leaseMs: 0, featureLevel: 1 }, "f".repeat(32));
     await Promise.all([n3.form(formation), ...lives.map(({ life }) => life.call((api) => api.form(formation)))]);
     const [driver] = await Promise.all([n3.start(), ...lives.map(({ life }) => life.call((api) => api.start()))]);
     onTestFinished(() => driver.close());

@@ -24,6 +24,7 @@ test("a new node reports who it is, and that it knows nobody", async () => {
     voters: [member("n1"), member("n2"), member("n3")],
     outgoing: [],
     learners: [],
+    featureLevel: 1,
     role: "follower",
     term: 0,
     votedFor: null,

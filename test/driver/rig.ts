@@ -7,7 +7,14 @@
 import type { Lease } from "../../src/core/effect.ts";
 import type { Body, Heartbeat, HeartbeatAck, Message } from "../../src/core/message.ts";
 import { initialState, type ServerState } from "../../src/core/state.ts";
-import { configurationOfVoters, type HardState, type Member, type NodeId, type Timing } from "../../src/core/types.ts";
+import {
+  configurationOfVoters,
+  type HardState,
+  type Member,
+  type NodeId,
+  type Preferences,
+  type Timing,
+} from "../../src/core/types.ts";
 import { Driver } from "../../src/driver/driver.ts";
 import type { Announcement, DriverObserver } from "../../src/driver/driver-parts.ts";
 import { Sessions } from "../../src/driver/sessions.ts";
@@ -42,6 +49,10 @@ export interface RigOptions {
   /** Default: no leases. */
   readonly leaseMs?: number;
   readonly clusterId?: string;
+  /** The level that the cluster was formed at. Default 1. */
+  readonly featureLevel?: number;
+  /** Default: none, like a node of version 0.1. */
+  readonly preferences?: Preferences;
 }
 
 const LAST = { index: 0, term: 0 };
@@ -63,7 +74,7 @@ export interface Asked {
   readonly answers: ClientResponse[];
 }
 
-export interface DriverSpec {
+export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferences"> {
   readonly id: NodeId;
   /** n1 to n`size` are the voters. */
   readonly size: number;
@@ -92,6 +103,8 @@ export function makeDriver({
   snapshotEvery = Infinity,
   leaseMs = 0,
   clusterId = "c-id",
+  featureLevel,
+  preferences,
   ...parts
 }: DriverSpec): {
   driver: Driver;
@@ -101,9 +114,20 @@ export function makeDriver({
   const voters = Array.from({ length: size }, (_, i) => member(`n${i + 1}`));
   const { base, entries } = parts.storage.recovered;
   const snapshot = parts.storage.snapshots.latest;
-  const configuration = snapshot?.configuration ?? configurationOfVoters(voters, leaseMs);
+  const configuration = snapshot?.configuration ?? configurationOfVoters(voters, leaseMs, featureLevel);
   const isNew = hardState.term === 0;
-  const state = initialState({ self, configuration, hardState, timing: TIMING, seed, base, snapshot, entries, isNew });
+  const state = initialState({
+    self,
+    configuration,
+    hardState,
+    timing: TIMING,
+    seed,
+    base,
+    snapshot,
+    entries,
+    isNew,
+    ...(preferences && { preferences }),
+  });
   const identity = { clusterName: "c", clusterId, nodeId: id, incarnation: self.incarnation };
   return { driver: new Driver({ state, identity, ...parts, snapshotEvery }), state };
 }
@@ -135,6 +159,7 @@ export class Rig {
     } = options;
     this.storage = new FakeStorage(newDisk(hardState), this.journal);
     const { driver, state } = makeDriver({
+      ...options,
       id: "n1",
       size,
       hardState,

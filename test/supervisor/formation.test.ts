@@ -30,7 +30,7 @@ describe("which cluster the opened nodes are", () => {
   test("none yet where all folders are empty: each node becomes a voter, under the incarnation of its folder", () => {
     const nodes = new Map(ids(3).map((id) => node(id, null)));
     expect(rosterOf("data", nodes)).toBeNull();
-    const { clusterId, configuration } = newFormation(nodes, 300, "new");
+    const { clusterId, configuration } = newFormation(nodes, { leaseMs: 300, featureLevel: 1 }, "new");
     expect({ clusterId, configuration }).toEqual({
       clusterId: "new",
       configuration: { ...formed(3).configuration, leaseMs: 300 },

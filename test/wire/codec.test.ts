@@ -162,19 +162,19 @@ describe("decode", () => {
     }
   });
 
-  test("refuses every version but 1, and one that only looks like 1 in 32 bits", () => {
+  test("refuses every version but 1 and 2, and one that only looks like 1 in 32 bits", () => {
     const rest = head().slice(2);
     const said = bytesField(FIELD.timeoutNow, []);
     expect(problemOf(frameBytes(...varintField(1, 1n), ...rest, ...said))).toBe("accepted");
     expect(problemOf(frameBytes(...rest, ...said))).toBe("unknownVersion");
-    for (const version of [0n, 2n, 128n, 2n ** 31n, 2n ** 32n + 1n, 2n ** 64n - 1n]) {
+    for (const version of [0n, 3n, 128n, 2n ** 31n, 2n ** 32n + 1n, 2n ** 64n - 1n]) {
       expect(problemOf(frameBytes(...varintField(1, version), ...rest, ...said))).toBe("unknownVersion");
     }
   });
 
   test("says unknownVersion of a newer version, whatever else we make of it", () => {
     const tooLong = textField(FIELD.from, "x".repeat(500));
-    expect(problemOf(frameBytes(...varintField(1, 2n), ...tooLong))).toBe("unknownVersion");
+    expect(problemOf(frameBytes(...varintField(1, 3n), ...tooLong))).toBe("unknownVersion");
   });
 
   test("refuses a body that it does not know, and a frame without any", () => {

@@ -953,6 +953,9 @@ export namespace graft {
                 /** HeartbeatAck priority. */
                 priority: number;
 
+                /** HeartbeatAck featureLevel. */
+                featureLevel: number;
+
                 /**
                  * Creates a new HeartbeatAck instance using the specified properties.
                  * @param [properties] Properties to set
@@ -996,6 +999,9 @@ export namespace graft {
 
                     /** HeartbeatAck priority */
                     priority?: (number|null);
+
+                    /** HeartbeatAck featureLevel */
+                    featureLevel?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -1166,6 +1172,9 @@ export namespace graft {
                 /** Configuration leaseMs. */
                 leaseMs: number;
 
+                /** Configuration featureLevel. */
+                featureLevel: number;
+
                 /**
                  * Creates a new Configuration instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1209,6 +1218,9 @@ export namespace graft {
 
                     /** Configuration leaseMs */
                     leaseMs?: (number|null);
+
+                    /** Configuration featureLevel */
+                    featureLevel?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -2147,6 +2159,9 @@ export namespace graft {
                 /** FormationJoining changeIndex. */
                 changeIndex: number;
 
+                /** FormationJoining featureLevel. */
+                featureLevel: number;
+
                 /**
                  * Creates a new FormationJoining instance using the specified properties.
                  * @param [properties] Properties to set
@@ -2181,6 +2196,9 @@ export namespace graft {
 
                     /** FormationJoining changeIndex */
                     changeIndex?: (number|null);
+
+                    /** FormationJoining featureLevel */
+                    featureLevel?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -2339,6 +2339,7 @@ export const graft = $root.graft = (() => {
                  * @property {number|null} [verifiedIndex] HeartbeatAck verifiedIndex
                  * @property {number|null} [matchIndex] HeartbeatAck matchIndex
                  * @property {number|null} [priority] HeartbeatAck priority
+                 * @property {number|null} [featureLevel] HeartbeatAck featureLevel
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -2403,6 +2404,14 @@ export const graft = $root.graft = (() => {
                 HeartbeatAck.prototype.priority = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
+                 * HeartbeatAck featureLevel.
+                 * @member {number} featureLevel
+                 * @memberof graft.raft.v1.HeartbeatAck
+                 * @instance
+                 */
+                HeartbeatAck.prototype.featureLevel = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
                  * Creates a new HeartbeatAck instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.HeartbeatAck
@@ -2442,6 +2451,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.matchIndex);
                     if (message.priority != null && $Object.hasOwnProperty.call(message, "priority") && (typeof message.priority === "object" ? message.priority.low || message.priority.high : message.priority !== 0))
                         writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.priority);
+                    if (message.featureLevel != null && $Object.hasOwnProperty.call(message, "featureLevel") && (typeof message.featureLevel === "object" ? message.featureLevel.low || message.featureLevel.high : message.featureLevel !== 0))
+                        writer.uint32(/* id 5, wireType 0 =*/40).uint64(message.featureLevel);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -2520,6 +2531,15 @@ export const graft = $root.graft = (() => {
                                     message.priority = value;
                                 else
                                     delete message.priority;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.featureLevel = value;
+                                else
+                                    delete message.featureLevel;
                                 continue;
                             }
                         }
@@ -2852,6 +2872,7 @@ export const graft = $root.graft = (() => {
                  * @property {Array.<graft.raft.v1.Member.$Properties>|null} [outgoing] Configuration outgoing
                  * @property {Array.<graft.raft.v1.Member.$Properties>|null} [learners] Configuration learners
                  * @property {number|null} [leaseMs] Configuration leaseMs
+                 * @property {number|null} [featureLevel] Configuration featureLevel
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -2919,6 +2940,14 @@ export const graft = $root.graft = (() => {
                 Configuration.prototype.leaseMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
+                 * Configuration featureLevel.
+                 * @member {number} featureLevel
+                 * @memberof graft.raft.v1.Configuration
+                 * @instance
+                 */
+                Configuration.prototype.featureLevel = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
                  * Creates a new Configuration instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.Configuration
@@ -2961,6 +2990,8 @@ export const graft = $root.graft = (() => {
                             $root.graft.raft.v1.Member.encode(message.learners[i], writer.uint32(/* id 3, wireType 2 =*/26).fork(), _depth + 1).ldelim();
                     if (message.leaseMs != null && $Object.hasOwnProperty.call(message, "leaseMs") && (typeof message.leaseMs === "object" ? message.leaseMs.low || message.leaseMs.high : message.leaseMs !== 0))
                         writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.leaseMs);
+                    if (message.featureLevel != null && $Object.hasOwnProperty.call(message, "featureLevel") && (typeof message.featureLevel === "object" ? message.featureLevel.low || message.featureLevel.high : message.featureLevel !== 0))
+                        writer.uint32(/* id 5, wireType 0 =*/40).uint64(message.featureLevel);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -3036,6 +3067,15 @@ export const graft = $root.graft = (() => {
                                     message.leaseMs = value;
                                 else
                                     delete message.leaseMs;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.featureLevel = value;
+                                else
+                                    delete message.featureLevel;
                                 continue;
                             }
                         }
@@ -5270,6 +5310,7 @@ export const graft = $root.graft = (() => {
                  * Properties of a FormationJoining.
                  * @typedef {Object} graft.raft.v1.FormationJoining.$Properties
                  * @property {number|null} [changeIndex] FormationJoining changeIndex
+                 * @property {number|null} [featureLevel] FormationJoining featureLevel
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -5310,6 +5351,14 @@ export const graft = $root.graft = (() => {
                 FormationJoining.prototype.changeIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
+                 * FormationJoining featureLevel.
+                 * @member {number} featureLevel
+                 * @memberof graft.raft.v1.FormationJoining
+                 * @instance
+                 */
+                FormationJoining.prototype.featureLevel = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
                  * Creates a new FormationJoining instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.FormationJoining
@@ -5343,6 +5392,8 @@ export const graft = $root.graft = (() => {
                         throw $Error("max depth exceeded");
                     if (message.changeIndex != null && $Object.hasOwnProperty.call(message, "changeIndex") && (typeof message.changeIndex === "object" ? message.changeIndex.low || message.changeIndex.high : message.changeIndex !== 0))
                         writer.uint32(/* id 1, wireType 0 =*/8).uint64(message.changeIndex);
+                    if (message.featureLevel != null && $Object.hasOwnProperty.call(message, "featureLevel") && (typeof message.featureLevel === "object" ? message.featureLevel.low || message.featureLevel.high : message.featureLevel !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.featureLevel);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -5394,6 +5445,15 @@ export const graft = $root.graft = (() => {
                                     message.changeIndex = value;
                                 else
                                     delete message.changeIndex;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.featureLevel = value;
+                                else
+                                    delete message.featureLevel;
                                 continue;
                             }
                         }

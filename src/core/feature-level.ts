@@ -1,0 +1,58 @@
+/**
+ * The feature level lets a cluster be upgraded one node at a time.
+ *
+ * An old node skips a command that it does not understand and carries on, so its state would silently diverge. New kinds of
+ * entries are therefore used only after the leader has raised the cluster's level. Every member reports the level that it agrees
+ * to. When all members, learners included, have reported a higher level, the leader appends a configuration with that level.
+ *
+ * Invariant: a node never stores or applies anything from a level that it does not understand, even if an old version is
+ * started again after it has reported a higher level. Two more rules keep this. A leader marks its messages with the level
+ * (`withFeatureLevel`), and an old node drops such messages. The storage marks a data folder in the same write that stores the
+ * new level, and an old node refuses to open such a folder.
+ */
+import { configurationAt } from "./log.ts";
+import type { Body, Message } from "./message.ts";
+import { configurationIn, type Leader, type ServerState } from "./state.ts";
+import { type Configuration, featureLevelOf } from "./types.ts";
+
+/** Returns the configuration that raises the feature level, or null if the members do not all agree to a higher one. */
+export function raiseFeatureLevel(state: ServerState, leader: Leader): Configuration | null {
+  const configuration = configurationIn(state);
+  let featureLevel = state.preferences?.featureLevel ?? 1;
+  if (featureLevel <= featureLevelOf(configuration)) return null;
+  for (const { status } of leader.progress.values()) featureLevel = Math.min(featureLevel, status?.featureLevel ?? 1);
+  return featureLevel > featureLevelOf(configuration) ? { ...configuration, featureLevel } : null;
+}
+
+/** The level whose features this server may use. An uncommitted raise does not count, because another leader may overwrite it. */
+export const enabledFeatureLevel = (state: ServerState): number =>
+  Math.min(featureLevelOf(configurationAt(state.log, state.commitIndex)), featureLevelOf(configurationIn(state)));
+
+/**
+ * Whether `level` will probably be enabled in a moment: the raise is in the log, or no member is known to object. A leader waits
+ * one election timeout for members that have not answered.
+ */
+export function isFeatureLevelImminent(state: ServerState, level: number, nowMs: number): boolean {
+  const { role, preferences, timing } = state;
+  if (featureLevelOf(configurationIn(state)) >= level) return true;
+  if ((preferences?.featureLevel ?? 1) < level) return false;
+  if (role.name !== "leader") return true;
+  const isWaiting = nowMs - role.electedAtMs < timing.electionTimeoutMaxMs;
+  return [...role.progress.values()].every(({ status, answeredRound }) =>
+    answeredRound === 0 ? isWaiting : (status?.featureLevel ?? 1) >= level,
+  );
+}
+
+/**
+ * The messages that carry a leader's log or keep up its leadership. Votes and acknowledgements stay unmarked, so that a node whose
+ * uncommitted raise is about to be overwritten can still answer an old leader.
+ */
+const LEADER_MESSAGES: ReadonlySet<Body["type"]> = new Set(["heartbeat", "appendEntries", "installSnapshot"] as const);
+
+/** Returns `message` as it must be sent: marked with the feature level, if an older node must not receive it. */
+export function withFeatureLevel(state: ServerState, message: Message): Message {
+  const featureLevel = featureLevelOf(configurationIn(state));
+  if (featureLevel === 1 || !LEADER_MESSAGES.has(message.body.type)) return message;
+  const { from, to, term, body } = message;
+  return { from, to, term, body, featureLevel };
+}
