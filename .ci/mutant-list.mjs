@@ -417,4 +417,13 @@ export const MUTANTS = [
       "  role.isLeaderGone = true;\n  state.lastAckAtMs = Number.NEGATIVE_INFINITY;\n",
     ),
   ),
+  mutant(
+    "client-id-from-index",
+    "a client's id follows from a log index, which a restore repeats",
+    edit(
+      "src/driver/intake.ts",
+      "return this.#register(request, respond);",
+      "return this.#askToExecute(request, clientIds.withOffset(respond));",
+    ),
+  ),
 ];

@@ -52,4 +52,5 @@ export const MUTANTS_IN_CHINESE = {
   "torn-write-read": "不核对日志的校验和",
   "name-not-synced": "快照改名之后不同步目录",
   "hint-believed": "得知领导者离开，就当它的租约已经结束",
+  "client-id-from-index": "客户端编号由日志索引推出，而从备份恢复后索引会重复",
 };

@@ -228,6 +228,7 @@ export class OpenNode {
       snapshotEvery,
       ...(sizes.pieceBytes === undefined ? {} : { pieceBytes: sizes.pieceBytes }),
       clock: world.clock,
+      randomHex: () => world.randomHex(),
       log,
       observer,
       recorder: recorderOf(this.#options, world, state),

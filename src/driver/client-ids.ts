@@ -1,36 +1,49 @@
 /**
- * What clients are called by, outside and inside. Law: no cluster takes another's client for one of its own. A client may
- * outlive its cluster and meet the next one of that name on the same NATS; it is told there that its session is gone.
+ * Client ids. Invariant: a session is never taken for another one, even though a client can outlive the log that registered it.
+ * That happens when a cluster is formed anew under the same name, or when its folders are restored from a backup.
  *
- * In the log a client is the index of the entry that registered it, and indexes begin anew with each cluster. To the client
- * that index is told as an id that lies further up, by a number of 48 bits that follows from the cluster's id: so ids of two
- * clusters do not meet but by an accident of one in millions. Log and snapshots hold indexes alone, as they always did, so that
- * nodes with and without this apply the same entries alike.
+ * From feature level 2 on, the leader draws each id at random and writes it into the registration entry. A restored log repeats
+ * its indexes and terms, but not those 52 random bits.
+ *
+ * At feature level 1 a registration entry cannot hold an id, so the log knows a session by the index of that entry. The client is
+ * given the index plus a 48-bit offset that is derived from the cluster id. That tells two clusters apart, but a restore repeats
+ * such ids. They stay valid after the level is raised, and they are all below the random ids.
  */
 import { createHash } from "node:crypto";
-import type { Index } from "../core/types.ts";
 import type { Respond } from "../ports/client-door.ts";
 
+/** The feature level from which ids are random. */
+export const RANDOM_IDS_LEVEL = 2;
+
 const OFFSET_BYTES = 6;
+const RANDOM_HEX_DIGITS = 13;
+/** Random ids are the safe integers from this one on. */
+const FIRST_RANDOM_ID = 16 ** RANDOM_HEX_DIGITS;
 
 export class ClientIds {
   readonly #offset: number;
+  readonly #randomHex: () => string;
 
-  constructor(clusterId: string) {
+  /** `randomHex` returns at least 13 random hexadecimal digits. */
+  constructor(clusterId: string, randomHex: () => string) {
     this.#offset = createHash("sha256").update(clusterId).digest().readUIntBE(0, OFFSET_BYTES);
+    this.#randomHex = randomHex;
   }
 
-  idOf(index: Index): number {
-    return this.#offset + index;
+  /** Draws the id of a new client. The log and the client both use it as it is. */
+  draw(): number {
+    return FIRST_RANDOM_ID + Number.parseInt(this.#randomHex().slice(0, RANDOM_HEX_DIGITS), 16);
   }
 
-  /** null: surely no client of this cluster. */
-  indexOf(clientId: number): Index | null {
+  /** Returns the id under which the log knows this client's session, or null if it cannot be a client of this cluster. */
+  sessionIdOf(clientId: number): number | null {
+    if (clientId >= FIRST_RANDOM_ID) return clientId;
     return clientId > this.#offset ? clientId - this.#offset : null;
   }
 
-  /** For the answer to a client that registers: tells it its id. */
-  telling(respond: Respond): Respond {
-    return (response) => respond(response.type === "ok" ? { ...response, index: this.idOf(response.index) } : response);
+  /** Wraps the response to a registration at feature level 1, so that the entry's index becomes the client's id. */
+  withOffset(respond: Respond): Respond {
+    return (response) =>
+      respond(response.type === "ok" ? { ...response, index: this.#offset + response.index } : response);
   }
 }

@@ -34,6 +34,8 @@ export interface DriverParts {
   readonly pieceBytes?: number;
   readonly transport: Transport;
   readonly clock: Clock & WallClock;
+  /** Returns 16 random bytes in hex. */
+  readonly randomHex: () => string;
   readonly log: Log;
   readonly observer: DriverObserver;
   /** Told of each block of entries that was applied here from its first to its last. Default: nobody is. */

@@ -131,7 +131,7 @@ export class Driver {
       state,
       clock: parts.clock,
       requests: this.#requests,
-      clientIds: new ClientIds(parts.identity.clusterId),
+      clientIds: new ClientIds(parts.identity.clusterId, parts.randomHex),
       host: this.#host,
       room: this.#room,
       snapshots: this.#snapshots,

@@ -5,16 +5,17 @@
  * neither now nor when it was sent before; and no more is taken than the machine can execute while its client still waits.
  */
 import type { Event, Proposal } from "../core/event.ts";
+import { enabledFeatureLevel, isFeatureLevelImminent } from "../core/feature-level.ts";
 import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../core/propose.ts";
 import type { ServerState } from "../core/state.ts";
 import type { ClientRequest, Respond } from "../ports/client-door.ts";
 import type { Clock } from "../ports/clock.ts";
-import type { ClientIds } from "./client-ids.ts";
+import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
 import type { DiskRoom } from "./disk-room.ts";
 import type { MachineHost } from "./machine-host.ts";
 import { ReadTurns } from "./read-turns.ts";
 import { type Command, failure, type RequestDesk, refused, STOPPED } from "./request-desk.ts";
-import { encodeEnvelope, SESSION_EXPIRED } from "./sessions.ts";
+import { encodeEnvelope, encodeRegistration, SESSION_EXPIRED } from "./sessions.ts";
 import type { SnapshotKeeper } from "./snapshot-keeper.ts";
 
 /** Of a command with what the session adds. */
@@ -32,6 +33,8 @@ const NO_SNAPSHOT = "the state machine gives no snapshot, and the log is full: n
 const EXECUTED_WITHIN_MS = 1_000;
 
 const SLOW_MACHINE = "the state machine is behind with what it has to execute: not executed, try again later";
+
+const NOT_READY = "the new leader has not settled the feature level yet: not executed, try again";
 
 const NOTHING: readonly Event[] = [];
 
@@ -73,15 +76,25 @@ export class Intake {
   ask(request: ClientRequest, respond: Respond): void {
     const { clientIds } = this.#parts;
     if (request.type === "read") return this.#askToRead(request, respond);
-    if (request.type === "register") return this.#askToExecute(request, clientIds.telling(respond));
+    if (request.type === "register") return this.#register(request, respond);
     if (request.clientId === 0) return this.#askToExecute(request, respond);
-    const clientId = clientIds.indexOf(request.clientId);
+    const clientId = clientIds.sessionIdOf(request.clientId);
     if (clientId === null) return respond(SESSION_EXPIRED);
     this.#askToExecute({ ...request, clientId }, respond);
   }
 
-  /** Of a client as the log calls it. */
-  #askToExecute(request: Command, respond: Respond): void {
+  /** An id that a restore could repeat is given out only while old or unreachable members keep the feature level at 1. */
+  #register(request: Command, respond: Respond): void {
+    const { state, clock, clientIds, leader } = this.#parts;
+    if (enabledFeatureLevel(state) >= RANDOM_IDS_LEVEL)
+      return this.#askToExecute(request, respond, () => encodeRegistration(clientIds.draw()));
+    if (isFeatureLevelImminent(state, RANDOM_IDS_LEVEL, clock.nowMs()))
+      return respond(failure("NOT_LEADER", NOT_READY, false, leader()));
+    this.#askToExecute(request, clientIds.withOffset(respond));
+  }
+
+  /** `request` names its session as the log does. */
+  #askToExecute(request: Command, respond: Respond, encode: (request: Command) => Uint8Array = encodeEnvelope): void {
     const { requests, host, room, snapshots, clock, leader } = this.#parts;
     if (requests.joins(request, respond)) return;
     const outcome = host.outcomeOf(request);
@@ -92,7 +105,7 @@ export class Intake {
       snapshots.takeOverdue(clock.nowMs());
       return respond(failure("OVERLOADED", NO_SNAPSHOT, false, leader()));
     }
-    const command = encodeEnvelope(request);
+    const command = encode(request);
     if (command.length > COMMAND_BYTES_MAX) {
       const message = `a command of ${command.length} bytes: allowed are ${COMMAND_BYTES_MAX}`;
       return respond(failure("TOO_LARGE", message, false, null));

@@ -5,8 +5,8 @@
  * nodes hold the same sessions; and a session begins by its own entry only, never by being used, for then a late retry of a
  * forgotten client would be executed a second time.
  *
- * The index of the entry that registers a client is the client's id here, unique by nature within the cluster; the client
- * itself is told another (`client-ids.ts`). A client has one command on its way: a higher sequence says that it has, or has
+ * A registration entry holds the client's id. At feature level 1 it holds none, and its index serves as the id
+ * (`client-ids.ts`). A client has one command on its way: a higher sequence says that it has, or has
  * given up, the answers to the lower ones. So one result is kept for each session, and whatever comes below it is refused. Of
  * more than SESSIONS_MAX sessions the one that the log has not named for longest expires; so it does where their results take more
  * than RESULTS_BYTES_MAX.
@@ -16,6 +16,7 @@
  *     register    1
  *     in session  2 | client id u64 | sequence u64 | command
  *     no session  3 | command
+ *     register    4 | client id u64                              from feature level 2 on
  *
  * In a snapshot, before the machine's bytes, the least recently used first:
  *
@@ -34,6 +35,8 @@ export const RESULTS_BYTES_MAX = 64 * 1024 * 1024;
 const REGISTER = 1;
 const IN_SESSION = 2;
 const NO_SESSION = 3;
+const REGISTER_WITH_ID = 4;
+const REGISTER_WITH_ID_BYTES = 9;
 const IN_SESSION_HEADER_BYTES = 17;
 
 const SNAPSHOT_VERSION = 1;
@@ -89,6 +92,14 @@ export function encodeEnvelope(request: Exclude<ClientRequest, { type: "read" }>
   return envelope;
 }
 
+/** The entry that registers a client under `clientId`. Only nodes of feature level 2 or higher understand it. */
+export function encodeRegistration(clientId: number): Uint8Array {
+  const envelope = new Uint8Array(REGISTER_WITH_ID_BYTES);
+  envelope[0] = REGISTER_WITH_ID;
+  writeU64(envelope, clientId, 1);
+  return envelope;
+}
+
 export class Sessions {
   readonly #machine: CheckedMachine;
   /** By client id. */
@@ -113,7 +124,9 @@ export class Sessions {
   /** Executes a committed entry. What the machine throws goes through. */
   apply(envelope: Uint8Array, index: number): ClientResponse {
     const kind = envelope[0];
-    if (kind === REGISTER && envelope.length === 1) return this.#register(index);
+    if (kind === REGISTER && envelope.length === 1) return this.#register(index, index);
+    if (kind === REGISTER_WITH_ID && envelope.length === REGISTER_WITH_ID_BYTES)
+      return this.#register(readU64(envelope, 1), index);
     if (kind === NO_SESSION) return done(index, this.#machine.apply(envelope.subarray(1), index));
     if (kind !== IN_SESSION || envelope.length < IN_SESSION_HEADER_BYTES) return NOT_UNDERSTOOD;
     const clientId = readU64(envelope, 1);
@@ -153,10 +166,11 @@ export class Sessions {
     for (const { result } of sessions.values()) this.#resultsBytes += result.length;
   }
 
-  #register(index: number): ClientResponse {
-    this.#sessions.set(index, { sequence: 0, index, result: NOTHING, usedAt: index });
+  #register(clientId: number, index: number): ClientResponse {
+    if (this.#sessions.has(clientId)) return ID_TAKEN;
+    this.#sessions.set(clientId, { sequence: 0, index, result: NOTHING, usedAt: index });
     this.#expire();
-    return done(index, NOTHING);
+    return done(clientId, NOTHING);
   }
 
   /** The entry that is being executed has named its session last, so that one stays. */
@@ -196,6 +210,15 @@ const NOT_UNDERSTOOD: ClientResponse = {
   type: "error",
   code: "INVALID_REQUEST",
   message: "the entry is of no kind that is known here",
+  mayHaveExecuted: false,
+  leader: null,
+};
+
+/** Two random ids were equal. OVERLOADED makes the client register again, and another id is drawn. */
+const ID_TAKEN: ClientResponse = {
+  type: "error",
+  code: "OVERLOADED",
+  message: "the client id that was drawn is in use: register again",
   mayHaveExecuted: false,
   leader: null,
 };

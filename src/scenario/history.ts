@@ -40,6 +40,7 @@ export interface Operation {
 export class History {
   readonly #operations: (Operation | null)[] = [];
   readonly #open = new Map<number, Operation>();
+  readonly #rollbacks: { readonly fromMs: number; readonly untilMs: number }[] = [];
 
   begin(client: string, key: string, call: Call, startMs: number, isStale = false): number {
     const id = this.#operations.push(null) - 1;
@@ -62,9 +63,19 @@ export class History {
     return this.#open.size;
   }
 
+  /** Records that what the store did in this time was undone. An operation that overlaps the time has an unknown outcome. */
+  rollBack(fromMs: number, untilMs: number): void {
+    this.#rollbacks.push({ fromMs, untilMs });
+  }
+
   /** In the order in which they began. */
   operations(): Operation[] {
-    return this.#operations.flatMap((ended, id) => ended ?? this.#open.get(id) ?? []);
+    const all = this.#operations.flatMap((ended, id) => ended ?? this.#open.get(id) ?? []);
+    return all.map((operation) =>
+      this.#rollbacks.some(({ fromMs, untilMs }) => operation.startMs <= untilMs && operation.endMs >= fromMs)
+        ? { ...operation, endMs: Number.POSITIVE_INFINITY, outcome: { type: "unknown" } }
+        : operation,
+    );
   }
 }
 

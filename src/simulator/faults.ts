@@ -15,6 +15,7 @@ import { memberFaults } from "./faults/members.ts";
 import { networkFaults } from "./faults/network.ts";
 import { plots } from "./faults/plots.ts";
 import { drawWeights, pickWeighted } from "./faults/profiles.ts";
+import { rollbackFaults } from "./faults/rollback.ts";
 import { type FaultOptions, FaultTools, type Repertoire } from "./faults/tools.ts";
 import type { SimulatedNode } from "./node.ts";
 
@@ -50,6 +51,7 @@ export class Faults {
       ...diskFaults(tools),
       ...memberFaults(tools),
       ...plots(tools),
+      ...rollbackFaults(tools),
     };
     this.#weights = drawWeights(options.dice, profile, Object.keys(this.#repertoire));
   }
@@ -99,6 +101,7 @@ export class Faults {
   }
 
   #fire(kind: string): void {
+    if (this.#tools.isExclusiveFaultActive) return;
     const happened = this.#repertoire[kind]?.() ?? null;
     if (happened === null) return;
     this.counts[kind] = (this.counts[kind] ?? 0) + 1;

@@ -19,6 +19,7 @@ import type { Dice } from "../scenario/dice.ts";
 import { type Choose, MemoryFileSystem } from "../storage/memory-file-system.ts";
 import type { DiskState } from "./disk.ts";
 import type { Host } from "./host.ts";
+import type { Judge } from "./judge.ts";
 import { beginLife, type Life, type Setting, worldOf } from "./life.ts";
 import type { SimulatedLink } from "./link.ts";
 
@@ -52,7 +53,9 @@ export class SimulatedNode {
   readonly #snapshotEvery: number;
   files = new MemoryFileSystem();
   readonly #dice: Dice;
-  readonly #around: Surroundings;
+  #around: Surroundings;
+  /** What `runOnCopy` has set aside. */
+  #original: { readonly files: MemoryFileSystem; readonly around: Surroundings } | null = null;
   #lives = 0;
   #life: Life | null = null;
   #identity: Identity | null = null;
@@ -269,6 +272,21 @@ export class SimulatedNode {
     this.files = new MemoryFileSystem();
     this.isDamaged = false;
     this.hasRefused = false;
+  }
+
+  /** Sets the disk aside. Until `discardCopy`, the node runs on a copy of it and reports to `judge`. The node must be down. */
+  runOnCopy(judge: Judge): void {
+    this.#original = { files: this.files, around: this.#around };
+    this.files = this.files.copy();
+    this.#around = { ...this.#around, judge };
+  }
+
+  /** Returns to the disk and the judge that `runOnCopy` set aside. The node must be down. */
+  discardCopy(): void {
+    if (this.#original === null) return;
+    this.files = this.#original.files;
+    this.#around = this.#original.around;
+    this.#original = null;
   }
 
   /** After each event of the process, promises and all. */

@@ -180,12 +180,6 @@ class World {
       },
       scaledBy(timing.electionTimeoutMinMs, scale.pick(isTight ? QUICK_SYNCS : SYNCS)),
     );
-    const cluster = this.#cluster;
-    this.#faults = new Faults(
-      { dice: dice.fork("faults"), loop, cluster, broker, weather, timing, trace },
-      about,
-      plan,
-    );
     const keys = Array.from({ length: 1 + scale.below(4) }, (_, at) => `k${at}`);
     const thinkMs = timing.electionTimeoutMaxMs * scale.scaled(0.15, 3);
     const callTimeoutMs = scale.pick([1_000, 3_000, 8_000]);
@@ -195,6 +189,8 @@ class World {
       const name = `c${at + 1}`;
       return new SimulatedClient({ ...shared, name, dice: dice.fork(name), thinkMs, callTimeoutMs, onBug });
     });
+    const targets = { cluster: this.#cluster, broker, weather, clients: this.#clients, history: this.#history };
+    this.#faults = new Faults({ dice: dice.fork("faults"), loop, timing, trace, ...targets }, about, plan);
     const pauseMs = timing.electionTimeoutMinMs * scale.scaled(0.1, 5);
     this.#reader = new Reader({ loop, dice: dice.fork("reader"), nodes: this.#cluster.nodes, pauseMs });
     // Below the least election timeout; 0: no leases.

@@ -42,6 +42,7 @@ export class SimulatedClient {
   #connection: ClientConnection<KvClient>;
   #count = 0;
   #isEnding = false;
+  #isRestartDue = false;
   /** It has been answered after the end was announced, and asks nothing more. */
   isDone = false;
   /** Seen last, by key: what a compare-and-set may hope for. */
@@ -55,6 +56,11 @@ export class SimulatedClient {
 
   start(): void {
     this.#thenNext();
+  }
+
+  /** Makes the client's next call the first one of a new process, with a new session. */
+  restartSoon(): void {
+    this.#isRestartDue = true;
   }
 
   /** From now on each write must succeed; the first that does is the last. */
@@ -77,7 +83,7 @@ export class SimulatedClient {
   #next(): void {
     if (this.isDone) return;
     const { dice } = this.#options;
-    if (!this.#isEnding && dice.chance(0.01)) this.#forgetSession();
+    if (this.#isRestartDue || (!this.#isEnding && dice.chance(0.01))) this.#forgetSession();
     const key = dice.pick(this.#options.keys);
     if (this.#isEnding) return void this.#last(key);
     const kind = dice.unit();
@@ -90,6 +96,7 @@ export class SimulatedClient {
 
   /** The client's process begins anew, with another session. What it had asked for stays unknown. */
   #forgetSession(): void {
+    this.#isRestartDue = false;
     void this.#connection.close();
     this.#connection = this.#connect();
   }

@@ -10,7 +10,15 @@
  */
 import { basename, dirname } from "node:path";
 import type { File, FileLock, FileSystem } from "../ports/file-system.ts";
-import { changeInode, crashInode, failSyncInode, type Inode, newInode, syncInode } from "./memory-inode.ts";
+import {
+  changeInode,
+  crashInode,
+  failSyncInode,
+  type Inode,
+  newInode,
+  syncedInode,
+  syncInode,
+} from "./memory-inode.ts";
 
 /** A whole number from 0 up to, but not including, `bound`. */
 export type Choose = (bound: number) => number;
@@ -72,6 +80,16 @@ export class MemoryFileSystem implements FileSystem {
     this.#life += 1;
     this.#powered = true;
     this.#locks.clear();
+  }
+
+  /** Returns another disk with the same files, as a reader would see them, all synced. */
+  copy(): MemoryFileSystem {
+    const copy = new MemoryFileSystem();
+    for (const path of this.#folders.keys()) {
+      const names = new Map(this.names(path).map((name) => [name, syncedInode(this.#inode(`${path}/${name}`))]));
+      copy.#folders.set(path, { names, durable: new Map(names), unsynced: [] });
+    }
+    return copy;
   }
 
   /** What `list` would show. */

@@ -30,6 +30,14 @@ export const newInode = (path: string): Inode => ({
   unsynced: [],
 });
 
+/** Returns a durable copy of what a reader of `inode` would see. */
+export const syncedInode = ({ path, visible }: Inode): Inode => ({
+  path,
+  visible: Buffer.from(visible),
+  durable: Buffer.from(visible),
+  unsynced: [],
+});
+
 export function changeInode(inode: Inode, change: Write): void {
   inode.visible = applied(inode.visible, change);
   inode.unsynced.push(change);

@@ -1,12 +1,12 @@
 /** What a client's request goes through: the log here and there, the commit, the machine, and only then the answer. */
 import { describe, expect, test } from "vitest";
-import { ClientIds } from "../../src/driver/client-ids.ts";
 import {
   candidate,
   follower,
   heartbeat,
   heartbeatAck,
   leader,
+  levelOneClientId,
   type Rig,
   readyLeader,
   settledLeader,
@@ -334,7 +334,7 @@ describe("the door for clients", () => {
     ]);
     rig.sync();
     rig.acknowledge("n2", 1, 2);
-    expect(answers).toMatchObject([{ type: "ok", index: new ClientIds("c-id").idOf(2) }]);
+    expect(answers).toMatchObject([{ type: "ok", index: levelOneClientId(2) }]);
     expect(rig.door.journal).toEqual(["open"]);
   });
 
@@ -399,7 +399,7 @@ describe("the door for clients", () => {
     const answers = rig.door.knock({ type: "register" });
     rig.clock.settle();
     rig.sync();
-    expect(answers).toMatchObject([{ type: "ok", index: new ClientIds("c-id").idOf(2) }]);
+    expect(answers).toMatchObject([{ type: "ok", index: levelOneClientId(2) }]);
   });
 });
 

@@ -2,14 +2,13 @@
 import { describe, expect, test } from "vitest";
 import type { Entry } from "../../src/core/entry.ts";
 import type { Message } from "../../src/core/message.ts";
-import { ClientIds } from "../../src/driver/client-ids.ts";
 import { DiskRoom } from "../../src/driver/disk-room.ts";
 import { LeadOffers } from "../../src/driver/lead-offers.ts";
 import { type PersistEffect, Persister } from "../../src/driver/persist.ts";
 import type { ClientRequest, ClientResponse } from "../../src/ports/client-door.ts";
 import { FakeStorage, newDisk } from "./fake-storage.ts";
 import { settled } from "./network-rig.ts";
-import { follower, heartbeatAck, member, type Rig, readyLeader, TIMING, utf8 } from "./rig.ts";
+import { follower, heartbeatAck, levelOneClientId, member, type Rig, readyLeader, TIMING, utf8 } from "./rig.ts";
 
 const OVERLOADED = {
   type: "error",
@@ -107,7 +106,7 @@ describe("a leader whose disk is full", () => {
     const rig = await readyLeader();
     const request: ClientRequest = {
       type: "propose",
-      clientId: new ClientIds("c-id").idOf(9),
+      clientId: levelOneClientId(9),
       sequence: 1,
       command: utf8("a"),
     };

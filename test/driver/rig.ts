@@ -4,6 +4,7 @@
  * Law: nothing happens by itself. A message is heard after `hear` and `settle`, a write is durable after `sync`. The journal
  * keeps what reached disk and link, in order.
  */
+import { createHash } from "node:crypto";
 import type { Lease } from "../../src/core/effect.ts";
 import type { Body, Heartbeat, HeartbeatAck, Message } from "../../src/core/message.ts";
 import { initialState, type ServerState } from "../../src/core/state.ts";
@@ -55,6 +56,10 @@ export interface RigOptions {
   readonly preferences?: Preferences;
 }
 
+/** Repeatable, and never the same twice in one process. */
+let draws = 0;
+const randomHex = (): string => createHash("md5").update(String(draws++)).digest("hex");
+
 const LAST = { index: 0, term: 0 };
 
 export const heartbeat = (round: number, commitIndex = 0): Heartbeat => ({ type: "heartbeat", round, commitIndex });
@@ -66,6 +71,10 @@ export const heartbeatAck = (round: number, matchIndex = 0): HeartbeatAck => ({
   matchIndex,
   priority: 0,
 });
+
+/** The id of the client that entry `index` registers at feature level 1. */
+export const levelOneClientId = (index: number): number =>
+  createHash("sha256").update("c-id").digest().readUIntBE(0, 6) + index;
 
 export const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 
@@ -129,7 +138,7 @@ export function makeDriver({
     ...(preferences && { preferences }),
   });
   const identity = { clusterName: "c", clusterId, nodeId: id, incarnation: self.incarnation };
-  return { driver: new Driver({ state, identity, ...parts, snapshotEvery }), state };
+  return { driver: new Driver({ state, identity, ...parts, snapshotEvery, randomHex }), state };
 }
 
 export class Rig {

@@ -17,7 +17,16 @@ const about = (...kinds: readonly string[]): Profile => ({ kinds, isTight: false
 
 export const PROFILES: Readonly<Record<string, Profile>> = {
   any: about(),
-  crashes: about("kill", "powerLoss", "powerLossOfAll", "close", "strickenAfterWords", "brokenElection", "failingSync"),
+  crashes: about(
+    "kill",
+    "powerLoss",
+    "powerLossOfAll",
+    "close",
+    "strickenAfterWords",
+    "brokenElection",
+    "failingSync",
+    "rollback",
+  ),
   network: about(
     "cutOneWay",
     "cutBothWays",

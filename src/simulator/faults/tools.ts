@@ -5,12 +5,14 @@
 import type { Body, Message } from "../../core/message.ts";
 import { leaseMarginMs, type NodeId, type Timing } from "../../core/types.ts";
 import type { Dice } from "../../scenario/dice.ts";
+import type { History } from "../../scenario/history.ts";
 import type { Broker } from "../broker.ts";
 import type { SimulatedCluster } from "../cluster.ts";
 import type { EventLoop } from "../event-loop.ts";
 import type { SimulatedNode } from "../node.ts";
 import type { Trace } from "../trace.ts";
 import type { Storm, Weather } from "../weather.ts";
+import type { SimulatedClient } from "../workload.ts";
 
 export interface FaultOptions {
   readonly dice: Dice;
@@ -20,6 +22,8 @@ export interface FaultOptions {
   readonly weather: Weather;
   readonly timing: Timing;
   readonly trace: Trace;
+  readonly clients: readonly SimulatedClient[];
+  readonly history: History;
 }
 
 /** Each says what it did; null: there was nothing to do it to. */
@@ -42,10 +46,16 @@ export class FaultTools {
   readonly broker: Broker;
   readonly weather: Weather;
   readonly timing: Timing;
+  readonly clients: readonly SimulatedClient[];
+  readonly history: History;
   isCalm = false;
   #traps: Trap[] = [];
+  /** Ends the fault that runs alone; null if there is none. */
+  #endExclusive: (() => void) | null = null;
 
-  constructor({ dice, loop, cluster, broker, weather, timing }: FaultOptions) {
+  constructor({ dice, loop, cluster, broker, weather, timing, clients, history }: FaultOptions) {
+    this.clients = clients;
+    this.history = history;
     this.dice = dice;
     this.loop = loop;
     this.cluster = cluster;
@@ -56,6 +66,7 @@ export class FaultTools {
 
   /** Nothing that was planned happens any more; what sleeps, is paused or stuck goes on, and the sky is clear. */
   calm(): void {
+    this.#endExclusive?.();
     this.isCalm = true;
     this.#traps = [];
     this.weather.clear();
@@ -65,6 +76,19 @@ export class FaultTools {
       node.disk.stuckUntilMs = 0;
       mendDisk(node);
     }
+  }
+
+  get isExclusiveFaultActive(): boolean {
+    return this.#endExclusive !== null;
+  }
+
+  /** No new fault begins until `end` has been called, which happens after `forMs` or when the calm begins. */
+  runAlone(forMs: number, end: () => void): void {
+    this.#endExclusive = () => {
+      this.#endExclusive = null;
+      end();
+    };
+    this.later(forMs, this.#endExclusive);
   }
 
   /** After `delayMs`, unless it is calm by then. */
