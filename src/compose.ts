@@ -7,7 +7,15 @@
 import { type NatsConnection, type NodeOptions, realWorld, type Sizes, type World } from "./compose-world.ts";
 import { BATCH_BYTES_MAX } from "./core/replication.ts";
 import { initialState, type ServerState } from "./core/state.ts";
-import { type Configuration, configurationOfVoters, type LogPosition, type Member, type Timing } from "./core/types.ts";
+import {
+  type Configuration,
+  configurationOfVoters,
+  featureLevelOf,
+  LEASE_CHANGE_LEVEL,
+  type LogPosition,
+  type Member,
+  type Timing,
+} from "./core/types.ts";
 import { Driver } from "./driver/driver.ts";
 import { duplicateId, supervised } from "./driver/driver-errors.ts";
 import { FlightRecorder } from "./driver/flight-recorder.ts";
@@ -187,7 +195,7 @@ export class OpenNode {
   async start(): Promise<Driver> {
     const { formation } = this;
     if (formation === null) throw new GraftError("INVALID_OPTION", "a node is formed before it is started");
-    refuseShortTimeout(this.#options.timing, formation);
+    refuseShortTimeout(this.#options.timing, this.latest.configuration);
     if (this.#isRemoved) throw nodeRemoved(this.#options);
     const driver = this.#drive(formation);
     this.#driver = driver;
@@ -331,9 +339,13 @@ function nodeRemoved({ nodeId: node, clusterName: cluster, folder }: NodeOptions
   return new GraftError("NODE_REMOVED", message, { node, cluster, folder });
 }
 
-/** A voter must be silent for longer than a lease runs before it helps to elect another leader. */
-function refuseShortTimeout({ electionTimeoutMinMs }: Timing, { configuration: { leaseMs } }: Formation): void {
-  if (electionTimeoutMinMs > leaseMs) return;
+/**
+ * With an election timeout below the lease, every new leader would have to wait for its lease. That is safe, and is allowed where
+ * the cluster can still adopt this node's shorter lease.
+ */
+function refuseShortTimeout({ electionTimeoutMinMs }: Timing, configuration: Configuration): void {
+  const { leaseMs } = configuration;
+  if (electionTimeoutMinMs > leaseMs || featureLevelOf(configuration) >= LEASE_CHANGE_LEVEL) return;
   const allowed = `above ${leaseMs}, the leaseMs that this cluster was formed with`;
   throw invalidOption("timing.electionTimeoutMinMs", electionTimeoutMinMs, allowed);
 }

@@ -37,7 +37,10 @@ export interface RaftNodeOptions {
   /** "worker", the default: a thread of its own. "same": the caller's, as a borrowed connection needs it. */
   readonly thread?: "worker" | "same";
   readonly timing?: Partial<Timing>;
-  /** Of a new cluster, the same for all of its nodes. Default: 60% of the least election timeout. */
+  /**
+   * How long a lease runs, in whole ms; below the least election timeout. All nodes of a new cluster must give the same value. A
+   * running cluster changes to a new value once all its voters run with it. Default: 60% of the least election timeout.
+   */
   readonly leaseMs?: number;
   /**
    * The highest feature level that this node agrees to. The cluster raises its level as soon as all members agree, and version

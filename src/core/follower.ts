@@ -4,6 +4,7 @@
  * Law: a server that takes up a newer term has voted for nobody in it; within a term its vote is never cleared, by nothing,
  * least of all by the leader it hears of (DESIGN 3.2: graft clears it there, and can vote twice).
  */
+import { isReplaying } from "./apply-lag.ts";
 import type { Cause } from "./effect.ts";
 import { broken } from "./invariants.ts";
 import { raiseLastAck } from "./lease.ts";
@@ -19,7 +20,9 @@ const mayCampaign = (state: ServerState): boolean => state.connected && maySeekL
 export function drawElectionDeadlineMs(turn: Turn): number {
   const { timing, random } = turn.state;
   if (!mayCampaign(turn.state)) return Number.POSITIVE_INFINITY;
-  return turn.nowMs + nextBetween(random, timing.electionTimeoutMinMs, timing.electionTimeoutMaxMs);
+  // A server that is still replaying its log lets all the others time out first.
+  const delayMs = isReplaying(turn.state) ? timing.electionTimeoutMaxMs - timing.electionTimeoutMinMs : 0;
+  return turn.nowMs + delayMs + nextBetween(random, timing.electionTimeoutMinMs, timing.electionTimeoutMaxMs);
 }
 
 /** When a leader whose heartbeat is heard now is looked for, unless the next is heard: half an interval late. Only NATS can be asked. */

@@ -7,7 +7,7 @@
  */
 import { entryBytes } from "./entry.ts";
 import { becomeFollower } from "./follower.ts";
-import { leaseFromMs, renewLease } from "./lease.ts";
+import { heartbeatIntervalMs, leaseFromMs, renewLease } from "./lease.ts";
 import { lastPosition, slice } from "./log.ts";
 import { followMembership } from "./membership.ts";
 import type { HeartbeatAck, Message } from "./message.ts";
@@ -64,7 +64,7 @@ export function sendHeartbeat(turn: Turn, leader: Leader): void {
   leader.rounds.push({ round: leader.round, sentAtMs: nowMs, lastIndex: lastPosition(state.log).index });
   while (leader.rounds.length > 1 && nowMs - (leader.rounds[0]?.sentAtMs ?? 0) > state.timing.electionTimeoutMaxMs)
     leader.rounds.shift();
-  leader.heartbeatAtMs = nowMs + state.timing.heartbeatMs;
+  leader.heartbeatAtMs = nowMs + heartbeatIntervalMs(state);
   readsRideOn(leader);
   renewLease(state, leader);
   const heir = heirOf(state, leader, nowMs);

@@ -10,7 +10,7 @@
  */
 import { configurationIn, type Leader, quorumProgress, type ServerState } from "./state.ts";
 import type { Turn } from "./turn.ts";
-import { leaseMarginMs } from "./types.ts";
+import { awaitedLeaseMs, heldLeaseMs, leaseMarginMs } from "./types.ts";
 
 /** This server tells a leader, in whatever way, that it follows it; or it leads, and follows itself. */
 export function raiseLastAck(state: ServerState, nowMs: number): void {
@@ -24,17 +24,27 @@ export function startsNow(state: ServerState, nowMs: number): void {
 
 /** Whether a vote given now comes while a lease may run that this server has helped to. */
 export const isEarly = (state: ServerState, nowMs: number): boolean =>
-  nowMs < state.lastAckAtMs + configurationIn(state).leaseMs;
+  nowMs < state.lastAckAtMs + awaitedLeaseMs(configurationIn(state));
 
 /** From when on a leader elected now may hold a lease. */
 export function leaseFromMs(state: ServerState, withEarlyVote: boolean, nowMs: number): number {
-  const { leaseMs } = configurationIn(state);
+  const leaseMs = awaitedLeaseMs(configurationIn(state));
   return withEarlyVote ? nowMs + leaseMs + leaseMarginMs(leaseMs) : nowMs;
+}
+
+/** Timers are no finer than this. */
+const RENEWAL_MS_MIN = 1;
+
+/** The time between two heartbeats. They renew the lease, so three of them fit into one lease, whatever `heartbeatMs` says. */
+export function heartbeatIntervalMs(state: ServerState): number {
+  const { heartbeatMs } = state.timing;
+  const leaseMs = heldLeaseMs(configurationIn(state));
+  return leaseMs === 0 ? heartbeatMs : Math.min(heartbeatMs, Math.max(leaseMs / 3, RENEWAL_MS_MIN));
 }
 
 /** More has been acknowledged: the lease runs longer. */
 export function renewLease(state: ServerState, leader: Leader): void {
-  const { leaseMs } = configurationIn(state);
+  const leaseMs = heldLeaseMs(configurationIn(state));
   const round = quorumProgress(state, leader, leader.round, ({ answeredRound }) => answeredRound);
   const sentAtMs = leader.rounds.findLast((sent) => sent.round === round)?.sentAtMs;
   if (leaseMs === 0 || sentAtMs === undefined) return;

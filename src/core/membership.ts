@@ -8,10 +8,12 @@
  * A leader that is not in the new configuration steps down when that is committed.
  */
 
+import { canServe } from "./apply-lag.ts";
 import type { Refusal } from "./effect.ts";
 import { type Entry, entryBytes } from "./entry.ts";
 import type { MemberChange } from "./event.ts";
 import { raiseFeatureLevel } from "./feature-level.ts";
+import { changeLease } from "./lease-change.ts";
 import { configurationAt, configurationIndex, lastPosition } from "./log.ts";
 import { newProgress } from "./progress.ts";
 import { allMembers } from "./quorum.ts";
@@ -130,7 +132,8 @@ export function followMembership(turn: Turn, leader: Leader): void {
     return;
   }
   if (!configuration.voters.some((voter) => sameMember(voter, state.self))) return layDownLead(turn, leader, "removed");
-  const settings = leader.transfer === null ? raiseFeatureLevel(state, leader) : null;
+  if (leader.transfer !== null) return;
+  const settings = raiseFeatureLevel(state, leader) ?? changeLease(state, leader, turn.nowMs);
   if (settings === null) promote(turn, leader, configuration);
   else enter(turn, leader, settings);
 }
@@ -145,12 +148,15 @@ export function followMembership(turn: Turn, leader: Leader): void {
  */
 function promote(turn: Turn, leader: Leader, configuration: Configuration): void {
   const { voters, learners } = configuration;
-  const { log } = turn.state;
+  const { log, preferences } = turn.state;
   const held = leader.rounds[0]?.lastIndex ?? lastPosition(log).index;
   const ready = learners.find((learner) => {
     const progress = progressOf(leader, learner);
-    return progress?.mode === "stream" && progress.matchIndex >= Math.max(held, configurationIndex(log));
+    if (progress === undefined || !canServe(progress)) return false;
+    // Only the answer to a heartbeat says whether the learner has applied what it has stored.
+    if (preferences !== undefined && progress.answeredRound === 0) return false;
+    return progress.mode === "stream" && progress.matchIndex >= Math.max(held, configurationIndex(log));
   });
-  if (ready === undefined || leader.transfer !== null) return;
+  if (ready === undefined) return;
   enter(turn, leader, towards(configuration, [...voters, ready], without(learners, ready.id)));
 }

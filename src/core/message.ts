@@ -77,7 +77,11 @@ export interface HeartbeatAck {
 }
 
 /** What a follower reports about itself with each heartbeat acknowledgement. */
-export interface MemberStatus extends Preferences {}
+export interface MemberStatus extends Preferences {
+  readonly appliedIndex: Index;
+  /** Its state machine is so far behind that it could not serve clients soon (`apply-lag.ts`). */
+  readonly isReplaying: boolean;
+}
 
 /** Figure 2, AppendEntries RPC. `entries` follow `prev` without a gap. */
 export interface AppendEntries {

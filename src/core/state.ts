@@ -3,6 +3,7 @@
  * protect; what all roles share is few. The state is mutable (measured to be cheaper than a copy a step) and made of plain values,
  * Maps and Sets, so `structuredClone` copies it and two copies can be compared.
  */
+import type { ApplyLag } from "./apply-lag.ts";
 import type { Lease, RoleName, Standing } from "./effect.ts";
 import type { Entry } from "./entry.ts";
 import { configurationIndex, configurationOf, type Log, recoveredLog } from "./log.ts";
@@ -102,6 +103,8 @@ export interface Leader {
   /** Before this, another leader's lease may run. */
   readonly leaseFromMs: number;
   lease: Lease | null;
+  /** While the lease duration is being changed: the time by which every lease of the old duration has ended. */
+  oldLeasesEndAtMs?: number;
   /** Not before this is the lead offered to a server of higher priority. */
   offerAtMs: number;
   /** When the next entries are due to a learner that is held to its pace; Infinity: none is. */
@@ -160,6 +163,8 @@ export interface ServerState {
   /** Handed to the state machine, and applied by it: applied <= handed <= min(commitIndex, durableIndex). */
   handedIndex: Index;
   appliedIndex: Index;
+  /** Absent until the first heartbeat. */
+  applyLag?: ApplyLag;
   role: Role;
   connected: boolean;
   /** NATS' name for this server's connection; "": there is none, and NATS cannot be asked whether others are there. */

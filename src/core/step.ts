@@ -24,6 +24,7 @@
  * oblige the caller to is written above `Effect`.
  */
 import { followCommit, hearAppendEntries } from "./append.ts";
+import { measureApplyLag } from "./apply-lag.ts";
 import { campaign, countOwnVote, countPreVote, countVote, seekerWakes } from "./candidate.ts";
 import type { Cause, Effect } from "./effect.ts";
 import type { Event } from "./event.ts";
@@ -274,5 +275,9 @@ function hearHeartbeat(turn: Turn, message: Message, { round, commitIndex, heir,
   const { verifiedIndex, priority, preferences } = state;
   const matchIndex = Math.min(verifiedIndex, state.log.durableIndex);
   const ack: HeartbeatAck = { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
-  reply(turn, message.from.id, preferences === undefined ? ack : { ...ack, status: preferences });
+  if (preferences === undefined) return reply(turn, message.from.id, ack);
+  const { isReplaying } = measureApplyLag(state, commitIndex, turn.nowMs);
+  const { featureLevel, leaseMs } = preferences;
+  const status = { featureLevel, leaseMs, appliedIndex: state.appliedIndex, isReplaying };
+  reply(turn, message.from.id, { ...ack, status });
 }

@@ -2,6 +2,7 @@
  * Who follows a leader that is gone, so that those who learn of it together do not ask for votes together. Law: it is an order of
  * politeness; nothing is granted because of it. The leader names the first, its heir, in each heartbeat; the others follow by id.
  */
+import { canServe } from "./apply-lag.ts";
 import type { Progress } from "./progress.ts";
 import { configurationIn, type Follower, type Leader, progressOf, type ServerState } from "./state.ts";
 import type { Index, NodeId } from "./types.ts";
@@ -26,13 +27,14 @@ export function heirOf(state: ServerState, leader: Leader, nowMs: number): NodeI
 }
 
 /**
- * First, who has all that is committed, and need not be caught up; then, who was heard of last: others may be down. Just after
+ * First, who is not replaying its log; then, who has all that is committed, and need not be caught up; then, who was heard of last: others may be down. Just after
  * an election nobody has answered yet, and those who voted for this leader are up: they are streamed to from the beginning.
  */
 function isReadier(one: Progress, other: Progress, commitIndex: Index): boolean {
   const isInStep = ({ matchIndex }: Progress): number => (matchIndex >= commitIndex ? 1 : 0);
   const isStreamedTo = ({ mode }: Progress): number => (mode === "stream" ? 1 : 0);
   const lead =
+    Number(canServe(one)) - Number(canServe(other)) ||
     isInStep(one) - isInStep(other) ||
     one.answeredMs - other.answeredMs ||
     isStreamedTo(one) - isStreamedTo(other) ||

@@ -2,6 +2,7 @@
  * Handing over the lead (thesis 3.10). Law: the heir is told to campaign only once it has the whole log, and no command is
  * taken meanwhile, so the log stands still; the lead is kept until somebody wins it, or the wish is given up.
  */
+import { canServe } from "./apply-lag.ts";
 import type { Cause } from "./effect.ts";
 import { becomeFollower } from "./follower.ts";
 import { lastPosition } from "./log.ts";
@@ -41,7 +42,7 @@ export function offerLead(turn: Turn, leader: Leader): void {
   for (const voter of configurationIn(state).voters) {
     const progress = progressOf(leader, voter);
     if (progress === undefined || progress.priority <= (heir ?? state).priority) continue;
-    if (keepsUp(turn, leader, progress)) heir = progress;
+    if (keepsUp(turn, leader, progress) && canServe(progress)) heir = progress;
   }
   if (heir === null) return;
   leader.transfer = handOver(state, heir.member.id, nowMs);

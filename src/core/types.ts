@@ -32,8 +32,10 @@ export interface Configuration {
   readonly outgoing: readonly Member[];
   /** Receive the log and count for nothing (thesis 4.2.1). */
   readonly learners: readonly Member[];
-  /** How long a lease runs, less the margin; whole ms. 0: there are none. The same in all configurations of a cluster. */
+  /** How long a lease runs, less the margin; whole ms. 0: there are none. */
   readonly leaseMs: number;
+  /** Present while `leaseMs` is being changed to this value (`lease-change.ts`). Needs feature level 2. */
+  readonly nextLeaseMs?: number;
   /** The feature level of the cluster (`feature-level.ts`). It never decreases. Absent means level 1. */
   readonly featureLevel?: number;
 }
@@ -45,12 +47,17 @@ export interface Configuration {
  */
 export const FEATURE_LEVEL_MAX = 2;
 
+/** The feature level from which the lease duration can be changed. */
+export const LEASE_CHANGE_LEVEL = 2;
+
 export const featureLevelOf = (configuration: Configuration): number => configuration.featureLevel ?? 1;
 
 /** The cluster-wide settings that one server asks for. The leader changes a setting when the members agree. */
 export interface Preferences {
   /** The highest feature level that the server agrees to, from 1 to FEATURE_LEVEL_MAX. */
   readonly featureLevel: number;
+  /** The lease duration that the server would like the cluster to have. */
+  readonly leaseMs: number;
 }
 
 /** A configuration with these voters and nobody else. */
@@ -133,6 +140,14 @@ export function timingProblem(timing: Timing): TimingProblem | null {
 
 /** By how much a clock may run faster or slower than true time: fifty times what common quartz does. */
 export const DRIFT_MAX = 0.01;
+
+/** The duration that the holder of a lease counts on: the smaller one while it is being changed. */
+export const heldLeaseMs = ({ leaseMs, nextLeaseMs = leaseMs }: Configuration): number =>
+  Math.min(leaseMs, nextLeaseMs);
+
+/** The duration that voters and successors wait for: the larger one while it is being changed. */
+export const awaitedLeaseMs = ({ leaseMs, nextLeaseMs = leaseMs }: Configuration): number =>
+  Math.max(leaseMs, nextLeaseMs);
 
 /** What both sides of a lease keep off: a holder whose clock is slow ends before a voter whose clock is fast (DESIGN 4). */
 export const leaseMarginMs = (leaseMs: number): number => 2 * DRIFT_MAX * leaseMs;

@@ -18,7 +18,7 @@ import type { Message } from "../core/message.ts";
 import { configurationIn, standing } from "../core/state.ts";
 import { step } from "../core/step.ts";
 import { isGivenAway } from "../core/transfer.ts";
-import { type Configuration, type Index, leaseMarginMs, type Member, type NodeId } from "../core/types.ts";
+import { type Configuration, heldLeaseMs, type Index, leaseMarginMs, type Member, type NodeId } from "../core/types.ts";
 import type { GraftError } from "../errors.ts";
 import type { ClientRequest, Respond } from "../ports/client-door.ts";
 import type { MembersReport } from "../ports/members.ts";
@@ -206,9 +206,9 @@ export class Driver {
   /** How the members do. @throws GraftError NOT_LEADER */
   membersReport(): MembersReport {
     const { state, identity, clock } = this.#parts;
-    const members = this.#stopping === null ? reportOfMembers(state, clock.nowMs()) : null;
-    if (members === null) throw notLeader(identity.nodeId);
-    return { cluster: identity.clusterName, term: state.term, members };
+    const report = this.#stopping === null ? reportOfMembers(state, identity.clusterName, clock.nowMs()) : null;
+    if (report === null) throw notLeader(identity.nodeId);
+    return report;
   }
 
   /** Who the members are, as is committed; and the index of the entry that made them so. */
@@ -306,7 +306,7 @@ export class Driver {
   }
 
   #hasSlept(nowMs: number): boolean {
-    return this.#sleep.hasSlept(nowMs, leaseMarginMs(configurationIn(this.#parts.state).leaseMs));
+    return this.#sleep.hasSlept(nowMs, leaseMarginMs(heldLeaseMs(configurationIn(this.#parts.state))));
   }
 
   /**

@@ -1,29 +1,44 @@
 /** How the members do, as their leader sees it. Law: it reads the core's state, and changes nothing. */
+import { isReplaying } from "../core/apply-lag.ts";
+import { enabledFeatureLevel } from "../core/feature-level.ts";
 import { lastPosition } from "../core/log.ts";
 import { allMembers, isVoter } from "../core/quorum.ts";
 import { configurationIn, type Leader, type ServerState } from "../core/state.ts";
 import type { Member } from "../core/types.ts";
-import type { MemberReport } from "../ports/members.ts";
+import type { MemberReport, MembersReport } from "../ports/members.ts";
 
 export type { MemberReport, MembersReport, MembersRequest } from "../ports/members.ts";
 
-/** By id. null: this node does not lead. */
-export function reportOfMembers(state: ServerState, nowMs: number): readonly MemberReport[] | null {
-  const { role } = state;
+/** Returns null if this node is not the leader. */
+export function reportOfMembers(state: ServerState, cluster: string, nowMs: number): MembersReport | null {
+  const { role, term } = state;
   if (role.name !== "leader") return null;
-  return allMembers(configurationIn(state))
-    .map((member) => reportOf(state, role, member, nowMs))
+  const configuration = configurationIn(state);
+  const members = allMembers(configuration)
+    .map((member) => (member.id === state.self.id ? reportOfLeader(state) : reportOf(state, role, member, nowMs)))
     .sort((a, b) => (a.id < b.id ? -1 : 1));
+  return { cluster, term, featureLevel: enabledFeatureLevel(state), leaseMs: configuration.leaseMs, members };
+}
+
+function reportOfLeader(state: ServerState): MemberReport {
+  const { self, appliedIndex, commitIndex, preferences } = state;
+  const replaying = isReplaying(state);
+  const behind = replaying ? commitIndex - appliedIndex : 0;
+  const featureLevel = preferences?.featureLevel ?? 1;
+  return { id: self.id, role: "leader", silentMs: 0, behind, replaying, appliedIndex, featureLevel };
 }
 
 function reportOf(state: ServerState, leader: Leader, member: Member, nowMs: number): MemberReport {
   const { id } = member;
-  if (id === state.self.id) return { id, role: "leader", silentMs: 0, behind: 0 };
-  const { answeredMs = nowMs, matchIndex = 0 } = leader.progress.get(id) ?? {};
+  const { answeredMs = nowMs, answeredRound = 0, matchIndex = 0, status } = leader.progress.get(id) ?? {};
+  const reachedIndex = status?.isReplaying === true ? Math.min(matchIndex, status.appliedIndex) : matchIndex;
   return {
     id,
     role: isVoter(configurationIn(state), member) ? "follower" : "learner",
     silentMs: Math.round(nowMs - answeredMs),
-    behind: matchIndex === 0 ? null : lastPosition(state.log).index - matchIndex,
+    behind: matchIndex === 0 ? null : lastPosition(state.log).index - reachedIndex,
+    replaying: status?.isReplaying === true,
+    ...(status === undefined ? {} : { appliedIndex: status.appliedIndex }),
+    ...(answeredRound === 0 ? {} : { featureLevel: status?.featureLevel ?? 1 }),
   };
 }

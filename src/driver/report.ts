@@ -19,6 +19,8 @@ export interface NodeReport {
   readonly learners: readonly Member[];
   /** The feature level of the cluster, as far as this node knows it to be committed. */
   readonly featureLevel: number;
+  /** The lease duration of the cluster. While it is being changed, this is the old one. */
+  readonly leaseMs: number;
   readonly role: RoleName;
   readonly term: Term;
   readonly votedFor: Member | null;
@@ -88,6 +90,7 @@ export class NodeTally {
       outgoing: configurationIn(state).outgoing,
       learners: configurationIn(state).learners,
       featureLevel: enabledFeatureLevel(state),
+      leaseMs: configurationIn(state).leaseMs,
       role,
       term,
       votedFor,

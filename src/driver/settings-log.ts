@@ -23,6 +23,8 @@ export class SettingsLog {
     this.#configuration = now;
     if (featureLevelOf(now) > featureLevelOf(before))
       this.#log.info({ featureLevel: now.featureLevel }, "the cluster's feature level was raised");
+    if (now.leaseMs !== before.leaseMs)
+      this.#log.info({ from: before.leaseMs, to: now.leaseMs }, "the cluster's leaseMs was changed");
   }
 
   /** Whether a node that understands `featureLevel` may join. Logs the node's id if it may not. */

@@ -10,13 +10,25 @@ export interface MemberReport {
   readonly role: "leader" | "follower" | "learner";
   /** Since it last answered the leader, or since that began to lead. 0 of the leader itself. */
   readonly silentMs: number;
-  /** Entries of the leader's log that it has not confirmed; null: it has not answered this leader yet. */
+  /**
+   * Entries of the leader's log that it has not stored or, while it is `replaying`, not applied. null: it has not answered this
+   * leader yet.
+   */
   readonly behind: number | null;
+  /** Its state machine is so far behind that it could not serve clients soon. Absent if a leader of version 0.1 answers. */
+  readonly replaying?: boolean;
+  /** The last entry that it has applied. Absent if it has not answered this leader yet, or runs version 0.1. */
+  readonly appliedIndex?: number;
+  /** The highest feature level that it agrees to. Absent if it has not answered this leader yet. */
+  readonly featureLevel?: number;
 }
 
 export interface MembersReport {
   readonly cluster: string;
   readonly term: Term;
+  /** The feature level and the lease duration of the cluster. Absent if a leader of version 0.1 answers. */
+  readonly featureLevel?: number;
+  readonly leaseMs?: number;
   /** By id. */
   readonly members: readonly MemberReport[];
 }

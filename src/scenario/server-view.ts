@@ -43,8 +43,9 @@ export function entryText(entry: Entry): string {
   const at = `${entry.index}:t${entry.term}`;
   if (entry.type === "command") return `${at} command ${crc32(entry.command).toString(16)}/${entry.command.length}`;
   if (entry.type === "noOp") return `${at} no-op`;
-  const { voters, outgoing, learners, leaseMs } = entry.configuration;
+  const { voters, outgoing, learners, leaseMs, nextLeaseMs } = entry.configuration;
   const names = (members: typeof voters): string =>
     members.map(({ id, incarnation }) => `${id}~${incarnation.slice(0, 4)}`).join(",");
-  return `${at} members ${names(voters)}/${names(outgoing)}/${names(learners)} lease ${leaseMs} ms`;
+  const lease = nextLeaseMs === undefined ? `lease ${leaseMs} ms` : `lease ${leaseMs} to ${nextLeaseMs} ms`;
+  return `${at} members ${names(voters)}/${names(outgoing)}/${names(learners)} ${lease}`;
 }

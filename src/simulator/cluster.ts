@@ -59,6 +59,7 @@ export class SimulatedCluster {
 
   /** The first `voters` of the nodes become the cluster; the rest wait to be asked in. The nodes raise a lower `featureLevel`. */
   async form(voters: number, leaseMs: number, featureLevel = FEATURE_LEVEL_MAX): Promise<void> {
+    this.preferLease(leaseMs);
     const first = this.nodes.slice(0, voters);
     const opened = await Promise.all(first.map((node) => node.open()));
     const members = opened.map(({ identity: { nodeId, incarnation } }) => ({ id: nodeId, incarnation }));
@@ -73,8 +74,14 @@ export class SimulatedCluster {
 
   /** All start at once, and agree on being a cluster of `size`; who is started later asks the same. */
   formThemselves(size: number, leaseMs: number): void {
+    this.preferLease(leaseMs);
     this.#selfFormed = { size, leaseMs };
     for (const node of this.nodes) this.start(node);
+  }
+
+  /** Makes all nodes ask for this lease duration. */
+  preferLease(leaseMs: number): void {
+    for (const node of this.nodes) node.preferLease(leaseMs);
   }
 
   #formed(node: SimulatedNode, formation: Formation): void {

@@ -7,7 +7,7 @@
 import { type OpenNode, openNode } from "../compose.ts";
 import type { Message } from "../core/message.ts";
 import type { ServerState } from "../core/state.ts";
-import { FEATURE_LEVEL_MAX } from "../core/types.ts";
+import { FEATURE_LEVEL_MAX, type Preferences } from "../core/types.ts";
 import type { Driver } from "../driver/driver.ts";
 import type { Announcement } from "../driver/driver-parts.ts";
 import { isGraftError } from "../errors.ts";
@@ -56,6 +56,7 @@ export class SimulatedNode {
   #around: Surroundings;
   /** What `runOnCopy` has set aside. */
   #original: { readonly files: MemoryFileSystem; readonly around: Surroundings } | null = null;
+  #preferences: Preferences = { featureLevel: FEATURE_LEVEL_MAX, leaseMs: 0 };
   #lives = 0;
   #life: Life | null = null;
   #identity: Identity | null = null;
@@ -124,6 +125,12 @@ export class SimulatedNode {
     return this.#life?.link ?? null;
   }
 
+  /** Sets the lease duration that the node asks for. A running node takes it at once, which spares a rolling restart. */
+  preferLease(leaseMs: number): void {
+    this.#preferences = { ...this.#preferences, leaseMs };
+    if (this.state !== null) this.state.preferences = this.#preferences;
+  }
+
   /** Opens the folder and the connection, and resolves once that is done. Rejects where the folder is refused. */
   async open(): Promise<OpenNode> {
     this.#lives += 1;
@@ -145,7 +152,7 @@ export class SimulatedNode {
         timing,
         snapshotEvery: this.#snapshotEvery,
         priority: this.priority,
-        preferences: { featureLevel: FEATURE_LEVEL_MAX },
+        preferences: this.#preferences,
         sizes,
         log: QUIET,
         observer: {

@@ -7,7 +7,7 @@
  *   entries        first index u64 | count u32 | each: type u8 | term u64 | length u32 | body of that length
  *   body           noOp 1: none | command 2: its bytes | configuration 3: a configuration
  *   configuration  voters | outgoing | learners, each: count u16 | members, each: id text | incarnation text; lease ms u64;
- *                  from feature level 2 on: feature level u32
+ *                  from feature level 2 on: feature level u32 | lease changing u8 (0, 1) | if 1: next lease ms u64
  */
 import type { Entry } from "../core/entry.ts";
 import { type Configuration, featureLevelOf, type Member } from "../core/types.ts";
@@ -42,6 +42,8 @@ export function writeConfiguration(writer: ByteWriter, configuration: Configurat
   writer.u64(configuration.leaseMs);
   if (featureLevelOf(configuration) === 1) return;
   writer.u32(featureLevelOf(configuration));
+  writer.u8(configuration.nextLeaseMs === undefined ? 0 : 1);
+  if (configuration.nextLeaseMs !== undefined) writer.u64(configuration.nextLeaseMs);
 }
 
 /** The configuration must be the last value in `reader`: the bytes that are left show whether it has a feature level. */
@@ -54,8 +56,9 @@ export function readConfiguration(reader: ByteReader): Configuration {
   };
   if (reader.left === 0) return configuration;
   const featureLevel = reader.u32();
-  if (featureLevel < 2) throw new MalformedBytes("a stored feature level below 2");
-  return { ...configuration, featureLevel };
+  const isLeaseChanging = reader.u8();
+  if (featureLevel < 2 || isLeaseChanging > 1) throw new MalformedBytes("invalid settings in a configuration");
+  return { ...configuration, featureLevel, ...(isLeaseChanging === 1 ? { nextLeaseMs: reader.u64() } : {}) };
 }
 
 /** At least one. Throws RangeError where they have a gap. */

@@ -39,8 +39,9 @@ export interface ClusterOptions {
   readonly dataDir?: string;
   readonly timing?: Partial<Timing>;
   /**
-   * How long a lease of the lead runs, in whole ms, for `isLeader()` and `lead()`; below the least election timeout, and above
-   * two heartbeats to be of use. 0: none. Kept for good when the cluster is formed. Default: 60% of the least election timeout.
+   * How long a lease of the lead runs, in whole ms, for `isLeader()` and `lead()`. It must be below the least election
+   * timeout; 0 turns leases off. The leader sends at least three heartbeats in that time. A cluster that is started again with
+   * another value changes to it. Default: 60% of the least election timeout.
    */
   readonly leaseMs?: number;
   /**
@@ -203,7 +204,7 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
 }
 
 /** The cluster-wide settings that a node with these options asks for. */
-export const preferencesOf = ({ featureLevel }: CheckedOptions): Preferences => ({ featureLevel });
+export const preferencesOf = ({ featureLevel, leaseMs }: CheckedOptions): Preferences => ({ featureLevel, leaseMs });
 
 function checkLease({ leaseMs }: ClusterOptions, { electionTimeoutMinMs: minMs }: Timing): number {
   if (leaseMs === undefined) return Math.floor(minMs * LEASE_SHARE);

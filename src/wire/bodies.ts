@@ -63,6 +63,9 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         matchIndex: checkedCount(body.matchIndex, "matchIndex"),
         priority: checkedCount(body.priority, "priority"),
         featureLevel: checkedCount(body.status?.featureLevel ?? 0, "featureLevel"),
+        leaseMs: checkedCount(body.status?.leaseMs ?? 0, "leaseMs"),
+        appliedIndex: checkedCount(body.status?.appliedIndex ?? 0, "appliedIndex"),
+        replaying: body.status?.isReplaying === true,
       };
       return;
     case "timeoutNow":
@@ -152,6 +155,9 @@ function heartbeatAck(wire: Wire<"heartbeatAck">): HeartbeatAck | null {
   if (!isCount(round) || !isCount(verifiedIndex) || !isCount(matchIndex) || !isCount(priority)) return null;
   const ack: HeartbeatAck = { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
   const featureLevel = wire?.featureLevel ?? 0;
-  if (!isCount(featureLevel)) return null;
-  return featureLevel === 0 ? ack : { ...ack, status: { featureLevel } };
+  if (featureLevel === 0) return ack;
+  const leaseMs = wire?.leaseMs ?? 0;
+  const appliedIndex = wire?.appliedIndex ?? 0;
+  if (!isCount(featureLevel) || !isCount(leaseMs) || !isCount(appliedIndex)) return null;
+  return { ...ack, status: { featureLevel, leaseMs, appliedIndex, isReplaying: wire?.replaying === true } };
 }

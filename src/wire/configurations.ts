@@ -12,13 +12,14 @@ import type { WireConfiguration, WireMember } from "./schema.ts";
 import { MEMBERS_MAX } from "./shapes.ts";
 
 export function wireConfiguration(configuration: Configuration): WireConfiguration {
-  const { voters, outgoing, learners, leaseMs, featureLevel } = configuration;
+  const { voters, outgoing, learners, leaseMs, featureLevel, nextLeaseMs } = configuration;
   return {
     voters: wireMembers(voters),
     outgoing: wireMembers(outgoing),
     learners: wireMembers(learners),
     leaseMs: checkedCount(leaseMs, "leaseMs"),
     ...(featureLevel === undefined ? {} : { featureLevel: checkedCount(featureLevel, "featureLevel") }),
+    ...(nextLeaseMs === undefined ? {} : { nextLeaseMs: checkedCount(nextLeaseMs, "nextLeaseMs") }),
   };
 }
 
@@ -36,12 +37,14 @@ export function configurationFrom(wire: WireConfiguration | null | undefined): C
   const learners = membersFrom(wire?.learners);
   const leaseMs = wire?.leaseMs ?? 0;
   const featureLevel = wire?.featureLevel ?? 0;
-  if (!isCount(leaseMs) || !isCount(featureLevel)) return "outOfRange";
+  const nextLeaseMs = wire?.nextLeaseMs ?? null;
+  if (!isCount(leaseMs) || !isCount(featureLevel) || !isCount(nextLeaseMs ?? 0)) return "outOfRange";
   if (featureLevel > FEATURE_LEVEL_MAX) return "unknownVersion";
   if (voters === null || outgoing === null || learners === null) return "malformed";
   if (voters.length === 0 || learners.some(({ id }) => voters.some((voter) => voter.id === id))) return "malformed";
   const configuration = { voters, outgoing, learners, leaseMs };
-  return featureLevel > 1 ? { ...configuration, featureLevel } : configuration;
+  if (featureLevel <= 1) return configuration;
+  return { ...configuration, featureLevel, ...(nextLeaseMs === null ? {} : { nextLeaseMs }) };
 }
 
 /** null: one of them has no name, or two have the same. */

@@ -64,6 +64,7 @@ export const reportOf = (id: string, changes: Partial<NodeReport> = {}): NodeRep
   outgoing: [],
   learners: [],
   featureLevel: 2,
+  leaseMs: 300,
   role: "follower",
   term: 1,
   votedFor: null,

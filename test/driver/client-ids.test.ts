@@ -3,7 +3,7 @@ import { ClientIds } from "../../src/driver/client-ids.ts";
 import { encodeRegistration, Sessions } from "../../src/driver/sessions.ts";
 import type { ClientResponse } from "../../src/ports/client-door.ts";
 import { JournalMachine } from "./journal-machine.ts";
-import { heartbeatAck, type Rig, readyLeader, settledLeader, TIMING, utf8 } from "./rig.ts";
+import { heartbeatAck, type Rig, readyLeader, settledLeader, statusOf, TIMING, utf8 } from "./rig.ts";
 
 const clusterOf = (clusterId: string): Promise<Rig> => settledLeader({ size: 1, clusterId });
 
@@ -34,7 +34,7 @@ describe("a client that outlives its cluster", () => {
 });
 
 describe("a client that outlives a restore from a backup", () => {
-  const NEW = { featureLevel: 2 };
+  const NEW = statusOf();
 
   /** Each call gives the same cluster with the same log, as a restore does. Its level is raised by entry 2. */
   async function restored(): Promise<Rig> {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { configurationIn } from "../../src/core/state.ts";
 import { featureLevelOf } from "../../src/core/types.ts";
-import { follower, heartbeatAck, member, type Rig, readyLeader, settledLeader, TIMING } from "./rig.ts";
+import { follower, heartbeatAck, member, type Rig, readyLeader, settledLeader, statusOf, TIMING } from "./rig.ts";
 
-const NEW = { featureLevel: 2 };
-const POSTPONED = { featureLevel: 1 };
+const NEW = statusOf();
+const POSTPONED = statusOf({ featureLevel: 1 });
 
 const levelOf = (rig: Rig) => featureLevelOf(configurationIn(rig.state));
 

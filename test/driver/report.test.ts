@@ -25,6 +25,7 @@ test("a new node reports who it is, and that it knows nobody", async () => {
     outgoing: [],
     learners: [],
     featureLevel: 1,
+    leaseMs: 0,
     role: "follower",
     term: 0,
     votedFor: null,

@@ -6,7 +6,7 @@
  */
 import { createHash } from "node:crypto";
 import type { Lease } from "../../src/core/effect.ts";
-import type { Body, Heartbeat, HeartbeatAck, Message } from "../../src/core/message.ts";
+import type { Body, Heartbeat, HeartbeatAck, MemberStatus, Message } from "../../src/core/message.ts";
 import { initialState, type ServerState } from "../../src/core/state.ts";
 import {
   configurationOfVoters,
@@ -75,6 +75,14 @@ export const heartbeatAck = (round: number, matchIndex = 0): HeartbeatAck => ({
 /** The id of the client that entry `index` registers at feature level 1. */
 export const levelOneClientId = (index: number): number =>
   createHash("sha256").update("c-id").digest().readUIntBE(0, 6) + index;
+
+export const statusOf = (given: Partial<MemberStatus> = {}): MemberStatus => ({
+  featureLevel: 2,
+  leaseMs: 0,
+  appliedIndex: 0,
+  isReplaying: false,
+  ...given,
+});
 
 export const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 

@@ -103,3 +103,49 @@ describe("a folder of version 2", () => {
     expect(storage.snapshots.latest).toEqual({ last, configuration, bytes: 9 });
   });
 });
+
+describe("a folder at feature level 2", () => {
+  const raised = { ...configuration, featureLevel: 2 };
+  const changing = { ...raised, nextLeaseMs: 0 };
+  const log: Entry[] = [
+    { type: "configuration", index: 1, term: 1, configuration: raised },
+    { type: "configuration", index: 2, term: 1, configuration: changing },
+  ];
+  const snapshot = { last: { index: 2, term: 1 }, configuration: changing, bytes: 9 };
+  const file = new URL("./fixtures/feature-level-2.json", import.meta.url);
+  const fixture = (): Folder => JSON.parse(readFileSync(file, "utf8"));
+
+  async function written(featureLevel: number, holder: "log" | "snapshot" | "both"): Promise<MemoryFileSystem> {
+    const disk = new MemoryFileSystem();
+    const storage = await open(disk, { segmentBytes: 1024 });
+    await append(storage, { ...vote(1, null), formation: formed });
+    const atLevel = log.map((entry) =>
+      entry.type === "configuration" ? { ...entry, configuration: { ...entry.configuration, featureLevel } } : entry,
+    );
+    if (holder !== "snapshot") await append(storage, write(...atLevel));
+    if (holder !== "log") {
+      const sink = await storage.snapshots.begin(snapshot.last, { ...changing, featureLevel });
+      await sink.write(Buffer.from("the state"));
+      await sink.commit();
+    }
+    await settle();
+    await storage.close();
+    return disk;
+  }
+
+  test("is written byte for byte as ever", async () => {
+    expect(await folderOf(await written(2, "both"))).toEqual(fixture());
+  });
+
+  test("is read as it was written", async () => {
+    const storage = await open(await diskOf(fixture()));
+    expect([storage.recovered.entries, storage.snapshots.latest]).toEqual([log, snapshot]);
+  });
+
+  test.each(["log", "snapshot"] as const)("is refused untouched if its %s is of a higher level", async (holder) => {
+    const disk = await written(3, holder);
+    const before = await folderOf(disk);
+    await expect(open(disk)).rejects.toMatchObject({ code: "DATA_FOLDER_UNREADABLE" });
+    expect(await folderOf(disk)).toEqual(before);
+  });
+});

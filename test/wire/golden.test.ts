@@ -40,6 +40,8 @@ const entries: Entry[] = [
   { type: "configuration", index: 16, term: 300, configuration },
 ];
 
+const status = { featureLevel: 2, leaseMs: 44, appliedIndex: 11, isReplaying: true };
+
 const golden: [string, Frame, string][] = [
   ["presence", frameOf(null, null), "820100"],
   ["presence in answer", { ...frameOf(null, null), answers: "twin" }, "8201060a047477696e"],
@@ -72,6 +74,11 @@ const golden: [string, Frame, string][] = [
       "n2",
     ),
     `${TO_N2}${TERM_300}b2010f08ffffffffffffff0f100c180b2005`,
+  ],
+  [
+    "heartbeatAck with a status",
+    frameOf({ type: "heartbeatAck", round: 1, verifiedIndex: 0, matchIndex: 0, priority: 0, status }, "n2"),
+    `${TO_N2}${TERM_300}b2010a08012802302c380b4001`,
   ],
   ["timeoutNow", frameOf({ type: "timeoutNow" }, "n2"), `${TO_N2}${TERM_300}ba0100`],
   [
@@ -107,6 +114,20 @@ test.each(golden)("%s is written, and read, as on the day the protocol was fixed
   const hex = "00".repeat(32) + HEAD + rest;
   expect(toHex(codec.encode(frame))).toBe(hex);
   expect(codec.decode(fromHex(hex))).toEqual({ ok: true, frame });
+});
+
+test("a frame of feature level 2 has version 2, also between frames of version 1 from the same sender", () => {
+  const raised = { ...configuration, featureLevel: 2, nextLeaseMs: 0 };
+  const entry: Entry = { type: "configuration", index: 13, term: 300, configuration: raised };
+  const plain = frameOf({ type: "appendEntries", prev: last, entries: [entry], commitIndex: 11 }, "n2");
+  const marked = { ...plain, message: plain.message && { ...plain.message, featureLevel: 2 } };
+  const rest = `${TO_N2}${TERM_300}820234080c10ab02180b222b08ac022226${MEMBERS}28023000`;
+  const hex = `${"00".repeat(32)}0802${HEAD.slice(4)}${rest}`;
+  const beat = frameOf({ type: "heartbeat", round: 1, commitIndex: 12 }, null);
+  const markedBeat = { ...beat, message: beat.message && { ...beat.message, featureLevel: 2 } };
+  expect(toHex(codec.encode(marked))).toBe(hex);
+  for (const frame of [marked, beat, markedBeat, markedBeat, beat, marked])
+    expect(codec.decode(codec.encode(frame))).toEqual({ ok: true, frame });
 });
 
 const clients = createClientCodec();

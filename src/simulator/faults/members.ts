@@ -1,7 +1,7 @@
-/** What operators ask for: members come and go, and the lead is handed over. Law: nobody is removed while a disk is replaced. */
+/** What operators ask for: members come and go, the lead is handed over, and the lease duration changes. Law: nobody is removed while a disk is replaced. */
 import type { FaultTools, Repertoire } from "./tools.ts";
 
-export function memberFaults({ cluster, dice }: FaultTools): Repertoire {
+export function memberFaults({ cluster, dice, timing }: FaultTools): Repertoire {
   return {
     transfer: () => {
       const { leader } = cluster;
@@ -9,6 +9,11 @@ export function memberFaults({ cluster, dice }: FaultTools): Repertoire {
       const to = dice.chance(0.5) ? dice.pick(cluster.nodes).id : null;
       leader.host?.input(() => void leader.driver?.transferLeadership(to).catch(() => undefined));
       return `${leader.id} to ${to ?? "whom it likes"}`;
+    },
+    changeLease: () => {
+      const leaseMs = Math.max(0, Math.ceil(timing.electionTimeoutMinMs * dice.pick([0, 0.3, 0.6, 1, 1, 1])) - 1);
+      cluster.preferLease(leaseMs);
+      return `to ${leaseMs} ms`;
     },
     removeMember: () => {
       if (cluster.isReplacing || cluster.voters().length < 2) return null;

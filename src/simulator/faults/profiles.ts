@@ -52,6 +52,7 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
       "sleepingLeader",
       "bornWitnesses",
       "restlessLead",
+      "changeLease",
       "suspend",
       "kill",
       "falseHint",

@@ -956,6 +956,15 @@ export namespace graft {
                 /** HeartbeatAck featureLevel. */
                 featureLevel: number;
 
+                /** HeartbeatAck leaseMs. */
+                leaseMs: number;
+
+                /** HeartbeatAck appliedIndex. */
+                appliedIndex: number;
+
+                /** HeartbeatAck replaying. */
+                replaying: boolean;
+
                 /**
                  * Creates a new HeartbeatAck instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1002,6 +1011,15 @@ export namespace graft {
 
                     /** HeartbeatAck featureLevel */
                     featureLevel?: (number|null);
+
+                    /** HeartbeatAck leaseMs */
+                    leaseMs?: (number|null);
+
+                    /** HeartbeatAck appliedIndex */
+                    appliedIndex?: (number|null);
+
+                    /** HeartbeatAck replaying */
+                    replaying?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -1175,6 +1193,9 @@ export namespace graft {
                 /** Configuration featureLevel. */
                 featureLevel: number;
 
+                /** Configuration nextLeaseMs. */
+                nextLeaseMs?: (number|null);
+
                 /**
                  * Creates a new Configuration instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1221,6 +1242,9 @@ export namespace graft {
 
                     /** Configuration featureLevel */
                     featureLevel?: (number|null);
+
+                    /** Configuration nextLeaseMs */
+                    nextLeaseMs?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -2340,6 +2340,9 @@ export const graft = $root.graft = (() => {
                  * @property {number|null} [matchIndex] HeartbeatAck matchIndex
                  * @property {number|null} [priority] HeartbeatAck priority
                  * @property {number|null} [featureLevel] HeartbeatAck featureLevel
+                 * @property {number|null} [leaseMs] HeartbeatAck leaseMs
+                 * @property {number|null} [appliedIndex] HeartbeatAck appliedIndex
+                 * @property {boolean|null} [replaying] HeartbeatAck replaying
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -2412,6 +2415,30 @@ export const graft = $root.graft = (() => {
                 HeartbeatAck.prototype.featureLevel = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
+                 * HeartbeatAck leaseMs.
+                 * @member {number} leaseMs
+                 * @memberof graft.raft.v1.HeartbeatAck
+                 * @instance
+                 */
+                HeartbeatAck.prototype.leaseMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * HeartbeatAck appliedIndex.
+                 * @member {number} appliedIndex
+                 * @memberof graft.raft.v1.HeartbeatAck
+                 * @instance
+                 */
+                HeartbeatAck.prototype.appliedIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * HeartbeatAck replaying.
+                 * @member {boolean} replaying
+                 * @memberof graft.raft.v1.HeartbeatAck
+                 * @instance
+                 */
+                HeartbeatAck.prototype.replaying = false;
+
+                /**
                  * Creates a new HeartbeatAck instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.HeartbeatAck
@@ -2453,6 +2480,12 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.priority);
                     if (message.featureLevel != null && $Object.hasOwnProperty.call(message, "featureLevel") && (typeof message.featureLevel === "object" ? message.featureLevel.low || message.featureLevel.high : message.featureLevel !== 0))
                         writer.uint32(/* id 5, wireType 0 =*/40).uint64(message.featureLevel);
+                    if (message.leaseMs != null && $Object.hasOwnProperty.call(message, "leaseMs") && (typeof message.leaseMs === "object" ? message.leaseMs.low || message.leaseMs.high : message.leaseMs !== 0))
+                        writer.uint32(/* id 6, wireType 0 =*/48).uint64(message.leaseMs);
+                    if (message.appliedIndex != null && $Object.hasOwnProperty.call(message, "appliedIndex") && (typeof message.appliedIndex === "object" ? message.appliedIndex.low || message.appliedIndex.high : message.appliedIndex !== 0))
+                        writer.uint32(/* id 7, wireType 0 =*/56).uint64(message.appliedIndex);
+                    if (message.replaying != null && $Object.hasOwnProperty.call(message, "replaying") && message.replaying !== false)
+                        writer.uint32(/* id 8, wireType 0 =*/64).bool(message.replaying);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -2540,6 +2573,33 @@ export const graft = $root.graft = (() => {
                                     message.featureLevel = value;
                                 else
                                     delete message.featureLevel;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.leaseMs = value;
+                                else
+                                    delete message.leaseMs;
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.appliedIndex = value;
+                                else
+                                    delete message.appliedIndex;
+                                continue;
+                            }
+                        case 8: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.replaying = value;
+                                else
+                                    delete message.replaying;
                                 continue;
                             }
                         }
@@ -2873,6 +2933,7 @@ export const graft = $root.graft = (() => {
                  * @property {Array.<graft.raft.v1.Member.$Properties>|null} [learners] Configuration learners
                  * @property {number|null} [leaseMs] Configuration leaseMs
                  * @property {number|null} [featureLevel] Configuration featureLevel
+                 * @property {number|null} [nextLeaseMs] Configuration nextLeaseMs
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -2948,6 +3009,23 @@ export const graft = $root.graft = (() => {
                 Configuration.prototype.featureLevel = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
+                 * Configuration nextLeaseMs.
+                 * @member {number|null|undefined} nextLeaseMs
+                 * @memberof graft.raft.v1.Configuration
+                 * @instance
+                 */
+                Configuration.prototype.nextLeaseMs = null;
+
+                // OneOf field names bound to virtual getters and setters
+                let $oneOfFields;
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(Configuration.prototype, "_nextLeaseMs", {
+                    get: $util.oneOfGetter($oneOfFields = ["nextLeaseMs"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
+
+                /**
                  * Creates a new Configuration instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.Configuration
@@ -2992,6 +3070,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.leaseMs);
                     if (message.featureLevel != null && $Object.hasOwnProperty.call(message, "featureLevel") && (typeof message.featureLevel === "object" ? message.featureLevel.low || message.featureLevel.high : message.featureLevel !== 0))
                         writer.uint32(/* id 5, wireType 0 =*/40).uint64(message.featureLevel);
+                    if (message.nextLeaseMs != null && $Object.hasOwnProperty.call(message, "nextLeaseMs"))
+                        writer.uint32(/* id 6, wireType 0 =*/48).uint64(message.nextLeaseMs);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -3076,6 +3156,13 @@ export const graft = $root.graft = (() => {
                                     message.featureLevel = value;
                                 else
                                     delete message.featureLevel;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                message.nextLeaseMs = reader.uint64();
+                                message._nextLeaseMs = "nextLeaseMs";
                                 continue;
                             }
                         }
