@@ -19,7 +19,7 @@ import type { HintSources } from "./ports/transport.ts";
 import { realFileSystem } from "./storage/file-system.ts";
 import type { NatsLink } from "./transport/link-transport.ts";
 import type { NatsOptions } from "./transport/nats-options.ts";
-import { type adoptNats, connectNats } from "./transport/nats-transport.ts";
+import { connectNats } from "./transport/nats-transport.ts";
 import { realClock } from "./transport/real-clock.ts";
 import { openThreadMeter } from "./transport/real-meter.ts";
 import type { Told } from "./why/book.ts";
@@ -69,9 +69,9 @@ export const realWorld: World = {
   serviceVersion: typeof __GRAFT_VERSION__ === "string" ? __GRAFT_VERSION__ : "0.0.0-unbuilt",
 };
 
-/** A connection of the `nats` package that the application holds: used, and left open. */
-export type NatsConnection = Parameters<typeof adoptNats>[0];
-export { hearsItself } from "./transport/nats-transport.ts";
+/** A connection that the application holds: used, and left open. */
+export type { NatsClientConnection as NatsConnection } from "./ports/nats-connection.ts";
+export { hearsItself } from "./transport/nats-clients.ts";
 
 /** Sizes that a user need not know of; a simulator makes them small, so that their edges are met often. */
 export interface Sizes {

@@ -2,9 +2,9 @@
  * Clients over NATS, put together from their parts. Law: what was opened is closed, in one call; the link, the time and the
  * dice are the machine's own, unless a simulator hands in others.
  */
-import { WAIT_MS_MAX } from "../core/types.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { NatsLink } from "../transport/link-transport.ts";
+import { printable } from "../transport/nats-options.ts";
 import { createRequester } from "../transport/nats-requester.ts";
 import { connectNats, type NatsOptions } from "../transport/nats-transport.ts";
 import { realClock } from "../transport/real-clock.ts";
@@ -30,6 +30,23 @@ export interface ClientConnectionOptions extends NatsOptions {
    */
   readonly concurrency?: number;
 }
+
+const OPTIONS: Readonly<Record<keyof ClientConnectionOptions, true>> = {
+  servers: true,
+  cluster: true,
+  name: true,
+  callTimeoutMs: true,
+  concurrency: true,
+  timeoutMs: true,
+  pingIntervalMs: true,
+  user: true,
+  pass: true,
+  token: true,
+  nkeyFile: true,
+  credsFile: true,
+  tls: true,
+  inboxPrefix: true,
+};
 
 export interface ClientConnection<Client> {
   readonly client: Client;
@@ -95,20 +112,27 @@ async function connected(options: ClientConnectionOptions): Promise<ClientParts>
   };
 }
 
-/** Before anything is connected, which would stay so. Also what the compiler would refuse: who calls may have none. */
+/** Checks types at run time too, for JavaScript callers. `connectNats` checks the options of the connection. */
 function check(options: ClientConnectionOptions): void {
-  const { cluster, servers, callTimeoutMs = 1, timeoutMs = 1, pingIntervalMs = 1, concurrency = 1 } = options;
-  if (!isName(cluster)) throw invalid("cluster", cluster, "1 to 64 letters, digits, _ or -");
-  if (typeof servers !== "string" && !Array.isArray(servers))
-    throw invalid("servers", servers, "URLs, in a list or with commas between them");
+  if (typeof options !== "object" || options === null || Array.isArray(options))
+    throw invalid(
+      "options",
+      options === null ? "null" : `of type ${typeof options}`,
+      "an object with servers and cluster",
+    );
+  const { cluster, callTimeoutMs = 1, concurrency = 1 } = options;
+  if (!isName(cluster)) throw invalid("cluster", printable(cluster), "1 to 64 letters, digits, _ or -");
   if (typeof callTimeoutMs !== "number" || !(callTimeoutMs > 0))
-    throw invalid("callTimeoutMs", callTimeoutMs, "ms, above 0");
-  // Timers that are asked for more than they hold, or for less than nothing, fire at once.
-  for (const [option, ms] of Object.entries({ timeoutMs, pingIntervalMs }))
-    if (typeof ms !== "number" || !(ms > 0 && ms <= WAIT_MS_MAX))
-      throw invalid(option, ms, `ms, above 0, at most ${WAIT_MS_MAX}`);
+    throw invalid("callTimeoutMs", printable(callTimeoutMs), "ms, above 0");
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
-    throw invalid("concurrency", concurrency, `1 to ${CONCURRENCY_MAX}`);
+    throw invalid("concurrency", printable(concurrency), `1 to ${CONCURRENCY_MAX}`);
+  // A warning instead of an error, because a program may pass a larger configuration object.
+  const unknown = Object.keys(options).filter((option) => !Object.hasOwn(OPTIONS, option));
+  if (unknown.length > 0)
+    process.emitWarning(`graft-ts ignores unknown client options: ${unknown.join(", ")}`, {
+      code: "GRAFT_UNKNOWN_OPTION",
+      detail: `The options are ${Object.keys(OPTIONS).join(", ")}.`,
+    });
 }
 
 /** A client of whatever machine the cluster runs, over a link that is there. */

@@ -1,7 +1,7 @@
 /**
  * Who we are to a NATS server, and how we know it: plain values, so that they can be handed to a worker. Law: of user, token,
- * nkey and creds one at most is given. `{node}` in the user and in the name of a file stands for the id of the node that
- * connects, so that each node of a cluster can be a user of its own.
+ * nkey and creds one at most is given. `{node}` in the user, the inbox prefix and the name of a file stands for the id of the node
+ * that connects, so that each node of a cluster can be a user of its own.
  */
 export interface NatsSecurity {
   readonly user?: string;
@@ -13,6 +13,12 @@ export interface NatsSecurity {
   /** A file that holds a user's JWT and seed, as `nsc` writes it. Read anew at each connection. */
   readonly credsFile?: string;
   readonly tls?: NatsTls;
+  /**
+   * The prefix of the subjects on which this connection receives replies, for users that may not subscribe to all of `_INBOX.>`.
+   * It is a subject without wildcards, of at most 128 characters, that does not start with `$`, `graft.` or `graft-alive.`.
+   * Nodes need permission to publish under the prefixes of their clients. Default "_INBOX".
+   */
+  readonly inboxPrefix?: string;
 }
 
 /** Files are in PEM, and read anew at each connection. Where any field is given, a server without TLS is refused. */

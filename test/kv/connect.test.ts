@@ -1,5 +1,13 @@
-import { expect, test } from "vitest";
-import { type ClientConnectionOptions, connectKv, kvOver } from "../../src/kv/connect.ts";
+import { connect } from "nats";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { startBroker } from "../../src/broker/server.ts";
+import {
+  type ClientConnectionOptions,
+  connectClient,
+  connectKv,
+  connectMembers,
+  kvOver,
+} from "../../src/kv/connect.ts";
 import type { LinkFrame } from "../../src/transport/link-transport.ts";
 import { MemoryNats } from "../../src/transport/memory-nats.ts";
 import { createClientCodec } from "../../src/wire/client-codec.ts";
@@ -17,9 +25,59 @@ test.each<[string, object]>([
   ["no concurrency", { concurrency: 0 }],
   ["more than a timer holds", { timeoutMs: Number.POSITIVE_INFINITY }],
   ["a ping without an end", { pingIntervalMs: 2 ** 31 }],
+  ["a value that has no text", { cluster: Object.create(null) }],
+  ["a list of servers with a gap", { servers: new Array(1) }],
+  ["a name that is no string", { name: 7 }],
+  ["a password that is a number", { pass: 1234, user: "me" }],
+  ["a token in a buffer", { token: Buffer.from("s3cret") }],
+  ["a file descriptor", { credsFile: 99 }],
+  ["a path in place of the TLS options", { tls: "ca.pem" }],
+  ...[7, "", "a.", "a..b", "a b", "a.*", "a.>", "a\r\n", "graft", "graft.zy", "$SYS", "in.{node}", "a".repeat(129)].map(
+    (inboxPrefix): [string, object] => [
+      `the inbox prefix ${JSON.stringify(inboxPrefix).slice(0, 12)}`,
+      { inboxPrefix },
+    ],
+  ),
 ])("%s is refused before anything is connected", async (_, wrong) => {
   const refused = expect(connectKv({ ...options, ...wrong } as ClientConnectionOptions)).rejects;
   await refused.toMatchObject({ code: "INVALID_OPTION", values: { option: Object.keys(wrong)[0] } });
+});
+
+test.each([undefined, null, "nats://me:s3cret@127.0.0.1:1"])("%s in place of the options is refused", async (wrong) => {
+  for (const open of [connectKv, connectClient, connectMembers])
+    await expect(open(wrong as never)).rejects.toMatchObject({
+      code: "INVALID_OPTION",
+      values: { option: "options", value: expect.not.stringContaining("s3cret") },
+    });
+});
+
+test.each([{ tls: null }, { tls: false }, { user: null, token: null }])("%j is as if not given", async (absent) => {
+  const broker = await startBroker();
+  onTestFinished(() => broker.close());
+  await (await connectKv({ ...options, servers: broker.url, ...absent } as never)).close();
+});
+
+test("an unknown option gets a warning", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  await expect(connectKv({ ...options, timeout: 100, concurrency: 2, name: 7 } as never)).rejects.toThrow();
+  expect(warn.mock.calls).toMatchObject([[expect.stringMatching(/: timeout$/), { code: "GRAFT_UNKNOWN_OPTION" }]]);
+});
+
+test("clients ask for their answers under inboxPrefix", async () => {
+  const broker = await startBroker();
+  onTestFinished(() => broker.close());
+  const leader = await connect({ servers: broker.url });
+  onTestFinished(() => leader.close());
+  const requests = ["read", "members"].map((word) =>
+    leader.subscribe(`graft.zy.${word}`)[Symbol.asyncIterator]().next(),
+  );
+  await leader.flush();
+  const own = { ...options, servers: broker.url, inboxPrefix: "replies.app" };
+  const [kv, members] = [await connectKv(own), await connectMembers(own)];
+  const calls = Promise.allSettled([kv.client.get("a"), members.client.list()]);
+  for (const { value } of await Promise.all(requests)) expect(value.reply).toMatch(/^replies\.app\.\w+/);
+  await Promise.all([kv.close(), members.close(), calls]);
 });
 
 test("a client takes servers as a node does, with commas between them", async () => {

@@ -46,7 +46,7 @@ const FOR_WORKERS = ["error-transfer", "freeze-word", "lease-word", "machine-mod
 
 /** Each package has its place, so that it can be exchanged there. */
 const PACKAGES: Readonly<Record<string, RegExp>> = {
-  nats: /^src\/transport\/nats-(transport|attempts)\.ts$/,
+  nats: /^src\/transport\/nats-login\.ts$/,
   protobufjs: /^src\/wire\/(generated\/|plain-numbers\.ts$)/,
   comlink: /^(src\/supervisor|workers)\//,
   pino: /^workers\//,
@@ -162,7 +162,7 @@ describe("the import table", () => {
     ["src/ports/clock.ts", 'import type { Term } from "../core/types.ts";'],
     ["src/wire/codec.ts", 'import { type Message } from "../core/message.ts";'],
     ["src/core/step.ts", '// import { x } from "../driver/driver.ts";\n/* import "node:fs" */'],
-    ["src/transport/nats-transport.ts", 'import { connect } from "nats";'],
+    ["src/transport/nats-login.ts", 'import { connect } from "nats";'],
   ])("lets %s do what it may: %s", (path, text) => {
     expect(violations([{ path, text }])).toEqual([]);
   });

@@ -1,0 +1,31 @@
+/** Real servers in lame duck mode. Their grace period is longer than a test may take, so nobody is thrown out. */
+import { describe, expect, onTestFinished, test } from "vitest";
+import { type NatsServer, startNatsServer } from "../../src/broker/nats-server.ts";
+import { connectNats } from "../../src/transport/nats-transport.ts";
+import { nobodysAddress } from "../supervisor/bench.ts";
+import { REAL_SERVERS } from "./servers.ts";
+
+describe.each(REAL_SERVERS)("$name", ({ missing, executable }) => {
+  async function serve(port = 0): Promise<NatsServer> {
+    const configuration = 'lame_duck_grace_period: "90s"\nlame_duck_duration: "120s"\n';
+    const server = await startNatsServer({ port, configuration, executable: executable ?? "" });
+    onTestFinished(() => {
+      server.kill();
+      return server.close();
+    });
+    return server;
+  }
+
+  test.skipIf(missing || process.platform === "win32")("is left as soon as another server is there", async () => {
+    const [first, later] = [await serve(), await nobodysAddress()];
+    const link = await connectNats({ servers: [first.url, later], name: "n1" });
+    onTestFinished(() => link.close());
+    const reasons: string[] = [];
+    const up = new Promise<void>((resolve) => link.watch({ onDown: (why) => reasons.push(why), onUp: resolve }));
+    process.kill(first.pid, "SIGUSR2");
+    await serve(Number(new URL(later).port));
+    await up;
+    await link.flush();
+    expect(reasons).toEqual([expect.stringContaining("lame duck mode")]);
+  });
+});
