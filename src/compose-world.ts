@@ -72,6 +72,7 @@ export const realWorld: World = {
 /** A connection that the application holds: used, and left open. */
 export type { NatsClientConnection as NatsConnection } from "./ports/nats-connection.ts";
 export { hearsItself } from "./transport/nats-clients.ts";
+export type { Nats2Connection } from "./transport/nats-login.ts";
 
 /** Sizes that a user need not know of; a simulator makes them small, so that their edges are met often. */
 export interface Sizes {

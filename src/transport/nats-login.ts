@@ -34,6 +34,9 @@ export interface OwnConnection extends Dialed {
   probe(signal: AbortSignal): Promise<void>;
 }
 
+/** The connection type of `nats` 2.x. Options take the wider `NatsClientConnection`. */
+export type Nats2Connection = NatsConnection;
+
 interface ClientOptions extends ConnectionOptions {
   readonly greetedSocket?: GreetedSocket;
 }
