@@ -25,8 +25,6 @@ import { adoptNats, connectNats } from "./transport/nats-transport.ts";
 import { realClock } from "./transport/real-clock.ts";
 import { isGoCluster, isName } from "./wire/names.ts";
 
-export type { NatsConnection } from "./compose-world.ts";
-
 /** Servers to connect to, or a connection that is there. */
 export type NatsSource = Omit<NatsOptions, "name"> | { readonly connection: NatsConnection };
 

@@ -4,11 +4,11 @@ export type {
   GraftNodeEvents,
   GraftNodeOptions,
   LeaderChange,
-  NatsConnection,
   NatsSource,
   StateChange,
 } from "./compose-graft.ts";
 export type { RaftNats, RaftNode, RaftNodeEvents } from "./compose-node.ts";
+export type { Nats2Connection as NatsConnection } from "./compose-world.ts";
 export type { Cause, RoleName } from "./core/effect.ts";
 export type { MemberChange } from "./core/event.ts";
 export { DEFAULT_TIMING, type Member, type NodeId, type Term, type Timing } from "./core/types.ts";
@@ -32,6 +32,7 @@ export type { Consistency } from "./ports/client-door.ts";
 export type { FormationWait } from "./ports/formation.ts";
 export type { MemberReport, MembersReport } from "./ports/members.ts";
 export type { NatsAccess, NatsSecurity, NatsTls } from "./ports/nats.ts";
+export type { NatsClientConnection } from "./ports/nats-connection.ts";
 export type { StateMachine, StateMachineFactory } from "./ports/state-machine.ts";
 export type { DiskFault, Fault, Filter, Link, LinkWeather } from "./scenario/language/syntax.ts";
 export { type ElectedNode, type InThread, startNode } from "./start-node.ts";

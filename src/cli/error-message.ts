@@ -34,6 +34,7 @@ const TYPED: Readonly<Record<string, string>> = {
   "tls.keyFile": "--tlskey",
   tls: "--tlscert, --tlskey",
   pass: "--password",
+  inboxPrefix: "--inbox-prefix",
   clusterKeyFile: "--cluster-key-file",
   "timing.electionTimeoutMinMs": "--election-timeout",
 };

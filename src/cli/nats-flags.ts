@@ -17,11 +17,14 @@ export const NATS_FLAGS = [
   { name: "tlscert", value: "FILE", default: null },
   { name: "tlskey", value: "FILE", default: null },
   { name: "tlsfirst", value: null, default: null },
+  { name: "inbox-prefix", value: "SUBJECT", default: null },
 ] as const;
 
 export type NatsFlagName = (typeof NATS_FLAGS)[number]["name"];
 export type NatsSwitchName = "tlsfirst";
 export type NatsValueName = Exclude<NatsFlagName, NatsSwitchName>;
+/** The options that have an environment variable. */
+type NameWithVariable = Exclude<NatsValueName, "inbox-prefix">;
 
 /** Read where the options are; set and empty is as not set. */
 export interface NatsEnvironment {
@@ -35,7 +38,7 @@ export interface NatsEnvironment {
   readonly NATS_KEY?: string | undefined;
 }
 
-const VARIABLES: Readonly<Record<NatsValueName, keyof NatsEnvironment>> = {
+const VARIABLES: Readonly<Record<NameWithVariable, keyof NatsEnvironment>> = {
   user: "NATS_USER",
   password: "NATS_PASSWORD",
   token: "NATS_TOKEN",
@@ -59,11 +62,11 @@ export function natsSecurityOf(
 ): NatsSecurity {
   const anyOf = (names: readonly NatsValueName[]): boolean => names.some((name) => given.has(name));
   const named = anyOf(IDENTITY) || urls.some((url) => url.includes("@"));
-  const variable = (name: NatsValueName): string | undefined => env[VARIABLES[name]] || undefined;
+  const variable = (name: NameWithVariable): string | undefined => env[VARIABLES[name]] || undefined;
   // A password may come from the environment to a user that was named here: it is seen by fewer eyes there.
-  const secret = (name: NatsValueName): string | undefined =>
+  const secret = (name: NameWithVariable): string | undefined =>
     given.get(name) ?? (named && !(name === "password" && given.has("user")) ? undefined : variable(name));
-  const pair = (name: NatsValueName): string | undefined =>
+  const pair = (name: NameWithVariable): string | undefined =>
     given.get(name) ?? (anyOf(CERTIFICATE) ? undefined : variable(name));
   const files = present({
     caFile: given.get("tlsca") ?? variable("tlsca"),
@@ -77,6 +80,7 @@ export function natsSecurityOf(
     token: secret("token"),
     nkeyFile: secret("nkey"),
     credsFile: secret("creds"),
+    inboxPrefix: given.get("inbox-prefix"),
   });
   return Object.keys(tls).length === 0 ? identity : { ...identity, tls };
 }

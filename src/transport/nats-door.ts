@@ -68,7 +68,6 @@ const PROPOSALS: readonly RequestType[] = ["register", "propose"];
 const READS: readonly RequestType[] = ["read"];
 
 /** Where clients wait for answers, as far as we can tell: a borrowed connection also says what others say. */
-const INBOXES = "_INBOX.";
 
 const REPEATED = "a command came again with the same reply subject, and is ignored: each attempt needs its own";
 
@@ -90,8 +89,7 @@ class Door implements NatsDoor {
     this.#logOnce = onceLog(log);
     link.watch({
       onPublicationRefused: (subject, reason) => {
-        if (subject.startsWith(INBOXES))
-          this.#logOnce("NATS does not let this node answer clients", "", { subject, reason });
+        if (isInbox(subject)) this.#logOnce("NATS does not let this node answer clients", "", { subject, reason });
       },
     });
   }

@@ -58,10 +58,11 @@ export function tlsMaterial(tls: NatsTls | undefined): TlsMaterial {
 /** `security` for the node `id`: `{node}` is replaced by it. */
 export function securityFor(id: string, security: NatsSecurity): NatsSecurity {
   const filled = (text: string): string => text.replaceAll("{node}", id);
-  const { tls, user, nkeyFile, credsFile } = security;
+  const { tls, user, nkeyFile, credsFile, inboxPrefix } = security;
   return {
     ...security,
     ...(user === undefined ? {} : { user: filled(user) }),
+    ...(typeof inboxPrefix === "string" ? { inboxPrefix: filled(inboxPrefix) } : {}),
     ...(nkeyFile === undefined ? {} : { nkeyFile: filled(nkeyFile) }),
     ...(credsFile === undefined ? {} : { credsFile: filled(credsFile) }),
     ...(tls === undefined

@@ -28,6 +28,7 @@ describe("who we are to NATS", () => {
     ["a certificate", ["--tlscert", "c.pem", "--tlskey", "k.pem"], { tls: { certFile: "c.pem", keyFile: "k.pem" } }],
     ["TLS first", ["--tlsfirst", "--tlsca", "ca.pem"], { tls: { caFile: "ca.pem", handshakeFirst: true } }],
     ["TLS first alone", ["--tlsfirst"], { tls: { handshakeFirst: true } }],
+    ["an inbox prefix", ["--inbox-prefix", "_INBOX_{node}"], { inboxPrefix: "_INBOX_{node}" }],
     ["nothing", [], {}],
   ])("by options: %s", (_, args, security) => expect(securityOf([...NATS, ...args])).toEqual(security));
 

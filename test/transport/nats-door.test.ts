@@ -231,8 +231,8 @@ describe("the door", () => {
     const logged: unknown[] = [];
     createNatsDoor({ link, clusterName: "zy", nodeId: "n1", log: (...line) => logged.push(line) });
     const refuse = watching.mock.calls[0]?.[0].onPublicationRefused;
-    for (const subject of ["graft.zy.events.n1", "_INBOX.a.1", "_INBOX.a.2"]) refuse?.(subject, "not permitted");
-    const values = { subject: "_INBOX.a.1", reason: "not permitted" };
+    for (const subject of ["graft.zy.events.n1", "replies.a.1", "_INBOX.a.2"]) refuse?.(subject, "not permitted");
+    const values = { subject: "replies.a.1", reason: "not permitted" };
     expect(logged).toEqual([["NATS does not let this node answer clients", values]]);
   });
 
