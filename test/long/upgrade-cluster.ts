@@ -1,0 +1,204 @@
+/** A cluster of node processes on one nats-server, in which each node runs either the released or the current version. */
+import { type ChildProcess, fork } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, onTestFinished, vi } from "vitest";
+import { startNatsServer } from "../../src/broker/nats-server.ts";
+import type { KvClient, RaftNode, RaftNodeOptions } from "../../src/index.ts";
+import { testFolder } from "../supervisor/bench.ts";
+import { libraryUrl, releasedLibrary, type Version } from "./released.ts";
+
+const PROGRAM = fileURLToPath(new URL("upgrade-node.mjs", import.meta.url));
+const CLUSTER = "upgrade";
+/** Nothing takes this long unless it is stuck, even on a busy machine. */
+const PATIENCE_MS = 30_000;
+
+/** Repeats `check` until it stops throwing, and returns its result. */
+export const eventually = <T>(check: () => T | Promise<T>): Promise<T> =>
+  vi.waitFor(check, { timeout: PATIENCE_MS, interval: 25 });
+
+type Method = "report" | "stateHash" | "transferLeadership" | "changeMembers" | "close";
+
+interface PlainError {
+  readonly code?: string;
+  readonly message: string;
+}
+
+type Message =
+  | { readonly type: "started" }
+  | { readonly type: "log"; readonly line: string }
+  | { readonly type: "failed"; readonly error: PlainError }
+  | { readonly type: "result"; readonly id: number; readonly value?: unknown; readonly error?: PlainError };
+
+const errorFrom = (plain: PlainError): Error => Object.assign(new Error(plain.message), plain);
+
+export class NodeProcess {
+  readonly version: Version;
+  /** The lines that the node has logged. */
+  readonly log: string[] = [];
+  /** Resolves when `startNode` has resolved, and rejects with its error otherwise. */
+  readonly started: Promise<void>;
+  /** Resolves when the process has exited. */
+  readonly exited: Promise<unknown>;
+  /** The error with which the node failed to start or stopped by itself. */
+  failure: Error | null = null;
+  readonly #child: ChildProcess;
+  readonly #calls = new Map<number, (result: Extract<Message, { type: "result" }>) => void>();
+  #lastCallId = 0;
+  #isKilled = false;
+
+  constructor(version: Version, library: string, options: RaftNodeOptions) {
+    this.version = version;
+    this.#child = fork(PROGRAM, [JSON.stringify({ library, options })], { execArgv: [] });
+    this.exited = once(this.#child, "close").then(([code, signal]) => {
+      if (!this.#isKilled) this.failure ??= new Error(`${options.id} exited with ${code ?? signal}`);
+    });
+    this.started = this.#untilExit((resolve) => {
+      this.#child.on("message", (message: Message) => {
+        if (message.type === "started") resolve();
+        if (message.type === "log") this.log.push(message.line);
+        if (message.type === "failed") this.failure ??= errorFrom(message.error);
+        if (message.type === "result") this.#calls.get(message.id)?.(message);
+      });
+    });
+  }
+
+  /** Calls a method of the node. Arguments and results travel as JSON. */
+  call<Name extends Method>(
+    method: Name,
+    ...args: Parameters<RaftNode[Name]>
+  ): Promise<Awaited<ReturnType<RaftNode[Name]>>> {
+    const id = ++this.#lastCallId;
+    return this.#untilExit((resolve, reject) => {
+      this.#calls.set(id, ({ value, error }) => {
+        this.#calls.delete(id);
+        if (error === undefined) resolve(value as Awaited<ReturnType<RaftNode[Name]>>);
+        else reject(errorFrom(error));
+      });
+      this.#child.send({ id, method, args }, (error) => error && reject(this.failure ?? error));
+    });
+  }
+
+  /** Stops the node gracefully, so that a leader transfers leadership first. */
+  async stop(): Promise<void> {
+    await this.call("close");
+    await this.kill();
+  }
+
+  /** Sends SIGKILL and waits for the process to exit. */
+  async kill(): Promise<void> {
+    this.#isKilled = true;
+    this.#child.kill("SIGKILL");
+    await this.exited;
+  }
+
+  #untilExit<T>(work: (resolve: (value: T) => void, reject: (error: Error) => void) => void): Promise<T> {
+    return new Promise((resolve, reject) => {
+      work(resolve, reject);
+      void this.exited.then(() => reject(this.failure ?? new Error("the node process was killed")));
+    });
+  }
+}
+
+/** Everything that it starts is stopped and removed when the test ends. */
+export class MixedCluster {
+  readonly url: string;
+  readonly #folder: string;
+  readonly #nodes = new Map<string, NodeProcess>();
+  readonly #processes: NodeProcess[] = [];
+
+  /** Starts the nats-server, and no node yet. */
+  static async open(): Promise<MixedCluster> {
+    const folder = await testFolder();
+    const server = await startNatsServer({ port: 0 });
+    const cluster = new MixedCluster(server.url, folder);
+    onTestFinished(async () => {
+      await Promise.all(cluster.#processes.map((node) => node.kill()));
+      await server.close();
+    });
+    return cluster;
+  }
+
+  private constructor(url: string, folder: string) {
+    this.url = url;
+    this.#folder = folder;
+  }
+
+  /** The errors of all node processes that failed to start or stopped by themselves. */
+  get failures(): readonly Error[] {
+    return this.#processes.flatMap((node) => node.failure ?? []);
+  }
+
+  dataDir(id: string): string {
+    return join(this.#folder, id);
+  }
+
+  /** Returns the latest process that was started for this id. */
+  node(id: string): NodeProcess {
+    const node = this.#nodes.get(id);
+    if (node === undefined) throw new Error(`${id} was never started`);
+    return node;
+  }
+
+  /** Starts a node of a three-node cluster on the folder of its id. `options` override the defaults and travel as JSON. */
+  async start(id: string, version: Version, options: Partial<RaftNodeOptions> = {}): Promise<NodeProcess> {
+    const node = new NodeProcess(version, await libraryUrl(version), {
+      id,
+      cluster: { name: CLUSTER, size: 3 },
+      nats: { servers: this.url },
+      dataDir: this.dataDir(id),
+      snapshotEvery: 200,
+      ...options,
+    });
+    this.#nodes.set(id, node);
+    this.#processes.push(node);
+    await node.started;
+    return node;
+  }
+
+  /** Stops a node gracefully, starts the given version on its folder, and waits until the node has caught up. */
+  async restartAs(id: string, version: Version): Promise<void> {
+    await this.node(id).stop();
+    await this.start(id, version);
+    await this.caughtUp(id);
+  }
+
+  /** Waits until a node holds the leader role, and returns its id. */
+  leader(): Promise<string> {
+    return eventually(async () => {
+      const reports = await Promise.all([...this.#nodes.values()].map((node) => node.call("report").catch(() => null)));
+      const newestTerm = Math.max(...reports.map((report) => report?.term ?? 0));
+      const leader = reports.find((report) => report?.role === "leader" && report.term === newestTerm);
+      if (!leader) throw new Error(`no node leads in term ${newestTerm}; failures: [${this.failures.join("; ")}]`);
+      return leader.id;
+    });
+  }
+
+  /** Transfers leadership to a node, unless it is the leader already. */
+  makeLeader(id: string): Promise<void> {
+    return eventually(async () => {
+      const leader = await this.leader();
+      if (leader !== id) await this.node(leader).call("transferLeadership", id);
+      expect(await this.leader()).toBe(id);
+    });
+  }
+
+  /** Waits until a node has applied every entry that the leader has committed by now. */
+  async caughtUp(id: string): Promise<void> {
+    const { commitIndex } = await this.node(await this.leader()).call("report");
+    await eventually(async () => {
+      const { appliedIndex } = await this.node(id).call("report");
+      expect(appliedIndex, `the applied index of ${id}`).toBeGreaterThanOrEqual(commitIndex);
+    });
+  }
+
+  /** Connects a key-value client of the released version. It uses up to `concurrency` sessions. */
+  async releasedClient(concurrency = 1): Promise<KvClient> {
+    const { connectKv } = await releasedLibrary();
+    const options = { servers: this.url, name: "released", cluster: CLUSTER, callTimeoutMs: PATIENCE_MS, concurrency };
+    const { client, close } = await connectKv(options);
+    onTestFinished(close);
+    return client;
+  }
+}

@@ -1,0 +1,80 @@
+/**
+ * Continuous writes and reads that notice a failed call, a stale read, a lost write and a write that is executed twice.
+ *
+ * Each worker creates a new key in every round, on the condition that it is absent, and reads it back. A second execution of that
+ * command would report a conflict, and no later write can hide a lost one.
+ */
+import { expect, onTestFinished } from "vitest";
+import type { KvClient } from "../../src/index.ts";
+import { eventually } from "./upgrade-cluster.ts";
+
+const PREFIX = "load/";
+
+const valueFor = (key: string): string => `the value of ${key}`;
+
+export class Load {
+  /** The revision of every acknowledged write, by key. */
+  readonly #acknowledged = new Map<string, number>();
+  readonly #rounds: number[];
+  readonly #workers: Promise<void>[];
+  readonly #errors: unknown[] = [];
+  #isStopped = false;
+
+  /** Starts one worker for each element of `clients`. A client may be listed several times. */
+  constructor(clients: readonly KvClient[]) {
+    this.#rounds = clients.map(() => 0);
+    this.#workers = clients.map((client, worker) =>
+      this.#work(client, worker).catch((error: unknown) => void this.#errors.push(error)),
+    );
+    onTestFinished(() => {
+      this.#isStopped = true;
+    });
+  }
+
+  /** Waits until every worker has done `rounds` more rounds. Throws the first error that a worker has met. */
+  async progress(rounds: number): Promise<void> {
+    const targets = this.#rounds.map((done) => done + rounds);
+    const isDone = (): boolean => this.#rounds.every((done, worker) => done >= (targets[worker] ?? 0));
+    await eventually(() => expect(this.#errors.length > 0 || isDone(), "the clients make progress").toBe(true));
+    this.#throwFirstError();
+  }
+
+  /** Waits for the calls in flight. Throws the first error that a worker has met. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await Promise.all(this.#workers);
+    this.#throwFirstError();
+  }
+
+  /** Checks that the store holds exactly the acknowledged writes, with their revisions. Call `stop` first. */
+  async verify(client: KvClient): Promise<void> {
+    const stored = new Map<string, number>();
+    for (let after: string | null = ""; after !== null; ) {
+      const page = await client.list({ prefix: PREFIX, after });
+      for (const { key, revision, value } of page.items) {
+        expect(Buffer.from(value).toString()).toBe(valueFor(key));
+        stored.set(key, revision);
+      }
+      after = page.next;
+    }
+    const lost = [...this.#acknowledged].filter(([key, revision]) => stored.get(key) !== revision);
+    expect(lost, "acknowledged writes that are lost").toEqual([]);
+    expect(stored.size).toBe(this.#acknowledged.size);
+  }
+
+  async #work(client: KvClient, worker: number): Promise<void> {
+    for (let round = 1; !this.#isStopped; round++) {
+      const key = `${PREFIX}${worker}/${round}`;
+      const outcome = await client.compareAndSet(key, { type: "absent" }, Buffer.from(valueFor(key)));
+      if (!outcome.done) throw new Error(`the write of ${key} was executed twice`);
+      this.#acknowledged.set(key, outcome.revision);
+      const entry = await client.get(key);
+      expect(entry?.revision, `the revision of ${key}, read after its write`).toBe(outcome.revision);
+      this.#rounds[worker] = round;
+    }
+  }
+
+  #throwFirstError(): void {
+    if (this.#errors.length > 0) throw this.#errors[0];
+  }
+}
