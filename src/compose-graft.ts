@@ -9,8 +9,8 @@ import type { Cause, RoleName, Standing } from "./core/effect.ts";
 import { DEFAULT_TIMING, filledTiming, type NodeId, type Term, type Timing, timingProblem } from "./core/types.ts";
 import { ElectionDriver, type PositionHooks } from "./driver/election-driver.ts";
 import type { GraftReport } from "./driver/election-report.ts";
-import { type Listener, Listeners, type ListenersOf } from "./driver/listeners.ts";
-import { type GraftError, invalidOption } from "./errors.ts";
+import { type Listener, Listeners, type ListenersOf, listenersFor } from "./driver/listeners.ts";
+import { type GraftError, invalidOption, numberIfNumeric, optionalOptions } from "./errors.ts";
 import { type ElectionFolder, openElectionFolder } from "./graft/data-folder.ts";
 import { initialElection } from "./graft/state.ts";
 import type { Clock } from "./ports/clock.ts";
@@ -19,6 +19,7 @@ import type { FileSystem } from "./ports/file-system.ts";
 import type { NatsSecurity } from "./ports/nats.ts";
 import { realFileSystem } from "./storage/file-system.ts";
 import { createElectionTransport } from "./transport/election-transport.ts";
+import { checkNatsOption } from "./transport/nats-option-checks.ts";
 import type { NatsOptions } from "./transport/nats-options.ts";
 import { securityFor } from "./transport/nats-secrets.ts";
 import { adoptNats, connectNats } from "./transport/nats-transport.ts";
@@ -160,14 +161,15 @@ export class GraftNode {
   /**
    * Listeners are called after the fact, each in order, and the next time only when the promise they gave is done; none holds up
    * the node or another listener. An `error` that nobody listens for is a warning of the process.
+   * @throws GraftError INVALID_OPTION if there is no such event, or `listener` is not a function.
    */
   on<Type extends keyof GraftNodeEvents>(type: Type, listener: Listener<GraftNodeEvents[Type]>): this {
-    this.#listeners[type].add(listener);
+    listenersFor(this.#listeners, type).add(listener);
     return this;
   }
 
   off<Type extends keyof GraftNodeEvents>(type: Type, listener: Listener<GraftNodeEvents[Type]>): this {
-    this.#listeners[type].remove(listener);
+    listenersFor(this.#listeners, type).remove(listener);
     return this;
   }
 
@@ -225,7 +227,13 @@ async function connectTransport({ cluster, nats }: GraftNodeOptions, nodeId: Nod
   const { name: clusterName } = cluster;
   if ("connection" in nats)
     return createElectionTransport({ link: adoptNats(nats.connection), clusterName, nodeId, echoes: true });
-  const { servers, ...rest } = nats;
+  const { servers, tls, timeoutMs, pingIntervalMs, ...credentials } = nats;
+  const rest = {
+    ...credentials,
+    ...(tls ? { tls } : {}),
+    ...(timeoutMs ? { timeoutMs: Number(timeoutMs) } : {}),
+    ...(pingIntervalMs ? { pingIntervalMs: Number(pingIntervalMs) } : {}),
+  };
   const name = `graft-${clusterName}-${nodeId}`;
   const link = await connectNats({ ...rest, ...located(securityFor(nodeId, rest)), servers, name });
   return createElectionTransport({ link, clusterName, nodeId, echoes: false });
@@ -241,12 +249,25 @@ const absolute = <T extends object>(options: T): T =>
     {},
     options,
     ...Object.entries(options).map(([name, value]) =>
-      name.endsWith("File") && value !== undefined ? { [name]: resolve(value) } : {},
+      name.endsWith("File") && typeof value === "string" ? { [name]: resolve(value) } : {},
     ),
   );
 
+/** @throws GraftError INVALID_OPTION if `timing` is not an object of numbers. */
 function timingOf({ timing }: GraftNodeOptions): Timing {
-  return { ...filledTiming(timing), earlyStartStepMs: DEFAULT_TIMING.earlyStartStepMs };
+  const allowed = "an object with electionTimeoutMinMs, electionTimeoutMaxMs and heartbeatMs";
+  const given = filledTiming(optionalOptions("timing", timing, allowed));
+  const milliseconds = (name: keyof Timing): number => {
+    const ms = numberIfNumeric(given[name]);
+    if (typeof ms !== "number") throw invalidOption(`timing.${name}`, ms, "a number of ms");
+    return ms;
+  };
+  return {
+    electionTimeoutMinMs: milliseconds("electionTimeoutMinMs"),
+    electionTimeoutMaxMs: milliseconds("electionTimeoutMaxMs"),
+    heartbeatMs: milliseconds("heartbeatMs"),
+    earlyStartStepMs: DEFAULT_TIMING.earlyStartStepMs,
+  };
 }
 
 const CLUSTER_ALLOWED = "what may stand in a subject of NATS, without wildcards";
@@ -259,7 +280,7 @@ function checkGraftOptions(options: GraftNodeOptions): void {
   must(isGoCluster(name), "cluster.name", name, CLUSTER_ALLOWED);
   must(Number.isSafeInteger(size) && size >= 1 && size <= 99, "cluster.size", size, "1 to 99");
   must(hooks === undefined || areHooks(hooks), "hooks", hooks, "two functions, currentState and grantVote");
-  must(isSource(nats), "nats", typeof nats, "servers, or a connection");
+  checkNatsOption(nats);
   must(typeof dataDir === "string" && dataDir !== "" && !dataDir.includes("\0"), "dataDir", dataDir, "a folder");
   must(id === undefined || isName(id), "id", id, NAME_ALLOWED);
   const problem = timingProblem(timingOf(options));
@@ -270,12 +291,6 @@ const areHooks = (hooks: unknown): boolean =>
   typeof hooks === "object" &&
   hooks !== null &&
   ["currentState", "grantVote"].every((name) => typeof Reflect.get(hooks, name) === "function");
-
-function isSource(nats: unknown): boolean {
-  if (typeof nats !== "object" || nats === null) return false;
-  if ("connection" in nats) return typeof nats.connection === "object" && nats.connection !== null;
-  return "servers" in nats && (typeof nats.servers === "string" || Array.isArray(nats.servers));
-}
 
 function must(holds: boolean, option: string, given: unknown, allowed: string): void {
   if (!holds) throw invalidOption(option, given, allowed);

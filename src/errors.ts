@@ -135,18 +135,80 @@ export class GraftError extends Error {
   readonly values: ErrorValues;
 
   constructor(code: ErrorCode, message: string, values: ErrorValues = {}, options?: ErrorOptions) {
-    super(message, options);
+    super(typeof message === "string" || message === undefined ? message : reasonOf(message), options);
     this.name = "GraftError";
     this.code = code;
-    this.values = values;
+    this.values = isRecord(values) ? values : {};
   }
 }
 
-/** `given`: whatever it is, since who calls may have no compiler. */
+/** Returns the INVALID_OPTION error for a value of any type. It never throws, and shows the value as `shownValue` does. */
 export function invalidOption(option: string, given: unknown, allowed: string): GraftError {
-  const value = typeof given === "number" ? given : String(given);
-  return new GraftError("INVALID_OPTION", `${option} is ${value}: allowed is ${allowed}`, { option, value, allowed });
+  const value = shownValue(option, given);
+  const message = `${option} is ${value === "" ? "empty" : value}: allowed is ${allowed}`;
+  return new GraftError("INVALID_OPTION", message, { option, value, allowed });
 }
+
+/** An error message shows at most this many characters of a value. */
+const SHOWN_CHARACTERS_MAX = 400;
+const HIDDEN = "(hidden)";
+const SECRET_OPTION = /(^|\.)(pass|password|token)$/;
+/** Options to which a caller may pass a server address, with or without a scheme. */
+const ADDRESS_OPTION = /(^|\.)(options|nats|servers|connection)$/;
+/** An nkey seed, a JWT, a PEM block or a cluster key: the content of a file, passed where its path belongs. */
+const SECRET_CONTENT = /S[UAO][A-Z2-7]{56}|eyJ[\w-]{8,200}\.eyJ|-----BEGIN|^\s*[0-9a-fA-F]{64}/;
+const SERVER_URL = /\b(nats|tls|wss?|https?):\/\//i;
+
+/**
+ * Returns a rejected value in a form that is safe to log. Objects and functions are named by their type, so none of the caller's code
+ * runs and none of their content is shown. Strings lose their credentials and are cut to 400 characters.
+ */
+export function shownValue(option: string, given: unknown): string | number {
+  if (given === undefined || given === null) return String(given);
+  if (SECRET_OPTION.test(option)) return HIDDEN;
+  if (typeof given === "number") return given;
+  if (typeof given === "function") return "a function";
+  if (typeof given === "object") return objectType(given);
+  const text = withoutSecrets(option, typeof given === "bigint" ? `${given}n` : String(given));
+  if (text.length <= SHOWN_CHARACTERS_MAX) return text;
+  return `${text.slice(0, SHOWN_CHARACTERS_MAX)}... (${text.length} characters)`;
+}
+
+function withoutSecrets(option: string, text: string): string {
+  if (SECRET_CONTENT.test(text)) return HIDDEN;
+  if (ADDRESS_OPTION.test(option)) return withoutCredentials(text);
+  const urlStart = text.search(SERVER_URL);
+  return urlStart < 0 ? text : text.slice(0, urlStart) + withoutCredentials(text.slice(urlStart));
+}
+
+function objectType(given: object): string {
+  try {
+    if (Array.isArray(given)) return "an array";
+    if (ArrayBuffer.isView(given)) return "a byte array";
+    return given instanceof Promise ? "a promise" : "an object";
+  } catch {
+    return "an object"; // A revoked proxy throws when it is inspected.
+  }
+}
+
+/** Reports whether a value can hold named options. Arrays, bytes and promises (a missing `await`) cannot. */
+export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === "object" && value !== null && objectType(value) === "an object";
+
+/**
+ * Returns an options argument that may be left out. `undefined`, `null` and `false` (from `condition && { ... }`) mean no options.
+ * @throws GraftError INVALID_OPTION for any other value that is not an object.
+ */
+export function optionalOptions<T extends object>(option: string, given: T | undefined, allowed: string): Partial<T> {
+  const value: unknown = given;
+  if (value === undefined || value === null || value === false) return {};
+  if (!isRecord(value)) throw invalidOption(option, value, allowed);
+  return given ?? {};
+}
+
+/** Converts a string that spells a number, such as the value of an environment variable. Other values are returned unchanged. */
+export const numberIfNumeric = (value: unknown): unknown =>
+  typeof value === "string" && value.trim() !== "" && !Number.isNaN(Number(value)) ? Number(value) : value;
 
 /** An address as it may be shown, understood or not: whatever stands before an `@` may be a password, which may hold one too. */
 export const withoutCredentials = (address: string): string => address.replace(/^([a-z+]+:\/\/)?.*@/is, "$1");
@@ -155,7 +217,13 @@ export const isGraftError = (error: unknown): error is GraftError =>
   error instanceof Error && error.name === "GraftError" && "code" in error;
 
 /** What went wrong, of whatever was thrown. */
-export const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+export function reasonOf(error: unknown): string {
+  try {
+    return error instanceof Error ? error.message : String(error);
+  } catch {
+    return "an object"; // An object without a prototype cannot be converted to a string.
+  }
+}
 
 /** What the system, or a library, calls the error, such as ENOENT; "": nothing. */
 export const codeOf = (error: unknown): string => (error instanceof Error && "code" in error ? String(error.code) : "");

@@ -5,7 +5,7 @@
 import { type GraftNode, type GraftNodeEvents, type GraftNodeOptions, startGraftNode } from "./compose-graft.ts";
 import type { RaftNode } from "./compose-node.ts";
 import type { Listener } from "./driver/listeners.ts";
-import { invalidOption } from "./errors.ts";
+import { invalidOption, isRecord } from "./errors.ts";
 import { type RaftNodeOptions, startRaftNode } from "./start-raft-node.ts";
 
 /** What every node of whatever protocol offers; all but `close` is synchronous. */
@@ -29,6 +29,7 @@ export function startNode(options: RaftNodeOptions): Promise<RaftNode>;
 export async function startNode(
   options: (GraftNodeOptions & InThread) | RaftNodeOptions,
 ): Promise<GraftNode | RaftNode> {
+  if (!isRecord(options)) throw invalidOption("options", options, "an object with cluster, nats and dataDir");
   if (options.protocol !== "graft") {
     const protocol: unknown = options.protocol;
     if (protocol !== undefined && protocol !== "raft") throw invalidOption("protocol", protocol, "raft, graft");

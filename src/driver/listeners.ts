@@ -7,6 +7,8 @@
  *
  * What waits for one listener is bounded: of more than that the oldest go, and are counted.
  */
+import { invalidOption } from "../errors.ts";
+
 export type Listener<E> = (event: E) => unknown;
 
 const WAITING_MAX = 10_000;
@@ -20,6 +22,19 @@ interface Queue<E> {
 /** Of each kind of event. */
 export type ListenersOf<Events> = { readonly [Type in keyof Events]: Listeners<Events[Type]> };
 
+/**
+ * Returns the listeners of one event.
+ * @throws GraftError INVALID_OPTION if there is no event of that name.
+ */
+export function listenersFor<Events, Type extends keyof Events>(
+  all: ListenersOf<Events>,
+  type: Type,
+): Listeners<Events[Type]> {
+  const names = Object.keys(all);
+  if (names.some((name) => name === type)) return all[type];
+  throw invalidOption("event", type, names.join(", "));
+}
+
 export class Listeners<E> {
   readonly #queues: Queue<E>[] = [];
   /** Events that a listener missed, since it was too far behind. */
@@ -29,7 +44,9 @@ export class Listeners<E> {
     return this.#queues.length;
   }
 
+  /** @throws GraftError INVALID_OPTION if `listener` is not a function. */
   add(listener: Listener<E>): void {
+    if (typeof listener !== "function") throw invalidOption("listener", listener, "a function");
     this.#queues.push({ listener, waiting: [], busy: false });
   }
 

@@ -5,10 +5,10 @@
  * Keys are texts of 1 to 1024 bytes in UTF-8, values are bytes. A revision is the index of the log entry that last wrote the
  * key; it grows with each write, also through a deletion.
  */
-import { GraftError } from "../errors.ts";
+import { GraftError, isRecord } from "../errors.ts";
 import type { Consistency } from "../ports/client-door.ts";
 import { checkedBytes, tooLarge } from "../wire/client-codec.ts";
-import { invalid } from "./arguments.ts";
+import { checkedConsistency, invalid } from "./arguments.ts";
 import { byteStringOf, textOf } from "./bytes.ts";
 import {
   decodeResult,
@@ -58,7 +58,13 @@ export interface Page<Item> {
 export class KvClient {
   readonly #client: CommandClient;
 
+  /**
+   * Wraps the `client` of `connectClient`. Most programs call `connectKv` instead.
+   * @throws GraftError INVALID_OPTION
+   */
   constructor(client: CommandClient) {
+    if (typeof client?.execute !== "function" && typeof client?.query !== "function")
+      throw invalid("client", client, "a CommandClient, such as the client that connectClient returns");
     this.#client = client;
   }
 
@@ -106,14 +112,21 @@ export class KvClient {
     return { key, revision: result.revision, value: result.value };
   }
 
-  /** A page of entries in the order of their keys' bytes. Two pages are two reads: changes may fall between them. */
-  list(options: ListOptions = {}): Promise<Page<KvEntry>> {
-    return this.#page(options, true);
+  /**
+   * Returns one page of entries, ordered by the bytes of their keys. Each page is a separate read, so the store may change between
+   * two pages. A string as the first argument is the prefix.
+   * @throws GraftError INVALID_OPTION, and the errors of `CommandClient.query`
+   * @example
+   * const { items, next } = await kv.list("config/", { limit: 100 });
+   * if (next !== null) await kv.list({ prefix: "config/", limit: 100, after: next });
+   */
+  async list(prefixOrOptions?: string | ListOptions, options?: Omit<ListOptions, "prefix">): Promise<Page<KvEntry>> {
+    return this.#page(listOptions(prefixOrOptions, options), true);
   }
 
-  /** As `list`, without the values. */
-  async listKeys(options: ListOptions = {}): Promise<Page<KvKey>> {
-    const { items, next } = await this.#page(options, false);
+  /** Works like `list`, but leaves out the values. */
+  async listKeys(prefixOrOptions?: string | ListOptions, options?: Omit<ListOptions, "prefix">): Promise<Page<KvKey>> {
+    const { items, next } = await this.#page(listOptions(prefixOrOptions, options), false);
     return { items: items.map(({ key, revision }) => ({ key, revision })), next };
   }
 
@@ -121,7 +134,8 @@ export class KvClient {
     const { prefix = "", after = "", limit = PAGE_KEYS_MAX, consistency = "linearizable" } = options;
     if (!Number.isInteger(limit) || limit < 1 || limit > PAGE_KEYS_MAX)
       throw invalid("limit", limit, `1 to ${PAGE_KEYS_MAX}`);
-    const query = { type: "list", prefix: checkedText(prefix), after: checkedText(after), limit, withValues } as const;
+    const range = { prefix: checkedText("prefix", prefix), after: checkedText("after", after) };
+    const query = { type: "list", ...range, limit, withValues } as const;
     const result = await this.#ask(query, consistency);
     if (result.type !== "page") return unexpected(result, refused);
     const items = result.items.map((item) => ({ ...item, key: textOf(item.key) }));
@@ -133,7 +147,7 @@ export class KvClient {
   }
 
   async #ask(query: KvQuery, consistency: Consistency): Promise<KvResult> {
-    return understood(await this.#client.query(encodeQuery(query), consistency), refused);
+    return understood(await this.#client.query(encodeQuery(query), checkedConsistency(consistency)), refused);
   }
 }
 
@@ -154,16 +168,27 @@ function unexpected(result: KvResult, foreign: Foreign = uncertain): never {
 const uncertain: Foreign = (reason) => new GraftError("UNCERTAIN", reason, { reason });
 const refused: Foreign = (reason) => new GraftError("INVALID_REQUEST", reason, { reason });
 
+/** Anything but a prefix or an options object is refused, because reading it as "no options" would list every key. */
+function listOptions(first: string | ListOptions = {}, second: ListOptions = {}): ListOptions {
+  const options = typeof first === "string" ? second : first;
+  if (!isRecord(options) || options instanceof RegExp)
+    throw invalid("options", options, "a prefix, or an object with prefix, after, limit and consistency");
+  if (typeof first !== "string") return options;
+  if (options.prefix !== undefined)
+    throw invalid("prefix", options.prefix, "one prefix, as an argument or as an option");
+  return { ...options, prefix: first };
+}
+
 function checkedKey(key: string): string {
   if (key === "") throw invalid("key", key, `1 to ${KEY_BYTES_MAX} bytes`);
-  return checkedText(key);
+  return checkedText("key", key);
 }
 
 /** A lone surrogate would silently become another key. */
-function checkedText(text: string): string {
+function checkedText(option: "key" | "prefix" | "after", text: string): string {
   const bytes = typeof text === "string" ? byteStringOf(text) : null;
   if (bytes === null || bytes.length > KEY_BYTES_MAX || textOf(bytes) !== text)
-    throw invalid("key", text, `a text of 1 to ${KEY_BYTES_MAX} bytes in UTF-8`);
+    throw invalid(option, text, `a text of ${option === "key" ? 1 : 0} to ${KEY_BYTES_MAX} bytes in UTF-8`);
   return bytes;
 }
 

@@ -14,6 +14,7 @@ import type { ClientRequest, ClientResponse, Consistency } from "../ports/client
 import type { Clock } from "../ports/clock.ts";
 import { proposalOf } from "../wire/client-codec.ts";
 import type { Proposal } from "../wire/proposal.ts";
+import { checkedConsistency } from "./arguments.ts";
 import type { ClientCodec, ClientTransport, Reply } from "./transport.ts";
 
 export interface SessionClientParts {
@@ -96,7 +97,11 @@ export class SessionClient implements ProposalClient {
   }
 
   async query(query: Uint8Array, consistency: Consistency): Promise<Outcome> {
-    const bytes = this.#parts.codec.encodeRequest({ type: "read", consistency, query });
+    const bytes = this.#parts.codec.encodeRequest({
+      type: "read",
+      consistency: checkedConsistency(consistency),
+      query,
+    });
     return this.#until(this.#attempts(), "read", bytes);
   }
 

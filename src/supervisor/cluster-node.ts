@@ -5,7 +5,7 @@
  * Times are in ms, or as `parseDuration` reads them ("500ms", "3s", "2m").
  */
 import type { NodeId } from "../core/types.ts";
-import { GraftError, isGraftError } from "../errors.ts";
+import { GraftError, invalidOption, isGraftError, isRecord, optionalOptions } from "../errors.ts";
 import type { NodeFaults } from "../ports/faults.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
 import type { InjectOptions } from "./faults/active-fault.ts";
@@ -60,7 +60,7 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
 
   /** Its thread stands still, with its sockets open; not even its timers run. Default 60 s. */
   pause(forMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "pause", nodes: [this.id], forMs: null }, { forMs, ...options });
+    return this.#do({ type: "pause", nodes: [this.id], forMs: null }, options, forMs);
   }
 
   /** Ends its pauses. */
@@ -69,11 +69,13 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
   }
 
   /** Its event loop is busy for `busyMs` out of every `everyMs`. Defaults: 50 of 100, 60 s. */
-  slow(
-    { busyMs = 50, everyMs = 100 }: { readonly busyMs?: number; readonly everyMs?: number } = {},
+  async slow(
+    load?: FaultOptions & { readonly busyMs?: number; readonly everyMs?: number },
     options?: FaultOptions,
   ): Promise<void> {
-    return this.#do({ type: "slowLoop", nodes: [this.id], busyMs, everyMs, forMs: null }, options);
+    const { busyMs = 50, everyMs = 100, ...own } = optionalOptions("load", load, "an object with busyMs and everyMs");
+    const all = { ...own, ...optionalOptions("options", options, "an object with forMs and force") };
+    await this.#do({ type: "slowLoop", nodes: [this.id], busyMs, everyMs, forMs: null }, all);
   }
 
   /**
@@ -86,24 +88,28 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
   }
 
   /** Both can be given; what ends is that it gains or loses: no clock is put back. A calendar that has leapt leaps back. */
-  async clock({ rate, jumpMs, ...options }: ClockTrouble): Promise<void> {
+  async clock(trouble: ClockTrouble): Promise<void> {
+    if (!isRecord(trouble)) throw invalidOption("clock", trouble, "an object with rate, jumpMs or both");
+    const { rate, jumpMs, ...options }: ClockTrouble = trouble;
+    // The jump is checked first, so that a refused call has not changed the rate.
+    if (jumpMs !== undefined && !Number.isFinite(jumpMs)) throw invalidOption("jumpMs", jumpMs, "a number of ms");
     if (rate !== undefined) await this.#do({ type: "drift", node: this.id, rate }, options);
     if (jumpMs !== undefined) await this.#do({ type: "jump", node: this.id, ms: jumpMs }, options);
   }
 
   /** Its connection to NATS is ended, and it gets none. Default 60 s. */
   disconnect(forMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "disconnect", nodes: [this.id], forMs: null }, { forMs, ...options });
+    return this.#do({ type: "disconnect", nodes: [this.id], forMs: null }, options, forMs);
   }
 
   /** Nothing passes between it and NATS; then all of it does, at once. Default 60 s. */
   clog(forMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "clog", nodes: [this.id], forMs: null }, { forMs, ...options });
+    return this.#do({ type: "clog", nodes: [this.id], forMs: null }, options, forMs);
   }
 
   /** No message passes between it and any other node; clients still reach it. Default 60 s. */
   isolate(forMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "isolate", nodes: [this.id] }, { forMs, ...options });
+    return this.#do({ type: "isolate", nodes: [this.id] }, options, forMs);
   }
 
   /** It crashes in the middle of its next write to the log, and is started again when the fault ends. */
@@ -151,7 +157,7 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
     await withinMs(HEARS_WITHIN_MS, told);
   }
 
-  async #do(fault: Fault<NodeId>, options?: FaultOptions): Promise<void> {
-    await this.#inject(fault, injectOptions(options));
+  async #do(fault: Fault<NodeId>, options?: FaultOptions, forMs?: Duration): Promise<void> {
+    await this.#inject(fault, injectOptions(options, forMs));
   }
 }

@@ -8,7 +8,7 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { GraftError, reasonOf } from "../errors.ts";
+import { GraftError, invalidOption, reasonOf } from "../errors.ts";
 import type { StateMachine, StateMachineFactory } from "../ports/state-machine.ts";
 
 /** Put there by `program.ts`: code that V8 had compiled before may not import by itself. */
@@ -18,9 +18,15 @@ const importModule = typeof __import === "undefined" ? (url: string) => import(u
 
 const METHODS = ["apply", "query", "snapshot", "restore"] as const;
 
-/** A path, taken from the working folder, or a file: URL, as a file: URL. */
+/**
+ * Returns the URL of the module. A relative path is resolved against the working directory.
+ * @throws GraftError INVALID_OPTION if `module` is neither a string nor a URL.
+ */
 export function machineUrl(module: string | URL): string {
-  if (module instanceof URL || module.startsWith("file:")) return String(module);
+  if (module instanceof URL) return String(module);
+  if (typeof module !== "string")
+    throw invalidOption("stateMachine", module, "the path or file: URL of a module that exports createStateMachine");
+  if (module.startsWith("file:")) return module;
   return pathToFileURL(resolve(module)).href;
 }
 
@@ -34,7 +40,16 @@ export async function loadMachine(url: string): Promise<StateMachineFactory> {
   }
   if (typeof create !== "function") throw unusable(url, "it exports no function createStateMachine");
   return () => {
-    const machine: unknown = create();
+    let machine: unknown;
+    try {
+      machine = create();
+    } catch (cause) {
+      throw unusable(url, `createStateMachine threw: ${reasonOf(cause)}`, cause);
+    }
+    if (machine instanceof Promise) {
+      machine.catch(() => undefined); // Nobody awaits it, and its rejection must not end the process.
+      throw unusable(url, "createStateMachine returns a promise, but it must return the state machine itself");
+    }
     if (!isMachine(machine)) throw unusable(url, `createStateMachine gives nothing with ${METHODS.join(", ")}`);
     return givenCopies(machine);
   };

@@ -1,7 +1,8 @@
 /** A node's folder is opened with the kind of machine that it was written with, and no other. */
-import { readdir } from "node:fs/promises";
+import { readdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { expect, test } from "vitest";
-import { openWithItsMachine } from "../../src/supervisor/machine-module.ts";
+import { loadMachine, machineUrl, openWithItsMachine } from "../../src/supervisor/machine-module.ts";
 import { testFolder } from "./bench.ts";
 
 const INVALID = { code: "INVALID_OPTION", values: { option: "stateMachine" } };
@@ -25,4 +26,16 @@ test("a folder that was not opened is given no mark", async () => {
   const fails = openWithItsMachine(folder, true, () => Promise.reject(new Error("in use")));
   await expect(fails).rejects.toThrow("in use");
   expect(await openWithItsMachine(folder, false, async () => "opened")).toBe("opened");
+});
+
+test.each([
+  ["throws", 'export function createStateMachine() { throw new TypeError("no schema"); }', "threw: no schema"],
+  ["is a class", "export class createStateMachine {}", "threw"],
+  ["is async", 'export async function createStateMachine() { throw new Error("late"); }', "returns a promise"],
+])("a createStateMachine that %s is reported with its file", async (_, source, reason) => {
+  const file = join(await testFolder(), "machine.mjs");
+  await writeFile(file, source);
+  const create = await loadMachine(machineUrl(file));
+  const values = { file: machineUrl(file), reason: expect.stringContaining(reason) };
+  expect(create).toThrow(expect.objectContaining({ code: "MACHINE_UNUSABLE", values }));
 });

@@ -4,7 +4,7 @@
  */
 import { once } from "node:events";
 import { createWriteStream, type WriteStream } from "node:fs";
-import { invalid } from "../faults/check-fault.ts";
+import { invalidOption } from "../../errors.ts";
 
 export class HistoryFile {
   readonly #stream: WriteStream;
@@ -15,7 +15,7 @@ export class HistoryFile {
   static async open(path: string): Promise<HistoryFile> {
     const stream = createWriteStream(path);
     await once(stream, "open").catch(({ message }: Error) => {
-      throw invalid("historyFile", path, `a file that can be written (${message})`);
+      throw invalidOption("historyFile", path, `a file that can be written (${message})`);
     });
     return new HistoryFile(stream);
   }

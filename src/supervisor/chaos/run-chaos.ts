@@ -7,12 +7,12 @@
  */
 import { randomBytes, randomInt } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
-import { GraftError, isGraftError } from "../../errors.ts";
+import { GraftError, invalidOption, isGraftError } from "../../errors.ts";
 import type { Outage } from "../../scenario/chaos/book.ts";
 import { historyLine } from "../../scenario/chaos/history-line.ts";
 import { LeaseWatch } from "../../scenario/chaos/lease-watch.ts";
 import { Load } from "../../scenario/chaos/load.ts";
-import { type ChaosLevel, chaosPlan, type Planned, type PlannedFault } from "../../scenario/chaos/plan.ts";
+import { chaosPlan, type Planned, type PlannedFault } from "../../scenario/chaos/plan.ts";
 import { Dice } from "../../scenario/dice.ts";
 import type { Fault } from "../../scenario/language/syntax.ts";
 import { faultText } from "../../scenario/language/write-fault.ts";
@@ -22,28 +22,14 @@ import { apart } from "../apart.ts";
 import type { Cluster } from "../cluster.ts";
 import type { ClusterEvent } from "../events.ts";
 import type { InjectOptions } from "../faults/active-fault.ts";
-import { invalid } from "../faults/check-fault.ts";
 import { calmEnd } from "./calm-end.ts";
 import { HistoryFile } from "./history-file.ts";
 import { Members } from "./members.ts";
-import { type ChaosReport, Findings, type TimelineEntry } from "./report.ts";
+import { type ChaosOptions, checkChaosOptions } from "./options.ts";
+import { type ChaosReport, Findings } from "./report.ts";
 
 export type { ChaosLevel } from "../../scenario/chaos/plan.ts";
-
-export interface ChaosOptions {
-  readonly level: ChaosLevel;
-  /** From 0 up. Default: random. */
-  readonly seed?: number;
-  /** Default: until `signal` is aborted, or one minute where there is none. */
-  readonly durationMs?: number;
-  /** Ends the faults at once; what was seen so far is judged. */
-  readonly signal?: AbortSignal;
-  /** Default 8. */
-  readonly clients?: number;
-  /** Where to write what clients asked and were told, a line of JSON each (`docs/chaos.md`). Default: nowhere. */
-  readonly historyFile?: string;
-  readonly onTimeline?: (entry: TimelineEntry) => void;
-}
+export type { ChaosOptions } from "./options.ts";
 
 const DURATION_DEFAULT_MS = 60_000;
 const CLIENTS_DEFAULT = 8;
@@ -59,10 +45,13 @@ const RESTART_AFTER_MS = 500;
  * Its clients write to the key-value store: a cluster with a state machine of its own is refused.
  * @throws GraftError NATS_*, INVALID_OPTION: nothing was done; CLUSTER_STOPPED where it is closed meanwhile: nothing is judged
  */
-export async function runChaos(cluster: Cluster, options: ChaosOptions): Promise<ChaosReport> {
+export async function runChaos(cluster: Cluster, given: ChaosOptions): Promise<ChaosReport> {
+  if (typeof cluster?.access !== "function")
+    throw invalidOption("cluster", cluster, "the cluster that startCluster resolves to");
+  const options = checkChaosOptions(given);
   const { nats, clusterKeyFile, timing, stateMachine } = await cluster.access();
   if (stateMachine !== null)
-    throw invalid("stateMachine", stateMachine, "the key-value store, where chaos is to write");
+    throw invalidOption("stateMachine", stateMachine, "the key-value store, where chaos is to write");
   const heard: { tell: (law: string, what: string) => void } = { tell: () => undefined };
   const access = { ...nats, ...(clusterKeyFile === null ? {} : { clusterKeyFile }) };
   const watch = await watchCluster(

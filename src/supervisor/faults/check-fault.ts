@@ -1,10 +1,12 @@
 /** Whether a fault makes sense. Law: asked before anything is done; what is refused has changed nothing. */
 import type { NodeId } from "../../core/types.ts";
-import { GraftError } from "../../errors.ts";
+import { type GraftError, invalidOption, isRecord, optionalOptions } from "../../errors.ts";
 import { MESSAGE_KINDS } from "../../scenario/language/kinds.ts";
 import type { Fault, LinkWeather } from "../../scenario/language/syntax.ts";
 import { DURATION_MS_MAX } from "../duration.ts";
 import { unknownNode } from "../node-handle.ts";
+import type { InjectOptions } from "./active-fault.ts";
+import { checkFaultShape } from "./fault-shape.ts";
 import { isOfBroker, isOfNetwork, isRefused, nodesOf } from "./kinds-of-fault.ts";
 
 /** What leases allow for (DESIGN 4): within it no fault, however odd the clocks, may break a promise. */
@@ -12,10 +14,25 @@ const DRIFT_MAX = 0.01;
 /** Of a busy loop. */
 const EVERY_MS_MAX = 60_000;
 
+/**
+ * Returns the options of a fault as an object, with `force` as a boolean. A string is refused as `force`, because "false" would
+ * switch the quorum check off.
+ * @throws GraftError INVALID_OPTION
+ */
+export function checkedFaultOptions<T extends Pick<InjectOptions, "force">>(
+  given: T | undefined,
+): Partial<T> & { readonly force: boolean } {
+  const options = optionalOptions("options", given, "an object with forMs and force");
+  const force: unknown = options.force;
+  if (force && force !== true && force !== 1) throw invalidOption("force", force, "the boolean true or false");
+  return { ...options, force: Boolean(force) };
+}
+
 /** @throws GraftError INVALID_OPTION, UNKNOWN_NODE */
 export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force: boolean): void {
-  if (isRefused(fault))
-    throw invalid("fault", fault.type, "a fault that a live cluster can have, not only a simulated one");
+  if (isRecord(fault) && isRefused(fault))
+    throw invalidOption("fault", fault.type, "a fault that a live cluster can have, not only a simulated one");
+  checkFaultShape(fault);
   // A story cuts off who is yet to be added.
   const mayCome = force && isOfNetwork(fault);
   for (const node of nodesOf(fault)) if (!mayCome && !known.includes(node)) throw unknownNode(node, known);
@@ -47,7 +64,7 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
  */
 export function refuseToSpoil(fault: Fault<NodeId>): void {
   if (fault.type === "link" && fault.weather.type === "corrupt")
-    throw invalid("corrupt", fault.weather.chance, "a cluster with a key (clusterKeyFile), or by force");
+    throw invalidOption("corrupt", fault.weather.chance, "a cluster with a key (clusterKeyFile), or by force");
 }
 
 /** @throws GraftError INVALID_OPTION */
@@ -64,9 +81,9 @@ export function checkLifetime(forMs: number | null): void {
 function checkSides(sides: readonly (readonly NodeId[])[]): void {
   const all = sides.flat();
   const twice = all.find((node, at) => all.indexOf(node) !== at);
-  if (twice !== undefined) throw invalid("sides", twice, "each node on one side");
+  if (twice !== undefined) throw invalidOption("sides", twice, "each node on one side");
   if (sides.length < 2 || sides.some((side) => side.length === 0))
-    throw invalid("sides", sides.length, "two or more, of one node or more each");
+    throw invalidOption("sides", sides.length, "two or more, of one node or more each");
 }
 
 function checkWeather(weather: LinkWeather): void {
@@ -77,15 +94,14 @@ function checkWeather(weather: LinkWeather): void {
 
 function checkKind(kind: string | null): void {
   if (kind !== null && !Object.hasOwn(MESSAGE_KINDS, kind))
-    throw invalid("kind", kind, Object.keys(MESSAGE_KINDS).join(", "));
+    throw invalidOption("kind", kind, Object.keys(MESSAGE_KINDS).join(", "));
 }
 
 function between(option: string, value: number, min: number, max: number, why = ""): void {
   if (Number.isFinite(value) && value >= min && value <= max) return;
-  throw invalid(option, value, `${min} to ${max}${why === "" ? "" : `, ${why}`}`);
+  if (typeof value !== "number") throw invalidOption(option, value, `a value of type number, ${min} to ${max}`);
+  throw invalidOption(option, value, `${min} to ${max}${why === "" ? "" : `, ${why}`}`);
 }
 
-export const invalid = (option: string, value: string | number, allowed: string): GraftError =>
-  new GraftError("INVALID_OPTION", `${option} is ${value}: allowed is ${allowed}`, { option, value, allowed });
-
-export const notOurBroker = (): GraftError => invalid("broker", "not ours", "a broker that the cluster has started");
+export const notOurBroker = (): GraftError =>
+  invalidOption("broker", "not ours", "a broker that the cluster has started");

@@ -13,7 +13,7 @@ import type { Fault } from "../../scenario/language/syntax.ts";
 import { faultText } from "../../scenario/language/write-fault.ts";
 import { all } from "../all.ts";
 import type { ActiveFault, InjectOptions } from "./active-fault.ts";
-import { checkFault, checkLifetime, refuseOthersBroker, refuseToSpoil } from "./check-fault.ts";
+import { checkedFaultOptions, checkFault, checkLifetime, refuseOthersBroker, refuseToSpoil } from "./check-fault.ts";
 import { Copies } from "./copies.ts";
 import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
 import {
@@ -58,10 +58,11 @@ export class FaultDesk {
     return this.faults.some(({ fault }) => takesDown(fault) && nodesOf(fault).includes(id));
   }
 
-  async inject(fault: Fault<NodeId>, { forMs, force = false }: InjectOptions): Promise<void> {
+  async inject(fault: Fault<NodeId>, options: InjectOptions): Promise<void> {
+    const { forMs, force } = checkedFaultOptions(options);
     const { nodeIds, isSigned, hasBroker } = this.#cluster;
-    const lifetimeMs = forMs === undefined ? lifetimeOf(fault) : forMs;
     checkFault(fault, nodeIds, force);
+    const lifetimeMs = forMs === undefined ? lifetimeOf(fault) : forMs;
     if (!hasBroker) refuseOthersBroker(fault);
     if (!force && !isSigned) refuseToSpoil(fault);
     checkLifetime(lifetimeMs);

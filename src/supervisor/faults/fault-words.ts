@@ -1,9 +1,10 @@
 /** Faults in few words. Law: what is said here is `Cluster.inject`; nothing has another way. */
 import type { NodeId } from "../../core/types.ts";
+import { invalidOption } from "../../errors.ts";
 import type { Fault, LinkWeather } from "../../scenario/language/syntax.ts";
 import { parseDuration } from "../duration.ts";
 import type { InjectOptions } from "./active-fault.ts";
-import { invalid } from "./check-fault.ts";
+import { checkedFaultOptions } from "./check-fault.ts";
 
 /** ms, or a text such as "500ms", "3s", "2m". */
 export type Duration = number | string;
@@ -16,12 +17,17 @@ export interface FaultOptions {
 
 /** @throws GraftError INVALID_OPTION */
 export function durationOf(option: string, duration: Duration): number {
-  const ms = typeof duration === "number" ? duration : parseDuration(duration);
-  if (ms === null) throw invalid(option, duration, "ms, or a time such as 500ms, 3s or 2m");
+  const ms = typeof duration === "string" ? parseDuration(duration) : duration;
+  if (typeof ms !== "number") throw invalidOption(option, duration, "ms, or a time such as 500ms, 3s or 2m");
   return ms;
 }
 
-export function injectOptions({ forMs, force = false }: FaultOptions = {}): InjectOptions {
+/**
+ * Converts the options of a fault method. `lifetime` is the method's own `forMs` argument, which `options.forMs` overrides.
+ * @throws GraftError INVALID_OPTION
+ */
+export function injectOptions(options?: FaultOptions, lifetime?: Duration | null): InjectOptions {
+  const { forMs = lifetime, force } = checkedFaultOptions(options);
   if (forMs === undefined) return { force };
   return { force, forMs: forMs === null ? null : durationOf("forMs", forMs) };
 }
@@ -92,7 +98,7 @@ export class BrokerFaults {
 
   /** Its connections end and its port is shut, until the fault ends. Default 60 s. */
   async stop(forMs?: Duration, options?: FaultOptions): Promise<void> {
-    await this.#inject({ type: "brokerStop", forMs: null }, injectOptions({ forMs, ...options }));
+    await this.#inject({ type: "brokerStop", forMs: null }, injectOptions(options, forMs));
   }
 
   /** Stopped, and started on the same port after `downMs`. Default 100. */
@@ -102,6 +108,6 @@ export class BrokerFaults {
 
   /** It stands still, with its connections open. Default 60 s. */
   async pause(forMs?: Duration, options?: FaultOptions): Promise<void> {
-    await this.#inject({ type: "brokerPause", forMs: null }, injectOptions({ forMs, ...options }));
+    await this.#inject({ type: "brokerPause", forMs: null }, injectOptions(options, forMs));
   }
 }

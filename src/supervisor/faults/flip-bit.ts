@@ -4,7 +4,7 @@
  */
 import { open, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { invalid } from "./check-fault.ts";
+import { invalidOption } from "../../errors.ts";
 
 const FILES = { log: /^segment-.*\.log$/, snapshot: /^snapshot\.dat$/ } as const;
 
@@ -12,12 +12,12 @@ const FILES = { log: /^segment-.*\.log$/, snapshot: /^snapshot\.dat$/ } as const
 export async function flipBit(folder: string, file: "log" | "snapshot"): Promise<void> {
   const names = (await readdir(folder).catch(() => [])).sort();
   const name = names.find((one) => FILES[file].test(one));
-  if (name === undefined) throw invalid("file", file, `one that is in ${folder}`);
+  if (name === undefined) throw invalidOption("file", file, `one that is in ${folder}`);
   const handle = await open(join(folder, name), "r+");
   try {
     const bytes = await handle.readFile();
     const last = bytes.findLastIndex((byte) => byte !== 0);
-    if (last < 0) throw invalid("file", file, "one with something in it");
+    if (last < 0) throw invalidOption("file", file, "one with something in it");
     const at = Math.floor(last / 2);
     await handle.write(Uint8Array.of((bytes[at] ?? 0) ^ 1), 0, 1, at);
     await handle.sync();

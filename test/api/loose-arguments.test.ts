@@ -1,0 +1,71 @@
+/** Arguments that the types do not allow, but whose meaning is clear, get the answer that the caller means. */
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { type Cluster, connectKv, KvClient, runChaos, startCluster, startNode } from "../../src/index.ts";
+import { checkChaosOptions } from "../../src/supervisor/chaos/options.ts";
+import { testFolder } from "../supervisor/bench.ts";
+
+/** Passes a value that the compiler would refuse. */
+const untyped = (value: unknown): never => value as never;
+
+let cluster: Cluster;
+beforeAll(async () => {
+  cluster = await startCluster({ size: 1, logLevel: "silent" });
+});
+afterAll(() => cluster.close());
+
+test("a string given to list or listKeys is the prefix", async () => {
+  const { nats } = await cluster.access();
+  const { client, close } = await connectKv({ ...nats, name: "test", cluster: cluster.name, callTimeoutMs: 20_000 });
+  onTestFinished(close);
+  for (const key of ["cfg/a", "cfg/b", "other"]) await client.put(key, Buffer.from(key));
+  expect((await client.list("cfg/")).items.map(({ key }) => key)).toEqual(["cfg/a", "cfg/b"]);
+  expect(await client.listKeys("cfg/", { limit: 1 })).toMatchObject({ items: [{ key: "cfg/a" }], next: "cfg/a" });
+  expect((await client.list()).items).toHaveLength(3);
+  for (const args of [[/^cfg/], ["cfg/", { prefix: "other" }]])
+    await expect(Reflect.apply(client.list, client, args)).rejects.toMatchObject({ code: "INVALID_OPTION" });
+});
+
+test.each([
+  [undefined, "linearizable"],
+  [null, "linearizable"],
+  [{}, "linearizable"],
+  ["stale", "stale"],
+  [{ consistency: "stale" }, "stale"],
+])("get with the consistency %j reads %s", async (given, consistency) => {
+  const rejectWithConsistency = (_: Uint8Array, asked?: string) => Promise.reject(asked);
+  const client = new KvClient({ execute: rejectWithConsistency, query: rejectWithConsistency });
+  await expect(client.get("key", untyped(given))).rejects.toBe(consistency);
+});
+
+test("slow takes its lifetime from the first argument too", async () => {
+  onTestFinished(() => cluster.heal());
+  await cluster.node("n1").slow({ busyMs: 1, forMs: "2h" });
+  expect(cluster.faults.map(({ fault }) => fault)).toMatchObject([{ busyMs: 1, forMs: 7_200_000 }]);
+});
+
+test("a refused call of clock changes nothing", async () => {
+  const changing = cluster.node("n1").clock({ rate: 1.001, jumpMs: Number.NaN });
+  await expect(changing).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option: "jumpMs" } });
+  expect(cluster.faults).toEqual([]);
+});
+
+test("chaos takes numbers as strings and a duration as a text, and limits its clients", async () => {
+  const given = { level: "gentle", seed: "7", clients: "2", durationMs: "3s" };
+  expect(checkChaosOptions(untyped(given))).toEqual({ level: "gentle", seed: 7, clients: 2, durationMs: 3000 });
+  await expect(runChaos(cluster, { level: "gentle", clients: 1001 })).rejects.toMatchObject({
+    values: { option: "clients" },
+  });
+});
+
+test("a node of protocol graft takes timeouts from environment variables, and tls: false", async () => {
+  const { nats } = await cluster.access();
+  const node = await startNode({
+    protocol: "graft",
+    cluster: { name: "strings", size: 1 },
+    nats: { ...nats, tls: untyped(false) },
+    dataDir: await testFolder(),
+    timing: untyped({ electionTimeoutMinMs: "90", electionTimeoutMaxMs: "120", heartbeatMs: "30" }),
+  });
+  onTestFinished(() => node.close());
+  await expect.poll(() => node.state, { timeout: 20_000 }).toBe("leader");
+});
