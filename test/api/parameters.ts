@@ -1,0 +1,98 @@
+/** Describes the parameters of a public function, and derives from that the calls in which exactly one value is wrong. */
+
+const SAMPLES = {
+  undefined: undefined,
+  null: null,
+  boolean: true,
+  number: 42,
+  NaN: Number.NaN,
+  string: "text",
+  object: { unknown: 1 },
+  bareObject: Object.assign(Object.create(null), { unknown: 1 }),
+  array: [42],
+  function: () => undefined,
+  symbol: Symbol("wrong"),
+};
+
+type Sample = keyof typeof SAMPLES;
+
+interface Variant {
+  readonly label: string;
+  readonly value: unknown;
+  /** If true, the call must be refused. If false, the call may also succeed. */
+  readonly mustFail: boolean;
+}
+
+export interface Parameter {
+  readonly valid: unknown;
+  readonly variants: readonly Variant[];
+}
+
+/** A parameter that refuses every sample but those listed. The listed ones are not tried. */
+export function only(valid: unknown, ...fitting: Sample[]): Parameter {
+  const wrong = Object.entries(SAMPLES).filter(([label]) => !fitting.some((name) => name === label));
+  return { valid, variants: wrong.map(([label, value]) => ({ label, value, mustFail: true })) };
+}
+
+/** The listed samples may get an answer instead of a GraftError. */
+export const tolerating = ({ valid, variants }: Parameter, ...samples: Sample[]): Parameter => ({
+  valid,
+  variants: variants.map((one) => (samples.some((name) => name === one.label) ? { ...one, mustFail: false } : one)),
+});
+
+/** The listed samples are not tried. */
+export const skipping = ({ valid, variants }: Parameter, ...samples: Sample[]): Parameter => ({
+  valid,
+  variants: variants.filter(({ label }) => !samples.some((name) => name === label)),
+});
+
+/** `undefined` is valid, and `null` may mean the same. */
+export const optional = (parameter: Parameter): Parameter => tolerating(skipping(parameter, "undefined"), "null");
+
+/** Any value may get an answer. */
+export const anything = (valid?: unknown): Parameter => tolerating(only(valid), ...(Object.keys(SAMPLES) as Sample[]));
+
+/** No other string is tried, so no call can reach an address or a path that the test did not choose. */
+export const text = (valid?: string): Parameter => only(valid, "string");
+export const number = (valid?: number): Parameter => only(valid, "number");
+export const flag = (valid?: boolean): Parameter => only(valid, "boolean");
+export const callback = (valid?: () => unknown): Parameter => only(valid, "function");
+
+/** An object whose fields are tried one at a time. An object without them is tried too, unless all fields are optional. */
+export function record(fields: Readonly<Record<string, Parameter>>): Parameter {
+  const entries = Object.entries(fields);
+  const valid = Object.fromEntries(
+    entries.flatMap(([name, { valid }]) => (valid === undefined ? [] : [[name, valid]])),
+  );
+  const hasRequired = entries.some(([, { variants }]) => variants.some(({ label }) => label === "undefined"));
+  const whole = hasRequired ? only(valid) : only(valid, "object", "bareObject");
+  const inner = entries.flatMap(([name, { variants }]) =>
+    variants.map((one) => ({ ...one, label: `{ ${name}: ${one.label} }`, value: { ...valid, [name]: one.value } })),
+  );
+  return { valid, variants: [...whole.variants, ...inner] };
+}
+
+/** The parameter is left out while other parameters are tried. */
+export const absent = (parameter: Parameter): Parameter => ({ ...optional(parameter), valid: undefined });
+
+export interface Call {
+  readonly label: string;
+  readonly args: readonly unknown[];
+  readonly expected: "refused" | "accepted" | "either";
+}
+
+/**
+ * Returns the calls to try. The last one has valid arguments, which proves that the others are refused for their one wrong value. A
+ * function without parameters is called once, with an argument that it does not expect.
+ */
+export function callsFor(parameters: readonly Parameter[]): Call[] {
+  if (parameters.length === 0) return [{ label: "an unexpected argument", args: ["text"], expected: "either" }];
+  const wrong = parameters.flatMap<Call>(({ variants }, position) =>
+    variants.map(({ label, value, mustFail }) => ({
+      label: `argument ${position + 1} = ${label}`,
+      args: parameters.map(({ valid }, at) => (at === position ? value : valid)),
+      expected: mustFail ? "refused" : "either",
+    })),
+  );
+  return [...wrong, { label: "valid arguments", args: parameters.map(({ valid }) => valid), expected: "accepted" }];
+}

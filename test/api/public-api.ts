@@ -1,0 +1,270 @@
+/** Every public function and method, with its parameters. `wrong-arguments.test.ts` fails if one is missing. */
+import { join } from "node:path";
+import { type Cluster, type CommandClient, GraftError, type NatsConnection } from "../../src/index.ts";
+import {
+  absent,
+  anything,
+  callback,
+  flag,
+  number,
+  only,
+  optional,
+  type Parameter,
+  record,
+  skipping,
+  text,
+  tolerating,
+} from "./parameters.ts";
+
+/** What the valid arguments refer to. */
+export interface Environment {
+  /** A running cluster of one node, in which a fault that would stop the node is refused for the sake of the quorum. */
+  readonly cluster: Cluster;
+  readonly commands: CommandClient;
+  /** The address of that cluster's broker. */
+  readonly servers: string;
+  readonly connection: NatsConnection;
+  readonly folder: string;
+}
+
+type Methods = Readonly<Record<string, readonly Parameter[] | ((environment: Environment) => readonly Parameter[])>>;
+
+const bytes = only(Uint8Array.of(1));
+const key = text("key");
+const consistency = absent(only("stale"));
+const nodeId = text("n1");
+const signal = absent(only(undefined));
+const handler = absent(callback());
+const expectation = record({ type: only("revision"), revision: number(1) });
+const listOptions = { after: absent(text()), limit: absent(number()), consistency };
+const list = [skipping(record({ prefix: absent(text()), ...listOptions }), "undefined", "string")];
+
+const duration = absent(number());
+const faultOptions = absent(record({ forMs: duration, force: tolerating(absent(flag()), "NaN") }));
+const chance = only(0.1);
+const change = record({ type: only("remove"), id: nodeId });
+const work = callback(() => undefined);
+const on = [only("stateChange"), work];
+const off = [only("stateChange"), anything()];
+
+const timing = absent(
+  record({
+    electionTimeoutMinMs: absent(number()),
+    electionTimeoutMaxMs: absent(number()),
+    heartbeatMs: absent(number()),
+  }),
+);
+
+const natsFields = (servers: string): Record<string, Parameter> => ({
+  servers: text(servers),
+  user: absent(text()),
+  token: absent(text()),
+  nkeyFile: absent(text()),
+  credsFile: absent(text()),
+  tls: skipping(absent(record({ caFile: absent(text()), handshakeFirst: absent(flag()) })), "boolean"),
+});
+
+const clientOptions = ({ servers, cluster }: Environment): Parameter[] => [
+  record({
+    ...natsFields(servers),
+    cluster: text(cluster.name),
+    name: tolerating(optional(text("test")), "number", "boolean"),
+    callTimeoutMs: absent(number()),
+    timeoutMs: absent(number()),
+    pingIntervalMs: absent(number()),
+    concurrency: absent(number()),
+  }),
+];
+
+/** The options that `startNode` and `startCluster` share. */
+const raftFields = {
+  timing,
+  leaseMs: absent(number()),
+  snapshotEvery: absent(number()),
+  clusterKeyFile: absent(text()),
+  stateMachine: absent(text()),
+  record: skipping(absent(record({ bytes: absent(number()), folder: absent(text()) })), "boolean"),
+  logLevel: optional(only("silent")),
+  onLog: handler,
+};
+
+/** A name in parentheses tells several rows of one function apart. */
+const FUNCTIONS: Methods = {
+  GraftError: [anything("TIMED_OUT"), anything("late"), anything({}), anything()],
+  isGraftError: [anything()],
+  KvClient: ({ commands }) => [only(commands)],
+  connectKv: clientOptions,
+  connectClient: clientOptions,
+  connectMembers: clientOptions,
+  "startNode (graft)": ({ servers, folder }) => [
+    record({
+      protocol: skipping(only("graft"), "undefined"),
+      cluster: record({ name: text("elections"), size: number(1) }),
+      nats: record({ ...natsFields(servers), timeoutMs: absent(number()), pingIntervalMs: absent(number()) }),
+      dataDir: text(join(folder, "graft")),
+      id: absent(text()),
+      thread: absent(only("same")),
+      timing,
+      hooks: absent(record({ currentState: callback(() => new Uint8Array()), grantVote: callback(() => true) })),
+    }),
+  ],
+  "startNode (graft, with a connection)": ({ folder, connection }) => [
+    record({
+      protocol: { valid: "graft", variants: [] },
+      cluster: { valid: { name: "elections", size: 1 }, variants: [] },
+      dataDir: text(join(folder, "graft")),
+      nats: record({ connection: only(connection) }),
+    }),
+  ],
+  "startNode (raft)": ({ servers, folder }) => [
+    record({
+      ...raftFields,
+      protocol: absent(only("raft")),
+      cluster: record({ name: text("started"), size: optional(number(1)) }),
+      nats: record(natsFields(servers)),
+      dataDir: text(join(folder, "raft")),
+      id: absent(text()),
+      join: absent(flag()),
+      thread: optional(only("same")),
+      priority: absent(number()),
+      onWait: handler,
+      signal,
+    }),
+  ],
+  startCluster: () => [
+    optional(
+      record({
+        ...raftFields,
+        size: optional(number(1)),
+        name: absent(text()),
+        nats: skipping(absent(only(undefined)), "string"),
+        broker: absent(only("embedded")),
+        dataDir: absent(text()),
+        priorities: absent(record({ n1: absent(number()) })),
+        restart: skipping(absent(record({ max: number(1), withinMs: number(1000) })), "boolean"),
+        hungAfterMs: absent(number()),
+        onEvent: handler,
+      }),
+    ),
+  ],
+  // A call that is accepted would run chaos, so null is not tried where it means the default.
+  runChaos: ({ cluster }) => [
+    only(cluster),
+    record({
+      level: only("gentle"),
+      seed: skipping(number(1), "undefined", "null"),
+      durationMs: skipping(number(1), "undefined"),
+      clients: skipping(number(1), "undefined", "null"),
+      signal,
+      historyFile: absent(text()),
+      onTimeline: skipping(handler, "null"),
+    }),
+  ],
+};
+
+const COMMAND_CLIENT: Methods = { execute: [bytes], query: [bytes, consistency] };
+
+const ABORTED = AbortSignal.abort(new GraftError("TIMED_OUT", "the test has aborted the call"));
+
+const NODE: Methods = {
+  isLeader: [],
+  report: [],
+  stateHash: [],
+  lead: [work, absent(record({ signal }))],
+  // The signal is aborted, so that a call that is accepted returns.
+  run: [work, skipping(record({ signal: only(ABORTED, "undefined", "null") }), "undefined", "null")],
+  transferLeadership: [absent(nodeId)],
+  changeMembers: [change, absent(number())],
+  dumpRecording: [absent(text())],
+};
+
+const RAFT_NODE: Methods = { ...NODE, propose: [bytes], read: [bytes, consistency], why: [], on, off };
+
+/** The rows run in this order, so those that stop something come last. */
+export const PUBLIC_API = {
+  exports: FUNCTIONS,
+  KvClient: {
+    put: [key, bytes],
+    delete: [key],
+    compareAndSet: [key, expectation, bytes],
+    compareAndDelete: [key, expectation],
+    get: [key, consistency],
+    list,
+    listKeys: list,
+    "list (with a prefix)": [{ valid: "prefix", variants: [] }, absent(record(listOptions))],
+  },
+  CommandClient: COMMAND_CLIENT,
+  "CommandClient (concurrent)": COMMAND_CLIENT,
+  MembersClient: { list: [], remove: [nodeId], lead: [absent(nodeId)] },
+  ClientConnection: { close: [] },
+  GraftNode: { isLeader: [], report: [], on, off, start: [], close: [] },
+  "RaftNode (worker)": { ...RAFT_NODE, close: [] },
+  "RaftNode (same thread)": { ...RAFT_NODE, close: [] },
+  LinkFaults: {
+    cut: [faultOptions],
+    drop: [chance, faultOptions],
+    duplicate: [chance, faultOptions],
+    corrupt: [chance, faultOptions],
+    delay: [number(1), absent(number()), faultOptions],
+    reorder: [number(1), absent(number()), faultOptions],
+    block: [tolerating(only("Heartbeat"), "null"), faultOptions],
+  },
+  ClusterNode: {
+    ...NODE,
+    ask: [record({ type: only("read"), consistency: optional(only("stale")), query: bytes })],
+    takeSnapshot: [],
+    formation: [],
+    pause: [duration, faultOptions],
+    disconnect: [duration, faultOptions],
+    clog: [duration, faultOptions],
+    isolate: [duration, faultOptions],
+    resume: [],
+    slow: [absent(record({ busyMs: optional(number(1)), everyMs: absent(number()) })), faultOptions],
+    disk: [only("slow"), absent(record({ ms: optional(number(1)), forMs: duration }))],
+    clock: [record({ rate: optional(only(1.001)), jumpMs: absent(number()), forMs: duration })],
+    tearNextWrite: [faultOptions],
+    wipe: [faultOptions],
+    corrupt: [only("log"), faultOptions],
+    crash: [],
+    stop: [],
+    close: [],
+    restart: [],
+  },
+  BrokerFaults: { stop: [duration, faultOptions], pause: [duration, faultOptions], restart: [duration] },
+  Cluster: {
+    node: [nodeId],
+    why: [],
+    waitForLeader: [absent(record({ timeoutMs: absent(number()) }))],
+    access: [],
+    observe: [work],
+    remove: [nodeId],
+    replace: [nodeId],
+    "inject (nodes)": [record({ type: only("pause"), nodes: only(["n1"]), forMs: duration }), faultOptions],
+    "inject (links)": [
+      record({
+        type: only("link"),
+        links: only([{ from: "n1", to: null }]),
+        weather: record({ type: only("drop"), chance }),
+      }),
+    ],
+    "inject (filter)": [
+      record({
+        type: only("block"),
+        filter: record({ kind: only(null, "null"), from: only("n1", "null"), to: only(null, "null") }),
+      }),
+    ],
+    partition: [only(["n1"]), only(["n2"])],
+    link: [only("n1", "null"), only(null, "null")],
+    links: [only("n1", "null"), only(null, "null")],
+    heal: [],
+    add: [],
+    close: [],
+    kill: [],
+  },
+} satisfies Record<string, Methods>;
+
+/** Methods that are not for applications, and whose doc comment does not say `@internal`. */
+export const NOT_PUBLIC: Readonly<Record<string, readonly string[]>> = {
+  CommandClient: ["submit"],
+  RaftNode: ["hear", "hearWhy", "stopped"],
+};
