@@ -1,0 +1,75 @@
+/** What nodes and clients of the released version meet once a cluster has raised its feature level. */
+import { cpSync, rmSync } from "node:fs";
+import { beforeAll, describe, expect, test } from "vitest";
+import { distOf, releasedMissing, releasedSkipNote } from "./released.ts";
+import { eventually, MixedCluster } from "./upgrade-cluster.ts";
+
+const IDS = ["a", "b", "c"];
+const VALUE = Buffer.from("v");
+
+const untilRaised = (cluster: MixedCluster) =>
+  eventually(async () => {
+    for (const id of IDS) expect((await cluster.node(id).call("report")).featureLevel).toBe(2);
+  });
+
+function replaceFolder(folder: string, source: string) {
+  rmSync(folder, { recursive: true, force: true });
+  cpSync(source, folder, { recursive: true, filter: (path) => !path.endsWith(".sock") });
+}
+
+describe.skipIf(releasedMissing)(`feature level 2${releasedSkipNote}`, { timeout: 120_000 }, () => {
+  beforeAll(() => distOf("released"), 180_000);
+
+  test("can be postponed, and once it is raised no released node takes part", async () => {
+    const cluster = await MixedCluster.open();
+    await Promise.all(IDS.map((id) => cluster.start(id, "current", id === "c" ? { featureLevel: 1 } : {})));
+    const client = await cluster.releasedClient();
+    await client.put("before", VALUE);
+    await cluster.restartAs("c", "released");
+    await cluster.node("c").stop();
+    replaceFolder(cluster.dataDir("unmarked"), cluster.dataDir("c"));
+
+    await cluster.start("c", "current");
+    await untilRaised(cluster);
+    const revision = await (await cluster.releasedClient()).put("after", VALUE);
+    await cluster.node("c").stop();
+    await expect(cluster.start("c", "released")).rejects.toMatchObject({
+      code: "DATA_FOLDER_UNREADABLE",
+      message: expect.stringContaining("another version"),
+    });
+
+    const old = await cluster.start("c", "released", { dataDir: cluster.dataDir("unmarked") });
+    const { lastIndex } = await old.call("report");
+    await eventually(async () => expect((await old.call("report")).traffic.malformed).toBeGreaterThan(5));
+    expect(await old.call("report")).toMatchObject({ lastIndex, leader: null });
+    expect(lastIndex).toBeLessThan(revision);
+
+    const leader = cluster.node(await cluster.leader());
+    cluster.start("d", "released", { join: true }).catch(() => undefined);
+    await eventually(() => expect(leader.log.join()).toContain("d cannot join"));
+    expect((await leader.call("report")).learners).toEqual([]);
+  });
+
+  test("keeps the sessions of released clients apart across a restore", async () => {
+    const cluster = await MixedCluster.open();
+    const startAll = () => Promise.all(IDS.map((id) => cluster.start(id, "current")));
+    const killAll = () => Promise.all(IDS.map((id) => cluster.node(id).kill()));
+    await startAll();
+    await untilRaised(cluster);
+    await killAll();
+    for (const id of IDS) replaceFolder(cluster.dataDir(`backup-${id}`), cluster.dataDir(id));
+    await startAll();
+    const web = await cluster.releasedClient();
+    await web.put("lost", VALUE);
+    await killAll();
+    for (const id of IDS) replaceFolder(cluster.dataDir(id), cluster.dataDir(`backup-${id}`));
+    await startAll();
+
+    // With a shared session, web's second command would be answered with the result of job's second one.
+    const job = await cluster.releasedClient();
+    await job.put("job-1", VALUE);
+    await job.put("job-2", VALUE);
+    await web.put("web-2", VALUE);
+    expect((await job.listKeys()).items.map(({ key }) => key)).toEqual(["job-1", "job-2", "web-2"]);
+  });
+});
