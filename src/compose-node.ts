@@ -14,7 +14,7 @@ import type { Configuration, NodeId, Term } from "./core/types.ts";
 import { type Listener, Listeners, type ListenersOf } from "./driver/listeners.ts";
 import type { NodeReport } from "./driver/report.ts";
 import type { StateHash } from "./driver/state-hash.ts";
-import { GraftError } from "./errors.ts";
+import { GraftError, invalidOption } from "./errors.ts";
 import { type ClientConnection, commandsOver } from "./kv/connect.ts";
 import type { Outcome, ProposalClient } from "./kv/session-client.ts";
 import type { Consistency } from "./ports/client-door.ts";
@@ -33,7 +33,11 @@ export type RaftNats = NatsAccess | { readonly connection: NatsConnection };
 
 /** What `lead` gives to the work that it is handed. */
 interface Leading {
+  /** Aborted when the work should stop: before a planned hand-over, or when the lease is lost. */
   readonly signal: AbortSignal;
+  /** Aborted only when the lease is really gone. */
+  readonly lost: AbortSignal;
+  /** The leader's term. Send it with each external write, and let the receiver refuse a smaller one. */
   readonly fencingToken: number;
 }
 
@@ -50,6 +54,9 @@ export interface NodeEngine {
   start(): Promise<void>;
   isLeader(): boolean;
   lead<T>(work: Work<T>, options?: { readonly signal?: AbortSignal }): Promise<T>;
+  run(work: Work<unknown>, options?: { readonly signal?: AbortSignal }): Promise<void>;
+  /** Aborts the work and starts no more. Each call also exempts the work that makes it from being waited for. */
+  drain(): Promise<void>;
   report(): Promise<NodeReport>;
   transferLeadership(to: NodeId | null): Promise<void>;
   changeMembers(change: MemberChange, timeoutMs?: number): Promise<void>;
@@ -128,12 +135,30 @@ export class RaftNode {
   }
 
   /**
-   * Waits until this node holds the lease, then does `work`, once; its signal is aborted when the lease is lost. What the work
-   * changes elsewhere should be guarded by its fencing token.
-   * @throws GraftError NODE_STOPPED where the node stops before it leads; the reason of `signal` where that is aborted before
+   * Waits until this node holds the lease, then calls `work` once and settles as it does. The work's `signal` aborts before a planned
+   * hand-over, which then waits up to `drainMs` for the work to return. Both `signal` and `lost` abort when the lease is lost.
+   * @throws GraftError INVALID_OPTION; NODE_STOPPED if the node stops before it leads; the reason of `options.signal` if that aborts first
+   * @example
+   * await node.lead(({ lost, fencingToken }) => migrate({ signal: lost, fencingToken }));
    */
   lead<T>(work: Work<T>, options?: { readonly signal?: AbortSignal }): Promise<T> {
     return this.#parts.engine.lead(work, options);
+  }
+
+  /**
+   * Calls `work` as `lead()` does, and again each time it returns, whenever this node holds the lease. An error that the work throws
+   * after its `signal` has aborted is ignored. Resolves when the node has been closed.
+   *
+   * When `options.signal` aborts, `run` aborts the work, waits up to `drainMs` for it and resolves. The node keeps its lease.
+   * @throws GraftError INVALID_OPTION; the error that stopped the node; what `work` throws while its `signal` is not aborted
+   * @example
+   * process.once("SIGTERM", () => node.close());
+   * await node.run(async ({ signal, fencingToken }) => {
+   *   while (!signal.aborted) await sendNextInvoice(fencingToken);
+   * });
+   */
+  run(work: Work<unknown>, options?: { readonly signal?: AbortSignal }): Promise<void> {
+    return this.#parts.engine.run(work, options);
   }
 
   /**
@@ -151,20 +176,25 @@ export class RaftNode {
    * is yet to be made, and cannot be; NODE_STOPPED or CLIENT_CLOSED where the node is closed before, or meanwhile
    */
   async read(query: Uint8Array, consistency: Consistency = "linearizable"): Promise<Outcome> {
+    if (consistency !== "linearizable" && consistency !== "stale")
+      throw invalidOption("consistency", consistency, "linearizable, stale");
     const own = Buffer.from(checkedBytes("query", query));
     return (await this.#commands()).query(own, consistency);
   }
 
   /**
-   * Hands its lead to `to`, or to the voter in step that it heard of last; resolves once it leads no more.
-   * @throws GraftError NOT_LEADER, UNKNOWN_NODE, NOT_A_VOTER, NODE_STOPPED, or TIMED_OUT where nobody took over: it may lead still
+   * Drains the `lead()` work for up to `drainMs`, then hands leadership to `to`, or to the best-placed voter. Resolves once this node
+   * has stepped down. A transfer that is refused does not abort the work, and work can start again after one that fails.
+   * @throws GraftError INVALID_OPTION, NOT_LEADER, UNKNOWN_NODE, NOT_A_VOTER, NODE_STOPPED; TIMED_OUT if no node took over, in which
+   * case this node may still lead
    */
   transferLeadership(to: NodeId | null = null): Promise<void> {
     return this.#parts.engine.transferLeadership(to);
   }
 
   /**
-   * Changes the members of the cluster that this node leads. `timeoutMs`: default 60,000.
+   * Changes the members of the cluster that this node leads. A leader that removes itself drains its `lead()` work first.
+   * `timeoutMs` (default 60,000) counts from the end of that drain.
    * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, INVALID_OPTION:
    * nothing was changed; UNCERTAIN or NODE_STOPPED: it may yet commit
    */
@@ -184,25 +214,29 @@ export class RaftNode {
 
   /** As `NodeHandle.dumpRecording`. @throws GraftError NOT_RECORDING, RECORDING_NOT_WRITTEN, NODE_STOPPED */
   dumpRecording(file: string | null = null): Promise<string> {
-    return this.#parts.engine.dumpRecording(file === null ? null : resolve(file));
+    return this.#parts.engine.dumpRecording(typeof file === "string" && file !== "" ? resolve(file) : file);
   }
 
   /** Listeners are called after the fact, each in order; none holds up the node. An `error` nobody listens for is a warning. */
   on<Type extends keyof RaftNodeEvents>(type: Type, listener: Listener<RaftNodeEvents[Type]>): this {
-    this.#listeners[type].add(listener);
+    const listeners = this.#listenersOf(type);
+    if (typeof listener !== "function") throw invalidOption("listener", listener, "a function");
+    listeners.add(listener);
     return this;
   }
 
   off<Type extends keyof RaftNodeEvents>(type: Type, listener: Listener<RaftNodeEvents[Type]>): this {
-    this.#listeners[type].remove(listener);
+    this.#listenersOf(type).remove(listener);
     return this;
   }
 
   /**
-   * A leader hands over first; until the node has stopped, commands and reads go on. A borrowed connection stays open, and the
-   * state on disk. May be called more than once.
+   * Stops the node gracefully. It aborts the `lead()` work and waits up to `drainMs` for it to return, unless that work is the
+   * caller. A leader keeps its lease meanwhile, and then hands over. Commands and reads work until the node has stopped. A borrowed
+   * connection stays open, and the data stays on disk. May be called more than once.
    */
   close(): Promise<void> {
+    void this.#parts.engine.drain();
     this.#closing ??= this.#close();
     return this.#closing;
   }
@@ -233,6 +267,12 @@ export class RaftNode {
     else if (error !== null) this.#listeners.error.tell(error);
     this.#listeners.stopped.tell({ error });
     this.#hungUp = this.#hangUp();
+  }
+
+  #listenersOf<Type extends keyof RaftNodeEvents>(type: Type): ListenersOf<RaftNodeEvents>[Type] {
+    if (typeof type !== "string" || !Object.hasOwn(this.#listeners, type))
+      throw invalidOption("event", type, Object.keys(this.#listeners).join(", "));
+    return this.#listeners[type];
   }
 
   /** Its client goes last: work under `lead` may use it for as long as the node leads. */

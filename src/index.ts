@@ -44,7 +44,7 @@ export type { ClockTrouble, ClusterNode, DiskTrouble } from "./supervisor/cluste
 export type { ClusterEvent } from "./supervisor/events.ts";
 export type { ActiveFault, InjectOptions } from "./supervisor/faults/active-fault.ts";
 export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./supervisor/faults/fault-words.ts";
-export type { Lead, LeadOptions } from "./supervisor/lead.ts";
+export type { Lead, LeadOptions, RunOptions } from "./supervisor/lead.ts";
 export type { NodeHandle } from "./supervisor/node-handle.ts";
 export type { LogLevel } from "./supervisor/node-protocol.ts";
 export type { RecordOptions, RestartOptions } from "./supervisor/options.ts";

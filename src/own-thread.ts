@@ -7,12 +7,14 @@ import { type OpenNode, openNode, openNodeOver } from "./compose.ts";
 import type { NodeEngine, RaftNats } from "./compose-node.ts";
 import type { NodeOptions } from "./compose-world.ts";
 import type { Cause, Standing } from "./core/effect.ts";
+import type { MemberChange } from "./core/event.ts";
 import type { NodeReport } from "./driver/report.ts";
 import type { StateHash } from "./driver/state-hash.ts";
 import { GraftError } from "./errors.ts";
 import type { FormationAsked, FormationWait } from "./ports/formation.ts";
 import type { Formation } from "./ports/storage.ts";
-import { type Lead, LeadDesk, type LeadOptions } from "./supervisor/lead.ts";
+import { checkedChange, checkFile, checkTarget } from "./supervisor/arguments.ts";
+import { LeadDesk, type LeadOptions, type RunOptions, type Work } from "./supervisor/lead.ts";
 import { LeaseWord, newLeaseBuffer } from "./supervisor/lease-word.ts";
 import { openWithItsMachine } from "./supervisor/machine-module.ts";
 import { withinMs } from "./supervisor/within.ts";
@@ -26,13 +28,14 @@ export interface EngineHooks {
   onStopped(error: GraftError | null): void;
 }
 
+type OwnThreadOptions = Omit<NodeOptions, "observer"> & { readonly drainMs: number };
 type Started = Awaited<ReturnType<OpenNode["start"]>>;
 type Forming = Awaited<ReturnType<OpenNode["openFormation"]>>;
 
 const CLOSE_MS = 5_000;
 
 export class OwnThread implements NodeEngine {
-  readonly #options: Omit<NodeOptions, "observer">;
+  readonly #options: OwnThreadOptions;
   readonly #nats: RaftNats;
   readonly #hooks: EngineHooks;
   readonly #word = new LeaseWord(newLeaseBuffer());
@@ -42,15 +45,17 @@ export class OwnThread implements NodeEngine {
   #driver: Started | null = null;
   #isOver = false;
 
-  constructor(options: Omit<NodeOptions, "observer">, nats: RaftNats, hooks: EngineHooks) {
+  constructor(options: OwnThreadOptions, nats: RaftNats, hooks: EngineHooks) {
     this.#options = options;
     this.#nats = nats;
     this.#hooks = hooks;
-    this.#leads = new LeadDesk(options.nodeId, this.#word);
+    this.#leads = new LeadDesk(options.nodeId, this.#word, options.drainMs);
   }
 
   async open(): Promise<Pick<OpenNode, "formation" | "latest">> {
     const observer: NodeOptions["observer"] = {
+      // Abort listeners run after the driver has finished its step, because they may call the node again.
+      work: this.#word.work.forDriver(this.#options.drainMs, () => queueMicrotask(() => this.#leads.look())),
       onLease: (lease) => {
         this.#word.write(lease, () => performance.now());
         this.#leads.look();
@@ -87,8 +92,16 @@ export class OwnThread implements NodeEngine {
     return this.#leads.isLeader();
   }
 
-  lead<T>(work: (lead: Lead) => Promise<T> | T, options?: LeadOptions): Promise<T> {
+  lead<T>(work: Work<T>, options?: LeadOptions): Promise<T> {
     return this.#leads.lead(work, options);
+  }
+
+  run(work: Work<unknown>, options?: RunOptions): Promise<void> {
+    return this.#leads.run(work, options);
+  }
+
+  drain(): Promise<void> {
+    return this.#leads.drain();
   }
 
   async report(): Promise<NodeReport> {
@@ -96,11 +109,13 @@ export class OwnThread implements NodeEngine {
   }
 
   async transferLeadership(to: string | null): Promise<void> {
-    return this.#running().transferLeadership(to);
+    checkTarget(to);
+    return this.#leads.exemptingCaller(() => this.#running().transferLeadership(to));
   }
 
-  async changeMembers(...asked: Parameters<Started["changeMembers"]>): Promise<void> {
-    return this.#running().changeMembers(...asked);
+  async changeMembers(change: MemberChange, timeoutMs = 60_000): Promise<void> {
+    const checked = checkedChange(change, timeoutMs);
+    return this.#leads.changingMembers(checked, () => this.#running().changeMembers(checked, timeoutMs));
   }
 
   async stateHash(): Promise<StateHash> {
@@ -108,15 +123,16 @@ export class OwnThread implements NodeEngine {
   }
 
   async dumpRecording(file: string | null): Promise<string> {
+    checkFile(file);
     return this.#running().dumpRecording(file);
   }
 
   async close(): Promise<void> {
     if (this.#isOver) return;
-    await withinMs(
-      CLOSE_MS,
-      this.#handOver().catch(() => undefined),
-    );
+    const drained = this.#leads.drain();
+    const handedOver = this.#handOver().catch(() => undefined);
+    await drained;
+    await withinMs(CLOSE_MS, handedOver);
     await this.stop();
   }
 
@@ -131,7 +147,7 @@ export class OwnThread implements NodeEngine {
   #over(error: GraftError | null): void {
     this.#isOver = true;
     this.#forming?.close();
-    this.#leads.close();
+    this.#leads.close(error);
     this.#hooks.onStopped(error);
   }
 

@@ -8,16 +8,18 @@ import { setTimeout as pause } from "node:timers/promises";
 import { type NodeEngine, type RaftNats, RaftNode } from "./compose-node.ts";
 import { hearsItself } from "./compose-world.ts";
 import { type Configuration, type NodeId, sameMember, type Timing } from "./core/types.ts";
-import { GraftError, invalidOption, isGraftError } from "./errors.ts";
+import { type GraftError, invalidOption, isGraftError } from "./errors.ts";
 import { type EngineHooks, OwnThread } from "./own-thread.ts";
 import type { FormationWait } from "./ports/formation.ts";
 import type { Log } from "./ports/log.ts";
 import type { NatsAccess } from "./ports/nats.ts";
 import type { Formation } from "./ports/storage.ts";
 import { apart } from "./supervisor/apart.ts";
+import { checkFunction, checkSignal, isObject, warnOfUnknown } from "./supervisor/arguments.ts";
 import { loadMachine } from "./supervisor/machine-module.ts";
 import { NodeHandle } from "./supervisor/node-handle.ts";
-import { LOG_LEVELS, type LogLevel, type NodeEvent, type PlainError } from "./supervisor/node-protocol.ts";
+import { errorFrom } from "./supervisor/node-life.ts";
+import { LOG_LEVELS, type LogLevel, type NodeEvent } from "./supervisor/node-protocol.ts";
 import { type CheckedOptions, checkOptions, isName, preferencesOf, type RecordOptions } from "./supervisor/options.ts";
 
 export interface RaftNodeOptions {
@@ -49,6 +51,8 @@ export interface RaftNodeOptions {
   readonly featureLevel?: number;
   /** The lead is handed to the node of the highest one that has caught up. Default 0. */
   readonly priority?: number;
+  /** How long a planned hand-over or `close()` waits for `lead()` work to return, in ms from 0 to 3,600,000. Default 10,000. */
+  readonly drainMs?: number;
   /** Entries between two snapshots, from 100 up; fewer where they are large. Default 100,000. */
   readonly snapshotEvery?: number;
   /** A file with the keys of the cluster (`ClusterOptions`). Default: nothing is signed. */
@@ -66,6 +70,29 @@ export interface RaftNodeOptions {
   /** Gives up the start, with its reason; of no effect afterwards. */
   readonly signal?: AbortSignal;
 }
+
+const OPTION_NAMES: Record<keyof RaftNodeOptions, true> = {
+  protocol: true,
+  cluster: true,
+  nats: true,
+  dataDir: true,
+  join: true,
+  id: true,
+  thread: true,
+  timing: true,
+  leaseMs: true,
+  featureLevel: true,
+  priority: true,
+  drainMs: true,
+  snapshotEvery: true,
+  clusterKeyFile: true,
+  stateMachine: true,
+  record: true,
+  logLevel: true,
+  onLog: true,
+  onWait: true,
+  signal: true,
+};
 
 /** Between two looks whether a node that joins votes already. */
 const CATCH_UP_LOOK_MS = 50;
@@ -162,14 +189,25 @@ async function untilItVotes(engine: NodeEngine, options: RaftNodeOptions): Promi
 
 /** What a node is told, wherever it runs. */
 function ownOptions({ options: { priority = 0 }, checked, id, folder }: Asked) {
-  const { name: clusterName, fullTiming: timing, snapshotEvery, recording, security } = checked;
+  const { name: clusterName, fullTiming: timing, snapshotEvery, recording, security, drainMs } = checked;
   const preferences = preferencesOf(checked);
-  return { nodeId: id, clusterName, folder, timing, snapshotEvery, priority, preferences, recording, security };
+  return {
+    nodeId: id,
+    clusterName,
+    folder,
+    timing,
+    snapshotEvery,
+    priority,
+    preferences,
+    recording,
+    security,
+    drainMs,
+  };
 }
 
 /** Not started by anybody else than this process, and not started again: who ends is seen by whoever runs the process. */
 function ownWorker(asked: Asked, hooks: EngineHooks): NodeEngine {
-  const { onLog = toStderr } = asked.options;
+  const onLog = asked.options.onLog ?? toStderr;
   const { clusterKeyFile = null, stateMachine = null, logLevel, nats: servers } = asked.checked;
   return new NodeHandle({ ...ownOptions(asked), logLevel, clusterKeyFile, stateMachine }, async () => servers, {
     onEvent: (_, event: NodeEvent) => {
@@ -179,12 +217,13 @@ function ownWorker(asked: Asked, hooks: EngineHooks): NodeEngine {
       if (event.type === "announce")
         hooks.onAnnounce(event.announcement.from, event.announcement.to, event.announcement.cause);
     },
-    onStopped: (_, error) => hooks.onStopped(error === null ? null : graftError(error)),
+    onStopped: (_, error) => hooks.onStopped(error === null ? null : errorFrom(error)),
   });
 }
 
 async function ownThread(asked: Asked, hooks: EngineHooks): Promise<NodeEngine> {
-  const { nats, onLog = toStderr } = asked.options;
+  const { nats } = asked.options;
+  const onLog = asked.options.onLog ?? toStderr;
   const { clusterKeyFile, stateMachine, logLevel, nats: natsServers } = asked.checked;
   const own = { ...ownOptions(asked), natsServers };
   const log = jsonLog({ cluster: own.clusterName, node: own.nodeId }, logLevel, (line) => apart(() => onLog(line)));
@@ -196,11 +235,15 @@ async function ownThread(asked: Asked, hooks: EngineHooks): Promise<NodeEngine> 
 /** Also what the compiler would refuse: who calls may have none. */
 function check(options: RaftNodeOptions): Asked {
   const { cluster, nats, dataDir, timing, leaseMs, snapshotEvery, record, logLevel, thread = "worker" } = options;
-  const { clusterKeyFile, stateMachine, featureLevel } = options;
+  const { clusterKeyFile, stateMachine, featureLevel, drainMs, onLog, onWait = null, signal } = options;
   if (typeof cluster !== "object" || cluster === null) throw invalidOption("cluster", cluster, "a name, and a size");
   if (typeof dataDir !== "string" || dataDir === "" || dataDir.includes("\0"))
     throw invalidOption("dataDir", dataDir, "a folder");
   if (thread !== "worker" && thread !== "same") throw invalidOption("thread", thread, "worker, same");
+  if (onWait !== null) checkFunction("onWait", onWait);
+  checkSignal(signal);
+  warnOfUnknown("", options, OPTION_NAMES);
+  warnOfUnknown("cluster.", cluster, { name: true, size: true });
   const access = accessOf(nats, thread);
   const folder = resolve(dataDir);
   const { id = basename(folder), priority = 0, join = false } = options;
@@ -214,7 +257,7 @@ function check(options: RaftNodeOptions): Asked {
     name: cluster.name,
     priorities: { [id]: priority },
     ...given({ size: cluster.size, nats: access, timing, leaseMs, snapshotEvery, record, logLevel }),
-    ...given({ clusterKeyFile, stateMachine, featureLevel }),
+    ...given({ clusterKeyFile, stateMachine, featureLevel, drainMs, onLog }),
   };
   const names = new Map([
     ["size", "cluster.size"],
@@ -245,6 +288,9 @@ function accessOf(nats: RaftNats, thread: "worker" | "same"): NatsAccess | undef
   if (typeof nats !== "object" || nats === null) throw invalidOption("nats", nats, "servers, or a connection");
   if ("connection" in nats) {
     if (thread !== "same") throw invalidOption("thread", thread, "same, where a connection is given");
+    const { connection } = nats;
+    if (!isObject(connection) || typeof connection.publish !== "function" || typeof connection.subscribe !== "function")
+      throw invalidOption("nats.connection", connection, "an open NATS connection, as `await connect()` returns it");
     if (!hearsItself(nats.connection))
       throw invalidOption("noEcho", true, "false: a leader serves its own program too");
     return undefined;
@@ -269,5 +315,3 @@ function jsonLog(base: object, level: LogLevel, write: (line: string) => void): 
   };
   return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
 }
-
-const graftError = ({ code, message, values }: PlainError): GraftError => new GraftError(code, message, values);

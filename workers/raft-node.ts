@@ -25,7 +25,7 @@ type Forming = Awaited<ReturnType<OpenNode["openFormation"]>>;
 
 const given: NodeWorkerData = workerData;
 const { nodeId, clusterName, folder, timing, snapshotEvery, stateMachine, priority, recording } = given;
-const { logLevel, lease, freeze, events } = given;
+const { drainMs, logLevel, lease, freeze, events } = given;
 const { security, clusterKeyFile, sizes = {}, hints, faulty = false } = given;
 if (parentPort === null) throw new Error("this file runs as a worker of the supervisor");
 
@@ -130,6 +130,7 @@ const api: NodeApi = {
       recording,
       log,
       observer: {
+        work: leaseWord.work.forDriver(drainMs, () => tell({ type: "lease" })),
         onLease: setLease,
         // Behind what the node has just said to others, which leaves at the end of this turn: they are waited for.
         onAnnounce: (announcement) =>

@@ -20,7 +20,7 @@ export type Event =
   | { readonly type: "wake" }
   | { readonly type: "receive"; readonly message: Message }
   /** NATS is reachable: messages can be sent and will arrive. `connection`: its name for the connection, where it has one. */
-  | { readonly type: "connected"; readonly connection?: string }
+  | { readonly type: "connected"; readonly connection?: string; readonly defersOffers?: true }
   | { readonly type: "disconnected" }
   /** Hints, which may be wrong (DESIGN 4): nobody listens where this member would; this connection of somebody's has ended. */
   | { readonly type: "peerGone"; readonly id: NodeId }

@@ -32,7 +32,7 @@ export function changeMembers(turn: Turn, requestId: number, change: MemberChang
   answer(turn, requestId, { type: "accepted", index, term: state.term });
 }
 
-function refusalOf(state: ServerState, leader: Leader, change: MemberChange, nowMs: number): Refusal | null {
+export function refusalOf(state: ServerState, leader: Leader, change: MemberChange, nowMs: number): Refusal | null {
   const configuration = configurationIn(state);
   if (state.commitIndex < leader.firstIndex) return "noOwnCommitYet";
   if (isChangingSettings(state)) return "changingSettings";
@@ -76,7 +76,7 @@ export function mayJoin(state: ServerState, { id }: Member, nowMs: number): bool
   return nowMs - progress.answeredMs > downAfterMs(state);
 }
 
-const idOf = (change: MemberChange): NodeId => (change.type === "add" ? change.member.id : change.id);
+export const idOf = (change: MemberChange): NodeId => (change.type === "add" ? change.member.id : change.id);
 
 /** Committed, and not on the way to another. */
 const isSettled = (state: ServerState): boolean =>

@@ -107,6 +107,8 @@ export interface Leader {
   oldLeasesEndAtMs?: number;
   /** Not before this is the lead offered to a server of higher priority. */
   offerAtMs: number;
+  /** With `defersOffers`: the target of the latest offer, for the driver to act on. */
+  offeredTo?: NodeId;
   /** When the next entries are due to a learner that is held to its pace; Infinity: none is. */
   learnersAtMs: number;
 }
@@ -181,6 +183,8 @@ export interface ServerState {
   readonly priority: number;
   /** Without preferences a server behaves like version 0.1: it reports no status and changes no setting. */
   preferences?: Preferences;
+  /** The driver starts hand-overs by priority, after it has drained the application's work. The core only names the target. */
+  defersOffers?: true;
   /** The last write asked for, and the last known to be on disk; always durable <= asked. */
   writeId: number;
   durableWriteId: number;

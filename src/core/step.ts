@@ -88,6 +88,7 @@ function handle(turn: Turn, event: Event): void {
     case "receive":
       return receive(turn, event.message);
     case "connected":
+      if (event.defersOffers === true) state.defersOffers = true;
       return connect(turn, event.connection ?? "");
     case "peerGone":
       return peerGone(turn, event.id);

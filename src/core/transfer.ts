@@ -45,7 +45,8 @@ export function offerLead(turn: Turn, leader: Leader): void {
     if (keepsUp(turn, leader, progress) && canServe(progress)) heir = progress;
   }
   if (heir === null) return;
-  leader.transfer = handOver(state, heir.member.id, nowMs);
+  if (state.defersOffers === true) leader.offeredTo = heir.member.id;
+  else leader.transfer = handOver(state, heir.member.id, nowMs);
   leader.offerAtMs = nowMs + OFFER_PAUSE_TIMEOUTS * state.timing.electionTimeoutMaxMs;
 }
 

@@ -14,7 +14,20 @@ import type { WitnessParts } from "./witness.ts";
 
 export type Announcement = Extract<Effect, { type: "announce" }>;
 
+/** The application's `lead()` work, as the driver sees it. It may run in another thread. */
+export interface LeaderWork {
+  /** How long a planned hand-over waits for the work to return. */
+  readonly drainMs: number;
+  /** While this is set, running work is aborted and no work starts. */
+  setDraining(isDraining: boolean): void;
+  isRunning(): boolean;
+  /** Whether work runs that a drain must wait for. Work that has itself asked for a hand-over does not count. */
+  isAwaited(): boolean;
+}
+
 export interface DriverObserver {
+  /** Default: there is no work, and hand-overs begin at once. */
+  readonly work?: LeaderWork;
   /** At once, and before anything else that follows from it. Times are of the driver's clock. */
   onLease(lease: Lease | null): void;
   onAnnounce(announcement: Announcement): void;

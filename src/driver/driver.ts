@@ -30,11 +30,11 @@ import { ClientIds } from "./client-ids.ts";
 import { DiskRoom } from "./disk-room.ts";
 import { coded, duplicateId, notLeader, notRecording } from "./driver-errors.ts";
 import type { Announcement, DriverParts } from "./driver-parts.ts";
+import { Handovers } from "./handovers.ts";
 import { type Drained, Inbox } from "./inbox.ts";
 import { Intake } from "./intake.ts";
 import { LeadOffers } from "./lead-offers.ts";
 import { MachineHost } from "./machine-host.ts";
-import { MemberDesk } from "./member-desk.ts";
 import { reportOfMembers } from "./members-report.ts";
 import { Persister } from "./persist.ts";
 import { type NodeReport, NodeTally } from "./report.ts";
@@ -43,7 +43,6 @@ import { SettingsLog } from "./settings-log.ts";
 import { SleepWatch } from "./sleep-watch.ts";
 import { SnapshotKeeper } from "./snapshot-keeper.ts";
 import { hashOf, type StateHash } from "./state-hash.ts";
-import { TransferDesk } from "./transfer-desk.ts";
 import { Witness } from "./witness.ts";
 
 const NO_ROOM_FOR_SNAPSHOT =
@@ -61,8 +60,7 @@ export class Driver {
   readonly #parts: DriverParts;
   readonly #persister: Persister;
   readonly #tally: NodeTally;
-  readonly #transfers: TransferDesk;
-  readonly #members: MemberDesk;
+  readonly #handovers: Handovers;
   readonly #nextRequestId: () => number;
   /** What the world was told last. */
   #told: Standing;
@@ -92,10 +90,8 @@ export class Driver {
     let lastRequestId = (parts.state.random.seed >>> 0) * 2 ** 20;
     const nextRequestId = (): number => ++lastRequestId;
     this.#nextRequestId = nextRequestId;
-    this.#transfers = new TransferDesk(parts.clock, nextRequestId);
-    this.#members = new MemberDesk(parts.clock, nextRequestId, (requestId, change) =>
-      this.#push({ type: "changeMembers", requestId, change }),
-    );
+    const onTransfer = (by: TransferBy): void => this.#witness?.transferAsked(by);
+    this.#handovers = new Handovers(parts, { nextRequestId, onTransfer, push: (event) => this.#push(event) });
     this.#requests = new RequestDesk(parts.state.appliedIndex, nextRequestId);
     const { appliedIndex } = parts.state;
     const blocks = parts.onBlock === undefined ? null : new AppliedBlocks(appliedIndex, parts.onBlock);
@@ -148,7 +144,7 @@ export class Driver {
     const { transport, identity, log } = this.#parts;
     const started = transport.start(identity, {
       onMessage: (message) => this.#receive(message),
-      onConnected: (connection) => this.#push({ type: "connected", connection }),
+      onConnected: (connection) => this.#push({ type: "connected", connection, ...this.#handovers.offerMode }),
       onDisconnected: (reason) => {
         log.warn({ reason }, "lost NATS: stepping down until it is back");
         this.#push({ type: "disconnected" });
@@ -186,10 +182,7 @@ export class Driver {
    */
   transferLeadership(to: NodeId | null, by: TransferBy = "request"): Promise<void> {
     if (this.#stopping !== null) return Promise.reject(notLeader(this.#parts.identity.nodeId));
-    this.#witness?.transferAsked(by);
-    const { requestId, done } = this.#transfers.open(to, this.#parts.state.timing.electionTimeoutMinMs);
-    this.#push({ type: "transferLeadership", requestId, to });
-    return done;
+    return this.#handovers.transfer(to, by);
   }
 
   /**
@@ -200,7 +193,7 @@ export class Driver {
    */
   changeMembers(change: MemberChange, timeoutMs = CHANGE_MEMBERS_MS): Promise<void> {
     if (this.#stopping !== null) return Promise.reject(notLeader(this.#parts.identity.nodeId));
-    return this.#members.open(change, timeoutMs);
+    return this.#handovers.changeMembers(change, timeoutMs);
   }
 
   /** How the members do. @throws GraftError NOT_LEADER */
@@ -208,7 +201,7 @@ export class Driver {
     const { state, identity, clock } = this.#parts;
     const report = this.#stopping === null ? reportOfMembers(state, identity.clusterName, clock.nowMs()) : null;
     if (report === null) throw notLeader(identity.nodeId);
-    return report;
+    return { ...report, ...this.#handovers.drainReport };
   }
 
   /** Who the members are, as is committed; and the index of the entry that made them so. */
@@ -295,7 +288,7 @@ export class Driver {
       // The disk works on while the rest is looked after.
       this.#persister.flush();
       this.#turnDoor();
-      this.#members.look(this.#parts.state);
+      this.#handovers.poll();
       this.#settings.logChanges();
       this.#requests.expire(nowMs);
       this.#inbox.wakeAt(Math.min(this.#parts.state.wakeAtMs, this.#requests.expiresAtMs), nowMs);
@@ -359,8 +352,7 @@ export class Driver {
       case "persist":
         return this.#persister.add(effect);
       case "answer":
-        this.#transfers.answer(effect.requestId, effect.answer);
-        this.#members.answer(effect.requestId, effect.answer);
+        this.#handovers.answer(effect.requestId, effect.answer);
         return this.#requests.answer(effect.requestId, effect.answer, this.#told.leader);
       case "apply":
         return this.#apply(effect.entries);
@@ -395,8 +387,7 @@ export class Driver {
     this.#told = to;
     this.#tally.hear(from, to, cause);
     if (to.role !== "leader") {
-      this.#transfers.lostTheLead();
-      this.#members.lostTheLead(this.#parts.state);
+      this.#handovers.leadershipLost();
       this.#requests.lostTheLead(to.leader, this.#intake.reads);
     }
     this.#parts.observer.onAnnounce({ type: "announce", from, to, cause });
@@ -436,7 +427,7 @@ export class Driver {
   }
 
   #takeNoPart(event: Event, error: GraftError | null): void {
-    const { state, clock, observer } = this.#parts;
+    const { clock, observer } = this.#parts;
     const nowMs = clock.nowMs();
     this.#witness?.before();
     this.#inbox.stop();
@@ -451,8 +442,7 @@ export class Driver {
     this.#turnDoor();
     this.#witness?.close();
     this.#room.stop();
-    this.#transfers.close();
-    this.#members.close(state);
+    this.#handovers.close();
     this.#requests.close();
     this.#intake.close();
   }

@@ -10,6 +10,7 @@
 import type { Answer, Refusal } from "../core/effect.ts";
 import type { MemberChange } from "../core/event.ts";
 import { configurationAt, configurationIndex } from "../core/log.ts";
+import { idOf } from "../core/membership.ts";
 import { allMembers } from "../core/quorum.ts";
 import type { ServerState } from "../core/state.ts";
 import { type Index, isJoint, sameMember } from "../core/types.ts";
@@ -62,7 +63,7 @@ export class MemberDesk {
     if (waiting === undefined) return;
     if (answer.type === "accepted") waiting.index = answer.index;
     else if (answer.type === "refused" && PASSING_REFUSALS.has(answer.refusal)) waiting.early = true;
-    else if (answer.type === "refused") this.#take(requestId)?.reject(refusalError(answer.refusal, waiting.change));
+    else if (answer.type === "refused") this.#take(requestId)?.reject(changeRefused(answer.refusal, waiting.change));
   }
 
   /** To be called when the core has moved. */
@@ -87,7 +88,7 @@ export class MemberDesk {
     this.look(state);
     for (const [requestId, { index, early, change }] of [...this.#waiting]) {
       if (index !== null) this.#take(requestId)?.reject(uncertain("the lead was lost before it was done"));
-      else if (early) this.#take(requestId)?.reject(refusalError("notLeader", change));
+      else if (early) this.#take(requestId)?.reject(changeRefused("notLeader", change));
     }
   }
 
@@ -95,7 +96,7 @@ export class MemberDesk {
   close(state: ServerState): void {
     this.lostTheLead(state);
     for (const [requestId, { change }] of [...this.#waiting])
-      this.#take(requestId)?.reject(refusalError("notLeader", change));
+      this.#take(requestId)?.reject(changeRefused("notLeader", change));
   }
 
   #giveUp(requestId: number, timeoutMs: number): void {
@@ -126,7 +127,7 @@ function outcomeOf({ change, index }: Waiting, { log, commitIndex }: ServerState
 const NAME = /^[A-Za-z0-9_-]{1,64}$/;
 
 /** Who calls may have no compiler, and a change that is none would stop the node as soon as it is looked at. */
-function problemOf(change: MemberChange): GraftError | null {
+export function problemOf(change: MemberChange): GraftError | null {
   const { type }: { readonly type: unknown } = change;
   if (type !== "add" && type !== "remove") return invalid("change.type", type, "add, remove");
   const names: readonly unknown[] =
@@ -156,12 +157,10 @@ const tooEarly = (timeoutMs: number): GraftError =>
     timeoutMs,
   });
 
-const idOf = (change: MemberChange): string => (change.type === "add" ? change.member.id : change.id);
-
 const undone = (change: MemberChange): GraftError =>
   new GraftError("UNKNOWN_NODE", `${idOf(change)} was removed before it could vote`, { node: idOf(change) });
 
-function refusalError(refusal: Refusal, change: MemberChange): GraftError {
+export function changeRefused(refusal: Refusal, change: MemberChange): GraftError {
   const node = idOf(change);
   switch (refusal) {
     case "alreadyMember":

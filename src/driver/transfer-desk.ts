@@ -46,7 +46,7 @@ export class TransferDesk {
       return;
     }
     this.#take(requestId);
-    if (answer.type === "refused") waiting.reject(refusalError(answer.refusal, waiting.to));
+    if (answer.type === "refused") waiting.reject(transferRefused(answer.refusal, waiting.to));
     else waiting.resolve();
   }
 
@@ -57,7 +57,8 @@ export class TransferDesk {
   /** The node has stopped: it leads no more, and what it had not begun it will not begin. */
   close(): void {
     this.lostTheLead();
-    for (const [requestId, { to }] of [...this.#waiting]) this.#take(requestId)?.reject(refusalError("notLeader", to));
+    for (const [requestId, { to }] of [...this.#waiting])
+      this.#take(requestId)?.reject(transferRefused("notLeader", to));
   }
 
   #take(requestId: number): Waiting | undefined {
@@ -69,7 +70,7 @@ export class TransferDesk {
 }
 
 /** An heir without room on its disk lets the lead pass by, and cannot be told from one that is not reached. */
-function notTakenOver(to: NodeId | null, timeoutMs: number): GraftError {
+export function notTakenOver(to: NodeId | null, timeoutMs: number): GraftError {
   if (to === null) {
     const values = { timeoutMs, reason: "notTakenOver" };
     return new GraftError("TIMED_OUT", `nobody has taken the lead over within ${timeoutMs} ms`, values);
@@ -78,7 +79,7 @@ function notTakenOver(to: NodeId | null, timeoutMs: number): GraftError {
   return new GraftError("TIMED_OUT", message, { timeoutMs, node: to, reason: "heirIsSilent" });
 }
 
-function refusalError(refusal: Refusal, to: NodeId | null): GraftError {
+export function transferRefused(refusal: Refusal, to: NodeId | null): GraftError {
   switch (refusal) {
     case "unknownMember":
       return new GraftError("UNKNOWN_NODE", `${to} is not a member of this cluster`, { node: to ?? "" });

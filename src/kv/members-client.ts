@@ -19,13 +19,15 @@ import { invalid } from "./arguments.ts";
 const LIST_WAIT_MS = 1000;
 /** Also for the answer of another, where one has said that it does not lead. */
 const AGAIN_MS = 250;
+/** How often a call that gets no answer asks whether the leader is draining. */
+const DRAIN_POLL_MS = 500;
 
 type Done = Exclude<MembersAnswer, { type: "error" }>;
 
 export interface MembersClientOptions {
   readonly link: NatsLink;
   readonly cluster: string;
-  /** For each call. */
+  /** For each call. The time that the leader spends draining its `lead()` work does not count. */
   readonly timeoutMs: number;
 }
 
@@ -66,6 +68,7 @@ export class MembersClient {
 
   /**
    * Has the leader hand over to `id`, or to whoever is in step and was heard of last. Resolves once it leads no more.
+   * The leader first drains its `lead()` work, and the timeout is extended by that time.
    * @throws GraftError NO_LEADER, NATS_REFUSED, UNKNOWN_NODE, NOT_A_VOTER, INVALID_OPTION, CLIENT_CLOSED: nothing was changed;
    * TIMED_OUT, UNCERTAIN: the lead may have passed on, or not
    */
@@ -83,8 +86,7 @@ export class MembersClient {
   async #ask(request: MembersRequest): Promise<Done> {
     if (this.#isClosed) throw closed();
     const { link, cluster, timeoutMs } = this.#options;
-    const endsAtMs = performance.now() + timeoutMs;
-    const call = new Call();
+    const call = new Call(performance.now() + timeoutMs);
     const inbox = link.newInbox();
     const answers = link.subscribe(
       inbox,
@@ -94,14 +96,12 @@ export class MembersClient {
     this.#calls.add(call);
     try {
       for (;;) {
-        const leftMs = endsAtMs - performance.now();
         const isSent = link.publish(members(cluster), encodeWord(request), inbox);
         call.mayBeDone = request.type !== "list" && (isSent || call.isInDoubt);
-        const waitMs = request.type === "list" ? Math.min(leftMs, LIST_WAIT_MS) : leftMs;
-        const answer = isSent ? await within(call.next(), waitMs) : "nobody";
+        const answer = isSent ? await this.#answerTo(request, call) : "nobody";
         if (typeof answer === "object") return answer;
         // There must be time to hear of the next one as well.
-        const isOver = performance.now() + 2 * AGAIN_MS >= endsAtMs;
+        const isOver = call.leftMs <= 2 * AGAIN_MS;
         if (request.type !== "list" && (answer === "late" || (isOver && call.isInDoubt)))
           throw uncertain(`no answer within ${timeoutMs} ms`);
         if (isOver) throw noLeader(cluster);
@@ -112,6 +112,29 @@ export class MembersClient {
     } finally {
       this.#calls.delete(call);
       answers.drain();
+    }
+  }
+
+  /** While a change goes unanswered, asks whether the leader is draining, and extends the call's deadline once if it is. */
+  async #answerTo(request: MembersRequest, call: Call): Promise<Done | "nobody" | "late"> {
+    const next = call.next();
+    if (request.type === "list") return within(next, Math.min(call.leftMs, LIST_WAIT_MS));
+    const { link, cluster, timeoutMs } = this.#options;
+    const inbox = link.newInbox();
+    const onReport = (frame: LinkFrame): void => {
+      const report = frame.isNoResponders ? null : answerFrom(frame.bytes);
+      if (report?.type === "members" && typeof report.drainLeftMs === "number")
+        call.extend(report.drainLeftMs + timeoutMs);
+    };
+    const reports = link.subscribe(inbox, onReport, () => undefined);
+    try {
+      for (;;) {
+        const answer = await within(next, Math.min(call.leftMs, timeoutMs / 2, DRAIN_POLL_MS));
+        if (answer !== "late" || call.leftMs <= 0) return answer;
+        if (!call.isExtended) link.publish(members(cluster), encodeWord({ type: "list" }), inbox);
+      }
+    } finally {
+      reports.drain();
     }
   }
 }
@@ -125,6 +148,9 @@ class Call {
   isInDoubt = false;
   /** A change that somebody may have got. */
   mayBeDone = false;
+  /** The deadline was moved because of a drain. */
+  isExtended = false;
+  #endsAtMs: number;
   #again: () => void = () => undefined;
   #settle: (done: Done) => void = () => undefined;
   #fail: (error: GraftError) => void = () => undefined;
@@ -134,11 +160,22 @@ class Call {
     this.#fail = reject;
   });
 
-  constructor() {
+  constructor(endsAtMs: number) {
+    this.#endsAtMs = endsAtMs;
     this.answered.catch(() => undefined); // it may be refused when nobody waits any more
   }
 
   readonly fail = (error: GraftError): void => this.#fail(error);
+
+  get leftMs(): number {
+    return this.#endsAtMs - performance.now();
+  }
+
+  /** Moves the deadline to `ms` from now. Only the first call has an effect. */
+  extend(ms: number): void {
+    if (!this.isExtended) this.#endsAtMs = performance.now() + ms;
+    this.isExtended = true;
+  }
 
   /** "nobody": it may be sent again. */
   next(): Promise<Done | "nobody"> {

@@ -31,6 +31,8 @@ export interface MembersReport {
   readonly leaseMs?: number;
   /** By id. */
   readonly members: readonly MemberReport[];
+  /** Present while the leader waits for its `lead()` work before a hand-over: how much longer it will wait at most. */
+  readonly drainLeftMs?: number;
 }
 
 export type MembersRequest =

@@ -5,11 +5,12 @@
  */
 import { join } from "node:path";
 import type { NodeId, Timing } from "../core/types.ts";
-import { GraftError } from "../errors.ts";
+import { GraftError, invalidOption } from "../errors.ts";
 import type { NatsAccess } from "../ports/nats.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
 import type { Why } from "../why/explain.ts";
 import { apart } from "./apart.ts";
+import { checkFunction, isObject } from "./arguments.ts";
 import { type BrokerHandle, openBroker } from "./broker-handle.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import { ClusterNodes, firstIds } from "./cluster-nodes.ts";
@@ -74,7 +75,16 @@ export class Cluster {
     this.#broker.catch(() => undefined);
     const faults = new FaultDesk(faultyCluster(this, data, this.#broker, options, tell));
     this.#faults = faults;
-    this.#membership = new Membership({ nodes, leaders: this, data, faults, tell, ending: this.#ending.signal });
+    const { drainMs } = options;
+    this.#membership = new Membership({
+      nodes,
+      leaders: this,
+      data,
+      faults,
+      tell,
+      drainMs,
+      ending: this.#ending.signal,
+    });
   }
 
   get nodeIds(): readonly NodeId[] {
@@ -110,7 +120,11 @@ export class Cluster {
    * Resolves to the leader's id, at once where there is one. `timeoutMs`: default 10,000.
    * @throws GraftError TIMED_OUT, CLUSTER_STOPPED
    */
-  waitForLeader({ timeoutMs = WAIT_FOR_LEADER_MS }: { readonly timeoutMs?: number } = {}): Promise<NodeId> {
+  async waitForLeader(options: { readonly timeoutMs?: number } = {}): Promise<NodeId> {
+    // JavaScript callers also pass the time by itself, or as a string from the environment.
+    const given: unknown = isObject(options) ? options.timeoutMs : options;
+    const timeoutMs = typeof given === "string" ? Number(given) : (given ?? WAIT_FOR_LEADER_MS);
+    if (typeof timeoutMs !== "number" || Number.isNaN(timeoutMs)) throw invalidOption("timeoutMs", given, "ms");
     return this.#leaders.wait(timeoutMs);
   }
 
@@ -140,7 +154,7 @@ export class Cluster {
   }
 
   /**
-   * Takes a member out of the cluster, then ends its worker; its folder is kept. A leader that is removed steps down.
+   * Takes a member out of the cluster, then ends its worker; its folder is kept. A leader first drains its `lead()` work.
    * @throws GraftError UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, CHANGE_UNDER_WAY, TIMED_OUT where nobody leads: nothing was
    * changed; UNCERTAIN: it runs still, and may yet be removed.
    */
@@ -201,6 +215,7 @@ export class Cluster {
 
   /** Tells `listener` of everything from now on, until what is returned is called. */
   observe(listener: (event: ClusterEvent) => void): () => void {
+    checkFunction("listener", listener);
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
@@ -212,9 +227,11 @@ export class Cluster {
     return { nats: { ...security, servers }, clusterKeyFile, timing: fullTiming, stateMachine };
   }
 
-  /** Ends all nodes, then the broker; removes the temporary folder. May be called more than once. */
+  /** Drains all `lead()` work, stops the nodes and then the broker, and removes the temporary folder. May be called more than once. */
   close(): Promise<void> {
-    this.#closing ??= this.#close();
+    // On every call, because the caller may be work that an earlier call is waiting for.
+    const drained = Promise.all(this.#nodes.all.map((node) => node.drain()));
+    this.#closing ??= this.#close(drained);
     return this.#closing;
   }
 
@@ -230,9 +247,11 @@ export class Cluster {
   }
 
   /** Those who follow go first, so that none of them starts an election that the leader's end would call for. */
-  async #close(): Promise<void> {
-    const { leader } = this;
+  async #close(drained: Promise<unknown>): Promise<void> {
     this.#beginEnd();
+    // The leader needs its followers for its lease and its writes until the work has returned.
+    await drained;
+    const { leader } = this;
     await Promise.all(this.#nodes.all.filter(({ id }) => id !== leader).map((node) => node.stop()));
     if (leader !== null) await this.#nodes.find(leader)?.stop();
     await this.#membership.settled();
@@ -257,8 +276,16 @@ export class Cluster {
     const hints = this.#options.hints === undefined ? {} : { hints: this.#options.hints };
     const folder = join(this.#data.path, nodeId);
     const priority = priorities[nodeId] ?? 0;
-    const { stateMachine = null, clusterKeyFile = null } = this.#options;
-    const own = { nodeId, folder, priority, preferences: preferencesOf(this.#options), clusterKeyFile, recording };
+    const { stateMachine = null, clusterKeyFile = null, drainMs } = this.#options;
+    const own = {
+      nodeId,
+      folder,
+      priority,
+      preferences: preferencesOf(this.#options),
+      clusterKeyFile,
+      recording,
+      drainMs,
+    };
     const wanted = { clusterName: name, timing, snapshotEvery, sizes, stateMachine, logLevel, security };
     const options = { ...own, ...wanted, ...hints, faulty: true };
     const servers = async (): Promise<readonly string[]> => (await this.#broker).servers;
@@ -316,7 +343,8 @@ export class Cluster {
  * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, LOG_DAMAGED; CLUSTER_EXISTS where it would be new, and another of its
  * name answers on the servers given: then nothing is left running or lying about.
  */
-export const startCluster = async (options: ClusterOptions): Promise<Cluster> => startChecked(checkOptions(options));
+export const startCluster = async (options: ClusterOptions = {}): Promise<Cluster> =>
+  startChecked(checkOptions(options));
 
 /** The same of options that are understood already; a story makes some of them smaller than a user may. */
 export async function startChecked(checked: CheckedOptions): Promise<Cluster> {

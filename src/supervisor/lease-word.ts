@@ -9,6 +9,7 @@
  * the former. What could be measured in between only shortens the lease.
  */
 import type { Lease } from "../core/effect.ts";
+import type { LeaderWork } from "../driver/driver-parts.ts";
 
 const VERSION = 0;
 const FROM_NS = 1;
@@ -16,7 +17,10 @@ const UNTIL_NS = 2;
 const TERM = 3;
 const WALL_AHEAD_US = 4;
 const ASLEEP_US = 5;
-const WORDS = 6;
+const DRAINING = 6;
+const JOBS_RUNNING = 7;
+const JOBS_AWAITED = 8;
+const WORDS = 9;
 
 type Values = readonly (readonly [word: number, value: bigint])[];
 const NO_LEASE: Values = [[UNTIL_NS, 0n]];
@@ -62,7 +66,46 @@ function wallAheadUs({ monotonicNs, wallMs }: SharedClocks): bigint {
   }
 }
 
+/**
+ * The work that runs under the lease. The application's thread writes the counts and the Raft thread writes the drain flag. Each
+ * writes its own value before it reads the other's, so no work can start unnoticed during a drain, and neither thread waits for a reply.
+ */
+export class SharedWork {
+  readonly #words: BigInt64Array;
+
+  constructor(words: BigInt64Array) {
+    this.#words = words;
+  }
+
+  isDraining(): boolean {
+    return Atomics.load(this.#words, DRAINING) !== 0n;
+  }
+
+  isAwaited(): boolean {
+    return Atomics.load(this.#words, JOBS_AWAITED) !== 0n;
+  }
+
+  setCounts(running: number, awaited: number): void {
+    Atomics.store(this.#words, JOBS_RUNNING, BigInt(running));
+    Atomics.store(this.#words, JOBS_AWAITED, BigInt(awaited));
+  }
+
+  /** Returns the Raft thread's side. `notify` tells the application's thread that the drain flag has changed. */
+  forDriver(drainMs: number, notify: () => void): LeaderWork {
+    return {
+      drainMs,
+      isRunning: () => Atomics.load(this.#words, JOBS_RUNNING) !== 0n,
+      isAwaited: () => this.isAwaited(),
+      setDraining: (isDraining) => {
+        Atomics.store(this.#words, DRAINING, isDraining ? 1n : 0n);
+        notify();
+      },
+    };
+  }
+}
+
 export class LeaseWord {
+  readonly work: SharedWork;
   readonly #words: BigInt64Array;
   readonly #clocks: SharedClocks;
   /** By this side. */
@@ -71,6 +114,7 @@ export class LeaseWord {
   constructor(buffer: SharedArrayBuffer, clocks: SharedClocks = CLOCKS) {
     this.#words = new BigInt64Array(buffer);
     this.#clocks = clocks;
+    this.work = new SharedWork(this.#words);
   }
 
   /**

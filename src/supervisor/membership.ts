@@ -31,6 +31,8 @@ export interface MembershipParts {
   /** Are told whose copy of the log is whole. */
   readonly faults: Pick<FaultDesk, "nodeIsNew" | "nodeVotes" | "nodeIsGone">;
   readonly tell: (event: ClusterEvent) => void;
+  /** The removal of a leader may take this much longer, because it drains its work first. Default 0. */
+  readonly drainMs?: number;
   /** Aborted when the end of the cluster begins. */
   readonly ending: AbortSignal;
 }
@@ -80,9 +82,9 @@ export class Membership {
   }
 
   async #remove(id: NodeId): Promise<void> {
-    const { nodes, leaders } = this.#parts;
+    const { nodes, leaders, drainMs = 0 } = this.#parts;
     const node = nodes.get(id);
-    await changeThroughLeader(leaders, { type: "remove", id }, CHANGE_MEMBERS_MS).catch((error: unknown) => {
+    await changeThroughLeader(leaders, { type: "remove", id }, CHANGE_MEMBERS_MS + drainMs).catch((error: unknown) => {
       // Of an earlier removal that ended in doubt, or with the cluster: what is left is to let go of the node.
       const isGone = isGraftError(error) && error.code === "UNKNOWN_NODE" && !this.#arriving.has(id);
       if (!isGone) throw error;

@@ -10,7 +10,8 @@ import { GraftError } from "../errors.ts";
 import type { ClientRequest, ClientResponse } from "../ports/client-door.ts";
 import type { FormationAsked } from "../ports/formation.ts";
 import type { Formation } from "../ports/storage.ts";
-import type { Lead, LeadOptions } from "./lead.ts";
+import { checkedChange, checkedRequest, checkFile, checkTarget } from "./arguments.ts";
+import type { LeadOptions, RunOptions, Work } from "./lead.ts";
 import { type LifeEnd, NodeLife, type NodeLifeOptions } from "./node-life.ts";
 import type { NodeEvent, OpenedNode, PlainError } from "./node-protocol.ts";
 import { withinMs } from "./within.ts";
@@ -78,12 +79,19 @@ export class NodeHandle {
   }
 
   /**
-   * Waits until this node holds the lease, then does `work`, once, whose signal is aborted when the lease is lost; settles as
-   * that does. What the work changes elsewhere should be guarded by its fencing token.
-   * @throws GraftError NODE_STOPPED where the node stops before it leads; the reason of `signal` where that is aborted before.
+   * Waits until this node holds the lease, then calls `work` once. See `RaftNode.lead`.
+   * @throws GraftError INVALID_OPTION; NODE_STOPPED if the node stops before it leads; the reason of `signal` if that aborts first
    */
-  lead<T>(work: (lead: Lead) => Promise<T> | T, options?: LeadOptions): Promise<T> {
+  lead<T>(work: Work<T>, options?: LeadOptions): Promise<T> {
     return this.#life.leads.lead(work, options);
+  }
+
+  /**
+   * Calls `work` whenever this node holds the lease, until `signal` aborts or the node stops. See `RaftNode.run`. After a restart
+   * of the node, call it again.
+   */
+  run(work: Work<unknown>, options?: RunOptions): Promise<void> {
+    return this.#life.leads.run(work, options);
   }
 
   /** For the supervisor, which would rather not wake it. @internal */
@@ -97,8 +105,9 @@ export class NodeHandle {
   }
 
   /** Asks this very node, whether it leads or not. @throws GraftError NODE_STOPPED: what was asked may yet be done */
-  ask(request: ClientRequest): Promise<ClientResponse> {
-    return this.#life.call<ClientResponse>(async (api) => api.ask(request));
+  async ask(request: ClientRequest): Promise<ClientResponse> {
+    const checked = checkedRequest(request);
+    return this.#life.call<ClientResponse>(async (api) => api.ask(checked));
   }
 
   /** Begins a snapshot of what it has applied; the report tells when it is durable. @throws GraftError NODE_STOPPED */
@@ -107,11 +116,13 @@ export class NodeHandle {
   }
 
   /**
-   * Hands its lead to `to`, or to the voter in step that it heard of last; resolves once it leads no more.
+   * Drains the `lead()` work, then hands leadership to `to` or to the best-placed voter. See `RaftNode.transferLeadership`.
    * @throws GraftError NOT_LEADER, UNKNOWN_NODE, NOT_A_VOTER, NODE_STOPPED, or TIMED_OUT where nobody took over: it may lead still.
    */
-  transferLeadership(to: NodeId | null = null): Promise<void> {
-    return this.#life.call((api) => api.transferLeadership(to, "request"));
+  async transferLeadership(to: NodeId | null = null): Promise<void> {
+    checkTarget(to);
+    const life = this.#life;
+    return life.leads.exemptingCaller(() => life.call((api) => api.transferLeadership(to, "request")));
   }
 
   /**
@@ -121,8 +132,10 @@ export class NodeHandle {
    * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, INVALID_OPTION:
    * nothing was changed; UNCERTAIN or NODE_STOPPED: it may yet commit.
    */
-  changeMembers(change: MemberChange, timeoutMs = 60_000): Promise<void> {
-    return this.#life.call((api) => api.changeMembers(change, timeoutMs));
+  async changeMembers(change: MemberChange, timeoutMs = 60_000): Promise<void> {
+    const checked = checkedChange(change, timeoutMs);
+    const life = this.#life;
+    return life.leads.changingMembers(checked, () => life.call((api) => api.changeMembers(checked, timeoutMs)));
   }
 
   /** Its cluster, with the latest configuration that it knows. @throws GraftError NODE_STOPPED */
@@ -140,7 +153,8 @@ export class NodeHandle {
    * the option `record`); resolves to the path.
    * @throws GraftError NOT_RECORDING, RECORDING_NOT_WRITTEN, NODE_STOPPED
    */
-  dumpRecording(file: string | null = null): Promise<string> {
+  async dumpRecording(file: string | null = null): Promise<string> {
+    checkFile(file);
     return this.#life.call((api) => api.dumpRecording(file));
   }
 
@@ -182,18 +196,28 @@ export class NodeHandle {
     return joining;
   }
 
-  /** Gracefully: a leader hands over first. A node that is down is left so. */
+  /** Stops the node gracefully: it drains its `lead()` work, and a leader then hands over. Has no effect on a node that is down. */
   async close(): Promise<void> {
     const life = this.#dismiss();
+    const drained = life.leads.drain();
+    // The worker is asked at once and times the drain itself, so the hand-over is on time even if this thread blocks.
     const handedOver = life.call((api) => api.transferLeadership(null, "shutdown")).catch(() => undefined);
+    await drained;
     await withinMs(CLOSE_MS, handedOver);
     // Not whichever life there is by now: somebody may have ended this one, and begun another.
     await stopped(life);
   }
 
-  /** Ends its part in the cluster and its worker, without a hand-over. */
+  /** Drains the `lead()` work, then stops the node without a hand-over. */
   async stop(): Promise<void> {
-    await stopped(this.#dismiss());
+    const life = this.#dismiss();
+    await life.leads.drain();
+    await stopped(life);
+  }
+
+  /** The first step of a stop. See `LeadDesk.drain`. @internal */
+  drain(): Promise<void> {
+    return this.#life.leads.drain();
   }
 
   /** From now on no other life begins: whoever asks for one gets `reason`. @internal */
@@ -278,7 +302,7 @@ const stoppedAgain = (node: string): GraftError =>
   new GraftError("NODE_STOPPED", `${node} was stopped again before it could start`, { node });
 
 export const unknownNode = (node: string, known: readonly string[]): GraftError =>
-  new GraftError("UNKNOWN_NODE", `there is no node ${node}: this cluster has ${known.join(", ")}`, {
-    node,
+  new GraftError("UNKNOWN_NODE", `there is no node ${String(node)}: this cluster has ${known.join(", ")}`, {
+    node: String(node),
     known: known.join(", "),
   });

@@ -9,14 +9,17 @@ import nodeEndpoint from "comlink/dist/esm/node-adapter.mjs";
 import { GraftError } from "../errors.ts";
 import { installErrorTransfer } from "./error-transfer.ts";
 import { FreezeWord, newFreezeBuffer } from "./freeze-word.ts";
-import { LeadDesk } from "./lead.ts";
+import { DRAIN_MS_DEFAULT, LeadDesk } from "./lead.ts";
 import { LeaseWord, newLeaseBuffer } from "./lease-word.ts";
 import { threadStarts, WORKER_LIMITS } from "./memory.ts";
 import type { NodeApi, NodeEvent, NodeWorkerData, PlainError } from "./node-protocol.ts";
 import { makeWayForOthers } from "./os-thread.ts";
 import { workerFile } from "./worker-file.ts";
 
-export type NodeLifeOptions = Omit<NodeWorkerData, "events" | "lease" | "freeze">;
+export type NodeLifeOptions = Omit<NodeWorkerData, "events" | "lease" | "freeze" | "drainMs"> & {
+  /** Default 10,000. */
+  readonly drainMs?: number;
+};
 
 /** How a life ended. */
 export interface LifeEnd {
@@ -55,10 +58,11 @@ export class NodeLife {
     this.#nodeId = options.nodeId;
     const { port1, port2 } = new MessageChannel();
     const lease = newLeaseBuffer();
-    this.leads = new LeadDesk(options.nodeId, new LeaseWord(lease));
+    const { drainMs = DRAIN_MS_DEFAULT } = options;
+    this.leads = new LeadDesk(options.nodeId, new LeaseWord(lease), drainMs);
     const freeze = newFreezeBuffer();
     this.#freeze = new FreezeWord(freeze);
-    const workerData: NodeWorkerData = { ...options, lease, freeze, events: port2 };
+    const workerData: NodeWorkerData = { ...options, drainMs, lease, freeze, events: port2 };
     this.#worker = new Worker(workerFile("raft-node"), {
       workerData,
       transferList: [port2],
@@ -156,7 +160,7 @@ export class NodeLife {
     await Promise.all([exited, once(events, "close")]);
     this.#over = true;
     this.#hasStarted();
-    this.leads.close();
+    this.leads.close(this.#error === null ? null : errorFrom(this.#error));
     return this.#error;
   }
 
@@ -173,6 +177,8 @@ export class NodeLife {
     return new GraftError("NODE_STOPPED", `${node} is not running, its worker failed: ${reason}`, { node, reason });
   }
 }
+
+export const errorFrom = ({ code, message, values }: PlainError): GraftError => new GraftError(code, message, values);
 
 /** Nobody caught it, in the worker: its class, code and stack are all that tells where it came from. */
 function diedOf(node: string, thrown: unknown): PlainError {

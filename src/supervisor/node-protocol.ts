@@ -46,6 +46,8 @@ export interface NodeWorkerData {
   readonly stateMachine: string | null;
   readonly priority: number;
   readonly preferences?: Preferences;
+  /** How long a planned hand-over waits for `lead()` work. */
+  readonly drainMs: number;
   readonly recording: Recording | null;
   /** Who the node is to NATS; `{node}` in it stands for its id. */
   readonly security: NatsSecurity;
@@ -118,7 +120,7 @@ export type NodeEvent =
   /** It is of no cluster yet. */
   | { readonly type: "waits"; readonly on: FormationWait }
   | { readonly type: "announce"; readonly announcement: Announcement }
-  /** The shared word holds a lease where there was none, or none any more. */
+  /** The shared lease has begun or ended, or a drain has. */
   | { readonly type: "lease" }
   /** What it has measured when a lead began or ended. */
   | { readonly type: "testimony"; readonly testimony: Testimony }

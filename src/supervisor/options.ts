@@ -4,6 +4,7 @@
  */
 import { resolve } from "node:path";
 import {
+  DEFAULT_TIMING,
   FEATURE_LEVEL_MAX,
   filledTiming,
   type Preferences,
@@ -14,12 +15,15 @@ import {
 import { GraftError } from "../errors.ts";
 import type { NatsAccess, NatsSecurity } from "../ports/nats.ts";
 import type { HintSources } from "../ports/transport.ts";
+import { checkFunction, isName, isObject, warnOfIgnored, warnOfUnknown } from "./arguments.ts";
 import { DURATION_MS_MAX } from "./duration.ts";
 import type { ClusterEvent } from "./events.ts";
+import { DRAIN_MS_DEFAULT } from "./lead.ts";
 import { machineUrl } from "./machine-module.ts";
 import { LOG_LEVELS, type LogLevel, type NodeSizes } from "./node-protocol.ts";
 
 export type { NatsAccess, NatsSecurity } from "../ports/nats.ts";
+export { isName } from "./arguments.ts";
 
 export interface ClusterOptions {
   /** How many nodes, 1 to 99; their ids are n1, n2, … Default: as many as `dataDir` holds, or 3. */
@@ -51,6 +55,8 @@ export interface ClusterOptions {
   readonly featureLevel?: number;
   /** The lead is handed to the node of the highest one that has caught up; whole numbers from 0. Default: 0 for all. */
   readonly priorities?: Readonly<Record<string, number>>;
+  /** How long a planned hand-over or stop waits for `lead()` work to return, in ms from 0 to 3,600,000. Default 10,000. */
+  readonly drainMs?: number;
   /**
    * A module, by its path or file: URL, whose `createStateMachine()` gives each node its machine (StateMachine). Default: the
    * key-value store.
@@ -106,10 +112,28 @@ const HUNG_AFTER_MS = 2_000;
 const HUNG_AFTER_MS_MIN = 100;
 const SNAPSHOT_EVERY_MIN = 100;
 export const BROKERS = ["embedded", "nats-server"] as const;
-const NAME_PATTERN = /^[A-Za-z0-9_-]{1,64}$/;
 
-/** Whether it may name a cluster, or a node. */
-export const isName = (text: unknown): text is string => typeof text === "string" && NAME_PATTERN.test(text);
+const OPTION_NAMES: Record<keyof ClusterOptions, true> = {
+  size: true,
+  name: true,
+  nats: true,
+  clusterKeyFile: true,
+  broker: true,
+  dataDir: true,
+  timing: true,
+  leaseMs: true,
+  featureLevel: true,
+  priorities: true,
+  drainMs: true,
+  stateMachine: true,
+  snapshotEvery: true,
+  record: true,
+  restart: true,
+  hungAfterMs: true,
+  logLevel: true,
+  onEvent: true,
+  onLog: true,
+};
 
 export interface CheckedOptions extends Omit<ClusterOptions, "size" | "nats" | "record" | "restart" | "stateMachine"> {
   readonly size: number | null;
@@ -121,6 +145,7 @@ export interface CheckedOptions extends Omit<ClusterOptions, "size" | "nats" | "
   readonly leaseMs: number;
   readonly featureLevel: number;
   readonly priorities: Readonly<Record<string, number>>;
+  readonly drainMs: number;
   readonly snapshotEvery: number;
   readonly sizes: NodeSizes;
   /** Not all: for measuring what each is worth. Default: all. */
@@ -159,9 +184,12 @@ const isFolder = (value: unknown): boolean => typeof value === "string" && value
 
 /** @throws GraftError INVALID_OPTION, naming the option, its value and what is allowed. */
 export function checkOptions(options: ClusterOptions): CheckedOptions {
-  const { record, restart, stateMachine, ...rest } = options;
+  checkTypes(options);
+  const { record, restart, stateMachine = null, ...rest } = options;
   const { size = null, name = "graft", broker = "embedded", logLevel = "warn", priorities = {} } = options;
-  const { snapshotEvery = 100_000, hungAfterMs = HUNG_AFTER_MS } = options;
+  const { snapshotEvery = 100_000, hungAfterMs = HUNG_AFTER_MS, drainMs = DRAIN_MS_DEFAULT } = options;
+  const isDrainValid = typeof drainMs === "number" && drainMs >= 0 && drainMs <= WAIT_MS_MAX;
+  must(isDrainValid, "drainMs", drainMs, `ms from 0 to ${WAIT_MS_MAX}`);
   must(
     isWhole(snapshotEvery, SNAPSHOT_EVERY_MIN),
     "snapshotEvery",
@@ -182,9 +210,10 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
   const fullTiming = filledTiming(options.timing);
   checkTiming(fullTiming);
   const { servers, ...security } = accessOf(options.nats ?? []);
+  for (const server of servers) must(typeof server === "string", "nats.servers", typeof server, "URLs, as strings");
   return {
     ...located(rest, ["dataDir", "clusterKeyFile"]),
-    ...(stateMachine === undefined ? {} : { stateMachine: machineUrl(stateMachine) }),
+    ...(stateMachine === null ? {} : { stateMachine: machineUrl(stateMachine) }),
     size,
     name,
     nats: servers,
@@ -200,11 +229,37 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
     leaseMs: checkLease(options, fullTiming),
     featureLevel,
     priorities,
+    drainMs,
   };
 }
 
 /** The cluster-wide settings that a node with these options asks for. */
 export const preferencesOf = ({ featureLevel, leaseMs }: CheckedOptions): Preferences => ({ featureLevel, leaseMs });
+
+/** Checks what the compiler checks for TypeScript callers. A mistake that a node can start with causes a warning, not an error. */
+function checkTypes(options: ClusterOptions): void {
+  must(isObject(options), "options", options, "an object such as { size: 3 }");
+  warnOfUnknown("", options, OPTION_NAMES);
+  const { timing = {}, priorities = {}, record = false, restart = true, onEvent = null, onLog } = options;
+  for (const [option, value] of Object.entries({ timing, priorities, record, restart }))
+    must(value !== null, option, value, "an object");
+  for (const [option, value] of Object.entries({ timing, priorities }))
+    if (!isObject(value)) warnOfIgnored(option, `it is ${String(value)}, but must be an object`);
+  if (isObject(record)) warnOfUnknown("record.", record, { bytes: true, folder: true });
+  else if (typeof record !== "boolean")
+    warnOfIgnored("record", `${String(record)} counts as true; pass true, false or an object`);
+  if (isObject(timing)) warnOfUnknown("timing.", timing, DEFAULT_TIMING);
+  for (const [wait, ms] of Object.entries(filledTiming(timing)))
+    must(typeof ms === "number", `timing.${wait}`, ms, `a number of ms, not a ${typeof ms}`);
+  if (onEvent !== null) checkFunction("onEvent", onEvent);
+  if (onLog !== undefined && onLog !== null) checkFunction("onLog", onLog);
+  const { stateMachine = null, clusterKeyFile = null } = options;
+  const machine = typeof stateMachine === "function" ? "a function" : stateMachine;
+  must(isPath(stateMachine), "stateMachine", machine, "the path or URL of a module that exports createStateMachine");
+  must(isPath(clusterKeyFile), "clusterKeyFile", clusterKeyFile, "the path of a file");
+}
+
+const isPath = (value: unknown): boolean => value === null || typeof value === "string" || value instanceof URL;
 
 function checkLease({ leaseMs }: ClusterOptions, { electionTimeoutMinMs: minMs }: Timing): number {
   if (leaseMs === undefined) return Math.floor(minMs * LEASE_SHARE);
@@ -221,6 +276,7 @@ function located<T extends object>(options: T, names: readonly (keyof T)[]): T {
 
 function locatedSecurity(security: NatsSecurity): NatsSecurity {
   const { tls } = security;
+  must(tls !== null, "nats.tls", tls, "an object");
   const files = located(security, ["nkeyFile", "credsFile"]);
   return tls === undefined ? files : { ...files, tls: located(tls, ["caFile", "certFile", "keyFile"]) };
 }

@@ -25,7 +25,7 @@ function anyLead(running: Cluster, ids: readonly string[] = running.nodeIds) {
           ({ signal, fencingToken }) =>
             new Promise<void>((over) => {
               const lost = new Promise<void>((tell) => signal.addEventListener("abort", () => tell()));
-              ended.signal.addEventListener("abort", () => over());
+              void lost.then(over);
               resolve({ id, fencingToken, lost });
             }),
           { signal: ended.signal },

@@ -132,7 +132,7 @@ test("a node serves its program until it has stopped, however long that takes, a
     closes += 1;
     return ended;
   };
-  const engine = { close } as Partial<NodeEngine> as NodeEngine;
+  const engine = { close, drain: async () => undefined } as Partial<NodeEngine> as NodeEngine;
   const connection = await connect({ servers: url });
   onTestFinished(() => connection.close());
   const node = new RaftNode({ id: "n2", clusterName: "zy", engine, nats: { connection } });

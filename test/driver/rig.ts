@@ -17,7 +17,7 @@ import {
   type Timing,
 } from "../../src/core/types.ts";
 import { Driver } from "../../src/driver/driver.ts";
-import type { Announcement, DriverObserver } from "../../src/driver/driver-parts.ts";
+import type { Announcement, DriverObserver, LeaderWork } from "../../src/driver/driver-parts.ts";
 import { Sessions } from "../../src/driver/sessions.ts";
 import type { GraftError } from "../../src/errors.ts";
 import type { ClientRequest, ClientResponse } from "../../src/ports/client-door.ts";
@@ -54,6 +54,8 @@ export interface RigOptions {
   readonly featureLevel?: number;
   /** Default: none, like a node of version 0.1. */
   readonly preferences?: Preferences;
+  /** Default: no application is attached. */
+  readonly work?: LeaderWork;
 }
 
 /** Repeatable, and never the same twice in one process. */
@@ -191,6 +193,7 @@ export class Rig {
       clock: this.clock,
       log: this.#log(),
       observer: {
+        ...(options.work === undefined ? {} : { work: options.work }),
         onLease: (lease) => {
           this.leases.push(lease);
           this.journal.push(lease === null ? "lease over" : "lease");

@@ -24,6 +24,7 @@ describe("options that hold together", () => {
     expect(checkOptions({ size: 3 })).toEqual({
       size: 3,
       name: "graft",
+      drainMs: 10_000,
       nats: [],
       security: {},
       broker: "embedded",
