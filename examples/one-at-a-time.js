@@ -13,11 +13,11 @@ const node = await startNode({
   dataDir: `data/billing/${id}`,
 });
 
-while (true) {
-  await node.lead(async ({ signal, fencingToken }) => {
-    while (!signal.aborted) {
-      process.stdout.write(`${id} works, fencing token ${fencingToken}\n`);
-      await sleep(1000);
-    }
-  });
-}
+for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => node.close());
+
+await node.run(async ({ signal, fencingToken }) => {
+  while (!signal.aborted) {
+    process.stdout.write(`${id} works, fencing token ${fencingToken}\n`);
+    await sleep(1000, undefined, { signal });
+  }
+});
