@@ -74,6 +74,7 @@ export class LeadDesk {
   #over = false;
   /** The last drain, set once the node is closing. No work starts after that. */
   #drained: Promise<void> | null = null;
+  #isOverdue = false;
   #onDrained: () => void = () => undefined;
   #onStopped: (failure: GraftError | null) => void = () => undefined;
   readonly #stopped = new Promise<GraftError | null>((resolve) => {
@@ -143,7 +144,8 @@ export class LeadDesk {
    * call, or when the node has stopped. It does not wait for work that is itself the caller.
    */
   drain(): Promise<void> {
-    for (const job of callers.getStore() ?? []) this.#exempt(job, 1);
+    // Work that is overdue must not delay a later step of the stop by another drain.
+    for (const job of this.#isOverdue ? this.#jobs : (callers.getStore() ?? [])) this.#exempt(job, 1);
     this.#drained ??= this.#untilReturned();
     this.#endWork();
     return this.#drained;
@@ -236,9 +238,7 @@ export class LeadDesk {
     const returned = new Promise<void>((resolve) => {
       this.#onDrained = resolve;
     });
-    await withinMs(this.#drainMs, returned);
-    // Work that is overdue must not delay the remaining steps of the stop by another drain.
-    for (const job of this.#jobs) this.#exempt(job, 1);
+    this.#isOverdue = (await withinMs(this.#drainMs, returned)) === "late";
   }
 
   async #repeat(work: Work<unknown>, end: AbortSignal): Promise<void> {

@@ -40,6 +40,17 @@ function watch(promise: Promise<unknown>): { outcome: unknown } {
   return watched;
 }
 
+test("work does not start if the lease has ended since it was granted", async () => {
+  const { desk, setTerm, calls, work } = leader();
+  setTerm(null);
+  void desk.lead(work);
+  await settle();
+  setTerm(1);
+  setTerm(null);
+  await settle();
+  expect(calls).toEqual([]);
+});
+
 describe("a drain by the driver", () => {
   test("aborts `signal`, and `lost` only when the lease ends", async () => {
     const { desk, driver, setTerm, calls, work } = leader();
@@ -98,7 +109,7 @@ describe("the drain before a stop", () => {
     expect(closing.outcome).toBe("resolved");
   });
 
-  test("gives up after drainMs, and the driver does not wait for that work again", async () => {
+  test("gives up after drainMs, and a later step of the stop does not wait for that work again", async () => {
     const { desk, driver, work } = leader();
     void desk.lead(work);
     await settle();
@@ -106,7 +117,10 @@ describe("the drain before a stop", () => {
     await vi.advanceTimersByTimeAsync(DRAIN_MS - 1);
     expect(drained.outcome).toBe("pending");
     await vi.advanceTimersByTimeAsync(1);
-    expect([drained.outcome, driver.isAwaited()]).toEqual(["resolved", false]);
+    // The driver's own drain still sees the work, and logs that it is overdue.
+    expect([drained.outcome, driver.isAwaited()]).toEqual(["resolved", true]);
+    await desk.drain();
+    expect(driver.isAwaited()).toBe(false);
   });
 });
 
