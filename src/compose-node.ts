@@ -10,7 +10,7 @@ import type { GraftNodeEvents } from "./compose-graft.ts";
 import type { NatsConnection } from "./compose-world.ts";
 import type { Cause, RoleName, Standing } from "./core/effect.ts";
 import type { MemberChange } from "./core/event.ts";
-import type { Configuration, NodeId, Term } from "./core/types.ts";
+import { type Configuration, type NodeId, type Term, WAIT_MS_MAX } from "./core/types.ts";
 import { type Listener, Listeners, type ListenersOf } from "./driver/listeners.ts";
 import type { NodeReport } from "./driver/report.ts";
 import type { StateHash } from "./driver/state-hash.ts";
@@ -62,6 +62,8 @@ export interface NodeEngine {
   changeMembers(change: MemberChange, timeoutMs?: number): Promise<void>;
   stateHash(): Promise<StateHash>;
   dumpRecording(file: string | null): Promise<string>;
+  /** Drains, then removes this node from its cluster. The node keeps running until `close`. */
+  leave(timeoutMs: number): Promise<void>;
   /** A leader hands over first. */
   close(): Promise<void>;
   /** Without a hand-over; also of one that never started. */
@@ -73,7 +75,15 @@ export interface RaftNodeEvents extends GraftNodeEvents {
   readonly why: { readonly why: Why; readonly refined: boolean };
 }
 
+export interface CloseOptions {
+  /** Also remove this node from the cluster, so that it does not count towards the majority. Default false. */
+  readonly leave?: boolean;
+  /** How long to wait for that removal after the drain, in ms from 1 to 3,600,000. Default 10,000. */
+  readonly timeoutMs?: number;
+}
+
 const WHYS_MAX = 32;
+const LEAVE_MS = 10_000;
 
 export interface RaftNodeParts {
   readonly id: NodeId;
@@ -89,7 +99,11 @@ export class RaftNode {
   #standing: Standing = { role: "follower", term: 0, leader: null };
   #isStopped = false;
   #whys: readonly Why[] = [];
+  /** The error that stopped the node. */
+  #failure: GraftError | null = null;
   #closing: Promise<void> | null = null;
+  /** The removal that the first `close` asked for. */
+  #leaving: Promise<void> | null = null;
   #client: Promise<ClientConnection<ProposalClient>> | null = null;
   #hungUp: Promise<void> = Promise.resolve();
   readonly #listeners: ListenersOf<RaftNodeEvents> = {
@@ -234,11 +248,25 @@ export class RaftNode {
    * Stops the node gracefully. It aborts the `lead()` work and waits up to `drainMs` for it to return, unless that work is the
    * caller. A leader keeps its lease meanwhile, and then hands over. Commands and reads work until the node has stopped. A borrowed
    * connection stays open, and the data stays on disk. May be called more than once.
+   *
+   * With `leave`, the node also removes itself from the cluster, and needs an empty folder to join again. It stops even if that fails.
+   * @throws GraftError INVALID_OPTION, and the node keeps running. With `leave`: LAST_VOTER, TOO_FEW_VOTERS, NO_LEADER or
+   * CLUSTER_SUPERVISED if it is still a member; UNCERTAIN or NODE_STOPPED if it may be
+   * @example
+   * await node.close({ leave: true }); // this replica will not come back
    */
-  close(): Promise<void> {
-    void this.#parts.engine.drain();
+  async close(options?: CloseOptions): Promise<void> {
+    const { leave, timeoutMs } = checkedClose(options);
+    const { engine } = this.#parts;
+    void engine.drain();
+    if (leave && this.#closing === null) this.#leaving = engine.leave(timeoutMs);
     this.#closing ??= this.#close();
-    return this.#closing;
+    await this.#closing;
+    if (!leave || this.#failure?.code === "NODE_REMOVED") return;
+    if (this.#leaving !== null) return this.#leaving;
+    throw new GraftError("NODE_STOPPED", `${this.id} was closed without leaving, so it is still a member`, {
+      node: this.id,
+    });
   }
 
   /** For the engine, and nobody else. */
@@ -260,6 +288,7 @@ export class RaftNode {
   stopped(error: GraftError | null): void {
     if (this.#isStopped) return;
     this.#isStopped = true;
+    this.#failure = error;
     // A thread that dies has not said that it leads no more.
     const { role, term } = this.#standing;
     if (role !== "stopped") this.hear(this.#standing, { role: "stopped", term, leader: null }, "closed");
@@ -277,6 +306,7 @@ export class RaftNode {
 
   /** Its client goes last: work under `lead` may use it for as long as the node leads. */
   async #close(): Promise<void> {
+    if (this.#leaving !== null) await this.#leaving.catch(() => undefined);
     await this.#parts.engine.close();
     this.stopped(null);
     await this.#hungUp;
@@ -301,6 +331,15 @@ export class RaftNode {
       throw error;
     }
   }
+}
+
+/** Anything but an object counts as no options, because `close` is also used as a listener, which receives a signal's name. */
+function checkedClose(options: CloseOptions | undefined): Required<CloseOptions> {
+  const { leave = false, timeoutMs = LEAVE_MS } = typeof options === "object" && options !== null ? options : {};
+  if (typeof leave !== "boolean") throw invalidOption("leave", leave, "true, false");
+  if (typeof timeoutMs !== "number" || !(timeoutMs >= 1 && timeoutMs <= WAIT_MS_MAX))
+    throw invalidOption("timeoutMs", timeoutMs, `ms from 1 to ${WAIT_MS_MAX}`);
+  return { leave, timeoutMs };
 }
 
 async function openClient({ id, clusterName, nats }: RaftNodeParts): Promise<ClientConnection<ProposalClient>> {

@@ -7,7 +7,7 @@ export type {
   NatsSource,
   StateChange,
 } from "./compose-graft.ts";
-export type { RaftNats, RaftNode, RaftNodeEvents } from "./compose-node.ts";
+export type { CloseOptions, RaftNats, RaftNode, RaftNodeEvents } from "./compose-node.ts";
 export type { Nats2Connection as NatsConnection } from "./compose-world.ts";
 export type { Cause, RoleName } from "./core/effect.ts";
 export type { MemberChange } from "./core/event.ts";

@@ -127,6 +127,11 @@ export class OwnThread implements NodeEngine {
     return this.#running().dumpRecording(file);
   }
 
+  async leave(timeoutMs: number): Promise<void> {
+    if (this.#forming === null || this.#isOver) throw this.#stopped();
+    return this.#forming.leave(timeoutMs);
+  }
+
   async close(): Promise<void> {
     if (this.#isOver) return;
     const drained = this.#leads.drain();

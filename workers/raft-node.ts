@@ -165,6 +165,7 @@ const api: NodeApi = {
   takeSnapshot: () => opened(driver).takeSnapshot(),
   transferLeadership: (to, by) => opened(driver).transferLeadership(to, by),
   changeMembers: (change, timeoutMs) => opened(driver).changeMembers(change, timeoutMs),
+  leave: (timeoutMs) => opened(forming).leave(timeoutMs),
   formation: () => opened(driver).formation(),
   stateHash: () => opened(driver).stateHash(),
   dumpRecording: (file) => opened(driver).dumpRecording(file),

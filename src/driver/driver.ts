@@ -27,6 +27,7 @@ import type { Transport } from "../ports/transport.ts";
 import type { TransferBy } from "../why/testimony.ts";
 import { AppliedBlocks } from "./applied-blocks.ts";
 import { ClientIds } from "./client-ids.ts";
+import type { DepartureHost } from "./departures.ts";
 import { DiskRoom } from "./disk-room.ts";
 import { coded, duplicateId, notLeader, notRecording } from "./driver-errors.ts";
 import type { Announcement, DriverParts } from "./driver-parts.ts";
@@ -220,6 +221,10 @@ export class Driver {
     if (!this.#settings.allowsJoin(member, featureLevel)) return;
     log.info({ member }, "takes in a node that asks to be a member");
     this.#push({ type: "changeMembers", requestId: this.#nextRequestId(), change: { type: "add", member } });
+  }
+
+  get departureHost(): DepartureHost {
+    return this.#handovers;
   }
 
   /** What a node that is to join this cluster has to know: its id, and the latest configuration. */

@@ -6,8 +6,16 @@
 import type { Member } from "../core/types.ts";
 import { GraftError } from "../errors.ts";
 import type { Clock, Timer } from "../ports/clock.ts";
-import type { FormationAsked, FormationStore, FormationTransport, FormationWait } from "../ports/formation.ts";
+import type {
+  FormationAsked,
+  FormationStore,
+  FormationTransport,
+  FormationWait,
+  FormationWord,
+  FormedBody,
+} from "../ports/formation.ts";
 import type { Formation } from "../ports/storage.ts";
+import { type DepartureHost, Departures } from "./departures.ts";
 import { supervised } from "./driver-errors.ts";
 import {
   type FormationEffect,
@@ -16,6 +24,7 @@ import {
   formationWakesAtMs,
   initialFormation,
   type Membership,
+  stanceOf,
   stepFormation,
 } from "./formation.ts";
 import { WORD_PERIOD_MS } from "./formation-heard.ts";
@@ -26,6 +35,8 @@ export interface Participant {
   readonly membership: Membership;
   /** `member` asks to be one of them. It asks again until it is, so nobody waits for an answer. */
   admit(member: Member, featureLevel: number): void;
+  /** Default: members cannot leave by themselves. */
+  readonly departureHost?: DepartureHost;
 }
 
 export interface FormationParts extends FormationAsked {
@@ -49,6 +60,7 @@ export interface FormationParts extends FormationAsked {
 export class FormationDriver {
   readonly #parts: FormationParts;
   readonly #state: FormationState;
+  readonly #departures: Departures;
   #timer: Timer | null = null;
   #isClosed = false;
   #settle: { resolve(formation: Formation): void; reject(error: unknown): void } | null = null;
@@ -58,6 +70,17 @@ export class FormationDriver {
     const { self, size, leaseMs, aim, formation, store } = parts;
     const stance = formation === null ? store.record : ({ type: "formed", formation } as const);
     this.#state = initialFormation(self, { size: size ?? 0, leaseMs, aim }, stance);
+    this.#departures = new Departures({
+      ...parts,
+      isSupervised: aim === "answer",
+      host: () => parts.participant()?.departureHost ?? null,
+      announce: (extra) => this.#announce(extra),
+    });
+  }
+
+  /** See `Departures.leave`. */
+  leave(timeoutMs: number): Promise<void> {
+    return this.#departures.leave(timeoutMs);
   }
 
   /**
@@ -67,7 +90,7 @@ export class FormationDriver {
    */
   async run(): Promise<Formation> {
     await this.#parts.transport.start(
-      (word) => this.#take({ type: "heard", word }),
+      (word) => this.#receive(word),
       (error) => this.#onRefused(error),
     );
     if (this.#isClosed) throw this.#stopped();
@@ -84,6 +107,7 @@ export class FormationDriver {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#timer?.cancel();
+    this.#departures.close();
     this.#parts.transport.close();
     this.#settle?.reject(this.#stopped());
   }
@@ -91,6 +115,22 @@ export class FormationDriver {
   #stopped(): GraftError {
     const { id: node } = this.#parts.self;
     return new GraftError("NODE_STOPPED", `${node} was closed before it was in a cluster`, { node });
+  }
+
+  #receive(word: FormationWord): void {
+    this.#take({ type: "heard", word });
+    const { stance } = this.#state;
+    const { body } = word;
+    if (this.#isClosed || stance.type !== "formed" || body.type !== "formed") return;
+    if (body.clusterId === stance.formation.clusterId) this.#departures.receive(word, body);
+  }
+
+  #announce(extra: Partial<FormedBody>): void {
+    // A step takes up the latest committed members.
+    this.#take({ type: "wake" });
+    const word = stanceOf(this.#state);
+    if (!this.#isClosed && word.body.type === "formed")
+      this.#parts.transport.say({ ...word, body: { ...word.body, ...extra } });
   }
 
   #take(event: FormationEvent): void {
@@ -121,6 +161,7 @@ export class FormationDriver {
       case "waits":
         return onWait(effect.on);
       case "removed":
+        if (this.#departures.confirm()) return this.close();
         this.close();
         return onRemoved();
       case "full":

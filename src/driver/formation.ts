@@ -378,7 +378,13 @@ function sayStance(state: FormationState, { nowMs }: FormationMoment, effects: F
   effects.push(say(state, bodyOf(state)));
 }
 
-function say({ self, size, leaseMs: asked, stance }: FormationState, body: FormationBody): FormationEffect {
+/** The message that states this node's current stance. */
+export const stanceOf = (state: FormationState): FormationWord => say(state, bodyOf(state)).word;
+
+function say(
+  { self, size, leaseMs: asked, stance }: FormationState,
+  body: FormationBody,
+): Extract<FormationEffect, { type: "say" }> {
   const leaseMs = stance.type === "formed" ? stance.formation.configuration.leaseMs : asked;
   return { type: "say", word: { from: self, size, leaseMs, body } };
 }

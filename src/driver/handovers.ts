@@ -7,11 +7,13 @@
 import type { Answer } from "../core/effect.ts";
 import type { Event, MemberChange } from "../core/event.ts";
 import { idOf, refusalOf } from "../core/membership.ts";
-import type { ServerState } from "../core/state.ts";
+import { allMembers } from "../core/quorum.ts";
+import { configurationIn, knownLeader, type ServerState } from "../core/state.ts";
 import { transferLeadership } from "../core/transfer.ts";
 import { beginTurn } from "../core/turn.ts";
-import type { NodeId } from "../core/types.ts";
+import { type Member, type NodeId, sameMember } from "../core/types.ts";
 import type { TransferBy } from "../why/testimony.ts";
+import type { DepartureHost } from "./departures.ts";
 import type { DriverParts } from "./driver-parts.ts";
 import { changeRefused, MemberDesk, problemOf } from "./member-desk.ts";
 import { notTakenOver, TransferDesk, transferRefused } from "./transfer-desk.ts";
@@ -31,7 +33,7 @@ export interface HandoverHooks {
   onTransfer(by: TransferBy): void;
 }
 
-export class Handovers {
+export class Handovers implements DepartureHost {
   readonly #parts: DriverParts;
   readonly #hooks: HandoverHooks;
   readonly #transfers: TransferDesk;
@@ -82,6 +84,22 @@ export class Handovers {
     // A new leader accepts the change as soon as it has committed an entry, and `MemberDesk` waits for that.
     if (refusal !== null && refusal !== "noOwnCommitYet") return Promise.reject(changeRefused(refusal, change));
     return this.#drain.before(begin);
+  }
+
+  leader(): NodeId | null {
+    return knownLeader(this.#parts.state)?.id ?? null;
+  }
+
+  async removeMember(member: Member, timeoutMs: number): Promise<void> {
+    const change = { type: "remove", id: member.id } as const;
+    const members = allMembers(configurationIn(this.#parts.state));
+    // Another incarnation may have taken over the id.
+    if (!members.some((other) => sameMember(other, member))) throw changeRefused("unknownMember", change);
+    await this.changeMembers(change, timeoutMs);
+  }
+
+  afterDrain(action: () => Promise<void>): Promise<void> {
+    return this.#drain?.before(action) ?? action();
   }
 
   /** Takes the core's answer to any request, and ignores those that are not its own. */

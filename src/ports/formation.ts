@@ -51,6 +51,10 @@ export interface FormedBody {
   readonly learners: readonly Member[];
   readonly isClosed: boolean;
   readonly changeIndex: Index;
+  /** The sender asks the leader to remove it. */
+  readonly isLeaving?: true;
+  /** The leader refuses this member's request to leave. */
+  readonly mustStay?: NodeId;
 }
 
 /**

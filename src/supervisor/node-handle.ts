@@ -196,8 +196,26 @@ export class NodeHandle {
     return joining;
   }
 
-  /** Stops the node gracefully: it drains its `lead()` work, and a leader then hands over. Has no effect on a node that is down. */
-  async close(): Promise<void> {
+  /** Removes a node that was started by `startNode` from its cluster. See `RaftNode.close`. @internal */
+  async leave(timeoutMs: number): Promise<void> {
+    const life = this.#life;
+    const left = life.call((api) => api.leave(timeoutMs));
+    await Promise.race([life.leads.drain(), left]);
+    if ((await withinMs(timeoutMs + CLOSE_MS, left)) !== "late") return;
+    const reason = "its worker does not answer";
+    throw new GraftError("UNCERTAIN", `${this.id} may still be a member: ${reason}`, { node: this.id, reason });
+  }
+
+  /**
+   * Stops the node gracefully: it drains its `lead()` work, and a leader then hands over. Has no effect on a node that is down.
+   * @throws GraftError CLUSTER_SUPERVISED for `leave`, and the node keeps running: use `Cluster.remove`
+   */
+  async close(options?: { readonly leave?: boolean }): Promise<void> {
+    if (options?.leave) {
+      const { clusterName: cluster } = this.#options;
+      const message = `one program runs all nodes of the cluster ${cluster}: call cluster.remove("${this.id}")`;
+      throw new GraftError("CLUSTER_SUPERVISED", message, { cluster });
+    }
     const life = this.#dismiss();
     const drained = life.leads.drain();
     // The worker is asked at once and times the drain itself, so the hand-over is on time even if this thread blocks.

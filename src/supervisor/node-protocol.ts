@@ -91,6 +91,8 @@ export interface NodeApi {
   takeSnapshot(): void;
   transferLeadership(to: string | null, by: TransferBy): Promise<void>;
   changeMembers(change: MemberChange, timeoutMs: number): Promise<void>;
+  /** Removes this node from a cluster that it entered through `formAmongOthers`. */
+  leave(timeoutMs: number): Promise<void>;
   /** What a node that is to join has to know. */
   formation(): Formation;
   stateHash(): Promise<StateHash>;

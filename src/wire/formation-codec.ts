@@ -67,6 +67,8 @@ function wireBody(body: FormationBody): Partial<WireFormationWord> {
           members: wireMembers(body.members),
           learners: wireMembers(body.learners),
           closed: body.isClosed,
+          ...(body.isLeaving === true ? { leaving: true } : {}),
+          ...(body.mustStay === undefined ? {} : { mustStay: checkedName(body.mustStay, "mustStay") }),
           changeIndex: checkedCount(body.changeIndex, "changeIndex"),
         },
       };
@@ -141,8 +143,17 @@ function formedFrom(wire: InstanceType<typeof Schema>["formed"]): FormedBody | n
   const learners = membersFrom(wire?.learners);
   if (!isName(wire?.clusterId) || members === null || learners === null) return null;
   if (learners.some(({ id }) => members.some((member) => member.id === id))) return null;
-  const { clusterId, closed, changeIndex } = wire;
-  return { type: "formed", clusterId, members, learners, isClosed: closed === true, changeIndex: changeIndex ?? 0 };
+  const { clusterId, closed, changeIndex, leaving, mustStay } = wire;
+  return {
+    type: "formed",
+    clusterId,
+    members,
+    learners,
+    isClosed: closed === true,
+    changeIndex: changeIndex ?? 0,
+    ...(leaving === true ? { isLeaving: true } : {}),
+    ...(isName(mustStay) ? { mustStay } : {}),
+  };
 }
 
 function proposalFrom(

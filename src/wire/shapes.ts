@@ -116,7 +116,7 @@ export const FORMATION_WORD: Shape = shapeOf({
   8: PLAIN,
   9: message(shapeOf({ 1: NAME, 2: message(MEMBER) })),
   10: message(shapeOf({ 1: NAME, 2: MEMBERS })),
-  11: message(shapeOf({ 1: NAME, 2: MEMBERS, 3: MEMBERS, 4: { kind: "short" } })),
+  11: message(shapeOf({ 1: NAME, 2: MEMBERS, 3: MEMBERS, 4: { kind: "short" }, 6: { kind: "short" }, 7: NAME })),
   12: message(shapeOf({ 1: NAME })),
   13: PLAIN,
 });

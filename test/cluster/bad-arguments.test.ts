@@ -48,6 +48,8 @@ test.each(["same", "worker"] as const)("a node (thread: %s)", async (thread) => 
     ["event", "on", "leader", work],
     ["event", "off", "toString", work],
     ["listener", "on", "error"],
+    ["leave", "close", { leave: "yes" }],
+    ["timeoutMs", "close", { leave: true, timeoutMs: 0 }],
     ["consistency", "read", new Uint8Array(), "linearisable"],
   ]);
   await expect(leader.lead(work, AbortSignal.abort("given without braces") as never)).rejects.toMatch("braces");
@@ -69,6 +71,7 @@ test("a supervised cluster and its nodes", async () => {
     ["request.command", "ask", { type: "propose", clientId: 0, sequence: 0, command: "text" }],
     ["request.consistency", "ask", { type: "read", query: new Uint8Array() }],
   ]);
+  await expect(node.close({ leave: true })).rejects.toMatchObject({ code: "CLUSTER_SUPERVISED" });
   expect(await node.lead(() => "still leads")).toBe("still leads");
 });
 

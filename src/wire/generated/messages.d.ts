@@ -2408,6 +2408,12 @@ export namespace graft {
                 /** FormationFormed changeIndex. */
                 changeIndex: number;
 
+                /** FormationFormed leaving. */
+                leaving: boolean;
+
+                /** FormationFormed mustStay. */
+                mustStay: string;
+
                 /**
                  * Creates a new FormationFormed instance using the specified properties.
                  * @param [properties] Properties to set
@@ -2454,6 +2460,12 @@ export namespace graft {
 
                     /** FormationFormed changeIndex */
                     changeIndex?: (number|null);
+
+                    /** FormationFormed leaving */
+                    leaving?: (boolean|null);
+
+                    /** FormationFormed mustStay */
+                    mustStay?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -5915,6 +5915,8 @@ export const graft = $root.graft = (() => {
                  * @property {Array.<graft.raft.v1.Member.$Properties>|null} [learners] FormationFormed learners
                  * @property {boolean|null} [closed] FormationFormed closed
                  * @property {number|null} [changeIndex] FormationFormed changeIndex
+                 * @property {boolean|null} [leaving] FormationFormed leaving
+                 * @property {string|null} [mustStay] FormationFormed mustStay
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -5989,6 +5991,22 @@ export const graft = $root.graft = (() => {
                 FormationFormed.prototype.changeIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
+                 * FormationFormed leaving.
+                 * @member {boolean} leaving
+                 * @memberof graft.raft.v1.FormationFormed
+                 * @instance
+                 */
+                FormationFormed.prototype.leaving = false;
+
+                /**
+                 * FormationFormed mustStay.
+                 * @member {string} mustStay
+                 * @memberof graft.raft.v1.FormationFormed
+                 * @instance
+                 */
+                FormationFormed.prototype.mustStay = "";
+
+                /**
                  * Creates a new FormationFormed instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.FormationFormed
@@ -6032,6 +6050,10 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 4, wireType 0 =*/32).bool(message.closed);
                     if (message.changeIndex != null && $Object.hasOwnProperty.call(message, "changeIndex") && (typeof message.changeIndex === "object" ? message.changeIndex.low || message.changeIndex.high : message.changeIndex !== 0))
                         writer.uint32(/* id 5, wireType 0 =*/40).uint64(message.changeIndex);
+                    if (message.leaving != null && $Object.hasOwnProperty.call(message, "leaving") && message.leaving !== false)
+                        writer.uint32(/* id 6, wireType 0 =*/48).bool(message.leaving);
+                    if (message.mustStay != null && $Object.hasOwnProperty.call(message, "mustStay") && message.mustStay !== "")
+                        writer.uint32(/* id 7, wireType 2 =*/58).string(message.mustStay);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -6117,6 +6139,24 @@ export const graft = $root.graft = (() => {
                                     message.changeIndex = value;
                                 else
                                     delete message.changeIndex;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.leaving = value;
+                                else
+                                    delete message.leaving;
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.mustStay = value;
+                                else
+                                    delete message.mustStay;
                                 continue;
                             }
                         }
