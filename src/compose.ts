@@ -16,10 +16,11 @@ import {
   type Member,
   type Timing,
 } from "./core/types.ts";
+import { AbortableFormation } from "./driver/abortable-formation.ts";
 import { Driver } from "./driver/driver.ts";
-import { duplicateId, supervised } from "./driver/driver-errors.ts";
+import { coded, duplicateId, supervised } from "./driver/driver-errors.ts";
 import { FlightRecorder } from "./driver/flight-recorder.ts";
-import { FormationDriver, type FormationParts, refuseSecondCluster } from "./driver/formation-driver.ts";
+import { type FormationDriver, type FormationParts, refuseSecondCluster } from "./driver/formation-driver.ts";
 import { COMMAND_BYTES_MAX } from "./driver/intake.ts";
 import { saveAs, saveInFolder } from "./driver/recording-file.ts";
 import { Sessions } from "./driver/sessions.ts";
@@ -106,6 +107,8 @@ export class OpenNode {
   #isRemoved = false;
   #hasStarted = false;
   #driver: Driver | null = null;
+  /** Aborted, with DATA_FOLDER_LOST as the reason, when the folder is deleted, replaced or unmounted. */
+  readonly #folderLost = new AbortController();
 
   constructor(options: NodeOptions, world: World, { storage, link, machine, keys }: OpenParts) {
     this.#options = options;
@@ -120,6 +123,10 @@ export class OpenNode {
     this.formation = storage.recovered.formation;
     this.#isNew = this.formation === null;
     this.latest = latestOf(storage);
+    storage.onLost?.((error) => {
+      this.#folderLost.abort(error);
+      this.#driver?.end(coded(error, "STORAGE_FAILED"));
+    });
   }
 
   /**
@@ -128,6 +135,7 @@ export class OpenNode {
    */
   async form(formation: Formation): Promise<void> {
     if (this.formation !== null) throw this.#formedAlready(this.formation, formation);
+    this.#folderLost.signal.throwIfAborted();
     const { hardState } = this.#storage.recovered;
     await new Promise<void>((resolve, reject) =>
       this.#storage.append({ formation, hardState, entries: [], restartFrom: null }, (error) =>
@@ -149,7 +157,7 @@ export class OpenNode {
     const { fileSystem, clock, randomHex: makeId } = this.#world;
     const { incarnation } = this.#self;
     const file = this.formation === null ? await openFormationFile({ fileSystem, folder, incarnation }) : NO_RECORD;
-    return new FormationDriver({
+    const parts: FormationParts = {
       ...asked,
       clusterName,
       self: this.#self,
@@ -160,7 +168,8 @@ export class OpenNode {
       makeId,
       participant: () => this.#driver,
       onRemoved: () => this.#removed(),
-    });
+    };
+    return new AbortableFormation(parts, this.#folderLost.signal);
   }
 
   /** Who starts it hears of that from `start`. */
@@ -190,16 +199,19 @@ export class OpenNode {
   }
 
   /**
-   * @throws GraftError INVALID_OPTION where it was never formed, or its election timeout is not above the cluster's lease; NODE_REMOVED
+   * @throws GraftError INVALID_OPTION where it was never formed, or its election timeout is not above the cluster's lease; NODE_REMOVED;
+   * DATA_FOLDER_LOST
    */
   async start(): Promise<Driver> {
     const { formation } = this;
     if (formation === null) throw new GraftError("INVALID_OPTION", "a node is formed before it is started");
     refuseShortTimeout(this.#options.timing, this.latest.configuration);
     if (this.#isRemoved) throw nodeRemoved(this.#options);
+    this.#folderLost.signal.throwIfAborted();
     const driver = this.#drive(formation);
     this.#driver = driver;
     await driver.start();
+    this.#folderLost.signal.throwIfAborted();
     if (this.#isRemoved) throw nodeRemoved(this.#options);
     this.#hasStarted = true;
     return driver;

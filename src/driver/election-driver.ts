@@ -89,6 +89,7 @@ export class ElectionDriver {
       },
       onEnded: (error) => this.#fail(coded(error, "INVARIANT_BROKEN")),
     });
+    this.#parts.store.onLost?.((error) => this.#fail(coded(error, "STORAGE_FAILED")));
   }
 
   /** As it was last told: never a term that is not on disk. */

@@ -77,6 +77,7 @@ async function openLocked(
     id,
     ballot,
     save: (next) => files.replace(STATE_FILE, encodeBallot(next)),
+    onLost: (listener) => lock.watch?.((name) => name === STATE_FILE || name === IDENTITY_FILE, listener),
     close: () => lock.release(),
   };
 }

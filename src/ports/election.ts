@@ -64,6 +64,8 @@ export interface BallotStore {
    * another may be tried; STORAGE_FAILED where nothing is known, and nothing more may be tried.
    */
   save(ballot: Ballot): Promise<void>;
+  /** Calls `listener` once, with DATA_FOLDER_LOST, if a restart would no longer find the ballot. Takes one listener. */
+  onLost?(listener: (error: Error) => void): void;
   /** Gives up the lock; deletes nothing. */
   close(): Promise<void>;
 }

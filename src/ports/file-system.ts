@@ -14,6 +14,12 @@ export interface File {
 }
 
 export interface FileLock {
+  /**
+   * Until the lock is released, calls `onLost` once, with DATA_FOLDER_LOST, if the folder is deleted, replaced or unmounted. The same
+   * applies to each file that was opened in the folder and for whose name `isNeeded` returns true. `onLost` is never called from within
+   * `watch`. A file system that no other program can change does not have this method.
+   */
+  watch?(isNeeded: (name: string) => boolean, onLost: (error: Error) => void): void;
   release(): Promise<void>;
 }
 

@@ -69,6 +69,8 @@ export interface Storage {
   retryRoom(): void;
   /** Bytes that the log and the snapshots take on disk. */
   readonly bytesOnDisk: number;
+  /** Calls `listener` once, with DATA_FOLDER_LOST, if a restart would no longer find what is stored. Takes one listener. */
+  onLost?(listener: (error: Error) => void): void;
   /** Gives up the lock; deletes nothing. */
   close(): Promise<void>;
 }

@@ -1,177 +1,246 @@
 /**
- * The file system port over `node:fs`.
+ * The file system port on a real disk. No call uses libuv's thread pool (see `io-threads.ts`).
  *
- * Law: an error of the kernel is passed on as it is, once; nothing here tries again. A sync that could not be asked for
- * (a platform that cannot sync a folder) is no error; a sync that failed is.
+ * Invariant: an error of the kernel is passed on as it is, and nothing here retries. A platform that cannot sync a folder at all is
+ * not an error; a sync that failed is.
  *
- * Plain descriptors and callbacks rather than FileHandle: a batch is two calls, and each costs some 10-20 us less. A write that
- * the page cache takes in less time than a helper thread needs to wake is made at once; a sync, which waits for the disk,
- * never is. Nothing is durable between the two, and nobody is told that it were.
+ * A small write goes to the page cache from the calling thread, which takes less time than waking an I/O thread. A sync waits for the
+ * disk, and always runs on an I/O thread.
+ *
+ * A locked folder is watched (see `folder-watch.ts`). Once it is lost, nothing is created, renamed or removed under its path, which
+ * may by then lead to a bare mount point or to another copy of the data.
  */
-import * as fs from "node:fs";
+import { writeSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { promisify } from "node:util";
 import { codeOf } from "../errors.ts";
 import type { File, FileLock, FileSystem } from "../ports/file-system.ts";
 import { lockFolder } from "./folder-lock.ts";
-
-const [openRaw, fsync, closeRaw] = [promisify(fs.open), promisify(fs.fsync), promisify(fs.close)];
+import { type Expected, FolderWatch } from "./folder-watch.ts";
+import type { Io } from "./io-calls.ts";
+import { io } from "./io-threads.ts";
 
 /** Copied to the page cache within some 50 us; what takes longer might keep a heartbeat waiting. */
 const WRITTEN_AT_ONCE_BYTES_MAX = 256 * 1024;
 
+/** Bytes are copied on their way to or from an I/O thread. This limits the time and the memory that one copy takes. */
+const COPIED_BYTES_MAX = 1024 * 1024;
+
 /** What was published in this turn leaves first: the connection's own microtask is ahead. */
 const SETTLED = Promise.resolve();
 
-class DiskFile implements File {
-  readonly #descriptor: number;
+/** Codes by which a platform says that a folder cannot be synced at all, rather than that the sync failed. Windows says EPERM. */
+const CANNOT_SYNC_FOLDERS = new Set(["EISDIR", "EPERM", "EINVAL", "ENOTSUP", "EOPNOTSUPP"]);
 
-  constructor(descriptor: number) {
+class DiskFile implements File {
+  readonly #io: Io;
+  readonly #expected: Expected;
+  #descriptor: number | null;
+
+  constructor(io: Io, descriptor: number, expected: Expected) {
+    this.#io = io;
     this.#descriptor = descriptor;
+    this.#expected = expected;
   }
 
-  read(buffer: Uint8Array, position: number): Promise<number> {
-    return new Promise((done, fail) => {
-      fs.read(this.#descriptor, buffer, 0, buffer.length, position, (error, count) =>
-        error ? fail(error) : done(count),
-      );
-    });
+  async read(buffer: Uint8Array, position: number): Promise<number> {
+    let count = 0;
+    while (count < buffer.length) {
+      const length = Math.min(buffer.length - count, COPIED_BYTES_MAX);
+      const bytes = await this.#io("read", this.#open(), length, position + count);
+      if (bytes.length === 0) break;
+      buffer.set(bytes, count);
+      count += bytes.length;
+    }
+    return count;
   }
 
   async write(bytes: Uint8Array, position: number): Promise<void> {
     await SETTLED;
     let written = 0;
-    if (bytes.length <= WRITTEN_AT_ONCE_BYTES_MAX)
-      written = fs.writeSync(this.#descriptor, bytes, 0, bytes.length, position);
+    if (bytes.length <= WRITTEN_AT_ONCE_BYTES_MAX) written = writeSync(this.#open(), bytes, 0, bytes.length, position);
     while (written < bytes.length) {
-      const count = await this.#writeSome(bytes, written, position + written);
+      const copy = new Uint8Array(bytes.subarray(written, written + COPIED_BYTES_MAX));
+      const count = await this.#io("write", this.#open(), copy, position + written);
       if (count === 0) throw new Error("the file system wrote nothing and gave no reason");
       written += count;
     }
+    if (written > 0) this.#expected.sizeMin = Math.max(this.#expected.sizeMin, position + written);
   }
 
-  sync(): Promise<void> {
-    return new Promise((done, fail) => {
-      fs.fdatasync(this.#descriptor, (error) => (error ? fail(error) : done()));
-    });
+  async sync(): Promise<void> {
+    await this.#io("fdatasync", this.#open());
   }
 
-  size(): Promise<number> {
-    return new Promise((done, fail) => {
-      fs.fstat(this.#descriptor, (error, stats) => (error ? fail(error) : done(stats.size)));
-    });
+  async size(): Promise<number> {
+    return Number((await this.#io("fstat", this.#open())).size);
   }
 
-  close(): Promise<void> {
-    return new Promise((done, fail) => {
-      fs.close(this.#descriptor, (error) => (error ? fail(error) : done()));
-    });
+  async close(): Promise<void> {
+    const descriptor = this.#open();
+    this.#descriptor = null;
+    await this.#io("close", descriptor);
   }
 
-  #writeSome(bytes: Uint8Array, from: number, position: number): Promise<number> {
-    return new Promise((done, fail) => {
-      fs.write(this.#descriptor, bytes, from, bytes.length - from, position, (error, count) =>
-        error ? fail(error) : done(count),
-      );
-    });
+  /** After `close`, the number of the descriptor may belong to another file. */
+  #open(): number {
+    if (this.#descriptor === null) throw Object.assign(new Error("EBADF: the file is closed"), { code: "EBADF" });
+    return this.#descriptor;
   }
 }
 
-/** Codes by which a platform says that a folder cannot be synced at all, rather than that the sync failed. */
-const CANNOT_SYNC_FOLDERS = new Set(["EISDIR", "EPERM", "EINVAL", "ENOTSUP", "EOPNOTSUPP"]);
-
-/** Those that are locked, by the path that they were locked by: one can be synced although the process may open no more files. */
-const heldFolders = new Map<string, number>();
-
-async function syncFolder(path: string): Promise<void> {
-  const held = heldFolders.get(path);
-  try {
-    if (held !== undefined) return await fsync(held);
-    const descriptor = await openRaw(path, "r");
-    await fsync(descriptor).finally(() => closeRaw(descriptor));
-  } catch (error) {
-    if (!CANNOT_SYNC_FOLDERS.has(codeOf(error))) throw error;
-  }
+interface LockedFolder {
+  readonly watch: FolderWatch;
+  /** Lets the folder be synced when the process may open no more files. Null where the platform does not open folders. */
+  readonly descriptor: number | null;
 }
 
-async function lock(path: string): Promise<FileLock | null> {
-  const lock = await lockFolder(path);
-  if (lock === null) return null;
-  // Where a platform does not open folders, there is none to hold.
-  const descriptor = await openRaw(path, "r").catch(() => null);
-  if (descriptor === null) return lock;
-  heldFolders.set(path, descriptor);
-  return {
-    release: async () => {
-      heldFolders.delete(path);
-      await closeRaw(descriptor);
+export class DiskFileSystem implements FileSystem {
+  readonly #io: Io;
+  /** By absolute path. */
+  readonly #locked = new Map<string, LockedFolder>();
+
+  constructor(io: Io) {
+    this.#io = io;
+  }
+
+  /**
+   * Syncs the names on the way down, too: a data folder whose own name is lost is lost with all its votes. The nearest
+   * parent is synced even when the folder stood there before, as whoever made it may have died before syncing.
+   */
+  async makeFolder(path: string): Promise<void> {
+    const folder = resolve(path);
+    await this.#refuseIfLost(folder);
+    const topmostMade = await this.#makeMissing(folder);
+    const last = dirname(topmostMade ?? folder);
+    for (let parent = dirname(folder); ; parent = dirname(parent)) {
+      await this.#syncParent(parent);
+      if (parent === last || parent === dirname(parent)) return;
+    }
+  }
+
+  async list(path: string): Promise<string[]> {
+    await this.#refuseIfLost(resolve(path));
+    return (await this.#io("readdir", path)).sort();
+  }
+
+  async open(path: string, mode: "create" | "existing"): Promise<File> {
+    const watch = await this.#refuseIfLost(resolve(path));
+    const descriptor = await this.#io("open", path, mode === "create" ? "wx+" : "r+");
+    try {
+      const { dev, ino, size } = await this.#io("fstat", descriptor);
+      const expected = { dev, ino, sizeMin: Number(size) };
+      watch?.expect(resolve(path), expected);
+      return new DiskFile(this.#io, descriptor, expected);
+    } catch (error) {
+      await this.#io("close", descriptor);
+      throw error;
+    }
+  }
+
+  async rename(from: string, to: string): Promise<void> {
+    const [source, target] = [resolve(from), resolve(to)];
+    const watch = await this.#refuseIfLost(target);
+    const [moved, replaced] = [watch?.forget(source), watch?.forget(target)];
+    try {
+      await this.#io("rename", from, to);
+      watch?.expect(target, moved);
+    } catch (error) {
+      watch?.expect(source, moved);
+      watch?.expect(target, replaced);
+      throw watch !== undefined && moved !== undefined && codeOf(error) === "ENOENT" ? watch.lose(source) : error;
+    }
+  }
+
+  /** Does nothing in a lost folder, so that a node which cleans up as it stops still closes all its files. */
+  async remove(path: string): Promise<void> {
+    const watch = this.#watchOf(resolve(path));
+    if (watch !== undefined && (await watch.check()) !== null) return;
+    watch?.forget(resolve(path));
+    await this.#io("unlink", path);
+  }
+
+  async syncFolder(path: string): Promise<void> {
+    const held = this.#locked.get(resolve(path))?.descriptor ?? null;
+    try {
+      if (held !== null) return await this.#io("fsync", held);
+      const descriptor = await this.#io("open", path, "r");
+      await this.#io("fsync", descriptor).finally(() => this.#io("close", descriptor));
+    } catch (error) {
+      if (!CANNOT_SYNC_FOLDERS.has(codeOf(error))) throw error;
+    }
+  }
+
+  async lock(path: string): Promise<FileLock | null> {
+    const folder = resolve(path);
+    const lock = await lockFolder(folder);
+    if (lock === null) return null;
+    const status = await this.#io("stat", folder).catch(async (error: unknown) => {
       await lock.release();
-    },
-  };
-}
+      throw error;
+    });
+    const watch = new FolderWatch(this.#io, folder, status);
+    const descriptor = await this.#io("open", folder, "r").catch(() => null);
+    this.#locked.set(folder, { watch, descriptor });
+    let released: Promise<void> | null = null;
+    const release = async (): Promise<void> => {
+      watch.stop();
+      this.#locked.delete(folder);
+      await lock.release();
+      if (descriptor !== null) await this.#io("close", descriptor);
+    };
+    return { watch: (isNeeded, onLost) => watch.start(isNeeded, onLost), release: () => (released ??= release()) };
+  }
 
-/**
- * Syncs the names on the way down, too: a data folder whose own name is lost is lost with all its votes. The nearest
- * parent is synced even when the folder stood there before, as whoever made it may have died before syncing.
- */
-async function makeFolder(path: string): Promise<void> {
-  const folder = resolve(path);
-  const topmostMade = await makeMissing(folder);
-  const last = dirname(topmostMade ?? folder);
-  for (let parent = dirname(folder); ; parent = dirname(parent)) {
-    await syncParent(parent);
-    if (parent === last || parent === dirname(parent)) return;
+  /** The watch of the innermost locked folder that contains the absolute `path`. */
+  #watchOf(path: string): FolderWatch | undefined {
+    const parent = dirname(path);
+    return this.#locked.get(path)?.watch ?? (parent === path ? undefined : this.#watchOf(parent));
+  }
+
+  /** @throws GraftError DATA_FOLDER_LOST */
+  async #refuseIfLost(path: string): Promise<FolderWatch | undefined> {
+    const watch = this.#watchOf(path);
+    const lost = await watch?.check();
+    if (lost) throw lost;
+    return watch;
+  }
+
+  /**
+   * The topmost folder that was missing; null: none was. Node's own `recursive` never ends where a file system says ENOENT because it
+   * makes no folders, as /proc does.
+   */
+  async #makeMissing(folder: string): Promise<string | null> {
+    const parent = dirname(folder);
+    try {
+      await this.#io("mkdir", folder);
+      return folder;
+    } catch (error) {
+      if (codeOf(error) !== "ENOENT" || parent === folder) return this.#mustExist(folder, error);
+    }
+    const topmost = await this.#makeMissing(parent);
+    // Another node may have made it meanwhile.
+    await this.#io("mkdir", folder).catch((error: unknown) => this.#mustExist(folder, error));
+    return topmost ?? folder;
+  }
+
+  /** @throws `error`, which kept the folder from being made, if there is no such folder */
+  async #mustExist(folder: string, error: unknown): Promise<null> {
+    const found = await this.#io("stat", folder).catch((missing: unknown) => {
+      // A dangling symbolic link has the name, but is not a folder.
+      throw codeOf(error) === "EEXIST" ? missing : error;
+    });
+    if (!found.isFolder) throw error;
+    return null;
+  }
+
+  /** A parent that may be passed through but not read cannot be synced; then its owner made the folder long ago. */
+  async #syncParent(path: string): Promise<void> {
+    try {
+      await this.syncFolder(path);
+    } catch (error) {
+      if (codeOf(error) !== "EACCES") throw error;
+    }
   }
 }
 
-/**
- * The topmost folder that was missing; null: none was. Node's own `recursive` never ends where a file system says ENOENT because it
- * makes no folders, as /proc does.
- */
-async function makeMissing(folder: string): Promise<string | null> {
-  const parent = dirname(folder);
-  try {
-    await fs.promises.mkdir(folder);
-    return folder;
-  } catch (error) {
-    if (codeOf(error) !== "ENOENT" || parent === folder) return standing(folder, error);
-  }
-  const topmost = await makeMissing(parent);
-  // Another node may have made it meanwhile.
-  await fs.promises.mkdir(folder).catch((error: unknown) => standing(folder, error));
-  return topmost ?? folder;
-}
-
-/** @throws what has kept it from being made, where there is no such folder */
-async function standing(folder: string, error: unknown): Promise<null> {
-  const found = await fs.promises.stat(folder).catch((missing: unknown) => {
-    // A link that leads nowhere stands there, and is none.
-    throw codeOf(error) === "EEXIST" ? missing : error;
-  });
-  if (!found.isDirectory()) throw error;
-  return null;
-}
-
-/** A parent that may be passed through but not read cannot be synced; then its owner made the folder long ago. */
-async function syncParent(path: string): Promise<void> {
-  try {
-    await syncFolder(path);
-  } catch (error) {
-    if (codeOf(error) !== "EACCES") throw error;
-  }
-}
-
-export const realFileSystem: FileSystem = {
-  makeFolder,
-  list: async (path) => (await fs.promises.readdir(path)).sort(),
-  open: (path, mode) =>
-    new Promise((done, fail) => {
-      fs.open(path, mode === "create" ? "wx+" : "r+", (error, descriptor) =>
-        error ? fail(error) : done(new DiskFile(descriptor)),
-      );
-    }),
-  rename: (from, to) => fs.promises.rename(from, to),
-  remove: (path) => fs.promises.unlink(path),
-  syncFolder,
-  lock,
-};
+export const realFileSystem: FileSystem = new DiskFileSystem(io);

@@ -16,18 +16,18 @@
  */
 import { createHash, randomBytes } from "node:crypto";
 import { closeSync, openSync } from "node:fs";
-import { lstat, readdir, stat, unlink } from "node:fs/promises";
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { FileLock } from "../ports/file-system.ts";
+import { io } from "./io-threads.ts";
 
 const TAKEOVERS_MAX = 3;
 const NAME_IN_FOLDER = /^in-use-[0-9a-f]+\.sock$/;
 
 /** null: held by somebody else. Rejects where the folder cannot be examined. */
 export async function lockFolder(folder: string): Promise<FileLock | null> {
-  const { dev, ino } = await stat(folder, { bigint: true });
+  const { dev, ino } = await io("stat", folder);
   const name = `graft-${createHash("sha256").update(`${dev}:${ino}`).digest("hex").slice(0, 32)}`;
   if (process.platform === "linux") return lockOnLinux(folder, `\0${name}`);
   if (process.platform === "win32") return lockByName(`\\\\.\\pipe\\${name}`);
@@ -58,7 +58,7 @@ export async function lockFromWithin(folder: string): Promise<FileLock | null> {
   };
   let isAlone = false;
   try {
-    const others = (await readdir(folder)).filter((name) => NAME_IN_FOLDER.test(name) && name !== own);
+    const others = (await io("readdir", folder)).filter((name) => NAME_IN_FOLDER.test(name) && name !== own);
     // Whoever looked after our socket had its name, and before it listened, took it for dead and has removed it.
     const isSeen = async () => server === null || (await inodeOf(join(way, own))) !== null;
     isAlone = !(await isAnyAlive(way, others)) && (await isSeen());
@@ -72,7 +72,7 @@ export async function lockFromWithin(folder: string): Promise<FileLock | null> {
 async function isAnyAlive(folder: string, names: readonly string[]): Promise<boolean> {
   for (const name of names) {
     if (await isAlive(join(folder, name))) return true;
-    await unlink(join(folder, name)).catch(() => undefined);
+    await io("unlink", join(folder, name)).catch(() => undefined);
   }
   return false;
 }
@@ -90,14 +90,14 @@ export async function lockBySocketFile(path: string): Promise<FileLock | null> {
     const found = await inodeOf(path);
     if (await isAlive(path)) return null;
     // Between the two looks another may have taken the dead one's place: only the file that was seen dead goes.
-    if (found !== null && (await inodeOf(path)) === found) await unlink(path).catch(() => undefined);
+    if (found !== null && (await inodeOf(path)) === found) await io("unlink", path).catch(() => undefined);
   }
   return null;
 }
 
 async function inodeOf(path: string): Promise<bigint | null> {
   try {
-    return (await lstat(path, { bigint: true })).ino;
+    return (await io("lstat", path)).ino;
   } catch {
     return null;
   }

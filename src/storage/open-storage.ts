@@ -16,6 +16,7 @@ import { NO_ENTRIES } from "./log-shape.ts";
 import { type LogState, NO_FACTS } from "./record.ts";
 import { type FoundLog, recover } from "./recovery.ts";
 import { folderOfAnother, folderUnreadable, logDamaged, otherVersion } from "./refusals.ts";
+import { renamingOpenFiles } from "./rename-open-files.ts";
 import { decodeSegmentHeader, isZero, SEGMENT_HEADER_BYTES } from "./segment.ts";
 import {
   createSegment,
@@ -65,14 +66,15 @@ interface OpenSegment extends SegmentFile {
  * failed in the middle of the repair, the next opening repairs it.
  */
 export async function openStorage(options: StorageOptions): Promise<Wal> {
-  const { fileSystem, folder, segmentBytes = DEFAULT_SEGMENT_BYTES } = options;
+  const { folder, segmentBytes = DEFAULT_SEGMENT_BYTES } = options;
+  const fileSystem = renamingOpenFiles(options.fileSystem);
   const segmentBytesMax = Math.max(options.segmentBytesMax ?? DEFAULT_SEGMENT_BYTES_MAX, segmentBytes);
   checkSegmentBytes("segmentBytes", segmentBytes);
   checkSegmentBytes("segmentBytesMax", segmentBytesMax);
   const lock = await takeLock(fileSystem, folder);
   const opened: File[] = [];
   try {
-    return await openLocked({ ...options, segmentBytes, segmentBytesMax }, lock, opened);
+    return await openLocked({ ...options, fileSystem, segmentBytes, segmentBytesMax }, lock, opened);
   } catch (error) {
     await Promise.allSettled(opened.map((file) => file.close()));
     await lock.release();

@@ -53,6 +53,13 @@ export function folderUnreadable(folder: string, cause: unknown): GraftError {
   return new GraftError("DATA_FOLDER_UNREADABLE", `${folder}: ${reason}`, { folder, reason }, { cause });
 }
 
+/** `file` is the path that no longer leads to what the node opened: the folder itself, or a file in it. */
+export function folderLost(folder: string, file: string): GraftError {
+  const way = "restart the node once its data is back, or let it join with an empty folder";
+  const message = `${file} was deleted, replaced or unmounted while the node was running; ${way}`;
+  return new GraftError("DATA_FOLDER_LOST", message, { folder, file });
+}
+
 export function folderOfAnother(folder: string, expected: Omit<Identity, "incarnation">, found: Identity): GraftError {
   const values = {
     folder,

@@ -25,13 +25,14 @@ import { type GraftError, isGraftError } from "../errors.ts";
 import type { FileLock } from "../ports/file-system.ts";
 import type { Recovered, Storage, StorageBatch } from "../ports/storage.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
+import { FORMATION_FILE } from "./formation-file.ts";
 import { LogShape, NO_ENTRIES, oldestNeeded, spanned } from "./log-shape.ts";
 import { applyBatch, type Facts, type LogState } from "./record.ts";
 import type { FoundLog, FoundSegment } from "./recovery.ts";
 import { needingRoom, storageFailed } from "./refusals.ts";
 import { SEAL_BYTES, SEGMENT_HEADER_BYTES } from "./segment.ts";
-import { RETIRED, retire, type SegmentFile, sealSegment } from "./segment-file.ts";
-import type { SnapshotFiles } from "./snapshots.ts";
+import { isSegmentName, RETIRED, retire, type SegmentFile, sealSegment } from "./segment-file.ts";
+import { SNAPSHOT_NAME, type SnapshotFiles } from "./snapshots.ts";
 import type { SpareSegments } from "./spare-segments.ts";
 
 const GROWTH = 8;
@@ -148,6 +149,12 @@ export class Wal implements Storage {
     if ((entries[0]?.index ?? Number.POSITIVE_INFINITY) > base.index) return;
     const kept = entries.filter(({ index }) => index > base.index);
     this.#recovered = { ...this.#recovered, base, entries: kept };
+  }
+
+  onLost(listener: (error: Error) => void): void {
+    const isNeeded = (name: string): boolean =>
+      isSegmentName(name) || name === SNAPSHOT_NAME || (name === FORMATION_FILE && this.#state.formation === null);
+    this.#lock.watch?.(isNeeded, listener);
   }
 
   close(): Promise<void> {

@@ -180,14 +180,14 @@ function verdictOn(known: Case): Verdict {
   return fromSilence(known, previous);
 }
 
+const isDiskError = (code: string | null): boolean => code === "STORAGE_FAILED" || code === "DATA_FOLDER_LOST";
+
 const endedVerdict = ({ node, how, code }: Ended): Verdict =>
-  code === "STORAGE_FAILED"
-    ? blame("diskFailed", node)
-    : blame(how === "closed" && code === null ? "shutdown" : "crash", node);
+  isDiskError(code) ? blame("diskFailed", node) : blame(how === "closed" && code === null ? "shutdown" : "crash", node);
 
 function byOwnWord(known: Case, lost: Lost): Verdict {
   const { node, cause, errorCode, health } = lost;
-  if (cause === "diskFailed" || errorCode === "STORAGE_FAILED") return blame("diskFailed", node);
+  if (cause === "diskFailed" || isDiskError(errorCode)) return blame("diskFailed", node);
   if (cause === "removed") return blame("removed", node);
   if (cause === "closed") return blame(errorCode === null ? "shutdown" : "crash", node);
   const handed = handOver(known, lost);
