@@ -5,7 +5,8 @@
 //   node .ci/build.mjs --check-proto   fails where that code is not what proto/ gives
 import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
-import { basename, join } from "node:path";
+import { createRequire } from "node:module";
+import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { bundle } from "./bundles.mjs";
 import { compilePrograms } from "./compile.mjs";
@@ -14,13 +15,18 @@ const root = fileURLToPath(new URL("..", import.meta.url));
 const generated = join(root, "src/wire/generated");
 process.chdir(root);
 
-const run = (tool, args) => execFileSync(join(root, "node_modules/.bin", tool), args, { stdio: "inherit" });
+/** Runs a package's command with this Node.js. The entries of node_modules/.bin are shell scripts on Windows. */
+function run(name, command, args) {
+  const manifest = createRequire(import.meta.url).resolve(`${name}/package.json`);
+  const { bin } = JSON.parse(readFileSync(manifest, "utf8"));
+  execFileSync(process.execPath, [join(dirname(manifest), bin[command]), ...args], { stdio: "inherit" });
+}
 
 /** The arguments of pbjs, the last of which names the file that it writes. */
 function generate(folder) {
   const pbjsArguments = JSON.parse(readFileSync("src/wire/generate-arguments.json", "utf8"));
   const output = pbjsArguments.pop();
-  run("pbjs", [...pbjsArguments, join(folder, basename(output))]);
+  run("protobufjs-cli", "pbjs", [...pbjsArguments, join(folder, basename(output))]);
 }
 
 function checkProto() {
@@ -45,7 +51,7 @@ async function buildBundles() {
   const files = await bundle(version, { outdir: aside });
   mkdirSync("dist/workers", { recursive: true });
   mkdirSync("dist/examples", { recursive: true });
-  for (const file of files) renameSync(file, file.replace(`${aside}/`, "dist/"));
+  for (const file of files) renameSync(file, join("dist", relative(aside, file)));
   rmSync(aside, { recursive: true, force: true });
   mkdirSync("dist/dashboard", { recursive: true });
   for (const file of ["page.html", "page.css", "page.js"])
@@ -53,7 +59,15 @@ async function buildBundles() {
 }
 
 const declarations = () =>
-  run("tsc", ["-p", "tsconfig.json", "--declaration", "--emitDeclarationOnly", "--outDir", "dist/types", "--noCheck"]);
+  run("typescript", "tsc", [
+    "-p",
+    "tsconfig.json",
+    "--declaration",
+    "--emitDeclarationOnly",
+    "--outDir",
+    "dist/types",
+    "--noCheck",
+  ]);
 
 const [task] = process.argv.slice(2);
 if (task === "--proto") generate(generated);

@@ -32,7 +32,8 @@ const SHARED = {
 /** A third of the NATS client is for JetStream, which nothing here asks for: each thread would load it. */
 const withoutJetStream = {
   name: "without-jetstream",
-  setup: (options) => options.onLoad({ filter: /\/nats\/lib\/jetstream\/\w+\.js$/ }, () => ({ contents: "" })),
+  setup: (options) =>
+    options.onLoad({ filter: /[\\/]nats[\\/]lib[\\/]jetstream[\\/]\w+\.js$/ }, () => ({ contents: "" })),
 };
 
 const definitions = (version) => ({

@@ -27,7 +27,8 @@ export async function compilePrograms(folder) {
     await runOthers(folder, data, await addressOf(cluster));
     cluster.kill("SIGINT");
     const [exitCode] = await exited;
-    if (exitCode !== 0) throw new Error(`the cluster ended with ${exitCode}`);
+    // Windows has no SIGINT to send: the process is terminated, and its programs start without compiled code.
+    if (exitCode !== 0 && process.platform !== "win32") throw new Error(`the cluster ended with ${exitCode}`);
   } catch (error) {
     cluster.kill();
     process.stderr.write(`The programs will start slowly, since they could not be run once: ${error.message}\n`);
