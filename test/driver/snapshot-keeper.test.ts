@@ -3,7 +3,7 @@ import type { Entry } from "../../src/core/entry.ts";
 import type { Event } from "../../src/core/event.ts";
 import type { InstallSnapshot, Message } from "../../src/core/message.ts";
 import { initialState, type ServerState } from "../../src/core/state.ts";
-import { configurationOfVoters } from "../../src/core/types.ts";
+import { type Configuration, configurationOfVoters } from "../../src/core/types.ts";
 import { MachineHost } from "../../src/driver/machine-host.ts";
 import { RequestDesk } from "../../src/driver/request-desk.ts";
 import { encodeEnvelope, Sessions } from "../../src/driver/sessions.ts";
@@ -38,7 +38,13 @@ class Desk {
   readonly noRoom: string[] = [];
   readonly keeper: SnapshotKeeper;
 
-  constructor({ every = 10, entries = 100, store = new MemorySnapshots(), pieceBytes = PIECE_BYTES } = {}) {
+  constructor({
+    every = 10,
+    entries = 100,
+    store = new MemorySnapshots(),
+    pieceBytes = PIECE_BYTES,
+    entryAt = command,
+  } = {}) {
     this.store = store;
     this.state = initialState({
       self: member("n1"),
@@ -46,7 +52,7 @@ class Desk {
       hardState: { term: 1, votedFor: null },
       timing: TIMING,
       seed: 1,
-      entries: Array.from({ length: entries }, (_, i) => command(i + 1)),
+      entries: Array.from({ length: entries }, (_, i) => entryAt(i + 1)),
     });
     const handlers: SnapshotHandlers = {
       push: (event) => this.events.push(event),
@@ -144,6 +150,30 @@ describe("a snapshot of one's own", () => {
     desk.applyTo(20);
     await settled();
     expect(desk.store.latest?.last).toEqual({ index: 20, term: 1 });
+  });
+
+  test.each([
+    [4, ["n1", "n2"]],
+    [5, ["n1", "n2", "n3"]],
+    [11, ["n1", "n2", "n3"]],
+  ])("at index %d records the configuration in force there, not a later one in the log", async (index, voters) => {
+    // The later change is not applied, and another leader may yet overwrite it.
+    const changes = new Map<number, Configuration>([
+      [5, configurationOfVoters(["n1", "n2", "n3"].map((id) => member(id)))],
+      [12, configurationOfVoters(["n1", "n3"].map((id) => member(id)))],
+    ]);
+    const entryAt = (at: number): Entry => {
+      const changed = changes.get(at);
+      return changed === undefined
+        ? command(at)
+        : { type: "configuration", index: at, term: 1, configuration: changed };
+    };
+    const node = new Desk({ entryAt });
+    node.host.apply(Array.from({ length: index }, (_, i) => entryAt(i + 1)));
+    node.keeper.takeNow();
+    await settled();
+    expect(node.store.latest?.last.index).toBe(index);
+    expect(node.store.latest?.configuration.voters.map(({ id }) => id)).toEqual(voters);
   });
 
   test("is taken sooner where the entries are large", async () => {

@@ -99,6 +99,8 @@ const TABLE: readonly Row[] = [
   { what: "its worker ended of an error", said: [ended({ code: "NODE_STOPPED" })], cause: "crash" },
   { what: "its worker said goodbye", said: [ended({ how: "closed" })], cause: "shutdown" },
   { what: "a worker's disk failed", said: [ended({ how: "closed", code: "STORAGE_FAILED" })], cause: "diskFailed" },
+  { what: "a worker lost its folder", said: [ended({ how: "closed", code: "DATA_FOLDER_LOST" })], cause: "diskFailed" },
+  { what: "it lost its folder", said: [lost({ cause: "closed", errorCode: "DATA_FOLDER_LOST" })], cause: "diskFailed" },
   {
     what: "NATS said that it is gone, and another life of it comes back",
     leads: leads({ hint: "connectionEnded" }),

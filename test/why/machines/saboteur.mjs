@@ -1,7 +1,5 @@
 /** Does harm to the thread that it runs in, when its node is asked to by name: "n1 pause 1500". */
-import fs from "node:fs";
-import { syncBuiltinESMExports } from "node:module";
-import { workerData } from "node:worker_threads";
+import { Worker, workerData } from "node:worker_threads";
 
 /** Until the answer has left. */
 const ANSWER_MS = 20;
@@ -13,20 +11,23 @@ function busy(ms) {
   while (performance.now() < untilMs);
 }
 
-/** Syncs are late, or fail, for a while: the disk, as far as the node can see. */
-const { fdatasync } = fs;
+/** For `ms`, calls `instead` with the I/O thread whenever the node asks one for a sync. To the node, that is how the disk behaves. */
+const { postMessage } = Worker.prototype;
 function disk(instead, ms) {
-  fs.fdatasync = instead;
-  syncBuiltinESMExports();
+  Worker.prototype.postMessage = function (call, ...rest) {
+    const send = () => postMessage.call(this, call, ...rest);
+    return call[0] === "fdatasync" ? instead(this, send) : send();
+  };
   setTimeout(() => {
-    fs.fdatasync = fdatasync;
-    syncBuiltinESMExports();
+    Worker.prototype.postMessage = postMessage;
   }, ms).unref();
 }
 
+const EIO = { error: { code: "EIO", message: "EIO: sabotage" } };
+
 const harm = {
-  slow: (ms) => disk((fd, done) => setTimeout(() => fdatasync(fd, done), ms), ms),
-  fail: () => disk((_, done) => setImmediate(done, Object.assign(new Error("EIO: sabotage"), { code: "EIO" })), 1_000),
+  slow: (ms) => disk((_, send) => setTimeout(send, ms), ms),
+  fail: () => disk((thread) => setImmediate(() => thread.emit("message", EIO)), 1_000),
   pause: (ms) => still(ms),
   block: (ms) => busy(ms),
   throw: () => {

@@ -1,0 +1,26 @@
+/** A FIFO blocks each thread that opens it for reading, until the test ends or lets go. */
+import { execFileSync } from "node:child_process";
+import { closeSync, mkdtempSync, openSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { onTestFinished } from "vitest";
+
+export const hasFifos = process.platform !== "win32";
+
+/** `block` opens the FIFO, and resolves once it has closed it again. Returns the function that lets those opens return. */
+export function blockOnFifo(block: (path: string) => Promise<unknown>): () => Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), "graft-fifo-"));
+  const path = join(folder, "fifo");
+  execFileSync("mkfifo", [path]);
+  const blocked = block(path);
+  let released: Promise<void> | null = null;
+  const release = async (): Promise<void> => {
+    const writer = openSync(path, "r+");
+    await blocked;
+    closeSync(writer);
+    rmSync(folder, { recursive: true });
+  };
+  const releaseOnce = (): Promise<void> => (released ??= release());
+  onTestFinished(releaseOnce);
+  return releaseOnce;
+}
