@@ -40,8 +40,11 @@ export type Io = <Name extends keyof IoCalls>(
   ...args: Parameters<IoCalls[Name]>
 ) => Promise<ReturnType<IoCalls[Name]>>;
 
-/** An I/O thread sends "ready" once, and then one reply for each `[name, ...args]` that it receives. */
-export type IoReply = "ready" | { readonly value: unknown } | { readonly error: { readonly message: string } };
+/**
+ * An I/O thread sends "ready" once, and then one reply for each `[name, ...args]` that it receives; null stands for a call without a
+ * result. A bare descriptor asks for `fdatasync`: every write of the log needs one, and a number is cheaper to send than an array.
+ */
+export type IoReply = "ready" | null | { readonly value: unknown } | { readonly error: { readonly message: string } };
 
 export const IO_PROGRAM = `
 const fs = require("node:fs");
@@ -70,10 +73,11 @@ const calls = {
     }),
 };
 
-parentPort.on("message", ([name, ...args]) => {
+parentPort.on("message", (message) => {
+  const [name, ...args] = typeof message === "number" ? ["fdatasync", message] : message;
   try {
     const value = (calls[name] ?? fs[name + "Sync"])(...args);
-    parentPort.postMessage({ value }, name === "read" ? [value.buffer] : undefined);
+    parentPort.postMessage(value === undefined ? null : { value }, name === "read" ? [value.buffer] : undefined);
   } catch (error) {
     parentPort.postMessage({ error: { ...error, message: error.message } });
   }

@@ -68,8 +68,8 @@ export class IoThreads {
     if (thread?.state !== "idle") return false;
     thread.state = call;
     thread.worker.ref();
-    const moved = call.args.flatMap((arg) => (arg instanceof Uint8Array ? [arg.buffer as ArrayBuffer] : []));
-    thread.worker.postMessage([call.name, ...call.args], moved);
+    if (call.name === "fdatasync") thread.worker.postMessage(call.args[0]);
+    else thread.worker.postMessage([call.name, ...call.args], buffersOf(call));
     return true;
   }
 
@@ -99,10 +99,12 @@ export class IoThreads {
     thread.state = "idle";
     thread.worker.unref();
     if (typeof call === "object" && reply !== "ready") {
-      if (call.name === "open" && "value" in reply) this.#openFiles += 1;
-      if (call.name === "close" && "value" in reply) this.#openFiles -= 1;
-      if ("value" in reply) call.resolve(reply.value);
-      else call.reject(Object.assign(new Error(), reply.error));
+      const failed = reply !== null && "error" in reply;
+      if (call.name === "open" && !failed) this.#openFiles += 1;
+      // The descriptor is released even if `close` reports an error.
+      if (call.name === "close") this.#openFiles -= 1;
+      if (failed) call.reject(Object.assign(new Error(), reply.error));
+      else call.resolve(reply?.value);
     }
     this.#dispatch();
     if (this.#openFiles === 0) this.#stopLater();
@@ -131,6 +133,9 @@ export class IoThreads {
 }
 
 const canRunAnywhere = ({ name }: Call): boolean => !FIRST_THREAD_ONLY.has(name);
+
+const buffersOf = ({ args }: Call): ArrayBuffer[] =>
+  args.flatMap((arg) => (arg instanceof Uint8Array ? [arg.buffer as ArrayBuffer] : []));
 
 /** Shared by all nodes that run in this thread. */
 export const io: Io = new IoThreads().call;

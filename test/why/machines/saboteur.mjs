@@ -11,12 +11,12 @@ function busy(ms) {
   while (performance.now() < untilMs);
 }
 
-/** For `ms`, calls `instead` with the I/O thread whenever the node asks one for a sync. To the node, that is how the disk behaves. */
+/** For `ms`, calls `instead` with the I/O thread whenever the node asks one for a sync, which it does with a bare descriptor. */
 const { postMessage } = Worker.prototype;
 function disk(instead, ms) {
   Worker.prototype.postMessage = function (call, ...rest) {
     const send = () => postMessage.call(this, call, ...rest);
-    return call[0] === "fdatasync" ? instead(this, send) : send();
+    return typeof call === "number" ? instead(this, send) : send();
   };
   setTimeout(() => {
     Worker.prototype.postMessage = postMessage;
