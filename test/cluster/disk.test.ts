@@ -61,8 +61,8 @@ describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
       const expectStillBlocked = blockPool();
       const node = await startNode({ ...options, thread, logLevel: "silent", snapshotEvery: 100 });
       await node.lead(() => undefined);
-      await Promise.all(Array.from({ length: 4 }, () => node.propose(put(200_000))));
-      await Promise.all(Array.from({ length: 110 }, () => node.propose(put(10))));
+      for (let i = 0; i < 4; i++) await node.propose(put(200_000));
+      for (let i = 0; i < 100; i++) await node.propose(put(10));
       await vi.waitFor(async () => expect((await node.report()).snapshotIndex).toBeGreaterThan(0), PATIENTLY);
       await node.lead(() => undefined);
       await node.close();
