@@ -420,7 +420,8 @@ export class Driver {
     if (this.#stopping !== null) return;
     this.#failure = error;
     this.#parts.log.error({ code: error.code, err: error }, error.message);
-    void this.#stop({ type: error.code === "STORAGE_FAILED" ? "persistFailed" : "stop" }, error);
+    const isDiskFault = error.code === "STORAGE_FAILED" || error.code === "DATA_FOLDER_LOST";
+    void this.#stop({ type: isDiskFault ? "persistFailed" : "stop" }, error);
   }
 
   /** `#stopping` is set first: whoever is told of the stop may ask for it again. */

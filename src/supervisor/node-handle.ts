@@ -11,6 +11,7 @@ import type { ClientRequest, ClientResponse } from "../ports/client-door.ts";
 import type { FormationAsked } from "../ports/formation.ts";
 import type { Formation } from "../ports/storage.ts";
 import { checkedChange, checkedRequest, checkFile, checkTarget } from "./arguments.ts";
+import { requireLog } from "./data-folder.ts";
 import type { LeadOptions, RunOptions, Work } from "./lead.ts";
 import { type LifeEnd, NodeLife, type NodeLifeOptions } from "./node-life.ts";
 import type { NodeEvent, OpenedNode, PlainError } from "./node-protocol.ts";
@@ -174,6 +175,8 @@ export class NodeHandle {
     else if (this.#life.ends) await stopped(this.#life);
     if (dismissals !== this.#dismissals) throw stoppedAgain(this.id);
     if (!this.running) {
+      // A node that may not start any more reports that instead.
+      if (this.#retiredFor === null && this.#hooks.ending?.aborted !== true) requireLog(this.#options.folder);
       this.#live();
       this.#starting = this.#orTerminate(async () => {
         await this.open();

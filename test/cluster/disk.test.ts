@@ -112,6 +112,7 @@ test("the supervisor leaves a node down whose folder is gone, and it can be rest
   expect(stopped).toMatchObject({ node: id, error: LOST });
   await vi.waitUntil(async () => (await cluster.waitForLeader()) !== id, PATIENTLY);
   expect(node.running).toBe(false);
+  await expect(node.restart()).rejects.toMatchObject(LOST);
   expect(readdirSync(dataDir)).not.toContain(id);
   renameSync(join(dataDir, "away"), join(dataDir, id));
   await node.restart();
