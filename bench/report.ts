@@ -1,7 +1,8 @@
 /** What a run is told as: to people, to programs, to files. Law: whoever reads a figure reads what it was measured under. */
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { codeOf, reasonOf } from "../src/errors.ts";
+import { RESULT_FILE_BYTES_MAX, readTextFile, unreadableReason } from "../src/input/text-file.ts";
 import type { Bench } from "./bench.ts";
 import { draw } from "./chart.ts";
 import { type Change, type Comparison, compare } from "./compare.ts";
@@ -33,11 +34,11 @@ export function print({ out, say }: Told, result: ResultFile): void {
 /** null: it cannot be read, or is of another benchmark; the reason was told. Read before the run, so that a slip costs none. */
 export function readEarlier({ err, say }: Told, file: string, bench: string): EarlierResult | null {
   try {
-    const earlier = parseResult(readFileSync(file, "utf8"));
+    const earlier = parseResult(readTextFile("--against", file, RESULT_FILE_BYTES_MAX));
     if (earlier.bench === bench) return earlier;
     err.write(`${say("against.otherBench", { file, found: earlier.bench, bench })}\n`);
   } catch (error) {
-    err.write(`${say("against.unreadable", { file, reason: reasonOf(error) })}\n`);
+    err.write(`${say("against.unreadable", { file, reason: unreadableReason(error) })}\n`);
   }
   return null;
 }

@@ -5,7 +5,8 @@
  * where each came out as it says; 1: one did not, or there is no cluster to play it on; 2: a file or an option was not
  * understood, and nothing was played.
  */
-import { type ErrorCode, isGraftError, reasonOf } from "../errors.ts";
+import { type ErrorCode, isGraftError } from "../errors.ts";
+import { unreadableReason } from "../input/text-file.ts";
 import { ParseError } from "../scenario/language/cursor.ts";
 import { parseScenario } from "../scenario/language/parse.ts";
 import type { Scenario, Statement } from "../scenario/language/syntax.ts";
@@ -168,7 +169,7 @@ async function storyOf({ readFile, stage }: ScenarioWorld, say: Say, file: strin
   }
 }
 
-const shownReasonOf = (error: unknown): string => printable(reasonOf(error));
+const shownReasonOf = (error: unknown): string => printable(unreadableReason(error));
 
 async function playAll(world: ScenarioWorld, run: Run, stories: readonly Story[]): Promise<0 | 1> {
   const { json, settings } = run;

@@ -6,8 +6,9 @@
  *
  * Nothing watches the file: it is looked at when keys are asked for, at most once a second, so nothing has to be closed.
  */
-import { readFileSync, statSync } from "node:fs";
-import { codeOf, type GraftError, invalidOption, reasonOf } from "../errors.ts";
+import { statSync } from "node:fs";
+import { type GraftError, invalidOption, reasonOf } from "../errors.ts";
+import { readTextFile } from "../input/text-file.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { KeySource } from "../wire/signature.ts";
 import type { TransportLog } from "./log.ts";
@@ -41,14 +42,18 @@ export function openClusterKeys(file: string, clock: Clock, log: TransportLog): 
   };
 }
 
-/** Empty while it is not there: being exchanged. */
+/** Empty if the file cannot be examined, for example while it is being replaced. Reading it then reports the reason. */
 function stampOf(file: string): string {
-  const stats = statSync(file, { throwIfNoEntry: false });
-  return stats === undefined ? "" : `${stats.ino} ${stats.size} ${stats.mtimeMs}`;
+  try {
+    const { ino, size, mtimeMs } = statSync(file);
+    return `${ino} ${size} ${mtimeMs}`;
+  } catch {
+    return "";
+  }
 }
 
 function readKeys(file: string): readonly Uint8Array[] {
-  const lines = text(file).split("\n");
+  const lines = readTextFile("clusterKeyFile", file).split("\n");
   const keys = lines.flatMap((line, place) => {
     const [word = ""] = line.split("#", 1);
     return word.trim() === "" ? [] : [keyOf(word.trim(), `${file}, line ${place + 1}`)];
@@ -60,15 +65,6 @@ function readKeys(file: string): readonly Uint8Array[] {
 function keyOf(word: string, place: string): Uint8Array {
   if (!/^([0-9a-f]{2})+$/i.test(word) || word.length < KEY_BYTES_MIN * 2) throw invalid(place);
   return Buffer.from(word, "hex");
-}
-
-function text(file: string): string {
-  try {
-    return readFileSync(file, "latin1");
-  } catch (error) {
-    const code = codeOf(error);
-    throw invalid(code === "" ? file : `${file} (${code})`);
-  }
 }
 
 const invalid = (value: string): GraftError => invalidOption("clusterKeyFile", value, ALLOWED);

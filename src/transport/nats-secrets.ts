@@ -1,58 +1,61 @@
 /**
  * What a connection needs from files: certificates, an nkey's seed, a creds file.
  *
- * Law: what is wrong with a file is found before anything is connected, and told with the option and the file's name, never
- * with what is in it. Seeds and creds are read again at each connection, so that they can be exchanged while a node runs;
- * where a file has become unreadable meanwhile, or holds a mistyped seed, what it held last is used.
+ * A problem with a file is found before anything is connected. The error names the option and the file, never the content. The files
+ * are read again for each connection attempt, so that they can be replaced while a node runs. If a file has become unusable
+ * meanwhile, the last usable content is used.
  */
-import { readFileSync } from "node:fs";
+import { X509Certificate } from "node:crypto";
 import { createSecureContext } from "node:tls";
-import { codeOf, invalidOption, reasonOf } from "../errors.ts";
+import { isDeepStrictEqual } from "node:util";
+import { invalidOption, reasonOf } from "../errors.ts";
+import { readTextFile } from "../input/text-file.ts";
 import type { NatsSecurity, NatsTls } from "../ports/nats.ts";
 import type { TlsMaterial } from "./nats-diagnosis.ts";
 
+/** The content of the TLS files, as `tls.connect` takes it. */
+export type TlsPem = Pick<TlsMaterial, "ca" | "cert" | "key">;
+
+/** Each function reads its files synchronously and never throws. */
 export interface NatsSecrets {
   /** null: none is used. */
   readonly nkeySeed: (() => Uint8Array) | null;
   readonly creds: (() => Uint8Array) | null;
+  readonly tlsPem: () => TlsPem;
 }
 
-/** Both capture the seed. */
-const SEED = /\b(SU[A-Z2-7]{56})\b/;
+type SeedCheck = (seed: string) => boolean;
+
+/** Neither is anchored, because nsc writes comments around what is wanted. */
+const SEED = /\bSU[A-Z2-7]{56}\b/;
 const CREDS =
-  /-+BEGIN NATS USER JWT-+\s+\S+\s+-+END NATS USER JWT-+[\s\S]*-+BEGIN USER NKEY SEED-+\s+(SU[A-Z2-7]{56})\s+-+END USER NKEY SEED-+/;
+  /-BEGIN NATS USER JWT-+\s+([\w.=-]+)\s+-+END NATS USER JWT-[\s\S]*-BEGIN USER NKEY SEED-+\s+(SU[A-Z2-7]{56})\s+-+END USER NKEY SEED-/;
 
 /**
- * `isSeed`: whether the check sum in a seed is right. The client would close the connection for good over one that is not.
+ * `isSeed` verifies the checksum of a seed. The client would close the connection for good over a mistyped one.
  * @throws GraftError INVALID_OPTION
  */
-export function readSecrets(security: NatsSecurity, isSeed: (seed: string) => boolean): NatsSecrets {
+export function readSecrets(security: NatsSecurity, isSeed: SeedCheck): NatsSecrets {
   refuseSeveral(security);
-  const { nkeyFile, credsFile, tls } = security;
-  if (tls !== undefined) checkTls(tls);
-  const secretOf = (option: string, file: string | undefined, wanted: RegExp, allowed: string) =>
-    file === undefined ? null : rereading(option, file, () => cutOut(file, wanted, isSeed), allowed);
+  const { nkeyFile, credsFile, tls = {} } = security;
+  checkTlsOptions(tls);
   return {
-    nkeySeed: secretOf("nkeyFile", nkeyFile, SEED, "a file with the seed of a user's nkey"),
-    creds: secretOf("credsFile", credsFile, CREDS, "a file with a user's JWT and seed"),
+    tlsPem: rereading<TlsPem>((last) => readCheckedPem(tls, last)),
+    nkeySeed: nkeyFile === undefined ? null : rereading(() => readSeed(nkeyFile, isSeed)),
+    creds: credsFile === undefined ? null : rereading(() => readCreds(credsFile, isSeed)),
   };
 }
 
 /** What the files hold by now; what cannot be read is left out. */
 export function tlsMaterial(tls: NatsTls | undefined): TlsMaterial {
-  const read = (file: string | undefined): Buffer | undefined => {
+  const pem = pemOf(tls ?? {}, (option, file) => {
     try {
-      return file === undefined ? undefined : readFileSync(file);
+      return readPem(option, file);
     } catch {
       return undefined;
     }
-  };
-  const [ca, cert, key] = [read(tls?.caFile), read(tls?.certFile), read(tls?.keyFile)];
-  return {
-    handshakeFirst: tls?.handshakeFirst === true,
-    ...(ca === undefined ? {} : { ca }),
-    ...(cert === undefined || key === undefined ? {} : { cert, key }),
-  };
+  });
+  return { handshakeFirst: tls?.handshakeFirst === true, ...pem };
 }
 
 /** `security` for the node `id`: `{node}` is replaced by it. */
@@ -82,48 +85,69 @@ function refuseSeveral({ user, pass, token, nkeyFile, credsFile }: NatsSecurity)
   if (pass !== undefined && user === undefined) throw invalidOption("pass", "given alone", "a password with its user");
 }
 
-/** The part that is wanted, without what else the file holds: nsc writes comments around a seed. null: it is not there, or mistyped. */
-function cutOut(file: string, wanted: RegExp, isSeed: (seed: string) => boolean): Uint8Array | null {
-  const [found, seed] = wanted.exec(readFileSync(file, "latin1")) ?? [];
-  if (found === undefined || seed === undefined || !isSeed(seed)) return null;
-  return Buffer.from(wanted === SEED ? found : `${found}\n`, "latin1");
-}
-
-function rereading(option: string, file: string, cut: () => Uint8Array | null, allowed: string): () => Uint8Array {
-  let last = readable(option, file, cut);
-  if (last === null) throw invalidOption(option, file, allowed);
+/** Reads once now, which may throw, and again at each call of the result, which falls back on the last good value. */
+function rereading<T>(read: (last?: T) => T): () => T {
+  let last = read();
   return () => {
     try {
-      last = cut() ?? last;
+      last = read(last);
     } catch {
-      // It is being exchanged, or was removed: what it held last may still do.
+      // The file is being replaced, or was removed. Its last content may still be accepted.
     }
-    return last ?? new Uint8Array();
+    return last;
   };
 }
 
-function checkTls({ caFile, certFile, keyFile, handshakeFirst = false }: NatsTls): void {
+function readSeed(file: string, isSeed: SeedCheck): Uint8Array {
+  const [seed] = SEED.exec(readTextFile("nkeyFile", file)) ?? [];
+  if (seed === undefined || !isSeed(seed))
+    throw invalidOption("nkeyFile", file, "a file with the seed of a user's nkey");
+  return Buffer.from(seed);
+}
+
+/** Returns the creds in the exact layout of nsc, because the client's parser accepts no other white space. */
+function readCreds(file: string, isSeed: SeedCheck): Uint8Array {
+  const [, jwt, seed] = CREDS.exec(readTextFile("credsFile", file)) ?? [];
+  if (jwt === undefined || seed === undefined || !isSeed(seed))
+    throw invalidOption("credsFile", file, "a file with a user's JWT and seed");
+  const block = (label: string, content: string): string =>
+    `-----BEGIN ${label}-----\n${content}\n------END ${label}------\n`;
+  return Buffer.from(`${block("NATS USER JWT", jwt)}\n${block("USER NKEY SEED", seed)}`);
+}
+
+function checkTlsOptions({ certFile, keyFile, handshakeFirst = false }: NatsTls): void {
   if (typeof handshakeFirst !== "boolean")
     throw invalidOption("tls.handshakeFirst", String(handshakeFirst), "true or false");
   if ((certFile === undefined) !== (keyFile === undefined))
     throw invalidOption("tls", certFile ?? keyFile ?? "", "a certificate together with its key");
-  const read = (option: string, file: string | undefined): Buffer | undefined =>
-    file === undefined ? undefined : readable(option, file, () => readFileSync(file));
-  const [ca, cert, key] = [read("tls.caFile", caFile), read("tls.certFile", certFile), read("tls.keyFile", keyFile)];
-  usable("tls.caFile", caFile, () => createSecureContext(ca === undefined ? {} : { ca }));
-  if (ca !== undefined && !ca.includes("-----BEGIN"))
-    throw invalidOption("tls.caFile", caFile ?? "", "a certificate in PEM");
-  if (cert !== undefined && key !== undefined)
-    usable("tls.certFile", `${certFile} with ${keyFile}`, () => createSecureContext({ cert, key }));
 }
 
-function readable<T>(option: string, file: string, read: () => T): T {
-  try {
-    return read();
-  } catch (error) {
-    const code = codeOf(error);
-    throw invalidOption(option, code === "" ? file : `${file} (${code})`, "a file that can be read");
-  }
+/** OpenSSL skips a block that is indented, as it is after a copy from YAML, so each line is trimmed. */
+function readPem(option: string, file: string): Buffer {
+  const lines = readTextFile(option, file).split("\n");
+  return Buffer.from(lines.map((line) => line.trim()).join("\n"));
+}
+
+function pemOf(tls: NatsTls, read: (option: string, file: string) => Buffer | undefined): TlsPem {
+  const [ca, cert, key] = (["caFile", "certFile", "keyFile"] as const).map((name) => {
+    const file = tls[name];
+    return file === undefined ? undefined : read(`tls.${name}`, file);
+  });
+  return { ...(ca === undefined ? {} : { ca }), ...(cert === undefined || key === undefined ? {} : { cert, key }) };
+}
+
+/** Content that equals `last` is not parsed again. */
+function readCheckedPem(tls: NatsTls, last: TlsPem | undefined): TlsPem {
+  const pem = pemOf(tls, readPem);
+  if (isDeepStrictEqual(pem, last)) return pem;
+  const { ca, cert, key } = pem;
+  const { caFile, certFile, keyFile } = tls;
+  if (ca?.includes("-----BEGIN") === false) throw invalidOption("tls.caFile", caFile, "a certificate in PEM");
+  // `createSecureContext` ignores a CA that it cannot parse.
+  if (ca !== undefined) usable("tls.caFile", caFile, () => new X509Certificate(ca));
+  if (cert !== undefined && key !== undefined)
+    usable("tls.certFile", `${certFile} with ${keyFile}`, () => createSecureContext({ cert, key }));
+  return pem;
 }
 
 /** What OpenSSL says names what it could not make sense of, and repeats none of it. */
