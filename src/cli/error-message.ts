@@ -57,18 +57,21 @@ function owners(language: Language, values: ErrorValues): ErrorValues {
   return { expected: owner(expectedNodeId, expectedClusterName), found: owner(foundNodeId, foundClusterName) };
 }
 
-/** Why a lead was not taken over, by the `reason` of the TIMED_OUT. */
-const HAND_OVERS = new Map<unknown, MessageKey>([
-  ["noHeir", "error.noHeir"],
-  ["notTakenOver", "error.notTakenOver"],
-  ["heirIsSilent", "error.heirIsSilent"],
-  ["diskFull", "error.heirHasNoRoom"],
+/** Errors whose sentence, and so whose advice, depends on their `reason`. */
+const BY_REASON = new Map<string, MessageKey>([
+  ["TIMED_OUT noHeir", "error.noHeir"],
+  ["TIMED_OUT notTakenOver", "error.notTakenOver"],
+  ["TIMED_OUT heirIsSilent", "error.heirIsSilent"],
+  ["TIMED_OUT diskFull", "error.heirHasNoRoom"],
+  ["CLUSTER_FULL dataLost", "error.memberDataLost"],
+  ["CLUSTER_FULL supervised", "error.fullAndSupervised"],
+  ["DUPLICATE_ID newFolder", "error.idTaken"],
 ]);
 
 /** Said of a node's end, NODE_STOPPED comes with what its worker died of; said of a call, without. */
 function keyOf(code: ErrorCode, { reason }: ErrorValues): MessageKey {
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";
-  return (code === "TIMED_OUT" ? HAND_OVERS.get(reason) : undefined) ?? `error.${code}`;
+  return BY_REASON.get(`${code} ${reason}`) ?? `error.${code}`;
 }
 
 /** Of a command that could not do what it was asked: 2 where an option is to blame, whenever that is found out. */

@@ -38,15 +38,15 @@ export const EN = {
   "allowed.cluster-key-file": "a file with a key of 64 hex digits in each line",
   "allowed.broker": "embedded or nats-server",
   "allowed.data": "a folder",
-  "allowed.election-timeout": "MIN-MAX in whole milliseconds from 3 to 3600000, as in 500-1000",
-  "allowed.heartbeat": "whole milliseconds from 1 to 3600000",
+  "allowed.election-timeout": "MIN-MAX, each from 3ms to 1h, as in 500ms-1s, or 500-1000 in milliseconds",
+  "allowed.heartbeat": "a time from 1ms to 1h, as in 50ms or 1.5s, or 50 in milliseconds",
   "allowed.scenario": "a file",
   "allowed.trace": "a file",
   "allowed.dashboard": "a port from 0 to 65535; 0: a free one",
-  "allowed.duration": "a time from 1ms to 500h, as in 500ms, 10s, 2m or 1h",
+  "allowed.duration": "a time from 1ms to 500h, as in 500ms, 10s, 1m30s or 1h",
   "allowed.log-level": "trace, debug, info, warn, error, fatal or silent",
   "allowed.snapshot-every": "a whole number from 100 to 1000000000",
-  "allowed.lang": "en or zh",
+  "allowed.lang": "en or zh, or a tag such as en-US or zh-CN",
   "allowed.consistency": "linearizable or stale",
   "allowed.file": "a file, or - for standard input",
   "allowed.expect": "the number of a revision, from 1",
@@ -57,7 +57,7 @@ export const EN = {
   "help.default": " (default {value})",
   "help.size": "number of nodes of a new cluster, 1 to 99",
   "help.name": "name of the cluster",
-  "help.nats": "use these NATS servers instead of the embedded broker",
+  "help.nats": "use these NATS servers instead of the embedded broker; NATS_URL is not read",
   "help.user": "user name on these servers (or NATS_USER)",
   "help.password": "its password; better in NATS_PASSWORD, since others on this machine can see options",
   "help.token": "a token instead of a user; better in NATS_TOKEN",
@@ -71,8 +71,9 @@ export const EN = {
   "help.cluster-key-file": "keys of the cluster, one a line: nodes sign with the first and accept all",
   "help.broker": "what to start without --nats; nats-server: the one on PATH, on a free loopback port",
   "help.data": "keep the nodes' data here, and start the cluster again from it (default: a temporary folder)",
-  "help.election-timeout": "range of election timeouts in ms",
-  "help.heartbeat": "heartbeat interval in ms, at most a third of the shortest election timeout",
+  "help.election-timeout": "range of election timeouts, such as 500ms-1s; numbers alone are ms",
+  "help.heartbeat":
+    "heartbeat interval, such as 50ms, at most a third of the shortest election timeout; a number alone is ms",
   "help.snapshot-every": "log entries between two snapshots of a node, at least 100",
   "help.record": "keep each node's last events, and write them to a file when a fault stops the node",
   "help.dashboard": "serve a page of the cluster to browsers on this machine, at this port (0: a free one)",
@@ -159,7 +160,7 @@ export const EN = {
   "help.protocol":
     "raft: a node of a cluster of graft-ts; graft: the protocol of nats-io/graft, elections only, together with Go nodes",
   "node.help.size": "number of nodes of the cluster, 1 to 99, Go's included; raft: needed only to form a new cluster",
-  "node.help.nats": "NATS servers to connect to",
+  "node.help.nats": "NATS servers to connect to (or NATS_URL)",
   "node.help.data": "folder of this node alone, for its log or its vote; required",
   "help.id":
     "id of this node, unique on these NATS servers (default: with raft the folder's name; with graft a random one, kept in the folder)",
@@ -170,6 +171,8 @@ export const EN = {
     "Exit codes: 0 as asked, 1 failed, 2 wrong usage, 130 stopped at once.",
   "node.outputCut": "the output cannot be written: {message}. The node goes on, and lines are missing until it can.",
   "node.unheard": "nobody reads the output any more, so the node has stopped.",
+  "node.tooManyVoters":
+    "warning: with this node the cluster will have {voters} voters, and more than 7 are not recommended. A stopped node counts towards the majority until it is removed, so run graft-members remove ID for each node before you scale down.",
   "line.followsLeader": "{leader} leads term {term}",
   "line.nodeKilled": "stopped at once",
   "line.startGivenUp": "given up before there was a cluster",
@@ -190,7 +193,8 @@ export const EN = {
   "command.noCommand": "no command was given; there are {commands}.",
   "command.unknownCommand": 'there is no command "{value}"; there are {commands}.',
   "command.unknownCommandSuggest": 'there is no command "{value}"; did you mean {suggestion}?',
-  "command.dashedValue": "there is no option {option}. Write -- before a value that begins with a dash.",
+  "command.dashedValue":
+    "there is no option {option}. Write -- before a value that begins with a dash, and all options before the --.",
   "command.notOfCommand": "{option} has no meaning for {command}.",
   "command.badArguments": "this command is written: {synopsis}.",
   "kv.fileUnreadable": "the file {file} cannot be read: {reason}.",
@@ -204,7 +208,7 @@ export const EN = {
   "kv.help.command.delete": "delete a key",
   "kv.help.command.cas": "write a value if the key is at that revision, or absent",
   "kv.help.command.list": "print the keys that begin with PREFIX",
-  "command.help.nats": "NATS servers of the cluster",
+  "command.help.nats": "NATS servers of the cluster (or NATS_URL)",
   "help.consistency": "for get and list; stale is faster, but may return an old value",
   "help.timeout": "give up after this time, such as 500ms or 10s",
   "help.file": "take the value from this file, or from standard input (-)",
@@ -250,14 +254,14 @@ export const EN = {
   "error.CLUSTER_SIZE_DIFFERS":
     "the data folder {folder} holds a cluster of {found} nodes, not of {size}; use --size {found}.",
   "error.CLUSTER_FULL":
-    "the cluster {cluster} has its members already ({members}), and {node} with this new data folder is none of them; nothing was changed. To add it, or to bring it back after its disk was lost, start it with --join; where one program runs the whole cluster, that program adds members.",
+    "the cluster {cluster} has its members already ({members}), and {node} is not one of them; nothing was changed. To add it, start it with --join.",
   "error.NODE_REMOVED":
     "{node} was removed from the cluster {cluster}, so it does not run any more. To add it again, start it with --join and an empty folder instead of {folder}.",
   "error.CLUSTER_EXISTS":
     "a cluster {cluster} runs on these NATS servers already ({members}); nothing was started. Give this one another --name.",
   "error.DATA_FOLDER_IN_USE": "the data folder {folder} is in use by a running node.",
   "error.DATA_FOLDER_OF_ANOTHER":
-    "the data folder {folder} belongs to {found}, not to {expected}; nothing was changed.",
+    "the data folder {folder} belongs to {found}, not to {expected}; nothing was changed. Use the id and the cluster name that it belongs to, or another folder.",
   "error.DATA_FOLDER_UNREADABLE": "the data folder {folder} cannot be used: {reason}.",
   "error.DATA_FOLDER_LOST":
     "{file} was deleted, replaced or unmounted while the node was running, so the node has stopped. If the volume was unmounted, mount it and restart the node. If the data is gone, start the node on an empty folder with --join while the others run.",
@@ -280,7 +284,7 @@ export const EN = {
   "error.STORAGE_FAILED": "writing to disk failed ({reason}); the node has stopped. Mend the disk, then restart.",
   "error.DISK_FULL": "the disk is full ({reason}); nothing was written. The node goes on; make room.",
   "error.DUPLICATE_ID":
-    "another process runs as {node}, so this one has stopped; if they run on copies of the same data, both have. Keep one of them, or give this one an id of its own.",
+    "another process runs as {node}, so this one has stopped; if they run on copies of the same data, both have. Keep one of them. The other needs an empty data folder, its own --id and, with protocol raft, --join.",
   "error.NODE_STOPPED": "{node} is not running; the call may or may not have had its effect.",
   "error.CLUSTER_STOPPED": "the cluster {name} has been closed; nothing is started any more.",
   "error.UNKNOWN_NODE": "there is no node {node} in this cluster.",
@@ -330,6 +334,12 @@ export const EN = {
   "error.notTakenOver": "no other node has taken the lead over in time; the leader may be the same still.",
   "error.heirHasNoRoom": "{node} has not taken the lead over: its disk is full.",
   "error.heirIsSilent": "{node} has not taken the lead over in time: it does not answer, or its disk is full.",
+  "error.memberDataLost":
+    "{node} is a member of the cluster {cluster} ({members}), but its data is gone: its data folder is empty. If the data still exists, for example on a volume that is not mounted, start the node on it. Otherwise start the node with --join while a majority of the members runs; it then gets the data from them. If this is meant to be an additional node, give it its own --id as well.",
+  "error.fullAndSupervised":
+    "one program runs all nodes of the cluster {cluster} ({members}), so {node} cannot be started on its own. Add it in that program, or give this cluster another --name.",
+  "error.idTaken":
+    "another process runs as {node}, so this one has stopped. Give each node an id of its own with --id; the default is the name of its data folder.",
   "error.unexpected": "unexpected failure: {message}.",
   "error.unexpectedAt": "unexpected failure: {message} (at {place}).",
   "error.output": "the output cannot be written: {message}.",

@@ -100,6 +100,7 @@ class NodeRun {
   readonly #stdout: GuardedOutput;
   readonly #stderr: GuardedOutput;
   #hasComplained = false;
+  #hasWarnedOfVoters = false;
   #node: RunningNode | null = null;
 
   constructor(
@@ -200,6 +201,9 @@ class NodeRun {
   #tellWait(on: FormationWait): void {
     const { type, ...values } = on;
     this.#tell("waiting", { for: type, ...values }, (say) => waitSentence(say, on));
+    if (on.type !== "admission" || on.tooManyVoters === undefined || this.#hasWarnedOfVoters) return;
+    this.#hasWarnedOfVoters = true;
+    this.#complain(sayIn(this.#language)("node.tooManyVoters", { voters: on.tooManyVoters }));
   }
 
   #watch(node: RunningNode): void {

@@ -13,7 +13,11 @@ export function coded(
 }
 
 export const duplicateId = (node: NodeId): GraftError =>
-  new GraftError("DUPLICATE_ID", `another process runs as ${node} on a copy of its data folder`, { node });
+  new GraftError(
+    "DUPLICATE_ID",
+    `another process runs as ${node} on a copy of its data folder: restart only one of them, and let the other \`join\` with an empty folder and its own id`,
+    { node },
+  );
 
 export const notRecording = (node: NodeId): GraftError =>
   new GraftError("NOT_RECORDING", `${node} keeps no recording: start it with \`record\``, { node });

@@ -14,6 +14,7 @@ import type {
   FormationWord,
   FormedBody,
 } from "../ports/formation.ts";
+import type { Log } from "../ports/log.ts";
 import type { Formation } from "../ports/storage.ts";
 import { type DepartureHost, Departures } from "./departures.ts";
 import { supervised } from "./driver-errors.ts";
@@ -27,7 +28,7 @@ import {
   stanceOf,
   stepFormation,
 } from "./formation.ts";
-import { WORD_PERIOD_MS } from "./formation-heard.ts";
+import { latestClusterOf, memberIdsOf, VOTERS_RECOMMENDED_MAX, WORD_PERIOD_MS } from "./formation-heard.ts";
 
 /** The node itself, once it takes part. */
 export interface Participant {
@@ -47,6 +48,8 @@ export interface FormationParts extends FormationAsked {
   readonly store: FormationStore;
   readonly transport: FormationTransport;
   readonly clock: Clock;
+  /** Takes the warning about a join that makes too many voters. */
+  readonly log?: Log;
   /** 16 random bytes in hex. */
   readonly makeId: () => string;
   /** null: it does not run yet. */
@@ -63,6 +66,7 @@ export class FormationDriver {
   readonly #departures: Departures;
   #timer: Timer | null = null;
   #isClosed = false;
+  #hasWarnedOfVoters = false;
   #settle: { resolve(formation: Formation): void; reject(error: unknown): void } | null = null;
 
   constructor(parts: FormationParts) {
@@ -159,6 +163,7 @@ export class FormationDriver {
       case "admit":
         return participant()?.admit(effect.member, effect.featureLevel);
       case "waits":
+        this.#warnOfTooManyVoters(effect.on);
         return onWait(effect.on);
       case "removed":
         if (this.#departures.confirm()) return this.close();
@@ -174,7 +179,20 @@ export class FormationDriver {
   /** Who asks to join is refused only where one program runs all the nodes. */
   #refusal(members: readonly Member[]): GraftError {
     const { aim, clusterName, self } = this.#parts;
-    return aim === "join" ? supervised(clusterName) : clusterFull(clusterName, self.id, members);
+    if (aim === "join") return supervised(clusterName);
+    const cluster = latestClusterOf(this.#state);
+    if (cluster?.isClosed === true) return clusterFull(clusterName, self.id, members, "supervised");
+    const wasMember = cluster !== undefined && memberIdsOf(cluster).has(self.id);
+    return clusterFull(clusterName, self.id, members, wasMember ? "dataLost" : "notMember");
+  }
+
+  #warnOfTooManyVoters(on: FormationWait): void {
+    if (on.type !== "admission" || on.tooManyVoters === undefined || this.#hasWarnedOfVoters) return;
+    this.#hasWarnedOfVoters = true;
+    this.#parts.log?.warn(
+      { voters: on.tooManyVoters, recommendedMax: VOTERS_RECOMMENDED_MAX },
+      "this join makes more than seven voters: a stopped node counts towards the majority until it is removed, so remove members before scaling down",
+    );
   }
 
   #afterwards(write: Promise<void>): void {
@@ -228,15 +246,28 @@ const namesOf = (members: readonly Member[]): string => members.map(({ id }) => 
 
 function clusterExists(cluster: string, members: readonly Member[]): GraftError {
   const names = namesOf(members);
-  const message = `a cluster ${cluster} runs on these servers already (${names})`;
+  const message = `a cluster ${cluster} runs on these servers already (${names}): give this one another name`;
   return new GraftError("CLUSTER_EXISTS", message, { cluster, members: names });
 }
 
-function clusterFull(cluster: string, node: string, members: readonly Member[]): GraftError {
+function clusterFull(
+  cluster: string,
+  node: string,
+  members: readonly Member[],
+  reason: "dataLost" | "notMember" | "supervised",
+): GraftError {
   const names = namesOf(members);
-  const message = `the cluster ${cluster} has its members (${names}), and this new ${node} is none of them: it can join`;
-  return new GraftError("CLUSTER_FULL", message, { cluster, node, members: names });
+  const messages = {
+    dataLost:
+      `${node} is a member of the cluster ${cluster} (${names}), but its data is gone: its data folder is empty. ` +
+      "If the data still exists, start the node on that folder. Otherwise start it with `join: true` while a majority of the members runs",
+    notMember: `${node} is not a member of the cluster ${cluster} (${names}): start it with \`join: true\` to add it`,
+    supervised: `one program runs all nodes of the cluster ${cluster} (${names}): add ${node} there, or use another cluster name`,
+  };
+  return new GraftError("CLUSTER_FULL", messages[reason], { cluster, node, members: names, reason });
 }
 
-const duplicateId = (node: string): GraftError =>
-  new GraftError("DUPLICATE_ID", `another process runs as ${node}, on another data folder`, { node });
+function duplicateId(node: string): GraftError {
+  const message = `another process runs as ${node}, on another data folder: give each node its own \`id\` (the default is the name of its data folder)`;
+  return new GraftError("DUPLICATE_ID", message, { node, reason: "newFolder" });
+}

@@ -90,6 +90,29 @@ const isLike = ({ size, leaseMs }: Heard, word: FormationWord): boolean =>
 export const freePeers = (heard: Heard, nowMs: number): Member[] =>
   heardLately(heard, nowMs).flatMap((word) => (word.body.type === "free" && isLike(heard, word) ? [word.from] : []));
 
+/** Every voter takes part in each commit and counts towards the majority, so more than this many bring little but risk. */
+export const VOTERS_RECOMMENDED_MAX = 7;
+
+/** The most recent membership that a member has announced, or undefined if no cluster was heard. */
+export function latestClusterOf(heard: Heard): FormedPeer | undefined {
+  const latest = latestChangeOf(heard);
+  return formedOf(heard).find(({ changeIndex }) => changeIndex === latest);
+}
+
+/** The ids of voters and learners. A learner becomes a voter as soon as it has caught up. */
+export const memberIdsOf = ({ members, learners }: FormedBody): Set<NodeId> =>
+  new Set([...members, ...learners].map(({ id }) => id));
+
+/** What a node waits for that asks to join. A node that takes the place of a member with its id adds no voter. */
+export function waitForAdmission(heard: Heard): FormationWait {
+  const cluster = latestClusterOf(heard);
+  if (cluster === undefined) return { type: "admission", members: [] };
+  const ids = memberIdsOf(cluster);
+  const isTooMany = !ids.has(heard.self.id) && ids.size >= VOTERS_RECOMMENDED_MAX;
+  const members = cluster.members.map(({ id }) => id);
+  return { type: "admission", members, ...(isTooMany ? { tooManyVoters: ids.size + 1 } : {}) };
+}
+
 /** What it waits for where `free` are too few. */
 export function waitForMembers(heard: Heard, free: readonly Member[], nowMs: number): FormationWait {
   const other = heardLately(heard, nowMs).find((word) => !isLike(heard, word));

@@ -52,6 +52,7 @@ import {
   latestChangeOf,
   proposalsHeard,
   WORD_PERIOD_MS,
+  waitForAdmission,
   waitForMembers,
   waitForProposer,
 } from "./formation-heard.ts";
@@ -282,7 +283,7 @@ function decideFree(state: FormationState, moment: FormationMoment, effects: For
   if (own !== undefined) return form(state, joined(own), effects);
   const [cluster] = clusters;
   if (state.aim === "join" && !clusters.some(({ isClosed }) => isClosed))
-    return wait(state, { type: "admission", members: cluster?.members.map(({ id }) => id) ?? [] }, effects);
+    return wait(state, waitForAdmission(state), effects);
   if (cluster !== undefined) return end(state, { type: "full", members: cluster.members }, effects);
   const offers = proposalsHeard(state, moment.nowMs);
   const offer = offers.find((proposal) => canTake(state, proposal));

@@ -111,6 +111,11 @@ export type FormationWait =
   /** A proposal of its own: their yes is missing. */
   | { readonly type: "answers"; readonly from: readonly NodeId[] }
   /** It has asked to be taken in: by the leader of these members. None: no cluster was heard yet. */
-  | { readonly type: "admission"; readonly members: readonly NodeId[] }
+  | {
+      readonly type: "admission";
+      readonly members: readonly NodeId[];
+      /** The number of voters after the join. Present only if this join makes it more than seven. */
+      readonly tooManyVoters?: number;
+    }
   /** It was taken in, and votes once it has caught up. */
   | { readonly type: "catchUp" };

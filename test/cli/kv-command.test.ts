@@ -214,11 +214,14 @@ describe("a command line that is not understood", () => {
 test.each([
   [
     ["get", "k", "--timeout", "5"],
-    '--timeout cannot be "5"; allowed: a time from 1ms to 500h, as in 500ms, 10s, 2m or 1h.',
+    '--timeout cannot be "5"; allowed: a time from 1ms to 500h, as in 500ms, 10s, 1m30s or 1h.',
   ],
   [["get", "k", "--nats", "http://h"], "allowed: nats://HOST:PORT or tls://HOST:PORT, several separated by commas."],
   [["cas", "k", "v", "--expect"], "--expect needs a value: the number of a revision, from 1."],
-  [["put", "k", "-1"], "there is no option -1. Write -- before a value that begins with a dash."],
+  [
+    ["put", "k", "-1"],
+    "there is no option -1. Write -- before a value that begins with a dash, and all options before the --.",
+  ],
 ])("%j is told what would have been good", async (args, text) => expect((await run(args)).err).toContain(text));
 
 test.each(["en", "zh"])("the help in %s names every command and option, and wins over mistakes", async (lang) => {

@@ -131,6 +131,7 @@ describe("the catalogues", () => {
     expect(unknown).toEqual([
       ...["error.owner", "error.nodeCrashed"],
       ...["error.noHeir", "error.notTakenOver", "error.heirHasNoRoom", "error.heirIsSilent"],
+      ...["error.memberDataLost", "error.fullAndSupervised", "error.idTaken"],
       ...["error.unexpected", "error.unexpectedAt", "error.output"],
     ]);
   });

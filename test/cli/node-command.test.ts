@@ -92,6 +92,20 @@ const act = (node: FakeNode): void => {
 };
 
 describe("graft-node", () => {
+  test.each([
+    ["en", /^graft-node: warning: .* 8 voters.*graft-members remove/],
+    ["zh", /^graft-node: 警告.* 8 个投票成员.*graft-members remove/],
+  ])("warns once on stderr, in %s, when its join makes more than seven voters", async (language, warning) => {
+    const world = new FakeWorld("--data", "d", "--join", "--json", "--lang", language);
+    world.waits = [undefined, 8, 9].map((tooManyVoters) => ({
+      type: "admission",
+      members: ["n1"],
+      ...(tooManyVoters === undefined ? {} : { tooManyVoters }),
+    }));
+    await run(world);
+    expect(world.stderr.lines).toEqual([expect.stringMatching(warning)]);
+  });
+
   test("says what happens, a line each, and closes its node on Ctrl-C", async () => {
     const world = new FakeWorld(...GOOD);
     expect(await run(world, act)).toBe(0);
