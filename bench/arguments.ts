@@ -3,8 +3,10 @@
  * benchmark does not know is refused, and not passed over; a problem names the option, its value and what is allowed.
  */
 import { parseArgs } from "node:util";
-import { isLanguage, type Language } from "../src/cli/language.ts";
+import type { Language } from "../src/cli/language.ts";
 import { suggest } from "../src/cli/suggest.ts";
+import { normalizeArguments, type OptionKind } from "../src/input/command-line.ts";
+import { parseLanguageTag } from "../src/input/language-tag.ts";
 import type { Bench } from "./bench.ts";
 import type { MessageKey } from "./messages.ts";
 
@@ -77,7 +79,7 @@ const FLAGS = {
   "cpu-prof": { type: "string" },
   lang: { type: "string" },
   json: { type: "boolean", default: false },
-  help: { type: "boolean", default: false },
+  help: { type: "boolean", short: "h", default: false },
 } as const;
 
 type FlagName = keyof typeof FLAGS;
@@ -107,7 +109,7 @@ export function parse(
   benches: Readonly<Record<string, Bench>>,
   environment: Language,
 ): Parsed {
-  const { values, positionals, given } = tokens(args);
+  const { values, positionals, given } = tokens(plainArguments(args, Object.keys(benches)));
   const language = values.lang === undefined ? environment : languageNamed(values.lang);
   if (values.help) return { help: true, language };
   const [name, ...more] = positionals;
@@ -152,6 +154,17 @@ interface Tokens {
   readonly given: readonly FlagName[];
 }
 
+const PATH_FLAGS: readonly string[] = ["out", "against", "cpu-prof"];
+
+/** Converts the full-width characters of everything but paths. */
+export function plainArguments(args: readonly string[], commands: readonly string[]): string[] {
+  const options = Object.entries(FLAGS).map(([name, { type }]): [string, OptionKind] => {
+    if (type === "boolean") return [name, "switch"];
+    return [name, PATH_FLAGS.includes(name) ? "text" : "syntax"];
+  });
+  return normalizeArguments(args, { options: new Map(options), commands });
+}
+
 /** An unknown option is named by us, since Node's own message is in English. */
 function tokens(args: readonly string[]): Tokens {
   const known = Object.keys(FLAGS);
@@ -159,7 +172,7 @@ function tokens(args: readonly string[]): Tokens {
   const given: FlagName[] = [];
   for (const token of found) {
     if (token.kind !== "option") continue;
-    const typed = token.rawName.startsWith("--") ? token.name : "";
+    const typed = token.rawName.startsWith("--") || args[token.index] === "-h" ? token.name : "";
     if (!isFlag(typed))
       throw unknown(
         token.rawName,
@@ -207,7 +220,8 @@ function refuseBesidePeers(
 }
 
 function languageNamed(name: string): Language {
-  if (isLanguage(name)) return name;
+  const language = parseLanguageTag(name);
+  if (language !== null) return language;
   throw wrong("lang", name, "en, zh");
 }
 
@@ -225,11 +239,13 @@ function list(
   min: number,
   max: number,
 ): readonly number[] {
-  return text === undefined ? standard : [...new Set(text.split(",").map((each) => one(option, each, 0, min, max)))];
+  return text === undefined
+    ? standard
+    : [...new Set(text.split(",").map((each) => one(option, each.trim(), 0, min, max)))];
 }
 
 function among<T extends string>(option: FlagName, text: string, allowed: readonly T[]): T {
-  const found = allowed.find((each) => each === text);
+  const found = allowed.find((each) => each.toLowerCase() === text.trim().toLowerCase());
   if (found !== undefined) return found;
   throw wrong(option, text, allowed.join(", "));
 }

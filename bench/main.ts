@@ -6,10 +6,12 @@
  */
 import { spawnSync } from "node:child_process";
 import { environmentLanguage } from "../src/cli/language.ts";
+import { VERSION } from "../src/cli/version.ts";
 import { reasonOf } from "../src/errors.ts";
+import { isShortVersionOption } from "../src/input/command-line.ts";
 import { tuneGarbageCollection } from "../src/supervisor/memory.ts";
 import { exitWith, stopSignal } from "../src/this-process.ts";
-import type { Wanted } from "./arguments.ts";
+import { plainArguments, type Wanted } from "./arguments.ts";
 import { runBenchCommand } from "./command.ts";
 import { profilesIn, topOfProfiles } from "./profiles.ts";
 import { BENCH_PROCESSES, BENCHES } from "./registry.ts";
@@ -19,12 +21,14 @@ const TOP = 15;
 /** The same once more, in a process that profiles its threads. */
 function profile({ cpuProf }: Wanted): number {
   const folder = cpuProf ?? "";
-  const { argv } = process;
+  const argv = plainArguments(process.argv.slice(2), Object.keys(BENCHES));
   const at = argv.findIndex((argument) => /^--cpu-prof(=|$)/.test(argument));
   const rest = argv[at] === "--cpu-prof" ? argv.toSpliced(at, 2) : argv.toSpliced(at, 1);
   const flags = ["--cpu-prof", `--cpu-prof-dir=${folder}`];
   const before = profilesIn(folder);
-  const { status } = spawnSync(process.execPath, [...flags, ...rest.slice(1)], { stdio: "inherit" });
+  const { status } = spawnSync(process.execPath, [...flags, ...process.argv.slice(1, 2), ...rest], {
+    stdio: "inherit",
+  });
   if (status === 0) for (const line of topOfProfiles(folder, before, TOP)) process.stderr.write(`${line}\n`);
   return status ?? 1;
 }
@@ -34,6 +38,7 @@ process.stdout.on("error", () => process.exit(1)); // whoever read it has seen e
 const [first = "", ...rest] = process.argv.slice(2);
 const part = Object.hasOwn(BENCH_PROCESSES, first) ? BENCH_PROCESSES[first] : undefined;
 if (part !== undefined) await part(rest);
+else if (first === "--version" || isShortVersionOption(first)) process.stdout.write(`${VERSION}\n`);
 else {
   const exitCode = await runBenchCommand({
     args: process.argv.slice(2),

@@ -2,9 +2,13 @@
  * `graft-cluster`: a cluster in one process. Law: this file only connects `cli/` to the process it runs in; it decides
  * nothing. What a plain start does without is loaded when it is asked for: the workers wait for this thread.
  */
-import { readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
+import { plainArguments } from "./cli/arguments.ts";
 import { runCommand } from "./cli/command.ts";
+import { FLAGS } from "./cli/flags.ts";
 import { GuardedOutput } from "./cli/guarded-output.ts";
+import { hasOption } from "./input/command-line.ts";
+import { readTextFile } from "./input/text-file.ts";
 import type { ChaosOptions } from "./supervisor/chaos/run-chaos.ts";
 import { startCluster } from "./supervisor/cluster.ts";
 import { tuneGarbageCollection } from "./supervisor/memory.ts";
@@ -59,7 +63,7 @@ async function playScenarios(): Promise<number> {
     stdout: new GuardedOutput(process.stdout),
     stderr: new GuardedOutput(process.stderr),
     stage: "live",
-    readFile: (path) => readFile(path, "utf8"),
+    readFile: async (path) => readTextFile("--scenario", path),
     writeFile: (path, text) => writeFile(path, text),
     play: playLive,
   });
@@ -72,7 +76,7 @@ async function watchCluster(): Promise<number> {
 
 function wanted(args: readonly string[]): () => Promise<number> {
   if (args.includes("--sentinel")) return watchCluster;
-  return args.some((word) => word === "--scenario" || word.startsWith("--scenario=")) ? playScenarios : runCluster;
+  return hasOption(args, "scenario") ? playScenarios : runCluster;
 }
 
-void wanted(thisProcess.args)().then(exitWith);
+void wanted(plainArguments(thisProcess.args, FLAGS))().then(exitWith);

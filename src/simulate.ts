@@ -11,14 +11,18 @@ import { availableParallelism } from "node:os";
 import { GuardedOutput } from "./cli/guarded-output.ts";
 import { environmentLanguage } from "./cli/language.ts";
 import { runScenarioCommand } from "./cli/scenario-command.ts";
+import { VERSION } from "./cli/version.ts";
+import { hasOption, isShortVersionOption } from "./input/command-line.ts";
+import { RESULT_FILE_BYTES_MAX, readTextFile } from "./input/text-file.ts";
 import { runSimulateCommand } from "./simulator/command.ts";
+import { plainSimulateArguments } from "./simulator/command-values.ts";
 import { runModelCommand, wantsModel } from "./simulator/model-command.ts";
 import { runReplayCommand, wantsReplay } from "./simulator/replay-command.ts";
 import { simulateScenario } from "./simulator/script.ts";
 import { runSumCommand, wantsSum } from "./simulator/sum-command.ts";
 import { stopSignal } from "./this-process.ts";
 
-const args = process.argv.slice(2);
+const args = plainSimulateArguments(process.argv.slice(2));
 const stdout = new GuardedOutput(process.stdout);
 const stderr = new GuardedOutput(process.stderr);
 const language = environmentLanguage(process.env);
@@ -30,19 +34,25 @@ async function readAtMost(path: string, bytesMax: number): Promise<Buffer> {
   return readFile(path);
 }
 
-if (args.includes("--mutants")) await import(new URL("../.ci/mutants.mjs", import.meta.url).href);
+if (args.includes("--version") || isShortVersionOption(args[0])) stdout.write(`${VERSION}\n`);
+else if (args.includes("--mutants")) await import(new URL("../.ci/mutants.mjs", import.meta.url).href);
 else if (wantsModel(args)) process.exitCode = runModelCommand({ args, stdout, stderr, language, nowMs });
 else if (wantsReplay(args))
   process.exitCode = await runReplayCommand({ args, stdout, stderr, language, readFile: readAtMost });
 else if (wantsSum(args))
-  process.exitCode = await runSumCommand({ args, stdout, stderr, readFile: (path) => readFile(path, "utf8") });
-else if (args.some((word) => word === "--scenario" || word.startsWith("--scenario=")))
+  process.exitCode = await runSumCommand({
+    args,
+    stdout,
+    stderr,
+    readFile: async (path) => readTextFile("--sum", path, RESULT_FILE_BYTES_MAX),
+  });
+else if (hasOption(args, "scenario"))
   process.exitCode = await runScenarioCommand({
     args,
     env: process.env,
     stdout,
     stderr,
-    readFile: (path) => readFile(path, "utf8"),
+    readFile: async (path) => readTextFile("--scenario", path),
     writeFile: (path, text) => writeFile(path, text),
     stage: "simulator",
     play: simulateScenario,

@@ -8,6 +8,8 @@
 import { parseArgs } from "node:util";
 import { DEFAULT_TIMING, type Timing, timingProblem } from "../core/types.ts";
 import { withoutCredentials } from "../errors.ts";
+import { isShortVersionOption, normalizeArguments } from "../input/command-line.ts";
+import { parseLanguageTag } from "../input/language-tag.ts";
 import { CHAOS_LEVELS, type ChaosLevel } from "../scenario/chaos/plan.ts";
 import type { LogLevel } from "../supervisor/node-protocol.ts";
 import type { NatsAccess } from "../supervisor/options.ts";
@@ -16,6 +18,7 @@ import {
   BROKERS,
   FLAGS,
   type Flag,
+  kindOf,
   LOG_LEVELS,
   SEED_MAX,
   SIZE_MAX,
@@ -24,7 +27,7 @@ import {
   type SwitchFlag,
   type ValueFlag,
 } from "./flags.ts";
-import { type Environment, environmentLanguage, isLanguage, type Language } from "./language.ts";
+import { type Environment, environmentLanguage, type Language } from "./language.ts";
 import { isNatsFlag, natsSecurityOf } from "./nats-flags.ts";
 import { parseNatsUrls } from "./nats-url.ts";
 import { suggest } from "./suggest.ts";
@@ -94,29 +97,38 @@ export const parseArguments = (args: readonly string[], env: Environment): Invoc
 
 /**
  * The same for any table of options; `settingsOf`, and `takeWord` of a word that is no option, throw a UsageError. `every`: all that was
- * given for an option, in order.
+ * given for an option, in order. `commands`: what the first word that is no option may be.
  */
 export function parseWords<S>(
-  args: readonly string[],
+  typed: readonly string[],
   env: Environment,
   flags: readonly Flag[],
   settingsOf: (given: GivenValues, env: Environment, every: (option: ValueFlag) => readonly string[]) => S,
   takeWord: (word: string) => void = refuseWord,
+  commands: readonly string[] = [],
 ): Invocation<S> {
+  const args = plainArguments(typed, flags, commands);
   const tokens = tokenize(args, flags);
   const language = languageOf(tokens, env);
   if (isGiven(tokens, "help") || asksShortly(tokens, args)) return { type: "help", language };
-  if (isGiven(tokens, "version")) return { type: "version" };
+  if (isGiven(tokens, "version") || asksVersionShortly(tokens, args)) return { type: "version" };
   const json = isGiven(tokens, "json");
   try {
     const given = givenValues(tokens, args, flags, takeWord);
-    optional(given, "lang", (text) => (isLanguage(text) ? text : null));
+    optional(given, "lang", parseLanguageTag);
     return { type: "run", language, json, settings: settingsOf(given, env, (option) => valuesOf(tokens, option)) };
   } catch (error) {
     if (error instanceof UsageError) return { type: "misused", language, json, problem: error.problem };
     throw error;
   }
 }
+
+/** Converts the full-width characters of option names, commands and values that are syntax. */
+export const plainArguments = (
+  args: readonly string[],
+  flags: readonly Flag[],
+  commands: readonly string[] = [],
+): string[] => normalizeArguments(args, { options: new Map(flags.map((flag) => [flag.name, kindOf(flag)])), commands });
 
 const parserOptions = (flags: readonly Flag[]) =>
   Object.fromEntries(
@@ -141,12 +153,18 @@ const isGiven = (tokens: readonly Token[], name: SwitchFlag): boolean =>
 const asksShortly = (tokens: readonly Token[], args: readonly string[]): boolean =>
   tokens.some(({ kind, index }) => kind === "option" && args[index] === "-h");
 
+/** Next to a command, `-v` may be meant as a value, as in `put flag -v`. Printing the version would hide that nothing was written. */
+const asksVersionShortly = (tokens: readonly Token[], args: readonly string[]): boolean =>
+  tokens.every(({ kind }) => kind === "option") && tokens.some(({ index }) => isShortVersionOption(args[index]));
+
 const valuesOf = (tokens: readonly Token[], option: ValueFlag): string[] =>
   tokens.flatMap((token) => (token.kind === "option" && token.name === option ? [token.value ?? ""] : []));
 
 /** Errors, one about `--lang` itself too, are told in the last language that could be understood. */
 const languageOf = (tokens: readonly Token[], env: Environment): Language =>
-  valuesOf(tokens, "lang").filter(isLanguage).at(-1) ?? environmentLanguage(env);
+  valuesOf(tokens, "lang")
+    .map(parseLanguageTag)
+    .findLast((language) => language !== null) ?? environmentLanguage(env);
 
 export type GivenValues = ReadonlyMap<string, string>;
 
@@ -258,6 +276,15 @@ function accessOf(given: GivenValues, env: Environment): NatsAccess | null {
   return null;
 }
 
+/** The servers of a program that always connects to some: `--nats`, or else NATS_URL, or else the default in `flags`. */
+export function serversOf(given: GivenValues, env: Environment, flags: readonly Flag[]): readonly string[] {
+  const variable = env.NATS_URL?.trim() ?? "";
+  if (given.has("nats") || variable === "") return required(given, "nats", parseNatsUrls, flags);
+  const servers = parseNatsUrls(variable);
+  if (servers !== null) return servers;
+  throw new UsageError({ type: "badValue", option: "nats", variable: "NATS_URL", value: withoutCredentials(variable) });
+}
+
 export const wholeNumber =
   (least: number, most: number) =>
   (text: string): number | null => {
@@ -268,7 +295,7 @@ export const wholeNumber =
 export const oneOf =
   <T extends string>(allowed: readonly T[]) =>
   (text: string): T | null =>
-    allowed.find((value) => value === text) ?? null;
+    allowed.find((value) => value === text.toLowerCase()) ?? null;
 
 export const isNameWord = (text: string): string | null => (/^[A-Za-z0-9_-]{1,64}$/.test(text) ? text : null);
 

@@ -3,13 +3,12 @@
  * and options, from words to settings. Law: as in `arguments`; behind `--` every word is an argument.
  */
 import type { NatsSecurity } from "../supervisor/options.ts";
-import { type GivenValues, type Invocation, isNameWord, parseWords, required } from "./arguments.ts";
+import { type GivenValues, type Invocation, isNameWord, parseWords, required, serversOf } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
 import { type Flag, sharedFlags, valueFlag } from "./flags.ts";
 import type { Environment } from "./language.ts";
 import type { PlainKey } from "./messages.ts";
 import { NATS_FLAGS, natsSecurityOf } from "./nats-flags.ts";
-import { parseNatsUrls } from "./nats-url.ts";
 import { suggest } from "./suggest.ts";
 import { type CommandForm, UsageError } from "./usage.ts";
 
@@ -64,7 +63,8 @@ export function parseClientWords<Request>(
         throw new UsageError({ type: "notOfCommand", option, command });
     return { ...targetOf(table, given, env), ...requestOf({ command, words, given }) };
   };
-  return parseWords(args, env, table.flags, settingsOf, (word) => typed.push(word));
+  const commands = table.commands.map(({ name }) => name);
+  return parseWords(args, env, table.flags, settingsOf, (word) => typed.push(word), commands);
 }
 
 function commandOf({ commands }: ClientTable, word: string | undefined): string {
@@ -75,7 +75,7 @@ function commandOf({ commands }: ClientTable, word: string | undefined): string 
 }
 
 function targetOf({ flags }: ClientTable, given: GivenValues, env: Environment): ClusterTarget {
-  const nats = required(given, "nats", parseNatsUrls, flags);
+  const nats = serversOf(given, env, flags);
   return {
     nats,
     security: natsSecurityOf(given, nats, env),

@@ -3,6 +3,7 @@
  * know an option that the others do not. Programs that have an option in common take it from here.
  */
 import { DEFAULT_TIMING } from "../core/types.ts";
+import type { OptionKind } from "../input/command-line.ts";
 import { CHAOS_LEVELS } from "../scenario/chaos/plan.ts";
 import { LOG_LEVELS } from "../supervisor/node-protocol.ts";
 import { BROKERS, SIZE_MAX } from "../supervisor/options.ts";
@@ -77,7 +78,7 @@ export const FLAGS: readonly Flag[] = [
     value: "MIN-MAX",
     default: `${electionTimeoutMinMs}-${electionTimeoutMaxMs}`,
   },
-  { name: "heartbeat", value: "MS", default: String(heartbeatMs) },
+  { name: "heartbeat", value: "TIME", default: String(heartbeatMs) },
   { name: "snapshot-every", value: "N", default: "100000" },
   { name: "record", value: null, default: null },
   { name: "chaos", value: CHAOS_LEVELS.join("|"), default: null },
@@ -94,6 +95,30 @@ export const FLAGS: readonly Flag[] = [
   { name: "help", value: null, default: null },
   { name: "version", value: null, default: null },
 ];
+
+/** Options that take a number, a duration or a keyword. The values of all others are the user's own text. */
+const SYNTAX_VALUED: readonly FlagName[] = [
+  "size",
+  "broker",
+  "election-timeout",
+  "heartbeat",
+  "snapshot-every",
+  "duration",
+  "log-level",
+  "chaos",
+  "seed",
+  "dashboard",
+  "protocol",
+  "timeout",
+  "consistency",
+  "expect",
+  "lang",
+];
+
+export function kindOf({ name, value }: Flag): OptionKind {
+  if (value === null) return "switch";
+  return SYNTAX_VALUED.includes(name) ? "syntax" : "text";
+}
 
 /** For a program whose other options, or their defaults, are its own. */
 export const valueFlag = (name: ValueFlag, value: string, byDefault: string | null = null): Flag => ({

@@ -3,8 +3,10 @@ import { FLAGS, type Flag, type FlagName, PROGRAM } from "./flags.ts";
 import type { PlainKey, Say } from "./messages.ts";
 import { padEndTo, textWidth } from "./text-width.ts";
 
+const SHORT_FORMS: Readonly<Partial<Record<FlagName, string>>> = { help: "-h, ", version: "-v, " };
+
 const signature = ({ name, value }: Flag): string =>
-  `${name === "help" ? "-h, " : ""}--${name}${value === null ? "" : ` ${value}`}`;
+  `${SHORT_FORMS[name] ?? ""}--${name}${value === null ? "" : ` ${value}`}`;
 
 /** `own`: of options that mean something else to this program. */
 export const optionLines = (

@@ -1,14 +1,14 @@
 /** Which language a person reads. Law: what was asked for on the command line wins; otherwise POSIX's order of variables. */
+import { parseLanguageTag } from "../input/language-tag.ts";
 import type { NatsEnvironment } from "./nats-flags.ts";
 
 export type Language = "en" | "zh";
 
 export const LANGUAGES: readonly Language[] = ["en", "zh"];
 
-export const isLanguage = (text: string): text is Language => LANGUAGES.some((language) => language === text);
-
 /** The variables that are asked for; `process.env` is one. */
 export interface Environment extends NatsEnvironment {
+  readonly NATS_URL?: string | undefined;
   readonly LC_ALL?: string | undefined;
   readonly LC_MESSAGES?: string | undefined;
   readonly LANG?: string | undefined;
@@ -19,5 +19,5 @@ export interface Environment extends NatsEnvironment {
 /** LC_ALL, then LC_MESSAGES, then LANG: the first that is set and not empty decides (POSIX 8.2). */
 export function environmentLanguage(env: Environment): Language {
   const locale = [env.LC_ALL, env.LC_MESSAGES, env.LANG].find((value) => value !== undefined && value !== "");
-  return locale !== undefined && /^zh(?:$|[^a-z])/i.test(locale) ? "zh" : "en";
+  return parseLanguageTag(locale ?? "") ?? "en";
 }

@@ -12,6 +12,7 @@ import {
   optional,
   parseWords,
   required,
+  serversOf,
   timingOf,
   wholeNumber,
 } from "./arguments.ts";
@@ -28,7 +29,6 @@ import {
 } from "./flags.ts";
 import type { Environment } from "./language.ts";
 import { NATS_FLAGS, natsSecurityOf } from "./nats-flags.ts";
-import { parseNatsUrls } from "./nats-url.ts";
 import { UsageError } from "./usage.ts";
 
 export const NODE_PROGRAM = "graft-node";
@@ -83,7 +83,7 @@ export const parseNodeArguments = (args: readonly string[], env: Environment): N
 function settingsOf(given: GivenValues, env: Environment): NodeSettings {
   const of = <T>(option: ValueFlag, parse: (text: string) => T | null): T => required(given, option, parse, NODE_FLAGS);
   if (!given.has("data")) throw new UsageError({ type: "missingValue", option: "data" });
-  const servers = of("nats", parseNatsUrls);
+  const servers = serversOf(given, env, NODE_FLAGS);
   const protocol = of("protocol", oneOf(["raft", "graft"] as const));
   return {
     raft: protocol === "raft" ? raftSettingsOf(given) : noneOfRaft(given),

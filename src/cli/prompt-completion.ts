@@ -2,6 +2,7 @@
  * What Tab offers. Law: nothing but what the grammar takes at that place (`expectedAfter`), so that each offer leads to a line
  * that is understood.
  */
+import { toHalfWidth } from "../input/full-width.ts";
 import type { Expected } from "../scenario/language/cursor.ts";
 import { MESSAGE_KINDS } from "../scenario/language/kinds.ts";
 import { expectedAfter } from "./prompt-grammar.ts";
@@ -24,8 +25,8 @@ export interface Known {
 const NOT_OFFERED = ["!", ","];
 
 export function completionOf(line: string, known: Known): Completion {
-  const partial = /[^\s|<>,]*$/.exec(line)?.[0] ?? "";
-  const before = line.slice(0, line.length - partial.length);
+  const start = toHalfWidth(line).search(/[^\s|<>,]*$/);
+  const [before, partial] = [line.slice(0, start), line.slice(start)];
   const words = before.trim() === "" ? PROMPT_WORDS : wordsAfter(before, known);
   return {
     partial,

@@ -7,6 +7,7 @@
  *
  * Keys and values are free text, which the language's words are not: a value is the rest of its line, or stands in quotes.
  */
+import { toHalfWidth } from "../input/full-width.ts";
 import { CHAOS_LEVELS } from "../scenario/chaos/plan.ts";
 import {
   Cursor,
@@ -40,7 +41,7 @@ class ClusterNames extends Names {
 type Rule = (cursor: Cursor, names: Names) => PromptCommand;
 
 export function understand(line: string, nodeIds: readonly string[]): Understood {
-  const [, gap = "", typed = ""] = /^(\s*)(\S*)/.exec(line) ?? [];
+  const [, gap = "", typed = ""] = /^(\s*)(\S*)/.exec(toHalfWidth(line)) ?? [];
   const column = gap.length + 1;
   const word = ALIASES[typed] ?? typed;
   if (word === "" || word.startsWith("#")) return { type: "nothing" };

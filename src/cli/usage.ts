@@ -24,6 +24,8 @@ export type UsageProblem =
   | {
       readonly type: "badValue";
       readonly option: ValueFlag;
+      /** The environment variable that gave the value in place of the option. */
+      readonly variable?: string;
       readonly value: string;
     }
   | { readonly type: "timeoutsReversed"; readonly value: string }
@@ -110,7 +112,7 @@ function problemSentence(say: Say, problem: UsageProblem, forms: readonly Comman
       });
     case "badValue":
       return say("usage.badValue", {
-        option: `--${problem.option}`,
+        option: problem.variable ?? `--${problem.option}`,
         value: typed(problem.value),
         allowed: allowedText(say, problem.option),
       });

@@ -17,10 +17,10 @@ const EN =
   "  --seed S      the first one's seed (1)\n" +
   "  --nodes N     voters at the beginning, 3 to 7 (each seed decides)\n" +
   `  --faults NAME what goes wrong above all: ${profiles(", ")} (each seed decides)\n` +
-  "  --minutes M   begins no more worlds after so long; without --seeds, as many as fit\n" +
+  "  --minutes M   begins no more worlds after M minutes, or a time such as 1m30s; without --seeds, as many as fit\n" +
   "  --threads T   threads to share them (one a core)\n" +
   "  --trace FILE  runs the first seed alone and writes down all that happens\n" +
-  "  --skip 1-3,7  leaves out these faults of the seed; --fault-ms N: nothing goes wrong after that (with --trace)\n" +
+  "  --skip 1-3,7  leaves out these faults of the seed; --fault-ms N: nothing goes wrong after N ms, or a time such as 2s (with --trace)\n" +
   "  --no-shrink   a seed that fails is not made smaller\n" +
   "  --json        a summary of one line\n" +
   "  --sum         adds up such summaries, of files that end with one: a campaign of very many seeds can be run in parts\n" +
@@ -44,10 +44,10 @@ const ZH =
   "  --seed 种子      第一个世界的种子（1）\n" +
   "  --nodes 数目     起初有几个投票成员，3 到 7（默认由种子决定）\n" +
   `  --faults 类别    以哪类故障为主：${profiles("、")}（默认由种子决定）\n` +
-  "  --minutes 分钟   到时间就不再开始新的世界；不写 --seeds 时，能跑多少就跑多少\n" +
+  "  --minutes 分钟   到时间就不再开始新的世界（也可写成 1m30s 这样的时长）；不写 --seeds 时，能跑多少就跑多少\n" +
   "  --threads 线程数 由几个线程分担（默认每核一个）\n" +
   "  --trace 文件     只跑第一个种子，把发生的一切写入文件\n" +
-  "  --skip 1-3,7     去掉该种子的这几个故障；--fault-ms 毫秒：此后不再出故障（两者都与 --trace 同用）\n" +
+  "  --skip 1-3,7     去掉该种子的这几个故障；--fault-ms 毫秒：此后不再出故障（也可写成 2s 这样的时长；两者都与 --trace 同用）\n" +
   "  --no-shrink      种子失败后不再缩减\n" +
   "  --json           只输出一行摘要\n" +
   "  --sum            把若干文件末行的摘要加在一起：种子太多时可以分几次跑\n" +

@@ -9,7 +9,7 @@ import { parseArgs } from "node:util";
 import { reasonOf } from "../errors.ts";
 import { runCampaign, type SeedsTask } from "./campaign.ts";
 import { usage } from "./command-usage.ts";
-import { languageOf, wholeNumber } from "./command-values.ts";
+import { durationMs, languageOf, wholeNumber } from "./command-values.ts";
 import type { Language } from "./core-words.ts";
 import { PROFILES } from "./faults/profiles.ts";
 import { simulate, type Verdict } from "./run.ts";
@@ -39,7 +39,7 @@ interface Wanted {
   /** Of the faults; null: each seed decides. */
   readonly profile: string | null;
   /** null: as long as it takes. */
-  readonly minutes: number | null;
+  readonly limitMs: number | null;
   readonly threads: number;
   /** Where the trace of the first seed goes. */
   readonly trace: string | null;
@@ -89,7 +89,7 @@ function parse({ args, cores, language }: CommandWorld): Wanted | Language {
       "no-shrink": { type: "boolean", default: false },
       json: { type: "boolean", default: false },
       lang: { type: "string", default: language },
-      help: { type: "boolean", default: false },
+      help: { type: "boolean", short: "h", default: false },
     },
   });
   const asked = languageOf(values.lang);
@@ -102,11 +102,11 @@ function parse({ args, cores, language }: CommandWorld): Wanted | Language {
     seed: wholeNumber("seed", values.seed, 0, Number.MAX_SAFE_INTEGER - SEEDS_MAX),
     nodes: values.nodes === undefined ? null : wholeNumber("nodes", values.nodes, 3, 7),
     profile: values.faults === undefined ? null : profileOf(values.faults),
-    minutes: values.minutes === undefined ? null : wholeNumber("minutes", values.minutes, 1, 100_000),
+    limitMs: values.minutes === undefined ? null : durationMs("minutes", values.minutes, "m", 1, 100_000),
     threads: wholeNumber("threads", values.threads, 1, 256),
     trace: values.trace ?? null,
     skip: values.skip === undefined ? [] : parseRanges(values.skip),
-    faultMs: faultMs === undefined ? null : wholeNumber("fault-ms", faultMs, 0, 86_400_000),
+    faultMs: faultMs === undefined ? null : durationMs("fault-ms", faultMs, "ms", 0, 86_400_000),
     shrink: !values["no-shrink"],
     json: values.json,
   };
@@ -118,11 +118,11 @@ function profileOf(name: string): string {
 }
 
 async function runAll(world: CommandWorld, wanted: Wanted): Promise<number> {
-  const { seeds, seed, nodes, profile, minutes, threads, json } = wanted;
+  const { seeds, seed, nodes, profile, limitMs, threads, json } = wanted;
   const { stdout, stderr, nowMs, cpuMs, isStopped = () => false } = world;
   const startedMs = nowMs();
   const usedBeforeMs = cpuMs();
-  const untilMs = minutes === null ? Number.POSITIVE_INFINITY : startedMs + minutes * 60_000;
+  const untilMs = limitMs === null ? Number.POSITIVE_INFINITY : startedMs + limitMs;
   const campaign = await runCampaign({
     from: seed,
     count: seeds,
@@ -133,7 +133,7 @@ async function runAll(world: CommandWorld, wanted: Wanted): Promise<number> {
     onProgress: (done, simulatedMs) => {
       if (stderr.isTTY !== true) return;
       const spentMs = nowMs() - startedMs;
-      const part = Math.min(1, Math.max(done / seeds, minutes === null ? 0 : spentMs / (minutes * 60_000)));
+      const part = Math.min(1, Math.max(done / seeds, limitMs === null ? 0 : spentMs / limitMs));
       const rates = `${perSecond(done, spentMs)} a second, ${hours(simulatedMs)} h simulated`;
       stderr.write(`\r${bar(part)} ${done} seeds, ${rates}`);
     },

@@ -126,7 +126,7 @@ function parse({ args, language }: ModelWorld): Wanted | Language {
       states: { type: "string", default: String(STATES_DEFAULT) },
       json: { type: "boolean", default: false },
       lang: { type: "string", default: language },
-      help: { type: "boolean", default: false },
+      help: { type: "boolean", short: "h", default: false },
     },
   });
   const asked = languageOf(values.lang);

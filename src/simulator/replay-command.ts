@@ -109,7 +109,7 @@ function parse({ args, language }: ReplayWorld): Wanted | Language {
       trace: { type: "boolean", default: false },
       json: { type: "boolean", default: false },
       lang: { type: "string", default: language },
-      help: { type: "boolean", default: false },
+      help: { type: "boolean", short: "h", default: false },
     },
   });
   const asked = languageOf(values.lang);

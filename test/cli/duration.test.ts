@@ -36,7 +36,7 @@ test("every accepted duration fits a timer", () => {
 test("text that is no duration is refused", () => {
   fc.assert(
     fc.property(fc.string(), (text) => {
-      fc.pre(!/^\d+(\.\d+)?(ms|s|m|h)$/.test(text));
+      fc.pre(!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text));
       expect(parseDuration(text)).toBeNull();
     }),
   );

@@ -301,7 +301,7 @@ describe("words", () => {
 
   test("times, percentages and signs are told apart", () => {
     expect(tokensOf('20ms..80ms 1.5s +1% 5m n1<>n2 "a b" 12 # x').map(({ type, text }) => `${type} ${text}`)).toEqual([
-      ...["time 20ms", "symbol ..", "time 80ms", "time 1.5s", "percent +1%", "time 5m"],
+      ...["range 20ms..80ms", "time 1.5s", "percent +1%", "time 5m"],
       ...["word n1", "symbol <>", "word n2", "text a b", "number 12", "end "],
     ]);
   });

@@ -131,9 +131,9 @@ export class Cursor {
   }
 
   /** Not what was expected; `kind`: nor anything but this. `token`: there, rather than at what is next. */
-  fail(kind: ExpectedKind | null = null, { column, text }: Token = this.next): never {
+  fail(kind: ExpectedKind | null = null, { column, written }: Token = this.next): never {
     const expected = kind === null ? distinct(this.#expected) : [{ type: "kind", kind } as const];
-    throw new ParseError({ line: this.line, column, text: this.text, expected, found: text });
+    throw new ParseError({ line: this.line, column, text: this.text, expected, found: written });
   }
 
   #step(): void {

@@ -45,7 +45,7 @@ export function parseScenario(text: string): Scenario {
   const statements: Statement[] = [];
   let cluster: ClusterOptions | null = null;
   let firstUnfit: Unfit | null = null;
-  const lines = text.replace(/^\uFEFF/, "").split(/\r?\n/);
+  const lines = text.replace(/^\uFEFF/, "").split(/\r\n?|\n/);
   for (const [at, line] of lines.entries()) {
     const cursor = new Cursor(line, at + 1);
     if (cursor.isEmpty) continue;

@@ -1,43 +1,65 @@
 /**
- * One line of a scenario as tokens. Law: every character is either understood or named in an error; a comment begins with #
- * and ends with the line.
+ * Splits one line of a scenario into tokens. Every character is either understood or named in an error. A comment begins with #
+ * and ends with the line. Full-width characters count as their ASCII counterparts, except inside quotes.
  */
-export type TokenType = "word" | "number" | "time" | "percent" | "text" | "symbol" | "unknown" | "end";
+import { DURATION_PATTERN, DURATION_RANGE_PATTERN, parseDurationMs } from "../../input/duration.ts";
+import { toHalfWidth } from "../../input/full-width.ts";
+
+export type TokenType = "word" | "number" | "time" | "range" | "percent" | "text" | "symbol" | "unknown" | "end";
 
 export interface Token {
   readonly type: TokenType;
-  /** As written, without quotes. */
+  /** What the grammar compares: in ASCII, unless it was in quotes. */
   readonly text: string;
+  /** As written, without quotes. Keys, values and error messages use this form. */
+  readonly written: string;
   /** From 1. */
   readonly column: number;
-  /** Of a number as it is, of a time in ms, of a percentage in parts of 1; otherwise NaN. */
+  /** A number as it is, a time in ms, a percentage as a fraction of 1; otherwise NaN. */
   readonly value: number;
 }
 
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
+/** The first pattern that matches decides the type. */
+const PATTERNS: readonly (readonly [type: TokenType | "gap", source: string])[] = [
+  ["gap", String.raw`\s+|#.*`],
+  ["text", '"[^"]*"|“[^”]*”|＂[^＂]*＂'],
+  ["range", String.raw`${DURATION_RANGE_PATTERN}(?!\w)`],
+  ["time", String.raw`[+-]?${DURATION_PATTERN}(?!\w)`],
+  ["percent", String.raw`[+-]?\d+(?:\.\d+)?%(?!\w)`],
+  ["number", String.raw`\d+(?!\w)`],
+  ["word", String.raw`[A-Za-z_](?:\w|-(?!>))*`],
+  ["symbol", String.raw`<>|->|!=|>=|<=|\.\.|[<>|=,!]`],
+  ["unknown", String.raw`\S+`],
+];
 
-const PATTERN =
-  /(?<gap>\s+|#.*)|"(?<text>[^"]*)"|(?<amount>[+-]?\d+(?:\.\d+)?)(?<unit>ms|s|m|h|%)(?!\w)|(?<number>\d+)(?!\w)|(?<word>[A-Za-z_](?:\w|-(?!>))*)|(?<symbol><>|->|!=|>=|<=|\.\.|[<>|=,!])|(?<unknown>\S+)/gy;
+const PATTERN = new RegExp(PATTERNS.map(([, source]) => `(${source})`).join("|"), "gy");
 
 export function tokensOf(line: string): Token[] {
+  const plain = toHalfWidth(line);
   const tokens: Token[] = [];
-  for (const match of line.matchAll(PATTERN)) {
-    const { gap, text, amount, unit, number, word, symbol, unknown } = match.groups ?? {};
-    if (gap !== undefined) continue;
-    const column = match.index + 1;
-    const plain = (type: TokenType, written: string): Token => ({ type, text: written, column, value: Number.NaN });
-    if (amount !== undefined && unit !== undefined) tokens.push(measured(match[0], amount, unit, column));
-    else if (number !== undefined) tokens.push({ type: "number", text: number, column, value: Number(number) });
-    else if (text !== undefined) tokens.push(plain("text", text));
-    else if (word !== undefined) tokens.push(plain("word", word));
-    else if (symbol !== undefined) tokens.push(plain("symbol", symbol));
-    else tokens.push(plain("unknown", unknown ?? match[0]));
+  for (const match of plain.matchAll(PATTERN)) {
+    const [type = "unknown"] = PATTERNS.find((_, at) => match[at + 1] !== undefined) ?? [];
+    const written = line.slice(match.index, match.index + match[0].length);
+    if (type !== "gap") tokens.push(tokenOf(type, match[0], written, match.index + 1));
   }
-  const end = line.replace(/\s*(#.*)?$/, "").length + 1;
-  return [...tokens, { type: "end", text: "", column: end, value: Number.NaN }];
+  const end = plain.replace(/\s*(#.*)?$/, "").length + 1;
+  return [...tokens, tokenOf("end", "", "", end)];
 }
 
-function measured(text: string, amount: string, unit: string, column: number): Token {
-  if (unit === "%") return { type: "percent", text, column, value: Number(amount) / 100 };
-  return { type: "time", text, column, value: Number(amount) * (UNIT_MS[unit] ?? 1) };
+function tokenOf(type: TokenType, text: string, written: string, column: number): Token {
+  const token = { type, text, written, column, value: Number.NaN };
+  switch (type) {
+    case "text":
+      return { ...token, text: written.slice(1, -1), written: written.slice(1, -1) };
+    case "number":
+      return { ...token, value: Number(text) };
+    case "percent":
+      return { ...token, value: Number.parseFloat(text) / 100 };
+    case "time": {
+      const ms = parseDurationMs(text.replace(/^[+-]/, ""));
+      return ms === null ? { ...token, type: "unknown" } : { ...token, value: text.startsWith("-") ? -ms : ms };
+    }
+    default:
+      return token;
+  }
 }

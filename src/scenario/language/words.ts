@@ -2,6 +2,7 @@
  * The small parts that statements and conditions are made of. Law: a node is named by its id, by what it does (`leader`,
  * `follower`), or by a name that a line before has given; any other word is not a node.
  */
+import { parseDurationRange } from "../../input/duration.ts";
 import type { Cursor } from "./cursor.ts";
 import { MESSAGE_KINDS } from "./kinds.ts";
 import type { Filter, Link, NodeName } from "./syntax.ts";
@@ -82,8 +83,13 @@ function askForTime(cursor: Cursor): null {
   return null;
 }
 
-/** `20ms..80ms`; one time alone stands for both. */
+/** `20ms-80ms` or `20ms..80ms`; one time alone stands for both. */
 export function needTimes(cursor: Cursor): [min: number, max: number] {
+  const token = cursor.takeType("time", "range");
+  if (token !== null) {
+    const { minMs, maxMs } = parseDurationRange(token.text) ?? cursor.fail("time", token);
+    return [minMs, maxMs];
+  }
   const min = needTime(cursor);
   return [min, cursor.take("..") ? needTime(cursor) : min];
 }
@@ -95,9 +101,11 @@ export function needChance(cursor: Cursor): number {
 
 export const needNumber = (cursor: Cursor): number => cursor.needType("number", "number").value;
 
-/** A key or a value: a word, a number, or anything in quotes. */
-export const needText = (cursor: Cursor, kind: "key" | "value" | "name" | "code"): string =>
-  cursor.needType(kind, "word", "number", "text").text;
+/** A word, a number, or anything in quotes. Keys and values stay exactly as they were written. */
+export function needText(cursor: Cursor, kind: "key" | "value" | "name" | "code"): string {
+  const { text, written } = cursor.needType(kind, "word", "number", "text");
+  return kind === "key" || kind === "value" ? written : text;
+}
 
 /** Of a write: who reads it is to know which write that was. */
 export function needNewValue(cursor: Cursor, names: Names, key: string): string {

@@ -1,0 +1,143 @@
+/** Durations, letter case, full-width characters and NATS_URL, as people type them. These tests only parse; nothing connects. */
+import { describe, expect, test } from "vitest";
+import { parseArguments } from "../../src/cli/arguments.ts";
+import { parseKvArguments } from "../../src/cli/kv-arguments.ts";
+import { parseMembersArguments } from "../../src/cli/members-arguments.ts";
+import { sayIn } from "../../src/cli/messages.ts";
+import { parseNatsUrls } from "../../src/cli/nats-url.ts";
+import { parseNodeArguments } from "../../src/cli/node-arguments.ts";
+import { understand } from "../../src/cli/prompt-grammar.ts";
+import { usageMessage } from "../../src/cli/usage.ts";
+import { parseScenario } from "../../src/scenario/language/parse.ts";
+import { durationMs, languageOf, plainSimulateArguments } from "../../src/simulator/command-values.ts";
+import { durationOf } from "../../src/supervisor/faults/fault-words.ts";
+
+const IDS = ["n1", "n2", "n3"];
+const cluster = (line: string) => parseArguments(line.split(" "), {});
+const kv = (...args: string[]) => parseKvArguments(args, {});
+const statementOf = (line: string) => parseScenario(`cluster of 3\n${line}`).statements[0]?.action;
+
+describe("a duration", () => {
+  test.each([
+    ["50ms", 50],
+    ["1.5s", 1500],
+    ["1m30s", 90_000],
+    ["1m1s5ms", 61_005],
+    ["１．５ｓ", 1500],
+  ])("%s means the same everywhere", (text, ms) => {
+    expect(cluster(`--duration ${text} --heartbeat ${text} --election-timeout 30m-1h`)).toMatchObject({
+      settings: { durationMs: ms, timing: { heartbeatMs: ms } },
+    });
+    expect(kv("get", "k", "--timeout", text)).toMatchObject({ settings: { timeoutMs: ms } });
+    expect(understand(`pause n1 ${text}`, IDS)).toMatchObject({ command: { fault: { forMs: ms } } });
+    expect(statementOf(`wait ${text}`)).toEqual({ type: "pass", forMs: ms });
+    expect(durationOf("forMs", text)).toBe(ms);
+    expect(durationMs("minutes", text, "m", 1, 100)).toBe(ms);
+  });
+
+  test.each(["150ms-300ms", "150ms..300ms", "150-300ms", "0.15s-0.3s", "１５０ms～３００ms"])(
+    "%s is a range everywhere",
+    (text) => {
+      expect(cluster(`--heartbeat 50 --election-timeout ${text}`)).toMatchObject({
+        settings: { timing: { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 50 } },
+      });
+      const weather = { minMs: 150, maxMs: 300 };
+      expect(statementOf(`link n1>n2 delay ${text}`)).toMatchObject({ weather });
+      expect(understand(`link n1>n2 delay ${text} 5s`, IDS)).toMatchObject({
+        command: { fault: { weather }, forMs: 5000 },
+      });
+    },
+  );
+
+  test("without a unit keeps the meaning of its place, and is not guessed elsewhere", () => {
+    expect([durationMs("minutes", "2", "m", 1, 100), durationMs("fault-ms", "2", "ms", 0, 100)]).toEqual([120_000, 2]);
+    for (const line of ["--duration 10", "--election-timeout 1-2s"]) expect(cluster(line).type).toBe("misused");
+    for (const line of ["pause n1 10", "pause n1 30s1m", "link n1>n2 delay 1-2s"])
+      expect(understand(line, IDS).type).toBe("problem");
+    expect(statementOf("clock n1 jump -1m30s")).toMatchObject({ ms: -90_000 });
+  });
+});
+
+describe("a command line", () => {
+  test.each([
+    ["-v", "--version"],
+    ["--log-level INFO", "--log-level info"],
+    ["--lang zh-CN", "--lang zh"],
+    ["--lang zh_CN.UTF-8", "--lang zh"],
+    ["--size＝５", "--size 5"],
+    ["－－size　５　　--json", "--size 5 --json"],
+    ["--size 5　--data　数据，１", "--size 5 --data 数据，１"],
+    ["--nats a：1，b:２", "--nats a:1,b:2"],
+  ])("%s is %s", (typed, plain) => {
+    expect(cluster(plain).type).not.toBe("misused");
+    expect(cluster(typed)).toEqual(cluster(plain));
+  });
+
+  test("keeps keys, values, file names and passwords as they are", () => {
+    const text = "ａ，１＝％　--json";
+    for (const value of [text, "－－help", "get　x"])
+      expect(kv("put", text, value)).toMatchObject({
+        json: false,
+        settings: { request: { key: text, value: { text: value } } },
+      });
+    expect(kv("put　k", `--file＝${text}`, "--user", text, "--password", text)).toMatchObject({
+      settings: { request: { key: "k", value: { file: text } }, security: { user: text, pass: text } },
+    });
+    expect(parseNatsUrls("nats://u:ａ，１@a:1，nats://u:p@b:2")).toEqual(["nats://u:ａ，１@a:1", "nats://u:p@b:2"]);
+    expect(kv("put", "flag", "-v").type).toBe("misused");
+  });
+
+  test("of the simulator is read the same way", () => {
+    expect(plainSimulateArguments(["--skip　１－３，７", "--trace＝１，２"])).toEqual([
+      "--skip",
+      "1-3,7",
+      "--trace=１，２",
+    ]);
+    expect(languageOf("zh-CN")).toBe("zh");
+  });
+});
+
+describe("the prompt and scenarios", () => {
+  test.each([
+    ["partition　n1，n2｜n3", "partition n1,n2|n3"],
+    ["link n１＞n2 drop ３０％", "link n1>n2 drop 30%"],
+    ["cut n1《》n2", "cut n1<>n2"],
+  ])("read %s as %s", (typed, plain) => {
+    expect(understand(typed, IDS)).toEqual(understand(plain, IDS));
+    expect(statementOf(typed)).toEqual(statementOf(plain));
+  });
+
+  test("keep keys and values as they are", () => {
+    expect(understand("put　键，１　值＝５０％　！", IDS)).toMatchObject({
+      command: { key: "键，１", value: "值＝５０％　！" },
+    });
+    expect(statementOf('write　ａ１＝"５，＂　＃"')).toMatchObject({ operation: { key: "ａ１", value: "５，＂　＃" } });
+  });
+});
+
+describe("NATS_URL", () => {
+  const env = { NATS_URL: "nats://a:1,nats://b:2" };
+  const servers = ["nats://a:1", "nats://b:2"];
+
+  test("is read by node, kv and members, and not by cluster", () => {
+    expect(parseNodeArguments(["--data", "d"], env)).toMatchObject({ settings: { nats: { servers } } });
+    expect(parseKvArguments(["list"], env)).toMatchObject({ settings: { nats: servers } });
+    expect(parseMembersArguments(["list"], env)).toMatchObject({ settings: { nats: servers } });
+    expect(parseArguments([], env)).toMatchObject({ settings: { nats: null, broker: "embedded" } });
+  });
+
+  test("gives way to --nats, and counts as unset when it is empty", () => {
+    expect(parseKvArguments(["list", "--nats", "c:3"], { NATS_URL: "?" })).toMatchObject({
+      settings: { nats: ["c:3"] },
+    });
+    expect(parseKvArguments(["list"], { NATS_URL: "" })).toMatchObject({
+      settings: { nats: ["nats://127.0.0.1:4222"] },
+    });
+  });
+
+  test("is named, without its password, when it is wrong", () => {
+    const invocation = parseKvArguments(["list"], { NATS_URL: "http://u:secret@a" });
+    const message = invocation.type === "misused" ? usageMessage(sayIn("en"), invocation.problem) : "";
+    expect(message).toContain('NATS_URL cannot be "http://a"');
+  });
+});
