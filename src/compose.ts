@@ -166,6 +166,7 @@ export class OpenNode {
       transport: this.#formationTransport(),
       clock,
       makeId,
+      log: this.#options.log,
       participant: () => this.#driver,
       onRemoved: () => this.#removed(),
     };
@@ -347,7 +348,7 @@ export class OpenNode {
 }
 
 function nodeRemoved({ nodeId: node, clusterName: cluster, folder }: NodeOptions): GraftError {
-  const message = `${node} was removed from the cluster ${cluster}: to join it again, give it an empty folder`;
+  const message = `${node} was removed from the cluster ${cluster}: to add it again, start it with \`join: true\` on an empty folder`;
   return new GraftError("NODE_REMOVED", message, { node, cluster, folder });
 }
 

@@ -31,6 +31,7 @@ import {
 } from "./segment-file.ts";
 import { openSnapshots, SNAPSHOT_NAME, type SnapshotFiles, UNFINISHED_SNAPSHOT_NAME } from "./snapshots.ts";
 import { SpareSegments } from "./spare-segments.ts";
+import { isUnusedFolder, removeUnusedLog } from "./unused-folder.ts";
 import { type LogSegment, Wal } from "./wal.ts";
 
 /** Room for some 2,000 votes. Two are written when a folder is made, so a larger one costs start-up time. */
@@ -99,8 +100,12 @@ async function openLocked(options: Options, lock: FileLock, opened: File[]): Pro
   const recovery = recover(segments);
   if (recovery.type === "damaged") throw logDamaged(join(folder, recovery.file), recovery.offset);
   if (recovery.type === "otherVersion") throw otherVersion(folder, recovery.file, recovery.what);
-  if (recovery.type === "found" && !isOwn(options, recovery.log.state.identity))
-    throw folderOfAnother(folder, options, recovery.log.state.identity);
+  if (recovery.type === "found" && !isOwn(options, recovery.log.state.identity)) {
+    if (!isUnusedFolder(recovery.log, names)) throw folderOfAnother(folder, options, recovery.log.state.identity);
+    for (const file of opened.splice(0)) await file.close();
+    await removeUnusedLog(fileSystem, folder, recovery.log);
+    return openLocked(options, lock, opened);
+  }
   const snapshots = await openSnapshots(fileSystem, folder, names, opened);
   const joined = joinLogAndSnapshot(folder, recovery.type === "found" ? recovery.log : null, snapshots);
   if (joined !== null && options.beforeRepair !== undefined) await options.beforeRepair(joined.log.state);

@@ -39,7 +39,8 @@ export async function onDisk<T>(work: Promise<T>): Promise<T> {
 }
 
 export function logDamaged(file: string, offset: number): GraftError {
-  const way = "what it held is on the other nodes: put the folder aside, and take the node in again as a new member";
+  const way =
+    "what it held is on the other nodes: move the folder away, and start the node with `join: true` (in a cluster of `startCluster`, use `replace`)";
   return new GraftError("LOG_DAMAGED", `${file} is damaged at byte ${offset}; ${way}`, { file, offset });
 }
 
@@ -69,5 +70,9 @@ export function folderOfAnother(folder: string, expected: Omit<Identity, "incarn
     foundNodeId: found.nodeId,
   };
   const owner = `${found.nodeId} of cluster ${found.clusterName}`;
-  return new GraftError("DATA_FOLDER_OF_ANOTHER", `${folder} belongs to ${owner}`, values);
+  return new GraftError(
+    "DATA_FOLDER_OF_ANOTHER",
+    `${folder} belongs to ${owner}: use that id and name, or another folder`,
+    values,
+  );
 }

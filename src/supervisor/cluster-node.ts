@@ -9,7 +9,7 @@ import { GraftError, invalidOption, isGraftError, isRecord, optionalOptions } fr
 import type { NodeFaults } from "../ports/faults.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
 import type { InjectOptions } from "./faults/active-fault.ts";
-import { type Duration, durationOf, type FaultOptions, injectOptions } from "./faults/fault-words.ts";
+import { type Duration, durationOf, type FaultOptions, injectOptions, signedDurationOf } from "./faults/fault-words.ts";
 import type { FaultyNode } from "./faults/faulty-cluster.ts";
 import { NO_FAULTS } from "./faults/node-plan.ts";
 import { NodeHandle, type NodeHooks } from "./node-handle.ts";
@@ -24,7 +24,7 @@ export interface ClockTrouble extends FaultOptions {
   /** How fast it runs: 1.01 gains a hundredth. Beyond 0.99 to 1.01, which leases allow for, by `force` only. */
   readonly rate?: number;
   /** By so much its calendar leaps ahead, or back where it is below 0. */
-  readonly jumpMs?: number;
+  readonly jumpMs?: Duration;
 }
 
 const SLOW_DISK_MS = 50;
@@ -70,12 +70,13 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
 
   /** Its event loop is busy for `busyMs` out of every `everyMs`. Defaults: 50 of 100, 60 s. */
   async slow(
-    load?: FaultOptions & { readonly busyMs?: number; readonly everyMs?: number },
+    load?: FaultOptions & { readonly busyMs?: Duration; readonly everyMs?: Duration },
     options?: FaultOptions,
   ): Promise<void> {
     const { busyMs = 50, everyMs = 100, ...own } = optionalOptions("load", load, "an object with busyMs and everyMs");
     const all = { ...own, ...optionalOptions("options", options, "an object with forMs and force") };
-    await this.#do({ type: "slowLoop", nodes: [this.id], busyMs, everyMs, forMs: null }, all);
+    const times = { busyMs: durationOf("busyMs", busyMs), everyMs: durationOf("everyMs", everyMs) };
+    await this.#do({ type: "slowLoop", nodes: [this.id], ...times, forMs: null }, all);
   }
 
   /**
@@ -92,9 +93,10 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
     if (!isRecord(trouble)) throw invalidOption("clock", trouble, "an object with rate, jumpMs or both");
     const { rate, jumpMs, ...options }: ClockTrouble = trouble;
     // The jump is checked first, so that a refused call has not changed the rate.
-    if (jumpMs !== undefined && !Number.isFinite(jumpMs)) throw invalidOption("jumpMs", jumpMs, "a number of ms");
+    const ms = jumpMs === undefined ? null : signedDurationOf("jumpMs", jumpMs);
+    if (ms !== null && !Number.isFinite(ms)) throw invalidOption("jumpMs", jumpMs, "a number of ms");
     if (rate !== undefined) await this.#do({ type: "drift", node: this.id, rate }, options);
-    if (jumpMs !== undefined) await this.#do({ type: "jump", node: this.id, ms: jumpMs }, options);
+    if (ms !== null) await this.#do({ type: "jump", node: this.id, ms }, options);
   }
 
   /** Its connection to NATS is ended, and it gets none. Default 60 s. */

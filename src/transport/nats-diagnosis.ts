@@ -3,14 +3,6 @@
 /** The server was reached, and the login or the TLS handshake failed. The message is the reason, and holds no secret. */
 export class LoginRefused extends Error {}
 
-export interface TlsMaterial {
-  readonly ca?: Buffer;
-  readonly cert?: Buffer;
-  readonly key?: Buffer;
-  /** TLS comes before the server's greeting. */
-  readonly handshakeFirst: boolean;
-}
-
 /** What OpenSSL says, as a person would. `offered`: we had a certificate of our own to show. */
 export function tlsReason(code: string, message: string, offered: boolean): string {
   switch (code) {

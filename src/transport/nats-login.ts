@@ -2,7 +2,6 @@
  * Logs in to one NATS server. This is the only file that uses the `nats` package. The client speaks the protocol over a socket
  * from `nats-socket.ts` and ends with that socket: it does not dial, ping or reconnect.
  */
-import type { ConnectionOptions as TlsOptions } from "node:tls";
 import {
   type ConnectionOptions,
   connect,
@@ -14,12 +13,11 @@ import {
 import { NodeTransport } from "nats/lib/src/node_transport.js";
 import { WAIT_MS_MAX } from "../core/types.ts";
 import { codeOf, reasonOf } from "../errors.ts";
-import type { NatsTls } from "../ports/nats.ts";
 import type { NatsClientConnection } from "../ports/nats-connection.ts";
 import { complaintIn, isTlsCode, LoginRefused, tlsReason } from "./nats-diagnosis.ts";
 import type { Dialed } from "./nats-dialer.ts";
 import type { NatsAddress, NatsOptions } from "./nats-options.ts";
-import { readSecrets, tlsMaterial } from "./nats-secrets.ts";
+import { readSecrets } from "./nats-secrets.ts";
 import { type GreetedSocket, listenForRefusal, openSocket, type ServerAddress, type SocketTls } from "./nats-socket.ts";
 import { realClock } from "./real-clock.ts";
 import { withTimeout } from "./staggered-race.ts";
@@ -66,9 +64,9 @@ export function prepareLogin(
   { credentials, tls: isRequired }: NatsAddress,
   timeoutMs: number,
 ): (address: ServerAddress, signal: AbortSignal) => Promise<OwnConnection> {
-  const { nkeySeed, creds } = readSecrets(options, isSeed);
+  const { nkeySeed, creds, tlsPem } = readSecrets(options, isSeed);
   const handshakeFirst = options.tls?.handshakeFirst === true;
-  const tls: SocketTls = { isRequired, handshakeFirst, options: certificateReader(options.tls) };
+  const tls: SocketTls = { isRequired, handshakeFirst, options: () => ({ ...options.tls, ...tlsPem() }) };
   const clientOptions: ConnectionOptions = {
     ...credentials,
     ...(nkeySeed === null ? {} : { authenticator: nkeyAuthenticator(nkeySeed) }),
@@ -143,15 +141,6 @@ async function logIn(
     socket.off("data", onData).off("error", onError);
     signal.removeEventListener("abort", abort);
   }
-}
-
-/** Reads the files again for each handshake. While one is unreadable, its last contents are used: never the system's CAs. */
-function certificateReader(tls: NatsTls | undefined): () => TlsOptions {
-  let options: TlsOptions = { ...tls, ...tlsMaterial(tls) };
-  return () => {
-    options = { ...options, ...tlsMaterial(tls) };
-    return options;
-  };
 }
 
 function isSeed(text: string): boolean {

@@ -11,10 +11,13 @@ import { isDeepStrictEqual } from "node:util";
 import { invalidOption, reasonOf } from "../errors.ts";
 import { readTextFile } from "../input/text-file.ts";
 import type { NatsSecurity, NatsTls } from "../ports/nats.ts";
-import type { TlsMaterial } from "./nats-diagnosis.ts";
 
 /** The content of the TLS files, as `tls.connect` takes it. */
-export type TlsPem = Pick<TlsMaterial, "ca" | "cert" | "key">;
+export interface TlsPem {
+  readonly ca?: Buffer;
+  readonly cert?: Buffer;
+  readonly key?: Buffer;
+}
 
 /** Each function reads its files synchronously and never throws. */
 export interface NatsSecrets {
@@ -44,18 +47,6 @@ export function readSecrets(security: NatsSecurity, isSeed: SeedCheck): NatsSecr
     nkeySeed: nkeyFile === undefined ? null : rereading(() => readSeed(nkeyFile, isSeed)),
     creds: credsFile === undefined ? null : rereading(() => readCreds(credsFile, isSeed)),
   };
-}
-
-/** What the files hold by now; what cannot be read is left out. */
-export function tlsMaterial(tls: NatsTls | undefined): TlsMaterial {
-  const pem = pemOf(tls ?? {}, (option, file) => {
-    try {
-      return readPem(option, file);
-    } catch {
-      return undefined;
-    }
-  });
-  return { handshakeFirst: tls?.handshakeFirst === true, ...pem };
 }
 
 /** `security` for the node `id`: `{node}` is replaced by it. */
@@ -128,17 +119,17 @@ function readPem(option: string, file: string): Buffer {
   return Buffer.from(lines.map((line) => line.trim()).join("\n"));
 }
 
-function pemOf(tls: NatsTls, read: (option: string, file: string) => Buffer | undefined): TlsPem {
+function pemOf(tls: NatsTls): TlsPem {
   const [ca, cert, key] = (["caFile", "certFile", "keyFile"] as const).map((name) => {
     const file = tls[name];
-    return file === undefined ? undefined : read(`tls.${name}`, file);
+    return file === undefined ? undefined : readPem(`tls.${name}`, file);
   });
   return { ...(ca === undefined ? {} : { ca }), ...(cert === undefined || key === undefined ? {} : { cert, key }) };
 }
 
 /** Content that equals `last` is not parsed again. */
 function readCheckedPem(tls: NatsTls, last: TlsPem | undefined): TlsPem {
-  const pem = pemOf(tls, readPem);
+  const pem = pemOf(tls);
   if (isDeepStrictEqual(pem, last)) return pem;
   const { ca, cert, key } = pem;
   const { caFile, certFile, keyFile } = tls;

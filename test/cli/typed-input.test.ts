@@ -1,5 +1,5 @@
 /** Durations, letter case, full-width characters and NATS_URL, as people type them. These tests only parse; nothing connects. */
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { parseArguments } from "../../src/cli/arguments.ts";
 import { parseKvArguments } from "../../src/cli/kv-arguments.ts";
 import { parseMembersArguments } from "../../src/cli/members-arguments.ts";
@@ -10,7 +10,7 @@ import { understand } from "../../src/cli/prompt-grammar.ts";
 import { usageMessage } from "../../src/cli/usage.ts";
 import { parseScenario } from "../../src/scenario/language/parse.ts";
 import { durationMs, languageOf, plainSimulateArguments } from "../../src/simulator/command-values.ts";
-import { durationOf } from "../../src/supervisor/faults/fault-words.ts";
+import { durationOf, LinkFaults, signedDurationOf } from "../../src/supervisor/faults/fault-words.ts";
 
 const IDS = ["n1", "n2", "n3"];
 const cluster = (line: string) => parseArguments(line.split(" "), {});
@@ -48,6 +48,13 @@ describe("a duration", () => {
       });
     },
   );
+
+  test("is taken by the fault API as a range, and with a sign", async () => {
+    const inject = vi.fn();
+    await new LinkFaults(inject, "n1", "n2").delay("150ms-1.5s");
+    expect(inject.mock.calls[0]?.[0]).toMatchObject({ weather: { minMs: 150, maxMs: 1500 } });
+    expect(signedDurationOf("jumpMs", "-1m30s")).toBe(-90_000);
+  });
 
   test("without a unit keeps the meaning of its place, and is not guessed elsewhere", () => {
     expect([durationMs("minutes", "2", "m", 1, 100), durationMs("fault-ms", "2", "ms", 0, 100)]).toEqual([120_000, 2]);

@@ -1,6 +1,7 @@
 /** Faults in few words. Law: what is said here is `Cluster.inject`; nothing has another way. */
 import type { NodeId } from "../../core/types.ts";
 import { invalidOption } from "../../errors.ts";
+import { type DurationRange, parseDurationRange } from "../../input/duration.ts";
 import type { Fault, LinkWeather } from "../../scenario/language/syntax.ts";
 import { parseDuration } from "../duration.ts";
 import type { InjectOptions } from "./active-fault.ts";
@@ -20,6 +21,18 @@ export function durationOf(option: string, duration: Duration): number {
   const ms = typeof duration === "string" ? parseDuration(duration) : duration;
   if (typeof ms !== "number") throw invalidOption(option, duration, "ms, or a time such as 500ms, 3s or 2m");
   return ms;
+}
+
+/** Also takes a text with a sign, such as "-1m30s". @throws GraftError INVALID_OPTION */
+export function signedDurationOf(option: string, duration: Duration): number {
+  if (typeof duration !== "string") return durationOf(option, duration);
+  return (duration.startsWith("-") ? -1 : 1) * durationOf(option, duration.replace(/^[+-]/, ""));
+}
+
+/** Takes two durations, one for both ends, or a range such as "20ms-80ms". @throws GraftError INVALID_OPTION */
+function rangeOf(min: Duration, max: Duration | undefined): DurationRange {
+  const range = typeof min === "string" && max === undefined ? parseDurationRange(min) : null;
+  return range ?? { minMs: durationOf("minMs", min), maxMs: durationOf("maxMs", max ?? min) };
 }
 
 /**
@@ -65,13 +78,13 @@ export class LinkFaults {
   }
 
   /** Each takes so many ms longer, and none overtakes another. */
-  delay(minMs: number, maxMs = minMs, options?: FaultOptions): Promise<void> {
-    return this.#weather({ type: "delay", minMs, maxMs }, options);
+  async delay(minMs: Duration, maxMs?: Duration, options?: FaultOptions): Promise<void> {
+    return this.#weather({ type: "delay", ...rangeOf(minMs, maxMs) }, options);
   }
 
   /** Each takes so many ms longer, whatever becomes of the others. */
-  reorder(minMs: number, maxMs = minMs, options?: FaultOptions): Promise<void> {
-    return this.#weather({ type: "reorder", minMs, maxMs }, options);
+  async reorder(minMs: Duration, maxMs?: Duration, options?: FaultOptions): Promise<void> {
+    return this.#weather({ type: "reorder", ...rangeOf(minMs, maxMs) }, options);
   }
 
   /** None of a kind passes: `AppendEntries`, `RequestVote`, ... as scenarios name them. */
