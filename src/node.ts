@@ -4,16 +4,18 @@
  */
 import { runNodeCommand } from "./cli/node-command.ts";
 import { startNode } from "./start-node.ts";
+import { startRaftNode } from "./start-raft-node.ts";
 import { exitWith, thisProcess } from "./this-process.ts";
 
 void runNodeCommand({
   ...thisProcess,
-  async startNode({ raft, name, size, nats, dataDir, id, timing }, { signal, onWait, onWhy }) {
+  async startNode({ raft, name, size, isSizeGiven, nats, dataDir, id, timing }, { signal, onWait, onWhy }) {
     const own = { cluster: { name, size }, nats, dataDir, timing, ...(id === null ? {} : { id }) };
     if (raft === null) return startNode({ protocol: "graft", ...own });
     const { clusterKeyFile, ...more } = raft;
     const key = clusterKeyFile === null ? {} : { clusterKeyFile };
-    const node = await startNode({ ...own, ...more, ...key, signal, onWait });
+    const cluster = isSizeGiven ? { name, size } : { name };
+    const node = await startRaftNode({ ...own, cluster, ...more, ...key, signal, onWait }, size);
     return node.on("why", onWhy);
   },
 }).then(exitWith);

@@ -4,7 +4,6 @@
  * folder knows to which it belongs.
  */
 import { basename, resolve } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
 import { type NodeEngine, type RaftNats, RaftNode } from "./compose-node.ts";
 import { hearsItself } from "./compose-world.ts";
 import { type Configuration, type NodeId, sameMember, type Timing } from "./core/types.ts";
@@ -16,11 +15,14 @@ import type { NatsAccess } from "./ports/nats.ts";
 import type { Formation } from "./ports/storage.ts";
 import { apart } from "./supervisor/apart.ts";
 import { checkFunction, checkSignal, isObject, warnOfUnknown } from "./supervisor/arguments.ts";
+import { warnOfIneffectiveOptions } from "./supervisor/ineffective-options.ts";
+import { jsonLog, toStderr } from "./supervisor/json-log.ts";
 import { loadMachine } from "./supervisor/machine-module.ts";
 import { NodeHandle } from "./supervisor/node-handle.ts";
 import { errorFrom } from "./supervisor/node-life.ts";
-import { LOG_LEVELS, type LogLevel, type NodeEvent } from "./supervisor/node-protocol.ts";
+import type { LogLevel, NodeEvent } from "./supervisor/node-protocol.ts";
 import { type CheckedOptions, checkOptions, isName, preferencesOf, type RecordOptions } from "./supervisor/options.ts";
+import { untilItVotes, untilReplayed } from "./supervisor/readiness.ts";
 
 export interface RaftNodeOptions {
   readonly protocol?: "raft";
@@ -65,7 +67,7 @@ export interface RaftNodeOptions {
   readonly logLevel?: LogLevel;
   /** Takes the log, a line of JSON at a time. Default: to stderr. */
   readonly onLog?: (line: string) => void;
-  /** Told on whom the node waits, while it is of no cluster yet. */
+  /** Told what the start is waiting for: other nodes, or the replay of a long log. */
   readonly onWait?: (on: FormationWait) => void;
   /** Gives up the start, with its reason; of no effect afterwards. */
   readonly signal?: AbortSignal;
@@ -94,13 +96,6 @@ const OPTION_NAMES: Record<keyof RaftNodeOptions, true> = {
   signal: true,
 };
 
-/** Between two looks whether a node that joins votes already. */
-const CATCH_UP_LOOK_MS = 50;
-
-/** How long the others have to tell a node that comes back that they have removed it; and between two looks whether they would. */
-const TOLD_WITHIN_MS = 250;
-const TOLD_LOOK_MS = 10;
-
 interface Asked {
   readonly options: RaftNodeOptions;
   readonly checked: CheckedOptions;
@@ -108,8 +103,11 @@ interface Asked {
   readonly folder: string;
 }
 
-/** Resolves once the node is of a cluster, and hears others; one that joins, once it has caught up and votes. */
-export async function startRaftNode(options: RaftNodeOptions): Promise<RaftNode> {
+/**
+ * Resolves once the node is in a cluster and hears the others. A restarted node also replays its log first, and a joining node
+ * catches up and votes. `defaultSize` stands in for a `cluster.size` that is not given, and causes no warning where it has no effect.
+ */
+export async function startRaftNode(options: RaftNodeOptions, defaultSize: number | null = null): Promise<RaftNode> {
   const asked = check(options);
   options.signal?.throwIfAborted();
   const hooks: EngineHooks = {
@@ -133,7 +131,7 @@ export async function startRaftNode(options: RaftNodeOptions): Promise<RaftNode>
   try {
     // It may have been given up while the engine was made, and again while the last step was taken.
     options.signal?.throwIfAborted();
-    await Promise.race([begin(engine, asked), failed]);
+    await Promise.race([begin(engine, asked, defaultSize), failed]);
     options.signal?.throwIfAborted();
     return node;
   } catch (error) {
@@ -146,45 +144,30 @@ export async function startRaftNode(options: RaftNodeOptions): Promise<RaftNode>
   }
 }
 
-async function begin(engine: NodeEngine, { options, checked, id }: Asked): Promise<void> {
+async function begin(engine: NodeEngine, asked: Asked, defaultSize: number | null): Promise<void> {
+  const { options, checked, id } = asked;
   const { join = false } = options;
   const { formation, latest } = await engine.open();
-  const { size, leaseMs } = checked;
+  const { leaseMs } = checked;
+  const size = checked.size ?? defaultSize;
   if (formation === null && size === null && !join)
     throw invalidOption("cluster.size", "not given", "1 to 99, where the data folder is new");
   await engine.formAmongOthers({ aim: join ? "join" : "form", size, leaseMs });
   options.signal?.throwIfAborted();
   await engine.start();
-  if (join && (formation === null || isLearning(id, formation, latest.configuration)))
-    await untilItVotes(engine, options);
-  else if (formation !== null) await untilToldOfRemoval(engine, options);
+  const onWait = (on: FormationWait): void => apart(() => options.onWait?.(on));
+  const waiting = { report: () => engine.report(), onWait, signal: options.signal };
+  if (join && (formation === null || isLearning(id, formation, latest.configuration))) await untilItVotes(waiting);
+  else if (formation !== null) await untilReplayed(waiting, checked.fullTiming.heartbeatMs);
+  const { voters, leaseMs: clusterLeaseMs, featureLevel } = await engine.report();
+  const given = { size: options.cluster.size, join, leaseMs: options.leaseMs, featureLevel: options.featureLevel };
+  warnOfIneffectiveOptions(logOf(asked), given, { voters, leaseMs: clusterLeaseMs, featureLevel });
 }
 
 /** It was taken in, and has not voted before it went down. Its log may be of times before it came, and know its id as another's. */
 function isLearning(id: NodeId, { configuration: first }: Formation, { voters, outgoing }: Configuration): boolean {
   const self = first.learners.find((learner) => learner.id === id);
   return self !== undefined && ![...voters, ...outgoing].some((voter) => sameMember(voter, self));
-}
-
-/** It ends with that error, if so. Who leads, or gets entries, is a member. */
-async function untilToldOfRemoval(engine: NodeEngine, { signal }: RaftNodeOptions): Promise<void> {
-  for (const endMs = performance.now() + TOLD_WITHIN_MS; performance.now() < endMs; ) {
-    const { role, commitIndex, snapshotIndex } = await engine.report();
-    if (role === "leader" || commitIndex > snapshotIndex) return;
-    await pause(TOLD_LOOK_MS);
-    signal?.throwIfAborted();
-  }
-}
-
-/** Its leader makes it a voter once it has caught up. */
-async function untilItVotes(engine: NodeEngine, options: RaftNodeOptions): Promise<void> {
-  apart(() => options.onWait?.({ type: "catchUp" }));
-  for (;;) {
-    const { id, incarnation, voters, outgoing } = await engine.report();
-    if (outgoing.length === 0 && voters.some((voter) => sameMember(voter, { id, incarnation }))) return;
-    await pause(CATCH_UP_LOOK_MS);
-    options.signal?.throwIfAborted();
-  }
 }
 
 /** What a node is told, wherever it runs. */
@@ -221,12 +204,16 @@ function ownWorker(asked: Asked, hooks: EngineHooks): NodeEngine {
   });
 }
 
+function logOf({ options, checked, id }: Asked): Log {
+  const onLog = options.onLog ?? toStderr;
+  return jsonLog({ cluster: checked.name, node: id }, checked.logLevel, (line) => apart(() => onLog(line)));
+}
+
 async function ownThread(asked: Asked, hooks: EngineHooks): Promise<NodeEngine> {
   const { nats } = asked.options;
-  const onLog = asked.options.onLog ?? toStderr;
-  const { clusterKeyFile, stateMachine, logLevel, nats: natsServers } = asked.checked;
+  const { clusterKeyFile, stateMachine, nats: natsServers } = asked.checked;
   const own = { ...ownOptions(asked), natsServers };
-  const log = jsonLog({ cluster: own.clusterName, node: own.nodeId }, logLevel, (line) => apart(() => onLog(line)));
+  const log = logOf(asked);
   const key = clusterKeyFile === undefined ? {} : { clusterKeyFile };
   const machine = stateMachine === undefined ? {} : { createStateMachine: await loadMachine(stateMachine) };
   return new OwnThread({ ...own, ...key, ...machine, log }, nats, hooks);
@@ -298,20 +285,4 @@ function accessOf(nats: RaftNats, thread: "worker" | "same"): NatsAccess | undef
   const { servers } = nats;
   if (typeof servers !== "string" && !Array.isArray(servers)) throw invalidOption("nats.servers", servers, "URLs");
   return nats;
-}
-
-const toStderr = (line: string): void => void process.stderr.write(`${line}\n`);
-
-/** Lines as the workers' loggers write them. */
-function jsonLog(base: object, level: LogLevel, write: (line: string) => void): Log {
-  const at = (name: "debug" | "info" | "warn" | "error") => {
-    const number = 10 * (LOG_LEVELS.indexOf(name) + 1);
-    return (values: object, msg: string): void => {
-      if (LOG_LEVELS.indexOf(name) < LOG_LEVELS.indexOf(level)) return;
-      const { err, ...rest }: { err?: unknown } = values;
-      const told = err instanceof Error ? { err: { message: err.message, stack: err.stack } } : {};
-      write(JSON.stringify({ level: number, time: Date.now(), ...base, ...rest, ...told, msg }));
-    };
-  };
-  return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
 }

@@ -6,7 +6,7 @@
  * `--help` and then `--version` win over every mistake; of an option given twice the last counts.
  */
 import { parseArgs } from "node:util";
-import { DEFAULT_TIMING, type Timing, timingProblem } from "../core/types.ts";
+import { DEFAULT_TIMING, FEATURE_LEVEL_MAX, type Timing, timingProblem } from "../core/types.ts";
 import { withoutCredentials } from "../errors.ts";
 import { isShortVersionOption, normalizeArguments } from "../input/command-line.ts";
 import { parseLanguageTag } from "../input/language-tag.ts";
@@ -55,6 +55,7 @@ export interface Settings extends Place {
   readonly timing: Timing;
   /** Entries between two snapshots. */
   readonly snapshotEvery: number;
+  readonly featureLevel: number;
   /** Keep each node's last events. */
   readonly record: boolean;
   /** null: nothing is broken on purpose. */
@@ -242,6 +243,7 @@ function settingsOf(given: GivenValues, env: Environment): Settings {
     dataDir: optional(given, "data", fileName),
     timing: timingOf(given),
     snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
+    featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
     record: given.has("record"),
     chaos: chaosOf(given),
     dashboardPort: optional(given, "dashboard", wholeNumber(0, PORT_MAX)),

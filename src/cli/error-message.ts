@@ -63,6 +63,7 @@ const BY_REASON = new Map<string, MessageKey>([
   ["TIMED_OUT notTakenOver", "error.notTakenOver"],
   ["TIMED_OUT heirIsSilent", "error.heirIsSilent"],
   ["TIMED_OUT diskFull", "error.heirHasNoRoom"],
+  ["TIMED_OUT replaying", "error.successorReplaying"],
   ["CLUSTER_FULL dataLost", "error.memberDataLost"],
   ["CLUSTER_FULL supervised", "error.fullAndSupervised"],
   ["DUPLICATE_ID newFolder", "error.idTaken"],

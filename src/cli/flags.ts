@@ -2,7 +2,7 @@
  * The options of a command line, in one table: the parser, the help and the suggestions all read it, so none of them can
  * know an option that the others do not. Programs that have an option in common take it from here.
  */
-import { DEFAULT_TIMING } from "../core/types.ts";
+import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../core/types.ts";
 import type { OptionKind } from "../input/command-line.ts";
 import { CHAOS_LEVELS } from "../scenario/chaos/plan.ts";
 import { LOG_LEVELS } from "../supervisor/node-protocol.ts";
@@ -20,6 +20,7 @@ export type ValueFlag =
   | "election-timeout"
   | "heartbeat"
   | "snapshot-every"
+  | "feature-level"
   | "duration"
   | "scenario"
   | "log-level"
@@ -80,6 +81,7 @@ export const FLAGS: readonly Flag[] = [
   },
   { name: "heartbeat", value: "TIME", default: String(heartbeatMs) },
   { name: "snapshot-every", value: "N", default: "100000" },
+  { name: "feature-level", value: "N", default: String(FEATURE_LEVEL_MAX) },
   { name: "record", value: null, default: null },
   { name: "chaos", value: CHAOS_LEVELS.join("|"), default: null },
   { name: "seed", value: "N", default: null },
@@ -103,6 +105,7 @@ const SYNTAX_VALUED: readonly FlagName[] = [
   "election-timeout",
   "heartbeat",
   "snapshot-every",
+  "feature-level",
   "duration",
   "log-level",
   "chaos",

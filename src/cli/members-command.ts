@@ -55,9 +55,9 @@ async function perform(run: ClientRun, client: MembersAsked, { request }: Member
   return 0;
 }
 
-function list(run: ClientRun, { cluster, term, members }: MembersReport): void {
+function list(run: ClientRun, { cluster, term, members, featureLevel, leaseMs }: MembersReport): void {
   for (const member of members) run.tell("member", member);
-  run.tell("members", { cluster, term, count: members.length });
+  run.tell("members", { cluster, term, count: members.length, featureLevel, leaseMs });
   const rows = members.map((member) => [printable(member.id), described(run.say, member)] as const);
   if (!run.json) for (const row of columns(rows)) run.stdout.write(`${row.trimStart()}\n`);
 }
@@ -66,5 +66,6 @@ function described(say: Say, member: MemberReport): string {
   const { silentMs, behind } = member;
   const role = member.role === "learner" ? say("members.learner") : say(`role.${member.role}`);
   if (silentMs >= SILENT_MS) return say("members.silent", { role, time: formatSpan(silentMs) });
+  if (member.replaying === true) return say("members.replaying", { role, count: behind ?? 0 });
   return behind === null || behind === 0 ? role : say("members.behind", { role, count: behind });
 }

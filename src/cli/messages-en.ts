@@ -45,6 +45,7 @@ export const EN = {
   "allowed.dashboard": "a port from 0 to 65535; 0: a free one",
   "allowed.duration": "a time from 1ms to 500h, as in 500ms, 10s, 1m30s or 1h",
   "allowed.log-level": "trace, debug, info, warn, error, fatal or silent",
+  "allowed.feature-level": "1 or 2",
   "allowed.snapshot-every": "a whole number from 100 to 1000000000",
   "allowed.lang": "en or zh, or a tag such as en-US or zh-CN",
   "allowed.consistency": "linearizable or stale",
@@ -74,6 +75,7 @@ export const EN = {
   "help.election-timeout": "range of election timeouts, such as 500ms-1s; numbers alone are ms",
   "help.heartbeat":
     "heartbeat interval, such as 50ms, at most a third of the shortest election timeout; a number alone is ms",
+  "help.feature-level": "the highest feature level to agree to; 1 keeps the way back to version 0.1 open",
   "help.snapshot-every": "log entries between two snapshots of a node, at least 100",
   "help.record": "keep each node's last events, and write them to a file when a fault stops the node",
   "help.dashboard": "serve a page of the cluster to browsers on this machine, at this port (0: a free one)",
@@ -186,6 +188,7 @@ export const EN = {
   "line.waitsAnswers": "no cluster yet: proposed one, and waiting for the yes of {from}",
   "line.waitsCluster": "no cluster to join yet: none of this name is heard",
   "line.waitsAdmission": "asked to join the cluster of {members}, and waiting for its leader",
+  "line.waitsReplay": "replaying the log: entry {applied} of {committed}",
   "line.waitsCatchUp": "joined the cluster; votes once it has caught up",
   "line.page": "the page of this cluster: {url}",
   "line.nodeError": "{node}: {error}",
@@ -226,6 +229,7 @@ export const EN = {
     "A node joins by itself: graft-node --join. A member that was removed needs an empty folder to come back.\nExit codes: 0 done, 1 failed, 2 wrong usage.",
   "members.learner": "learner",
   "members.silent": "{role}, silent for {time}",
+  "members.replaying": "{role}, replaying its log, {count} entries to go",
   "members.behind": "{role}, {count} entries behind",
   "members.removed": "{node} is no member any more",
   "members.handedOver": "the lead has been handed over",
@@ -333,6 +337,8 @@ export const EN = {
   "error.noHeir": "no other voter is heard of, so nobody can take the lead over; nothing was changed.",
   "error.notTakenOver": "no other node has taken the lead over in time; the leader may be the same still.",
   "error.heirHasNoRoom": "{node} has not taken the lead over: its disk is full.",
+  "error.successorReplaying":
+    "the successor is still replaying its log, so the leader has not changed. Try again later.",
   "error.heirIsSilent": "{node} has not taken the lead over in time: it does not answer, or its disk is full.",
   "error.memberDataLost":
     "{node} is a member of the cluster {cluster} ({members}), but its data is gone: its data folder is empty. If the data still exists, for example on a volume that is not mounted, start the node on it. Otherwise start the node with --join while a majority of the members runs; it then gets the data from them. If this is meant to be an additional node, give it its own --id as well.",

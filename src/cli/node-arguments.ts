@@ -1,5 +1,5 @@
 /** The command line of `graft-node`. Law: as in `arguments`; what leaves here is valid and complete. */
-import type { Timing } from "../core/types.ts";
+import { FEATURE_LEVEL_MAX, type Timing } from "../core/types.ts";
 import type { LogLevel } from "../supervisor/node-protocol.ts";
 import type { NatsAccess } from "../supervisor/options.ts";
 import {
@@ -38,6 +38,8 @@ export interface NodeSettings {
   readonly raft: RaftSettings | null;
   readonly name: string;
   readonly size: number;
+  /** False if `size` is the default. */
+  readonly isSizeGiven: boolean;
   readonly nats: NatsAccess;
   readonly dataDir: string;
   /** null: as the folder says, or is called. */
@@ -53,6 +55,7 @@ export interface RaftSettings {
   readonly join: boolean;
   readonly clusterKeyFile: string | null;
   readonly snapshotEvery: number;
+  readonly featureLevel: number;
   readonly record: boolean;
   readonly logLevel: LogLevel;
 }
@@ -61,7 +64,7 @@ export type NodeInvocation = Invocation<NodeSettings>;
 
 const JOIN: Flag = { name: "join", value: null, default: null };
 
-const RAFT_FLAGS = [JOIN, ...sharedFlags("cluster-key-file", "snapshot-every", "record", "log-level")];
+const RAFT_FLAGS = [JOIN, ...sharedFlags("cluster-key-file", "snapshot-every", "feature-level", "record", "log-level")];
 
 export const NODE_FLAGS: readonly Flag[] = [
   valueFlag("protocol", "raft|graft", "raft"),
@@ -89,6 +92,7 @@ function settingsOf(given: GivenValues, env: Environment): NodeSettings {
     raft: protocol === "raft" ? raftSettingsOf(given) : noneOfRaft(given),
     name: of("name", clusterNameOf(protocol)),
     size: of("size", wholeNumber(1, SIZE_MAX)),
+    isSizeGiven: given.has("size"),
     nats: { servers, ...natsSecurityOf(given, servers, env) },
     dataDir: of("data", fileName),
     id: optional(given, "id", isNameWord),
@@ -101,6 +105,7 @@ const raftSettingsOf = (given: GivenValues): RaftSettings => ({
   join: given.has("join"),
   clusterKeyFile: optional(given, "cluster-key-file", fileName),
   snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
+  featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
   record: given.has("record"),
   logLevel: required(given, "log-level", oneOf(LOG_LEVELS)),
 });

@@ -268,6 +268,8 @@ function waitSentence(say: Say, on: FormationWait): string {
       return say("line.waitsAdmission", { members: on.members.join(", ") });
     case "catchUp":
       return say("line.waitsCatchUp");
+    case "replay":
+      return say("line.waitsReplay", { applied: on.appliedIndex, committed: on.commitIndex });
   }
 }
 

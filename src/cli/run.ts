@@ -162,6 +162,7 @@ export class Run {
       ...(dataDir === null ? {} : { dataDir }),
       timing,
       snapshotEvery,
+      featureLevel: this.#settings.featureLevel,
       // A temporary folder is gone before anybody could look into it.
       ...(record ? { record: dataDir === null ? { folder: "." } : true } : {}),
       logLevel,

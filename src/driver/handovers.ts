@@ -4,24 +4,30 @@
  * A request that ends this node's leadership first drains the application's work (`work-drain.ts`), and only then reaches the core.
  * A request that the core would refuse is refused before the drain, so it does not interrupt the work.
  */
+import { canServe } from "../core/apply-lag.ts";
 import type { Answer } from "../core/effect.ts";
 import type { Event, MemberChange } from "../core/event.ts";
 import { idOf, refusalOf } from "../core/membership.ts";
 import { allMembers } from "../core/quorum.ts";
 import { configurationIn, knownLeader, type ServerState } from "../core/state.ts";
+import { heirOf } from "../core/succession.ts";
 import { transferLeadership } from "../core/transfer.ts";
 import { beginTurn } from "../core/turn.ts";
 import { type Member, type NodeId, sameMember } from "../core/types.ts";
+import { GraftError } from "../errors.ts";
 import type { TransferBy } from "../why/testimony.ts";
 import type { DepartureHost } from "./departures.ts";
 import type { DriverParts } from "./driver-parts.ts";
-import { changeRefused, MemberDesk, problemOf } from "./member-desk.ts";
+import { changeRefused, MemberDesk, PASSING_REFUSALS, problemOf } from "./member-desk.ts";
 import { notTakenOver, TransferDesk, transferRefused } from "./transfer-desk.ts";
 import { pollUntil, WorkDrain } from "./work-drain.ts";
 
 /** After a hand-over by priority has interrupted work in vain, the next one waits this many election timeouts. The wait doubles. */
 const OFFER_PAUSE_MIN = 10;
 const OFFER_PAUSE_MAX = 640;
+
+/** How long a transfer waits for its target to finish replaying. It is below the 5 s that `close()` allows for a hand-over. */
+const REPLAY_WAIT_MS = 4_000;
 
 const OFFER_NOT_TAKEN = "a node of higher priority did not take over leadership";
 
@@ -81,8 +87,8 @@ export class Handovers implements DepartureHost {
         : this.#changes.open(change, timeoutMs);
     if (this.#drain === null || problemOf(change) !== null || idOf(change) !== state.self.id) return begin();
     const refusal = state.role.name === "leader" ? refusalOf(state, state.role, change, clock.nowMs()) : "notLeader";
-    // A new leader accepts the change as soon as it has committed an entry, and `MemberDesk` waits for that.
-    if (refusal !== null && refusal !== "noOwnCommitYet") return Promise.reject(changeRefused(refusal, change));
+    // Some refusals end with the next commit, and `MemberDesk` waits for that.
+    if (refusal !== null && !PASSING_REFUSALS.has(refusal)) return Promise.reject(changeRefused(refusal, change));
     return this.#drain.before(begin);
   }
 
@@ -136,11 +142,24 @@ export class Handovers implements DepartureHost {
     const mayRecover = by === "shutdown" && state.role.name === "leader";
     if (answer.type === "refused" && !mayRecover) throw transferRefused(answer.refusal, to);
     if (to !== null && drain.hasWork) await this.#untilResponsive(to);
+    if (this.#isReplaying(to)) {
+      const isReady = await pollUntil(clock, clock.nowMs() + REPLAY_WAIT_MS, () => !this.#isReplaying(to));
+      // A node that shuts down has no better choice than a successor that is still replaying.
+      if (!isReady && by !== "shutdown") throw stillReplaying(to);
+    }
     return drain.before(async () => {
       // Leadership passed on during the drain, which is all that a request without a target asks for.
       if (to === null && state.role.name !== "leader") return;
       return this.#beginTransfer(to, by);
     });
+  }
+
+  /** Whether `to`, or without it the best-placed voter, could not serve clients yet. This leader serves them meanwhile. */
+  #isReplaying(to: NodeId | null): boolean {
+    const { state, clock } = this.#parts;
+    if (state.role.name !== "leader") return false;
+    const successor = state.role.progress.get(to ?? heirOf(state, state.role, clock.nowMs()) ?? "");
+    return successor !== undefined && !canServe(successor);
   }
 
   /** The core accepts a transfer to a voter that is down, and lets it time out. That is no reason to interrupt the work. */
@@ -180,6 +199,11 @@ export class Handovers implements DepartureHost {
       this.#ignoresOffersUntilMs = clock.nowMs() + pauseMs;
     }
   }
+}
+
+function stillReplaying(to: NodeId | null): GraftError {
+  const message = `${to ?? "every other voter"} is still replaying its log, so leadership was not transferred: try again later`;
+  return new GraftError("TIMED_OUT", message, { timeoutMs: REPLAY_WAIT_MS, reason: "replaying" });
 }
 
 /** Returns what the core would answer to a transfer now. The core runs on a shallow copy, so the state does not change. */

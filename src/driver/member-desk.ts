@@ -29,7 +29,7 @@ interface Waiting {
 }
 
 /** These refusals end by themselves with the next commit, so the change is asked for again. */
-const PASSING_REFUSALS: ReadonlySet<Refusal> = new Set(["noOwnCommitYet", "changingSettings"] as const);
+export const PASSING_REFUSALS: ReadonlySet<Refusal> = new Set(["noOwnCommitYet", "changingSettings"] as const);
 
 export class MemberDesk {
   readonly #clock: Clock;

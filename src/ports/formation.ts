@@ -100,7 +100,7 @@ export interface FormationTransport {
   close(): void;
 }
 
-/** On whom a node waits that is of no cluster yet. */
+/** What the start of a node is waiting for. */
 export type FormationWait =
   /** Too few are there. */
   | { readonly type: "members"; readonly known: readonly NodeId[]; readonly size: number }
@@ -118,4 +118,6 @@ export type FormationWait =
       readonly tooManyVoters?: number;
     }
   /** It was taken in, and votes once it has caught up. */
-  | { readonly type: "catchUp" };
+  | { readonly type: "catchUp" }
+  /** It has restarted, and is applying its log up to `commitIndex`. Reported once a second. */
+  | { readonly type: "replay"; readonly appliedIndex: Index; readonly commitIndex: Index };

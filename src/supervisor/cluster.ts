@@ -21,6 +21,7 @@ import { FaultDesk } from "./faults/fault-desk.ts";
 import { BrokerFaults, LinkFaults } from "./faults/fault-words.ts";
 import { faultyCluster } from "./faults/faulty-cluster.ts";
 import { byNumber } from "./formation.ts";
+import { toStderr } from "./json-log.ts";
 import { LeaderWatch } from "./leader-watch.ts";
 import { Membership } from "./membership.ts";
 import type { LifeEnd } from "./node-life.ts";
@@ -35,8 +36,6 @@ export type { ClusterOptions } from "./options.ts";
 const WAIT_FOR_LEADER_MS = 10_000;
 /** Longer than a node that works takes. */
 const REPORT_MS = 500;
-
-const toStderr = (line: string): void => void process.stderr.write(`${line}\n`);
 
 export interface ClusterAccess {
   readonly nats: NatsAccess & { readonly servers: readonly string[] };

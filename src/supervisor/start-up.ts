@@ -3,13 +3,16 @@
  * cluster, new or old (`formation`), and nobody ever who is no member of it.
  */
 import { randomBytes } from "node:crypto";
-import type { Member, NodeId } from "../core/types.ts";
+import { type Configuration, featureLevelOf, LEASE_CHANGE_LEVEL, type Member, type NodeId } from "../core/types.ts";
 import { withoutCredentials } from "../errors.ts";
 import { all } from "./all.ts";
+import { apart } from "./apart.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { type ClusterNodes, firstIds } from "./cluster-nodes.ts";
 import type { ClusterEvent } from "./events.ts";
 import { newFormation, refuseOtherSize, rosterOf, strayed } from "./formation.ts";
+import { warnOfIneffectiveOptions } from "./ineffective-options.ts";
+import { jsonLog, toStderr } from "./json-log.ts";
 import type { OpenedNode } from "./node-protocol.ts";
 import { type CheckedOptions, SIZE_DEFAULT } from "./options.ts";
 
@@ -38,9 +41,19 @@ export async function startNodes({ nodes, folder, options, servers, tell }: Star
   tell({ type: "clusterStarted", size: nodes.all.length, name, nats: servers.map(withoutCredentials).join(",") });
   for (const node of roster?.strangers ?? []) tell({ type: "nodeRemoved", node });
   const formation = roster?.formation ?? newFormation(opened, options, randomBytes(16).toString("hex"));
+  warnOfOverridden(options, formation.configuration);
   await all(nodes.all.filter(({ id }) => opened.get(id)?.formation === null).map((node) => node.form(formation)));
   await all(nodes.all.map((node) => node.start()));
   return strayed(formation, opened);
+}
+
+/** All nodes ask for the same lease, so the cluster changes to it, unless the feature level is held at 1. */
+function warnOfOverridden(options: CheckedOptions, configuration: Configuration): void {
+  const { name: cluster, logLevel, onLog, leaseMs, featureLevel } = options;
+  const log = jsonLog({ cluster }, logLevel, (line) => apart(() => (onLog ?? toStderr)(line)));
+  const found = { ...configuration, featureLevel: featureLevelOf(configuration) };
+  const canChangeLease = Math.max(featureLevel, found.featureLevel) >= LEASE_CHANGE_LEVEL;
+  warnOfIneffectiveOptions(log, canChangeLease ? { featureLevel } : { leaseMs }, found);
 }
 
 const openAll = async (nodes: readonly ClusterNode[]): Promise<Opened> =>

@@ -39,6 +39,7 @@ describe("what is understood", () => {
         dataDir: null,
         timing: DEFAULT_TIMING,
         snapshotEvery: 100_000,
+        featureLevel: 2,
         record: false,
         chaos: null,
         durationMs: null,
@@ -51,7 +52,7 @@ describe("what is understood", () => {
   test("every option reaches its setting", () => {
     const args =
       "--size 5 --name zy_cluster --broker nats-server --data ./d --election-timeout 150-300 --heartbeat 30 " +
-      "--snapshot-every 500 --record --chaos rough --seed 7 --history h.jsonl --duration 2m --json --log-level debug --no-prompt --dashboard 8080 --lang zh";
+      "--snapshot-every 500 --feature-level 1 --record --chaos rough --seed 7 --history h.jsonl --duration 2m --json --log-level debug --no-prompt --dashboard 8080 --lang zh";
     expect(parseArguments(args.split(" "), ENGLISH)).toEqual({
       type: "run",
       language: "zh",
@@ -65,6 +66,7 @@ describe("what is understood", () => {
         dataDir: "./d",
         timing: { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30, earlyStartStepMs: 10 },
         snapshotEvery: 500,
+        featureLevel: 1,
         record: true,
         chaos: { level: "rough", seed: 7, historyFile: "h.jsonl" },
         durationMs: 120_000,
@@ -110,6 +112,7 @@ describe("what is understood", () => {
 });
 
 const badValues: [string, string[]][] = [
+  ["feature-level", ["0", "3", "x"]],
   ["snapshot-every", ["99", "0", "x", "1e6", "-100", "1000000001", "100.5"]],
   ["size", ["0", "x", "100", "3.5", "-1", "1e1", "0x3", " 3", "三", "99999999999"]],
   ["name", ["a.b", "a b", "集群", "a".repeat(65), "a\n", "*"]],

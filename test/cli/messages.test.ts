@@ -130,7 +130,13 @@ describe("the catalogues", () => {
     const unknown = keys.filter((key) => /^(cause|role|error)\./.test(key) && !named.includes(key));
     expect(unknown).toEqual([
       ...["error.owner", "error.nodeCrashed"],
-      ...["error.noHeir", "error.notTakenOver", "error.heirHasNoRoom", "error.heirIsSilent"],
+      ...[
+        "error.noHeir",
+        "error.notTakenOver",
+        "error.heirHasNoRoom",
+        "error.successorReplaying",
+        "error.heirIsSilent",
+      ],
       ...["error.memberDataLost", "error.fullAndSupervised", "error.idTaken"],
       ...["error.unexpected", "error.unexpectedAt", "error.output"],
     ]);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { LeaderWork } from "../../src/driver/driver-parts.ts";
 import { GraftError } from "../../src/errors.ts";
-import { heartbeat, heartbeatAck, type Rig, readyLeader, TIMING } from "./rig.ts";
+import { heartbeat, heartbeatAck, type Rig, readyLeader, statusOf, TIMING } from "./rig.ts";
 
 const DRAIN_MS = 1_000;
 
@@ -25,19 +25,24 @@ class FakeWork implements LeaderWork {
 async function workingLeader(priorities: Record<string, number> = { n2: 0, n3: 0 }) {
   const work = new FakeWork();
   const rig = await readyLeader({ work, leaseMs: 60 });
+  const replaying = new Set<string>();
   const pass = async (ms: number): Promise<void> => {
     for (let leftMs = ms; leftMs > 0; leftMs -= 10) {
       const { role, term } = rig.state;
       if (role.name === "leader")
         for (const [id, priority] of Object.entries(priorities))
-          rig.hear(id, term, { ...heartbeatAck(role.round, 1), priority });
+          rig.hear(id, term, {
+            ...heartbeatAck(role.round, 1),
+            priority,
+            status: statusOf({ isReplaying: replaying.has(id) }),
+          });
       rig.clock.pass(10);
       for (let turns = 0; turns < 20; turns += 1) await Promise.resolve();
       rig.clock.settle();
     }
   };
   await pass(20);
-  return { rig, work, pass };
+  return { rig, work, pass, replaying };
 }
 
 const outcomeOf = (promise: Promise<void>): Promise<string> =>
@@ -180,5 +185,40 @@ describe("a removal", () => {
     void outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n3" }));
     await pass(10);
     expect([work.drains, isJoint(rig)]).toEqual([0, true]);
+  });
+});
+
+describe("a transfer while the other voters are replaying their logs", () => {
+  async function amongReplaying() {
+    const leader = await workingLeader();
+    leader.replaying.add("n2").add("n3");
+    await leader.pass(20);
+    return leader;
+  }
+
+  test("waits for the first one that can serve", async () => {
+    const { rig, work, pass, replaying } = await amongReplaying();
+    work.running = false;
+    void outcomeOf(rig.driver.transferLeadership(null, "shutdown"));
+    await pass(1_000);
+    expect(transfers(rig)).toEqual([]);
+    replaying.delete("n3");
+    await pass(30);
+    expect(transfers(rig)).toEqual(["n3"]);
+  });
+
+  test("fails in the end without interrupting the work", async () => {
+    const { rig, work, pass } = await amongReplaying();
+    const outcome = outcomeOf(rig.driver.transferLeadership("n2"));
+    await pass(4_100);
+    expect([await outcome, work.drains, transfers(rig)]).toEqual(["TIMED_OUT", 0, []]);
+  });
+
+  test("goes ahead in the end if the leader is shutting down", async () => {
+    const { rig, work, pass } = await amongReplaying();
+    work.running = false;
+    void outcomeOf(rig.driver.transferLeadership(null, "shutdown"));
+    await pass(4_100);
+    expect(transfers(rig)).toHaveLength(1);
   });
 });
