@@ -2,11 +2,11 @@
  * Requests that travel in one message, and their answers: `ClientRequest.batch` and `ClientResponse.answers` of raft.proto.
  *
  * Law: what is inside is not looked at here; each request and each answer is bounded and decoded by itself (`client-codec`),
- * so that one of them cannot spoil the others. What is read yields views. Only what stands as it is written here is read,
- * with no other field in between: all the rest is for the codec to refuse.
+ * so that one of them cannot spoil the others. What is read yields views. As proto3 requires, unknown fields are
+ * skipped, fields may come in any order, the parts of a message that comes in several are joined, and the last member of a oneof wins.
  */
 import { varintBytes, writeVarint } from "./entries.ts";
-import { Fields } from "./fields.ts";
+import { FieldReader } from "./field-reader.ts";
 
 export const BATCH_REQUESTS_MAX = 1024;
 
@@ -20,6 +20,12 @@ const ANSWERS = 0x52;
 const ANSWER = 0x0a;
 const POSITION = 0x08;
 const RESPONSE = 0x12;
+
+/** The other members of the oneofs: register, propose and read; done and failure. */
+const OTHER_REQUESTS: readonly number[] = [0x0a, 0x12, 0x1a];
+const OTHER_RESPONSES: readonly number[] = [0x42, 0x4a];
+
+const NOTHING = new Uint8Array();
 
 export interface BatchAnswer {
   /** Of its request in the batch, from 0. */
@@ -42,15 +48,8 @@ export function encodeBatch(requests: readonly Uint8Array[]): Uint8Array {
 
 /** The requests of a batch; null: `bytes` are none. */
 export function batchFrom(bytes: Uint8Array): readonly Uint8Array[] | null {
-  const fields = new Fields(bytes);
-  if (!fields.takes(BATCH) || !fields.isWhole()) return null;
-  const requests: Uint8Array[] = [];
-  while (!fields.isAtEnd) {
-    const request = fields.view(REQUEST);
-    if (request === null || requests.length === BATCH_REQUESTS_MAX) return null;
-    requests.push(request);
-  }
-  return requests.length === 0 ? null : requests;
+  const requests = itemsOf(bytes, BATCH, OTHER_REQUESTS, REQUEST);
+  return requests?.length === 0 ? null : requests;
 }
 
 export function encodeAnswers(answers: readonly BatchAnswer[]): Uint8Array {
@@ -69,18 +68,53 @@ export function encodeAnswers(answers: readonly BatchAnswer[]): Uint8Array {
 
 /** The answers to a batch; null: `bytes` are none. */
 export function answersFrom(bytes: Uint8Array): readonly BatchAnswer[] | null {
-  const fields = new Fields(bytes);
-  if (!fields.takes(ANSWERS) || !fields.isWhole()) return null;
+  const items = itemsOf(bytes, ANSWERS, OTHER_RESPONSES, ANSWER);
+  if (items === null) return null;
   const answers: BatchAnswer[] = [];
-  while (!fields.isAtEnd) {
-    if (!fields.takes(ANSWER)) return null;
-    const endsAt = fields.end();
-    const position = fields.count(POSITION);
-    const response = fields.view(RESPONSE);
-    if (position < 0 || response === null || fields.at !== endsAt) return null;
-    answers.push({ position, response });
+  for (const item of items) {
+    const answer = answerFrom(item);
+    if (answer === null) return null;
+    answers.push(answer);
   }
   return answers;
+}
+
+function answerFrom(bytes: Uint8Array): BatchAnswer | null {
+  let position = 0;
+  let response: Uint8Array = NOTHING;
+  const fields = new FieldReader(bytes);
+  while (fields.next()) {
+    if (fields.tag === POSITION) position = fields.number;
+    if (fields.tag === RESPONSE) response = fields.content();
+  }
+  return fields.isMalformed || !Number.isSafeInteger(position) ? null : { position, response };
+}
+
+/**
+ * Returns the repeated field `itemTag` of the oneof member `bodyTag`. Returns null if `bytes` are malformed, hold another member of
+ * the oneof or none, or hold more than BATCH_REQUESTS_MAX items.
+ */
+function itemsOf(
+  bytes: Uint8Array,
+  bodyTag: number,
+  otherTags: readonly number[],
+  itemTag: number,
+): Uint8Array[] | null {
+  let items: Uint8Array[] | null = null;
+  const message = new FieldReader(bytes);
+  while (message.next()) {
+    if (otherTags.includes(message.tag)) items = null;
+    if (message.tag !== bodyTag) continue;
+    items ??= [];
+    const body = new FieldReader(message.content());
+    while (body.next()) {
+      if (body.tag !== itemTag) continue;
+      if (items.length === BATCH_REQUESTS_MAX) return null;
+      items.push(body.content());
+    }
+    if (body.isMalformed) return null;
+  }
+  return message.isMalformed ? null : items;
 }
 
 const fieldBytes = (length: number): number => 1 + varintBytes(length) + length;

@@ -62,11 +62,19 @@ describe("a batch", () => {
     expect(codec.decodeRequest(inner)).toEqual({ ok: false, problem: "unknownBody" });
   });
 
-  test("that is cut short anywhere, or has something else in it, is none", () => {
+  test("that is cut short anywhere, or ends in something that is no field, is none", () => {
     const bytes = encodeBatch([codec.encodeRequest({ type: "register" }), new Uint8Array(200)]);
     for (let length = 0; length < bytes.length; length += 1) expect(batchFrom(bytes.subarray(0, length))).toBeNull();
     expect(batchFrom(new Uint8Array([...bytes, 0]))).toBeNull();
-    expect(batchFrom(new Uint8Array(bytesField(4, [...bytesField(1, [1]), ...varintField(2, 1n)])))).toBeNull();
+    expect(batchFrom(new Uint8Array(bytesField(4, [...bytesField(1, [1]), 0x13])))).toBeNull();
+  });
+
+  test("that comes in several parts is joined, unless another request follows it", () => {
+    const part = (request: number): number[] => bytesField(4, bytesField(1, [request]));
+    const register = bytesField(1, []);
+    expect(batchFrom(new Uint8Array([...part(1), ...part(2)]))?.map(plain)).toEqual([[1], [2]]);
+    expect(batchFrom(new Uint8Array([...part(1), ...register, ...part(2)]))?.map(plain)).toEqual([[2]]);
+    expect(batchFrom(new Uint8Array([...part(1), ...register]))).toBeNull();
   });
 });
 
@@ -89,6 +97,11 @@ describe("answers", () => {
       }),
       { numRuns: 300 },
     );
+  });
+
+  test("are read with their fields in any order", () => {
+    const bytes = new Uint8Array(bytesField(10, bytesField(1, [...bytesField(2, [7]), ...varintField(1, 3n)])));
+    expect(answersFrom(bytes)).toEqual([{ position: 3, response: new Uint8Array([7]) }]);
   });
 
   test("take no more room than is reckoned with", () => {
