@@ -11,6 +11,7 @@
  * of a new leader need not wait until its no-op has been answered.
  */
 import type { MemberStatus } from "./message.ts";
+import { restartWindow, type SendWindow, timeData, windowBytes } from "./send-window.ts";
 import type { Index, LogPosition, Member } from "./types.ts";
 
 export type ProgressMode = "probe" | "stream" | "snapshot";
@@ -49,10 +50,11 @@ export interface Progress {
   paceUntilMs: number;
   /** The growth of the log up to here is accounted for; between two entries at times. */
   pacedToIndex: number;
+  /** Limits the bytes in flight. `replicate` adds it before anything is sent (see `ServerState.sizesWindows`). */
+  window?: SendWindow;
 }
 
 export const IN_FLIGHT_MESSAGES_MAX = 64;
-export const IN_FLIGHT_BYTES_MAX = 1024 * 1024;
 
 export const newProgress = (
   member: Member,
@@ -82,7 +84,7 @@ export function maySend(progress: Progress): boolean {
     case "probe":
       return progress.inFlight.length === 0;
     case "stream":
-      return progress.inFlight.length < IN_FLIGHT_MESSAGES_MAX && progress.inFlightBytes < IN_FLIGHT_BYTES_MAX;
+      return progress.inFlight.length < IN_FLIGHT_MESSAGES_MAX && progress.inFlightBytes < windowBytes(progress.window);
     case "snapshot":
       return false;
   }
@@ -93,6 +95,8 @@ export function sent(progress: Progress, lastIndex: Index, bytes: number, round:
   progress.inFlightBytes += bytes;
   progress.sentInRound = round;
   progress.sentAtMs = nowMs;
+  if (progress.window !== undefined)
+    timeData(progress.window, { end: lastIndex, bytes: progress.inFlightBytes, round, sentAtMs: nowMs });
   if (progress.mode === "stream") progress.nextIndex = lastIndex + 1;
 }
 
@@ -136,6 +140,7 @@ function startStream(progress: Progress): void {
 function forget(progress: Progress): void {
   progress.inFlight = [];
   progress.inFlightBytes = 0;
+  if (progress.window !== undefined) progress.window.data = null;
 }
 
 /** The log no longer holds what it needs. */
@@ -151,4 +156,5 @@ export function probeFrom(progress: Progress, nextIndex: Index): void {
   progress.snapshot = null;
   progress.nextIndex = Math.max(nextIndex, progress.matchIndex + 1);
   forget(progress);
+  if (progress.window !== undefined) restartWindow(progress.window);
 }

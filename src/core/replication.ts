@@ -9,6 +9,7 @@ import { type Entry, entryBytes } from "./entry.ts";
 import { entryAt, lastIndexWithTermAtMost, lastPosition, slice, termAt } from "./log.ts";
 import type { AppendAck, AppendRefusal, HeartbeatAck, Message } from "./message.ts";
 import { lost, matched, maySend, type Progress, pace, probeFrom, sent } from "./progress.ts";
+import { dataAcknowledged, heartbeatAcknowledged, messageBytes, newWindow } from "./send-window.ts";
 import { beginSnapshot, resumeSnapshot } from "./snapshot.ts";
 import { configurationIn, type Leader, progressOf, quorumProgress, type ServerState } from "./state.ts";
 import { say, type Turn } from "./turn.ts";
@@ -29,9 +30,27 @@ export const LEARNER_BATCH_BYTES_MAX = 64 * 1024;
 export function replicate(turn: Turn, leader: Leader): void {
   const { learners } = configurationIn(turn.state);
   leader.learnersAtMs = Number.POSITIVE_INFINITY;
-  for (const progress of leader.progress.values())
+  for (const progress of leader.progress.values()) {
+    if (turn.state.sizesWindows) timeHeartbeat(leader, progress);
     if (learners.some((learner) => sameMember(learner, progress.member))) sendAtPace(turn, leader, progress);
     else sendWhatFits(turn, leader, progress);
+  }
+}
+
+/** Has the follower's window time the latest heartbeat, unless that is answered or an earlier one is being timed. */
+function timeHeartbeat(leader: Leader, progress: Progress): void {
+  progress.window ??= newWindow();
+  const { window } = progress;
+  const latest = leader.rounds.at(-1);
+  if (window.heartbeat !== null || latest === undefined || latest.round <= progress.answeredRound) return;
+  // The driver keeps the window full of snapshot chunks.
+  const isSnapshot = progress.mode === "snapshot";
+  window.heartbeat = {
+    round: latest.round,
+    sentAtMs: latest.sentAtMs,
+    bytesAhead: isSnapshot ? window.limitBytes : progress.inFlightBytes,
+    isBehindOneMessage: !isSnapshot && progress.inFlight.length <= 1,
+  };
 }
 
 /** Nobody waits for a learner: it gets what it lacks at its pace. */
@@ -64,7 +83,7 @@ function sendBatch(turn: Turn, leader: Leader, progress: Progress, bytesMax: num
     beginSnapshot(turn, leader, progress);
     return null;
   }
-  const entries = slice(log, progress.nextIndex, bytesMax, batchEntries);
+  const entries = slice(log, progress.nextIndex, Math.min(bytesMax, messageBytes(progress.window)), batchEntries);
   if (entries.length === 0 && progress.mode === "stream") return null;
   return sendEntries(turn, leader, progress, { index: prevIndex, term: prevTerm }, entries);
 }
@@ -85,6 +104,8 @@ function sendEntries(
 export function countAppendAck(turn: Turn, leader: Leader, { from }: Message, ack: AppendAck): void {
   const progress = progressOf(leader, from);
   if (progress === undefined || ack.matchIndex > lastPosition(turn.state.log).index) return;
+  if (progress.window !== undefined && progress.mode !== "snapshot")
+    dataAcknowledged(progress.window, ack.matchIndex, turn.nowMs, turn.state.timing);
   matched(progress, ack.matchIndex);
 }
 
@@ -117,6 +138,7 @@ export function hearRefusal(turn: Turn, leader: Leader, { from }: Message, { pre
  * millisecond, and a follower whose disk is full takes no entries for as long as that lasts.
  */
 export function noticeLoss(turn: Turn, leader: Leader, progress: Progress, ack: HeartbeatAck): void {
+  if (progress.window !== undefined) heartbeatAcknowledged(progress.window, ack.round, turn.nowMs, turn.state.timing);
   if (ack.matchIndex > progress.matchIndex) matched(progress, ack.matchIndex);
   if (progress.mode === "snapshot") return resumeSnapshot(turn, leader, progress, ack.round);
   const lastSent = progress.inFlight.at(-1)?.lastIndex ?? progress.matchIndex;

@@ -4,13 +4,14 @@
  * Laws: the log is cut only up to what a durable snapshot holds, less a margin for followers that are a little behind, which is
  * bounded in entries and in bytes. A snapshot is installed only where the log does not hold its last entry; then the whole log
  * goes, since what stands there conflicts with what is committed. Pieces are sent from where the follower says, never again from
- * the start; how many are under way at once is the driver's affair.
+ * the start; the driver keeps as many under way as the follower's send window allows.
  */
 import { entryBytes } from "./entry.ts";
 import { commitThrough, hearLeader, waitAnew } from "./follower.ts";
 import { compactTo, entryAt, resetTo, termAt } from "./log.ts";
 import type { InstallSnapshot, Message, SnapshotAck } from "./message.ts";
 import { matched, type Progress, probeFrom, startSnapshot } from "./progress.ts";
+import { dataAcknowledged, restartWindow, timeData } from "./send-window.ts";
 import { type Leader, progressOf, type ServerState, TRAILING_BYTES_MAX } from "./state.ts";
 import { acknowledge, reply, type Turn } from "./turn.ts";
 import type { Index, LogPosition, NodeId, SnapshotMeta } from "./types.ts";
@@ -59,6 +60,7 @@ function sendPiece(turn: Turn, leader: Leader, progress: Progress): void {
 export function resumeSnapshot(turn: Turn, leader: Leader, progress: Progress, answeredRound: number): void {
   const patienceMs = (PATIENCE_ROUNDS - 1) * turn.state.timing.heartbeatMs;
   if (answeredRound < progress.sentInRound + PATIENCE_ROUNDS || turn.nowMs - progress.sentAtMs < patienceMs) return;
+  if (progress.window !== undefined) restartWindow(progress.window);
   if (progress.snapshot?.last.index === turn.state.snapshot?.last.index) sendPiece(turn, leader, progress);
   else beginSnapshot(turn, leader, progress);
 }
@@ -72,8 +74,16 @@ export function countSnapshotAck(turn: Turn, leader: Leader, { from }: Message, 
     return;
   }
   if (ack.offset === progress.snapshot.offset) return;
+  if (ack.offset > progress.snapshot.offset) timeChunks(turn, leader, progress, ack.offset);
   progress.snapshot.offset = ack.offset;
   sendPiece(turn, leader, progress);
+}
+
+/** The follower has the snapshot up to `offset`, and the driver is about to fill the window from there. */
+function timeChunks({ state, nowMs }: Turn, { round }: Leader, { window }: Progress, offset: number): void {
+  if (window === undefined) return;
+  dataAcknowledged(window, offset, nowMs, state.timing);
+  timeData(window, { end: offset + window.limitBytes, bytes: window.limitBytes, round, sentAtMs: nowMs });
 }
 
 /** Figure 13, receiver. A follower that has the snapshot's last entry needs no snapshot: all before it is the same (§5.3). */

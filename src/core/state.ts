@@ -156,6 +156,8 @@ export interface ServerState {
   readonly trailingEntries: number;
   /** Entries in one AppendEntries, at most. */
   readonly batchEntries: number;
+  /** Followers get a send window that follows their link. Absent in recordings made with a fixed window, which replay with one. */
+  readonly sizesWindows?: true;
   /** The latest, durable; null: none. */
   snapshot: SnapshotMeta | null;
   /** Known to be committed; never goes back. */
@@ -253,6 +255,7 @@ export function initialState(options: ServerOptions): ServerState {
     log: recoveredLog(base, options.configuration, options.entries ?? []),
     trailingEntries: options.trailingEntries ?? TRAILING_ENTRIES,
     batchEntries: options.batchEntries ?? BATCH_ENTRIES_MAX,
+    sizesWindows: true,
     snapshot,
     commitIndex: appliedIndex,
     verifiedIndex: 0,

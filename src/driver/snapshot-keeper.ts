@@ -14,6 +14,7 @@
 import type { Event } from "../core/event.ts";
 import { configurationAt } from "../core/log.ts";
 import type { InstallSnapshot, Message } from "../core/message.ts";
+import { messageBytes, windowBytes } from "../core/send-window.ts";
 import { positionAt } from "../core/snapshot.ts";
 import type { ServerState } from "../core/state.ts";
 import type { Configuration, LogPosition, NodeId, SnapshotMeta, Term } from "../core/types.ts";
@@ -26,7 +27,7 @@ import { type Applied, SnapshotPace } from "./snapshot-pace.ts";
 
 export const PIECE_BYTES = 64 * 1024;
 
-/** A far node would otherwise get one piece a round trip. More of them would hold up the heartbeats on a slow line. */
+/** The most chunks in flight to one follower. Its send window may allow fewer and smaller ones. */
 const PIECES_UNDER_WAY_MAX = 8;
 
 /** A machine may work long on a snapshot that it then does not give: clients that ask again at once must not keep the node at that. */
@@ -68,7 +69,7 @@ export class SnapshotKeeper {
   /** Work on the store, one after the other. */
   #queue: Promise<void> = Promise.resolve();
 
-  /** `every`: entries between two snapshots. `pieceBytes`: of a piece that is sent. */
+  /** `every`: entries between two snapshots. `pieceBytes`: the largest chunk that is sent. */
   constructor(
     state: ServerState,
     store: SnapshotStore,
@@ -180,18 +181,22 @@ export class SnapshotKeeper {
     if (before === undefined || isFurther) this.#pace.sent(this.#host.applied);
     let sentTo = isFurther ? Math.max(offset, before.sentTo) : offset;
     const bytes = this.#store.latest?.bytes ?? 0;
-    const end = isFurther ? Math.min(bytes, offset + PIECES_UNDER_WAY_MAX * this.#pieceBytes) : offset + 1;
-    for (; sentTo < end; sentTo += this.#pieceBytes) this.#sendPiece(to, last, sentTo);
+    const { role } = this.#state;
+    const window = role.name === "leader" ? role.progress.get(to)?.window : undefined;
+    const chunkBytes = Math.min(this.#pieceBytes, messageBytes(window));
+    const inFlightBytes = Math.min(PIECES_UNDER_WAY_MAX * this.#pieceBytes, windowBytes(window));
+    const end = isFurther ? Math.min(bytes, offset + inFlightBytes) : offset + 1;
+    for (; sentTo < end; sentTo += chunkBytes) this.#sendPiece(to, last, sentTo, chunkBytes);
     this.#receivers.set(to, { offset, sentTo });
   }
 
   /** Unless another snapshot has taken its place, or this node leads no more. */
-  #sendPiece(to: NodeId, last: LogPosition, offset: number): void {
+  #sendPiece(to: NodeId, last: LogPosition, offset: number, chunkBytes: number): void {
     const { term } = this.#state;
     this.#do(async () => {
       const { latest } = this.#store;
       if (latest === null || latest.last.index !== last.index) return;
-      const data = await this.#store.read(offset, this.#pieceBytes);
+      const data = await this.#store.read(offset, chunkBytes);
       if (this.#state.role.name !== "leader" || this.#state.term !== term) return;
       const { configuration, bytes } = latest;
       const body = { type: "installSnapshot", last, configuration, totalBytes: bytes, offset, data } as const;

@@ -61,7 +61,9 @@ describe("a learner", () => {
 
   test("is woken for, and gets all there is", () => {
     const { state, nowMs, effects } = learning();
-    const held = hear(state, d, state.term, appendAck(sentTo(d, effects).at(-1)?.index ?? 0), nowMs);
+    // The first batch is small, and the log has grown by the learner's configuration: a second one follows at once.
+    const second = hear(state, d, state.term, appendAck(sentTo(d, effects).at(-1)?.index ?? 0), nowMs);
+    const held = hear(state, d, state.term, appendAck(sentTo(d, second).at(-1)?.index ?? 0), nowMs);
     expect(sentTo(d, held)).toEqual([]);
     expect(deadlineMs(state)).toBeLessThanOrEqual(nowMs + LEARNER_BATCH_BYTES_MAX / (12 * 1024));
     expect(catchUp(state, nowMs, nowMs + 400, []).at(-1)?.index).toBe(lastPosition(state.log).index);
@@ -86,8 +88,9 @@ test("a voter that lags is not held back: its copy may be needed", () => {
   const entries = Array.from({ length: ENTRIES }, (_, place) => big(place + 1));
   const { state, nowMs } = leader({ voters: [a, b, c], hardState: { term: 1, votedFor: null }, entries });
   persisted(state, nowMs);
-  const first = sentTo(c, hear(state, c, state.term, appendRefusal(ENTRIES), nowMs));
-  const next = sentTo(c, hear(state, c, state.term, appendAck(first.at(-1)?.index ?? 0), nowMs));
-  expect(bytesOf(first)).toBeGreaterThan(LEARNER_BATCH_BYTES_MAX);
-  expect(bytesOf(next)).toBeGreaterThan(LEARNER_BATCH_BYTES_MAX);
+  let sent = sentTo(c, hear(state, c, state.term, appendRefusal(ENTRIES), nowMs));
+  // No time passes, so a learner would wait. The voter's window opens with each acknowledgement.
+  for (let acks = 0; acks < 4; acks++)
+    sent = sentTo(c, hear(state, c, state.term, appendAck(sent.at(-1)?.index ?? 0), nowMs));
+  expect(bytesOf(sent)).toBeGreaterThan(2 * LEARNER_BATCH_BYTES_MAX);
 });

@@ -7,7 +7,7 @@
  */
 
 import type { ServerState } from "../../src/core/state.ts";
-import type { NodeId, Term } from "../../src/core/types.ts";
+import type { NodeId, Term, Timing } from "../../src/core/types.ts";
 import type { Driver } from "../../src/driver/driver.ts";
 import { Sessions } from "../../src/driver/sessions.ts";
 import { latestChunks } from "../../src/driver/snapshot-keeper.ts";
@@ -48,6 +48,8 @@ export interface NetworkOptions {
   readonly snapshotEvery?: number;
   /** Bytes in a chunk of a snapshot, as the machine gives it. */
   readonly chunkBytes?: number;
+  /** Default: the short timing of `rig.ts`. */
+  readonly timing?: Timing;
 }
 
 export class NetworkRig {
@@ -97,6 +99,7 @@ export class NetworkRig {
         onStopped: (error) => stopped.push(error),
       },
     });
+    Object.assign(state, { timing: this.#options.timing ?? state.timing });
     await driver.start();
     this.clock.settle();
     return { id, storage, door, machine, state, transport, driver, stopped };

@@ -1,0 +1,135 @@
+/**
+ * Flow control: how many bytes a leader may have on their way to one follower.
+ *
+ * Entries, snapshot chunks and heartbeats share one connection, so every byte in flight delays the next heartbeat. The window holds
+ * what the link carries in one round trip plus `targetMs`. That keeps the link busy and delays a heartbeat by about `targetMs`.
+ *
+ * The window starts small and follows two measurements, each taken once per round trip:
+ * - The time until data is acknowledged shows what the link carries at least. It can only grow the window.
+ * - The round trip of a heartbeat shows the queue on the link. Only this shrinks the window, because a heartbeat, unlike an
+ *   acknowledgement of data, does not wait for the follower's disk.
+ *
+ * The window decides when data is sent and never what is committed, so a wrong estimate costs only time.
+ */
+import type { Timing } from "./types.ts";
+
+export const WINDOW_BYTES_MIN = 4 * 1024;
+export const WINDOW_BYTES_INITIAL = 16 * 1024;
+export const WINDOW_BYTES_MAX = 1024 * 1024;
+
+/** The follower hears nothing while one message arrives, so a message takes only a part of the window. */
+const MESSAGES_PER_WINDOW = 4;
+
+/** Smaller messages would spend too much of the link on their headers. */
+const MESSAGE_BYTES_MIN = 2 * 1024;
+
+/** A rate limiter lets a short burst through at full speed, so one measurement grows the window by at most this factor. */
+const GROWTH_MAX = 4;
+
+/** For the same reason, a message is at most twice as large as the data that was measured. */
+const EXTRAPOLATION_MAX = 2 * MESSAGES_PER_WINDOW;
+
+/** Shorter delays are caused by scheduling and garbage collection as often as by the link. */
+const TARGET_MS_MIN = 50;
+
+/** Data whose acknowledgement is being timed. */
+interface TimedData {
+  /** The log index or snapshot offset at which the data ends. */
+  readonly end: number;
+  /** The bytes in flight when it was sent, its own included. */
+  readonly bytes: number;
+  /** The last heartbeat round sent before it. */
+  readonly round: number;
+  readonly sentAtMs: number;
+}
+
+/** A heartbeat whose acknowledgement is being timed. */
+interface TimedHeartbeat {
+  readonly round: number;
+  readonly sentAtMs: number;
+  /** The data that was in flight ahead of it. */
+  readonly bytesAhead: number;
+  readonly isBehindOneMessage: boolean;
+}
+
+export interface SendWindow {
+  /** No further message is sent while this many bytes are in flight. */
+  limitBytes: number;
+  /** The round trip of a heartbeat on the idle link, or null before the first measurement. */
+  idleRoundTripMs: number | null;
+  data: TimedData | null;
+  heartbeat: TimedHeartbeat | null;
+}
+
+export const newWindow = (): SendWindow => ({
+  limitBytes: WINDOW_BYTES_INITIAL,
+  idleRoundTripMs: null,
+  data: null,
+  heartbeat: null,
+});
+
+/** The bytes that may be in flight. A follower without a window gets the maximum. */
+export const windowBytes = (window: SendWindow | undefined): number => window?.limitBytes ?? WINDOW_BYTES_MAX;
+
+/** The size of one message. An entry that is larger travels alone. */
+export const messageBytes = (window: SendWindow | undefined): number =>
+  Math.max(MESSAGE_BYTES_MIN, Math.floor(windowBytes(window) / MESSAGES_PER_WINDOW));
+
+/** The delay that queued data may add to a heartbeat. */
+const targetMs = ({ heartbeatMs }: Timing): number => Math.max(heartbeatMs, TARGET_MS_MIN);
+
+/** Starts again after a loss. NATS loses messages when a connection ends, and the next connection may be slower or longer. */
+export function restartWindow(window: SendWindow): void {
+  window.limitBytes = Math.min(window.limitBytes, WINDOW_BYTES_INITIAL);
+  window.idleRoundTripMs = null;
+  window.data = null;
+}
+
+/** Times `data`, unless earlier data is being timed. Of messages that leave together, the last one is timed. */
+export function timeData(window: SendWindow, data: TimedData): void {
+  if (window.data === null || window.data.sentAtMs === data.sentAtMs) window.data = data;
+}
+
+/** The follower has acknowledged everything up to `end`, a log index or a snapshot offset. */
+export function dataAcknowledged(window: SendWindow, end: number, nowMs: number, timing: Timing): void {
+  const { data } = window;
+  if (data === null || end < data.end) return;
+  window.data = null;
+  const idleMs = window.idleRoundTripMs ?? 0;
+  const tookMs = Math.max(nowMs - data.sentAtMs, 1);
+  const factor = (idleMs + targetMs(timing)) / tookMs;
+  // On a long link the factor stays close to 1 however fast the link is. The window doubles there until a queue forms.
+  const hasQueued = tookMs - idleMs > targetMs(timing) / 4;
+  grow(window, data.bytes * Math.min(hasQueued ? factor : Math.max(factor, 2), EXTRAPOLATION_MAX));
+}
+
+/** The follower has answered the heartbeat of `round`. */
+export function heartbeatAcknowledged(window: SendWindow, round: number, nowMs: number, timing: Timing): void {
+  const { heartbeat, data } = window;
+  if (heartbeat === null || round < heartbeat.round) return;
+  window.heartbeat = null;
+  if (round > heartbeat.round) return; // The timed heartbeat or its answer was lost.
+  const target = targetMs(timing);
+  const tookMs = nowMs - heartbeat.sentAtMs;
+  const idleMs = Math.min(window.idleRoundTripMs ?? tookMs, tookMs);
+  window.idleRoundTripMs = idleMs;
+  if (tookMs - idleMs > target) return heartbeatWasLate(window, heartbeat, tookMs, idleMs + target);
+  // A prompt heartbeat close behind unacknowledged data shows that the data waits for the follower's disk, not for the link.
+  const isCloseBehind = data !== null && data.round < round && heartbeat.sentAtMs - data.sentAtMs <= target;
+  if (isCloseBehind && tookMs - idleMs <= target / 4) grow(window, 2 * data.bytes);
+}
+
+function heartbeatWasLate(window: SendWindow, heartbeat: TimedHeartbeat, tookMs: number, allowedMs: number): void {
+  const { bytesAhead, isBehindOneMessage } = heartbeat;
+  // If the leader could not have sent less, the link may have become longer. The next quick heartbeat corrects a wrong guess.
+  if (bytesAhead <= WINDOW_BYTES_MIN || isBehindOneMessage || window.limitBytes === WINDOW_BYTES_MIN)
+    window.idleRoundTripMs = allowedMs;
+  if (bytesAhead <= WINDOW_BYTES_MIN) return;
+  const carriedBytes = Math.floor((bytesAhead * allowedMs) / tookMs);
+  window.limitBytes = Math.max(WINDOW_BYTES_MIN, Math.min(window.limitBytes, carriedBytes));
+}
+
+function grow(window: SendWindow, bytes: number): void {
+  const grownBytes = Math.min(Math.floor(bytes), GROWTH_MAX * window.limitBytes, WINDOW_BYTES_MAX);
+  window.limitBytes = Math.max(window.limitBytes, grownBytes);
+}
