@@ -13,10 +13,14 @@
  * queue group, and would get every other request. Clients that did not hear it ask who listens: in no queue group, so that one that
  * hangs keeps no other from answering.
  *
+ * Requests are served only through the leaders' queue group. The client of a request that went to a dead member of that group is
+ * answered UNCERTAIN, so that it retries at once (see `queue-group.ts`).
+ *
  * The requests of a batch are served one by one, as if each had come alone; those of their answers that are there at the end of
  * a turn leave together.
  */
-import type { ClientDoor, ClientRequest, ClientResponse, Respond } from "../ports/client-door.ts";
+import type { ClientDoor, ClientErrorCode, ClientRequest, ClientResponse, Respond } from "../ports/client-door.ts";
+import type { Clock } from "../ports/clock.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
 import { batchFrom } from "../wire/client-batches.ts";
 import { COMMAND_BYTES_MAX, createClientCodec, type DecodedRequest, RESPONSE_BYTES_MAX } from "../wire/client-codec.ts";
@@ -24,8 +28,10 @@ import { AnswerSheet } from "./answer-sheet.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "./link-transport.ts";
 import { listensWord } from "./listens.ts";
 import { noLog, type OnceLog, onceLog, type TransportLog } from "./log.ts";
+import { QueueGroup } from "./queue-group.ts";
+import { realClock } from "./real-clock.ts";
 import { SeenAttempts } from "./seen-attempts.ts";
-import { atDoorOf, events, isInbox, LEADERS, proposals, reads, whoListens } from "./subjects.ts";
+import { atDoorOf, events, isInbox, proposals, reads, whoListens } from "./subjects.ts";
 
 export interface NatsDoorOptions {
   readonly link: NatsLink;
@@ -34,6 +40,8 @@ export interface NatsDoorOptions {
   readonly nodeId: string;
   /** Default: says nothing. */
   readonly log?: TransportLog;
+  /** Default: the machine's time. */
+  readonly clock?: Clock;
 }
 
 /** All since the start. */
@@ -71,6 +79,11 @@ const READS: readonly RequestType[] = ["read"];
 
 const REPEATED = "a command came again with the same reply subject, and is ignored: each attempt needs its own";
 
+const DEAD_MEMBER =
+  "NATS gives some requests to a subscriber that does not answer; their clients are told to retry until NATS drops it";
+
+const UNPROTECTED = "NATS does not let this node watch for requests that go to a dead subscriber";
+
 class Door implements NatsDoor {
   readonly #link: NatsLink;
   readonly #clusterName: string;
@@ -78,15 +91,27 @@ class Door implements NatsDoor {
   readonly #codec = createClientCodec();
   readonly #seen = new SeenAttempts();
   readonly #logOnce: OnceLog;
+  readonly #group: QueueGroup;
   #onRequest: OnRequest | null = null;
-  #subscriptions: LinkSubscription[] = [];
+  #whoListens: LinkSubscription | null = null;
   readonly counters: DoorCounters = { requests: 0, refused: 0, late: 0, unanswerable: 0, droppedDisconnected: 0 };
 
-  constructor({ link, clusterName, nodeId, log = noLog }: NatsDoorOptions) {
+  constructor({ link, clusterName, nodeId, log = noLog, clock = realClock }: NatsDoorOptions) {
     this.#link = link;
     this.#clusterName = clusterName;
     this.#nodeId = nodeId;
     this.#logOnce = onceLog(log);
+    this.#group = new QueueGroup({
+      link,
+      clock,
+      clusterName,
+      nodeId,
+      onMissed: (subject, reply) => {
+        this.#logOnce(DEAD_MEMBER, subject, { subject });
+        this.#publish(reply, this.#encoded(MISSED, true));
+      },
+      onUnavailable: (subject, reason) => this.#logOnce(UNPROTECTED, "", { subject, reason }),
+    });
     link.watch({
       onPublicationRefused: (subject, reason) => {
         if (isInbox(subject)) this.#logOnce("NATS does not let this node answer clients", "", { subject, reason });
@@ -97,33 +122,29 @@ class Door implements NatsDoor {
   open(onRequest: OnRequest): void {
     this.shut();
     this.#onRequest = onRequest;
-    this.#subscriptions = [
-      ...this.#subscribe(proposals(this.#clusterName), PROPOSALS),
-      ...this.#subscribe(reads(this.#clusterName), READS),
-      this.#answerWhoListens(),
-    ];
+    this.#subscribe(proposals(this.#clusterName), PROPOSALS);
+    this.#subscribe(reads(this.#clusterName), READS);
+    this.#whoListens = this.#answerWhoListens();
     this.#link.publish(events(this.#clusterName, this.#nodeId), listensWord(this.#nodeId));
   }
 
   shut(): void {
     this.#onRequest = null;
-    for (const subscription of this.#subscriptions) subscription.drain();
-    this.#subscriptions = [];
+    this.#group.leave();
+    this.#whoListens?.drain();
+    this.#whoListens = null;
   }
 
   /** To what is for any leader; and to what is for this node alone, without which clients ask any leader. */
-  #subscribe(shared: string, allowed: readonly RequestType[]): LinkSubscription[] {
-    const listen = (subject: string, refusal: string): LinkSubscription =>
-      this.#link.subscribe(
+  #subscribe(shared: string, allowed: readonly RequestType[]): void {
+    const listen = (subject: string, refusal: string): void =>
+      this.#group.join(
         subject,
         (frame) => this.#receive(frame, allowed),
         (reason) => this.#logOnce(refusal, subject, { subject, reason }),
-        LEADERS,
       );
-    return [
-      listen(shared, "NATS does not let this node serve clients"),
-      listen(atDoorOf(this.#nodeId, shared), "NATS does not let clients ask this node alone"),
-    ];
+    listen(shared, "NATS does not let this node serve clients");
+    listen(atDoorOf(this.#nodeId, shared), "NATS does not let clients ask this node alone");
   }
 
   #answerWhoListens(): LinkSubscription {
@@ -217,10 +238,12 @@ class Door implements NatsDoor {
 /** More than tags, lengths and an index take. */
 const RESPONSE_OVERHEAD_BYTES = 64;
 
-const failure = (code: "NOT_LEADER" | "TOO_LARGE" | "INVALID_REQUEST", message: string, mayHaveExecuted: boolean) =>
+const failure = (code: ClientErrorCode, message: string, mayHaveExecuted: boolean) =>
   ({ type: "error", code, message, mayHaveExecuted, leader: null }) as const;
 
 const NOT_LEADER = failure("NOT_LEADER", "this node does not lead", false);
+
+const MISSED = failure("UNCERTAIN", "NATS gave the request to a subscriber that does not answer", true);
 
 const invalid = (message: string): ClientResponse => failure("INVALID_REQUEST", message, false);
 

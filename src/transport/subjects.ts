@@ -10,7 +10,7 @@
  *     graft.<cluster>.propose.<id>, .read.<id>   the same to <id> alone, by clients that have heard it say that it listens
  *     graft.<cluster>.who                    clients ask who listens; each that does hears it, and says so to them
  *     graft.<cluster>.members                whoever looks after a cluster asks its leader for the members, and changes them
- *     graft.<cluster>.events.<id>            what <id> tells whoever cares: that it listens to clients now; why a lead has passed on
+ *     graft.<cluster>.events.<id>            what <id> tells whoever cares: that it listens to clients; roll calls of listeners; why a lead has passed on
  *     graft.disconnect                       which connections have ended, said by the server alone
  *
  * Law: the sender stands in the subject, so that a server's permissions keep one node from speaking as another. Only names

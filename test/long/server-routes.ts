@@ -26,12 +26,12 @@ class RoutedServer {
   readonly #executable: string;
   #server: NatsServer | null = null;
 
-  constructor(executable: string, ports: { readonly port: number; readonly monitorPort: number }, cluster: string) {
+  constructor(executable: string, ports: { readonly port: number; readonly monitorPort: number }, settings: string) {
     this.url = `nats://127.0.0.1:${ports.port}`;
     this.#port = ports.port;
     this.#monitorPort = ports.monitorPort;
     this.#executable = executable;
-    this.#configuration = `${cluster}http: "127.0.0.1:${ports.monitorPort}"\n${openAccounts()}`;
+    this.#configuration = `http: "127.0.0.1:${ports.monitorPort}"\n${settings}`;
   }
 
   get isUp(): boolean {
@@ -41,6 +41,11 @@ class RoutedServer {
   async start(): Promise<void> {
     const [executable, configuration] = [this.#executable, this.#configuration];
     this.#server = await startNatsServer({ executable, port: this.#port, configuration });
+  }
+
+  /** Stops the process with SIGSTOP. Its sockets stay open, as those of a machine that has lost power. */
+  freeze(): void {
+    if (this.#server !== null) process.kill(this.#server.pid, "SIGSTOP");
   }
 
   /** SIGKILL; resolves once it is gone. */
@@ -77,14 +82,14 @@ export class ServerCluster {
     this.servers = servers;
   }
 
-  static async start(executable: string, size: number): Promise<ServerCluster> {
+  static async start(executable: string, size: number, accounts = openAccounts()): Promise<ServerCluster> {
     const ports = await freePorts(3 * size);
     const at = (i: number): number => ports[i] ?? 0;
     const routes = Array.from({ length: size }, (_, i) => `"nats://127.0.0.1:${at(i)}"`).join(", ");
     const servers = Array.from({ length: size }, (_, i) => {
       const block = `cluster {\n name: graft\n listen: "127.0.0.1:${at(i)}"\n routes: [${routes}]\n}\n`;
       const own = { port: at(size + i), monitorPort: at(2 * size + i) };
-      return new RoutedServer(executable, own, `server_name: s${i}\n${block}`);
+      return new RoutedServer(executable, own, `server_name: s${i}\n${block}${accounts}`);
     });
     await Promise.all(servers.map((server) => server.start()));
     return new ServerCluster(servers);
