@@ -56,6 +56,8 @@ interface Membership {
   /** By reply subject: the copies that the observer received minus those that a member received. Never 0. */
   readonly unmatched: Map<string, number>;
   cleanRequests: number;
+  /** The server has refused the subject itself, so there is nothing to protect. */
+  isRefused: boolean;
 }
 
 export class QueueGroup {
@@ -80,14 +82,22 @@ export class QueueGroup {
   /** Joins the group on `subject`. `onRefused` is called if the server does not allow that. */
   join(subject: string, onFrame: (frame: LinkFrame) => void, onRefused: (reason: string) => void): void {
     const { link, clusterName } = this.#options;
+    const refuse = (reason: string): void => {
+      membership.isRefused = true;
+      // The observer's refusal follows. It must not turn off the protection of the other subjects.
+      membership.observer?.drain();
+      membership.observer = null;
+      onRefused(reason);
+    };
     const membership: Membership = {
       subject,
       onFrame,
-      member: link.subscribe(subject, (frame) => this.#receive(membership, frame), onRefused, LEADERS),
+      member: link.subscribe(subject, (frame) => this.#receive(membership, frame), refuse, LEADERS),
       extraMembers: [],
       observer: null,
       unmatched: new Map(),
       cleanRequests: 0,
+      isRefused: false,
     };
     this.#memberships.push(membership);
     if (!this.#mayObserve) return;
@@ -124,6 +134,7 @@ export class QueueGroup {
   }
 
   #observe(membership: Membership): void {
+    if (membership.isRefused) return;
     membership.cleanRequests = 0;
     membership.observer ??= this.#subscribe(membership.subject, ({ reply }) => this.#count(membership, reply, 1));
   }

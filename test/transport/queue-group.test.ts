@@ -155,3 +155,16 @@ test("a node that may subscribe only in the queue group serves clients, and asks
   await settle();
   expect([await send("graft.zy.propose", 2), refused]).toEqual([{ ok: 2 }, 4]);
 });
+
+test("a node that may not subscribe to its own subjects still protects the shared ones", async () => {
+  const link = await connect();
+  const subscribe = link.subscribe.bind(link);
+  link.subscribe = (subject, onFrame, onRefused, queue) => {
+    if (!subject.endsWith(".n1")) return subscribe(subject, onFrame, onRefused, queue);
+    const refusal = setImmediate(() => onRefused("not permitted"));
+    return { drain: () => clearImmediate(refusal) };
+  };
+  await deadMember("graft.zy.propose");
+  await leader("n1", link);
+  expect(await send("graft.zy.propose", 20)).toEqual({ ok: 10, "UNCERTAIN:true": 10 });
+});
