@@ -314,7 +314,7 @@ export class OpenNode {
     const { clusterName, nodeId } = this.#options;
     const { clock, serviceVersion: version } = this.#world;
     const log = this.#warn;
-    const door = createNatsDoor({ link: this.#link, clusterName, nodeId, log });
+    const door = createNatsDoor({ link: this.#link, clusterName, nodeId, log, clock });
     if (version === undefined) return door;
     const metered = new MeteredDoor(door, clock);
     startNatsService({ link: this.#link, clusterName, nodeId, version, door: metered, clock, log });
