@@ -21,7 +21,10 @@ export type ErrorCode =
   | "BROKER_FAILED"
   /** The data is of a cluster of another size. Ask for that size; nothing was changed. */
   | "CLUSTER_SIZE_DIFFERS"
-  /** A cluster of this name has its members, and this new node is none of them. Nothing was changed. `join` adds it. */
+  /**
+   * The cluster exists, and this node's folder is new. Nothing was changed. If `reason` is "dataLost" (a member has lost its data) or
+   * "notMember", start the node with `join`. If it is "supervised", add the node in the program that runs the cluster.
+   */
   | "CLUSTER_FULL"
   /** The members of its cluster have removed this node, or given its place to another folder: it has stopped. To join again, it needs an empty folder. */
   | "NODE_REMOVED"
@@ -78,7 +81,7 @@ export type ErrorCode =
   | "UNKNOWN_NODE"
   /** It is a learner: it receives the log, and cannot lead before it votes. Nothing was changed. */
   | "NOT_A_VOTER"
-  /** The lease of the lead has ended while work was done under it: stop, and let nothing through with its fencing token. */
+  /** The work must stop: the lease has ended, or (`reason` is "handover") the leader is about to give it up and waits for the work. */
   | "LEAD_LOST"
   /** The node runs: what was asked is for one that is down. Nothing was changed. */
   | "NODE_RUNNING"

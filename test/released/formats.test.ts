@@ -14,6 +14,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../src/broker/server.ts";
 import { decodeRecording } from "../../src/driver/recording.ts";
 import { connectKv, type Member, startNode } from "../../src/index.ts";
+import { replay } from "../../src/simulator/replay.ts";
 import { realFileSystem } from "../../src/storage/file-system.ts";
 import { openFormationFile } from "../../src/storage/formation-file.ts";
 import { answerFrom, requestFrom } from "../../src/transport/members-words.ts";
@@ -110,7 +111,8 @@ test("released formation files are read", async () => {
   expect(records).toEqual(["proposing", "bound", "bound"].map((type) => ({ type, proposal })));
 });
 
-test("a released recording is read to its last step", () => {
+test("a released recording is read to its last step, and replays bit for bit", () => {
+  expect(replay(decodeRecording(unzipped("recording.graft.gz"))).difference).toBeNull();
   const { header, chunks } = decodeRecording(unzipped("recording.graft.gz"));
   const steps = chunks.flatMap((chunk) => chunk.steps);
   expect(header).toMatchObject({ cluster: "fixture", node: "a", fault: null, steps: steps.length });
