@@ -1,7 +1,7 @@
 // Builds dist/: one file per command line, worker and public door, what V8 makes of them, and the declarations.
 //   node .ci/build.mjs                 all of it
 //   node .ci/build.mjs --bundles       the files alone (quick)
-//   node .ci/build.mjs --proto         generates src/wire/generated from proto/
+//   node .ci/build.mjs --proto         generates src/lib/wire/generated from proto/
 //   node .ci/build.mjs --check-proto   fails where that code is not what proto/ gives
 import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
@@ -12,7 +12,7 @@ import { bundle } from "./bundles.mjs";
 import { compilePrograms } from "./compile.mjs";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
-const generated = join(root, "src/wire/generated");
+const generated = join(root, "src/lib/wire/generated");
 process.chdir(root);
 
 /** Runs a package's command with this Node.js. The entries of node_modules/.bin are shell scripts on Windows. */
@@ -24,7 +24,7 @@ function run(name, command, args) {
 
 /** The arguments of pbjs, the last of which names the file that it writes. */
 function generate(folder) {
-  const pbjsArguments = JSON.parse(readFileSync("src/wire/generate-arguments.json", "utf8"));
+  const pbjsArguments = JSON.parse(readFileSync("src/lib/wire/generate-arguments.json", "utf8"));
   const output = pbjsArguments.pop();
   run("protobufjs-cli", "pbjs", [...pbjsArguments, join(folder, basename(output))]);
 }
@@ -35,7 +35,7 @@ function checkProto() {
     generate(folder);
     for (const name of readdirSync(folder)) {
       if (readFileSync(join(folder, name), "utf8") === readFileSync(join(generated, name), "utf8")) continue;
-      process.stderr.write(`src/wire/generated/${name} is not what proto/ gives: run npm run proto\n`);
+      process.stderr.write(`src/lib/wire/generated/${name} is not what proto/ gives: run npm run proto\n`);
       process.exitCode = 1;
     }
   } finally {
@@ -55,7 +55,7 @@ async function buildBundles() {
   rmSync(aside, { recursive: true, force: true });
   mkdirSync("dist/dashboard", { recursive: true });
   for (const file of ["page.html", "page.css", "page.js"])
-    copyFileSync(`src/dashboard/${file}`, `dist/dashboard/${file}`);
+    copyFileSync(`src/lab/dashboard/${file}`, `dist/dashboard/${file}`);
 }
 
 const declarations = () =>

@@ -6,14 +6,19 @@ import { build } from "esbuild";
 /** Node loads them as they are. */
 const MODULES = {
   index: "src/index.ts",
-  simulate: "src/simulate.ts",
+  simulate: "src/cli/bin/simulate.ts",
   bench: "bench/main.ts",
   "examples/graft-example": "examples/graft-example.ts",
   "workers/simulation": "workers/simulation.ts",
 };
 
-/** `src/program.ts` loads them, which saves compiling. They are scripts, since for modules Node 20 has no way to do so. */
-const COMMANDS = { cluster: "src/cluster.ts", node: "src/node.ts", kv: "src/kv.ts", members: "src/members.ts" };
+/** `src/cli/bin/program.ts` loads them, which saves compiling. They are scripts, since for modules Node 20 has no way to do so. */
+const COMMANDS = {
+  cluster: "src/cli/bin/cluster.ts",
+  node: "src/cli/bin/node.ts",
+  kv: "src/cli/bin/kv.ts",
+  members: "src/cli/bin/members.ts",
+};
 const WORKERS = { "workers/raft-node": "workers/raft-node.ts", "workers/broker": "workers/broker.ts" };
 const PROGRAMS = { ...COMMANDS, ...WORKERS };
 
@@ -74,13 +79,13 @@ const __url = require("node:url").pathToFileURL(__filename).href;`,
 
 const starterOptions = {
   ...SHARED,
-  entryPoints: Object.fromEntries(Object.keys(PROGRAMS).map((name) => [name, "src/program.ts"])),
+  entryPoints: Object.fromEntries(Object.keys(PROGRAMS).map((name) => [name, "src/cli/bin/program.ts"])),
   outExtension: { ".js": ".cjs" },
   format: "cjs",
   define: { "import.meta.filename": "__filename" },
 };
 
-/** What a user starts is a module by its name, and Node takes 5 ms to show a module what `src/program.ts` needs. */
+/** What a user starts is a module by its name, and Node takes 5 ms to show a module what `src/cli/bin/program.ts` needs. */
 const commandText = (name) => `#!/usr/bin/env node
 import { createRequire } from "node:module";
 

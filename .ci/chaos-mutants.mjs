@@ -16,14 +16,14 @@ const LIVE_MUTANTS = [
   {
     name: "commit-alone",
     what: "an entry is committed once the fastest voter has it",
-    edits: [edit("src/core/quorum.ts", "return values[majority(values.length) - 1] ??", "return values[0] ??")],
+    edits: [edit("src/lib/core/quorum.ts", "return values[majority(values.length) - 1] ??", "return values[0] ??")],
   },
   {
     name: "every-vote",
     what: "a vote is given to whoever asks, though it is given already",
     edits: [
       edit(
-        "src/core/vote.ts",
+        "src/lib/core/vote.ts",
         "if (state.votedFor !== null) return sameMember(state.votedFor, candidate);\n  return knownLeader(state) === null;",
         "return sameMember(candidate, candidate) || knownLeader(state) === null;",
       ),
@@ -34,7 +34,7 @@ const LIVE_MUTANTS = [
     what: "whoever is asked answers a read at once, from what it has",
     edits: [
       edit(
-        "src/driver/intake.ts",
+        "src/lib/driver/requests/admission.ts",
         'if (consistency === "stale") return serve();',
         "if (consistency.length > 0) return serve();",
       ),

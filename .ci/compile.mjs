@@ -1,4 +1,4 @@
-// Runs each built program once, so that what V8 has compiled for it is kept (`src/program.ts`) and the next start need not.
+// Runs each built program once, so that what V8 has compiled for it is kept (`src/cli/bin/program.ts`) and the next start need not.
 // Where they cannot run, they start as ever, only later.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";

@@ -2,8 +2,8 @@
 // tried, a TimeoutNow to an heir that lags only loses an election, a change of members before the leader has committed in its
 // term is safe as long as it is joint, and a lease word that is not cleared at the step down runs no longer than it may. Two
 // are left to unit tests, since the moment that they need is too short in a simulated world: what is executed again after one
-// of two snapshots in a row was taken up (`test/driver/machine-host.test.ts`), and an answer to a former life's read
-// (`test/driver/clients.test.ts`). So is the former life of a reused log segment (`test/storage`): its batches would have to
+// of two snapshots in a row was taken up (`test/lib/driver/apply/state-machine-host.test.ts`), and an answer to a former life's read
+// (`test/lib/driver/clients.test.ts`). So is the former life of a reused log segment (`test/lib/storage`): its batches would have to
 // end where those of the present life do.
 // The text of a replacement must stand in its file (`npm run simulate -- --mutants --check`, and a test on every run).
 const HELD = "    if (writes || !isDurable(turn.state, restsOn)) release.push(message);";
@@ -16,39 +16,39 @@ export const MUTANTS = [
     "vote-cleared",
     "who hears of a leader forgets its vote (graft)",
     edit(
-      "src/core/follower.ts",
+      "src/lib/core/follower.ts",
       "  if (leader !== null) state.heardLeaderAtMs = turn.nowMs;",
       "  if (leader !== null) state.heardLeaderAtMs = turn.nowMs;\n" +
         "  if (leader !== null && state.votedFor !== null) { state.votedFor = null; turn.hardStateChanged = true; }",
     ),
-    edit("src/core/invariants.ts", '  must(kept, "oneVotePerTerm", state);\n', "  void kept;\n"),
-    edit("src/core/vote.ts", "  return knownLeader(state) === null;", "  return knownLeader !== null;"),
+    edit("src/lib/core/invariants.ts", '  must(kept, "oneVotePerTerm", state);\n', "  void kept;\n"),
+    edit("src/lib/core/vote.ts", "  return knownLeader(state) === null;", "  return knownLeader !== null;"),
   ),
   mutant(
     "vote-before-sync",
     "a vote leaves before it is durable",
-    edit("src/core/turn.ts", HELD, releasedEarly("voteResponse")),
+    edit("src/lib/core/turn.ts", HELD, releasedEarly("voteResponse")),
   ),
   mutant(
     "ack-before-sync",
     "entries are acknowledged before they are durable",
-    edit("src/core/turn.ts", HELD, releasedEarly("appendAck")),
+    edit("src/lib/core/turn.ts", HELD, releasedEarly("appendAck")),
   ),
   mutant(
     "vote-forgotten",
     "a restart keeps the term and forgets the vote",
-    edit("src/core/state.ts", "votedFor: options.hardState.votedFor,", "votedFor: null,"),
+    edit("src/lib/core/state.ts", "votedFor: options.hardState.votedFor,", "votedFor: null,"),
   ),
   mutant(
     "own-vote-early",
     "a candidate counts its own vote before it is durable",
     edit(
-      "src/core/candidate.ts",
+      "src/lib/core/candidate.ts",
       "    granted: new Set(),\n    refused: new Set(),\n    early",
       "    granted: new Set([state.self.id]),\n    refused: new Set(),\n    early",
     ),
     edit(
-      "src/core/invariants.ts",
+      "src/lib/core/invariants.ts",
       '  must(!votes.granted.has(self.id) || state.durableWriteId >= writeOfOwnVote, "ownVoteIsDurable", state);',
       "  void writeOfOwnVote;",
     ),
@@ -56,13 +56,13 @@ export const MUTANTS = [
   mutant(
     "own-entry-early",
     "a leader counts its own copy before it is durable",
-    edit("src/core/replication.ts", "leader, log.durableIndex, (", "leader, lastPosition(log).index, ("),
+    edit("src/lib/core/replication.ts", "leader, log.durableIndex, (", "leader, lastPosition(log).index, ("),
   ),
   mutant(
     "old-term-commit",
     "entries of older terms are counted for commit (Figure 8)",
     edit(
-      "src/core/replication.ts",
+      "src/lib/core/replication.ts",
       "reached <= state.commitIndex || termAt(log, reached) !== state.term",
       "reached <= state.commitIndex",
     ),
@@ -70,13 +70,13 @@ export const MUTANTS = [
   mutant(
     "two-changes",
     "a change of members begins before the last is done",
-    edit("src/core/membership.ts", '  if (!isSettled(state)) return "changeUnderWay";\n', ""),
+    edit("src/lib/core/membership.ts", '  if (!isSettled(state)) return "changeUnderWay";\n', ""),
   ),
   mutant(
     "read-without-round",
     "a read is confirmed without asking a majority",
     edit(
-      "src/core/read-index.ts",
+      "src/lib/core/read-index.ts",
       "read.round !== null && read.round <= confirmed;",
       "read.index !== null && confirmed >= 0;",
     ),
@@ -84,23 +84,23 @@ export const MUTANTS = [
   mutant(
     "read-by-older-round",
     "a read is confirmed by a round that was sent before it came",
-    edit("src/core/read-index.ts", "read.round ??= leader.round;", "read.round ??= leader.round - 1;"),
+    edit("src/lib/core/read-index.ts", "read.round ??= leader.round;", "read.round ??= leader.round - 1;"),
   ),
   mutant(
     "read-before-no-op",
     "a new leader reads before it has committed in its term",
-    edit("src/core/read-index.ts", "  if (state.commitIndex < leader.firstIndex) return;\n", ""),
+    edit("src/lib/core/read-index.ts", "  if (state.commitIndex < leader.firstIndex) return;\n", ""),
   ),
   mutant(
     "verified-kept",
     "verifiedIndex outlives its term",
-    edit("src/core/follower.ts", "  state.verifiedIndex = 0;\n", ""),
+    edit("src/lib/core/follower.ts", "  state.verifiedIndex = 0;\n", ""),
   ),
   mutant(
     "commit-unverified",
     "a follower believes a commitIndex beyond what was verified",
     edit(
-      "src/core/append.ts",
+      "src/lib/core/append.ts",
       "Math.min(leaderCommit, turn.state.verifiedIndex)",
       "Math.min(leaderCommit, lastPosition(turn.state.log).index)",
     ),
@@ -108,63 +108,67 @@ export const MUTANTS = [
   mutant(
     "shorter-log-wins",
     "a log that is one entry short gets the vote",
-    edit("src/core/log.ts", "return candidate.index >= own.index;", "return candidate.index >= own.index - 1;"),
+    edit("src/lib/core/log.ts", "return candidate.index >= own.index;", "return candidate.index >= own.index - 1;"),
   ),
   mutant(
     "longer-log-wins",
     "a longer log of an older term gets the vote",
-    edit("src/core/log.ts", "  if (candidate.term !== own.term) return candidate.term > own.term;\n", ""),
+    edit("src/lib/core/log.ts", "  if (candidate.term !== own.term) return candidate.term > own.term;\n", ""),
   ),
   mutant(
     "any-incarnation",
     "what a lost disk promised is expected of its successor",
     edit(
-      "src/core/step.ts",
+      "src/lib/core/step.ts",
       "  if (member !== undefined && sameMember(member, from)) return true;",
       "  if (member !== undefined) return true;",
     ),
     edit(
-      "src/core/state.ts",
+      "src/lib/core/state.ts",
       "progress !== undefined && sameMember(progress.member, member) ? progress : undefined",
       "progress",
     ),
     edit(
-      "src/core/quorum.ts",
+      "src/lib/core/quorum.ts",
       "side.some((voter) => sameMember(voter, member))",
       "side.some((voter) => voter.id === member.id)",
     ),
-    edit("src/core/vote.ts", "known === undefined || sameMember(known, state.self)", "true"),
+    edit("src/lib/core/vote.ts", "known === undefined || sameMember(known, state.self)", "true"),
   ),
   mutant(
     "session-not-restored",
     "a snapshot's sessions are dropped",
-    edit("src/driver/sessions.ts", "    this.#sessions = sessions;", "    this.#sessions = new Map(); void sessions;"),
+    edit(
+      "src/lib/driver/apply/sessions.ts",
+      "    this.#sessions = sessions;",
+      "    this.#sessions = new Map(); void sessions;",
+    ),
   ),
   mutant(
     "no-sessions",
     "a retry is executed again",
-    edit("src/driver/sessions.ts", "sequence <= session.sequence", "sequence < session.sequence"),
+    edit("src/lib/driver/apply/sessions.ts", "sequence <= session.sequence", "sequence < session.sequence"),
   ),
   mutant(
     "stale-disk-answer",
     "an answer of the disk counts for entries written over since",
     edit(
-      "src/core/log.ts",
+      "src/lib/core/log.ts",
       "last.index > log.durableIndex && termAt(log, last.index) === last.term",
       "last.index > log.durableIndex && last.index <= lastPosition(log).index",
     ),
-    edit("src/core/log.ts", "  dropFromWrites(log, index);\n", ""),
+    edit("src/lib/core/log.ts", "  dropFromWrites(log, index);\n", ""),
   ),
   mutant(
     "snapshot-wrong-term",
     "a snapshot says the leader's term for that of its last entry",
-    edit("src/core/snapshot.ts", "? null : { index, term };", "? null : { index, term: state.term };"),
+    edit("src/lib/core/snapshot.ts", "? null : { index, term };", "? null : { index, term: state.term };"),
   ),
   mutant(
     "no-prev-check",
     "entries are taken whatever stands before them",
     edit(
-      "src/core/append.ts",
+      "src/lib/core/append.ts",
       "if (!matches(state, request.prev))",
       "if (request.prev.index > lastPosition(state.log).index)",
     ),
@@ -172,23 +176,23 @@ export const MUTANTS = [
   mutant(
     "no-truncation",
     "a conflicting end of the log stays",
-    edit("src/core/append.ts", "truncateFrom(state.log, first.index);", "return;"),
+    edit("src/lib/core/append.ts", "truncateFrom(state.log, first.index);", "return;"),
   ),
   mutant(
     "restart-lost",
     "the log is not told that a snapshot took its place",
-    edit("src/core/snapshot.ts", "    turn.restartFrom = last;\n", ""),
+    edit("src/lib/core/snapshot.ts", "    turn.restartFrom = last;\n", ""),
   ),
   mutant(
     "small-majority",
     "half of the voters are a majority",
-    edit("src/core/quorum.ts", "Math.floor(voters / 2) + 1", "Math.ceil(voters / 2)"),
+    edit("src/lib/core/quorum.ts", "Math.floor(voters / 2) + 1", "Math.ceil(voters / 2)"),
   ),
   mutant(
     "false-refusal",
     "what may yet commit is said not to be executed",
     edit(
-      "src/driver/request-desk.ts",
+      "src/lib/driver/requests/pending-proposals.ts",
       'failure("UNCERTAIN", "the lead was lost before the outcome was known: it may yet commit", true,',
       'failure("NOT_LEADER", "the lead was lost", false,',
     ),
@@ -196,14 +200,14 @@ export const MUTANTS = [
   mutant(
     "answer-by-index",
     "who lost the lead waits on, and takes another leader's entry at the same index for its own",
-    edit("src/driver/request-desk.ts", "accepted.term === term ? response : OVERRULED", "response"),
-    edit("src/driver/request-desk.ts", "of this.#accepted.takeAll())", "of [])"),
+    edit("src/lib/driver/requests/pending-proposals.ts", "accepted.term === term ? response : OVERRULED", "response"),
+    edit("src/lib/driver/requests/pending-proposals.ts", "of this.#accepted.takeAll())", "of [])"),
   ),
   mutant(
     "read-too-early",
     "a read is served an entry before its index is applied",
     edit(
-      "src/driver/request-desk.ts",
+      "src/lib/driver/requests/pending-proposals.ts",
       "if (read.index <= this.#appliedIndex) read.serve();",
       "if (read.index <= this.#appliedIndex + 1) read.serve();",
     ),
@@ -212,7 +216,7 @@ export const MUTANTS = [
     "snapshot-goes-back",
     "an older snapshot takes the place of a newer one",
     edit(
-      "src/driver/snapshot-keeper.ts",
+      "src/lib/driver/snapshots/snapshot-manager.ts",
       "      if (latest !== null && latest.last.index > piece.last.index) return;\n",
       "",
     ),
@@ -220,18 +224,18 @@ export const MUTANTS = [
   mutant(
     "lease-despite-early-vote",
     "a leader elected with an early vote takes a lease at once",
-    edit("src/core/lease.ts", "return withEarlyVote ? nowMs", "return withEarlyVote && leaseMs < 0 ? nowMs"),
+    edit("src/lib/core/lease.ts", "return withEarlyVote ? nowMs", "return withEarlyVote && leaseMs < 0 ? nowMs"),
   ),
   mutant(
     "restart-forgets-acks",
     "a restarted voter believes that it has acknowledged nobody",
-    edit("src/core/lease.ts", "state.lastAckAtMs = nowMs;", "state.lastAckAtMs = Number.NEGATIVE_INFINITY;"),
+    edit("src/lib/core/lease.ts", "state.lastAckAtMs = nowMs;", "state.lastAckAtMs = Number.NEGATIVE_INFINITY;"),
   ),
   mutant(
     "lease-from-arrival",
     "a lease runs from when its acknowledgement arrives",
     edit(
-      "src/core/lease.ts",
+      "src/lib/core/lease.ts",
       "const untilMs = sentAtMs + leaseMs - marginMs;",
       "const untilMs = state.lastAckAtMs + leaseMs - marginMs;",
     ),
@@ -239,23 +243,23 @@ export const MUTANTS = [
   mutant(
     "lease-without-margin",
     "a lease runs to its very end, whatever the clocks",
-    edit("src/core/types.ts", "=> 2 * DRIFT_MAX * leaseMs;", "=> 0 * DRIFT_MAX * leaseMs;"),
+    edit("src/lib/core/types.ts", "=> 2 * DRIFT_MAX * leaseMs;", "=> 0 * DRIFT_MAX * leaseMs;"),
   ),
   mutant(
     "sleep-unnoticed",
     "what was sent before the machine slept renews the lease",
-    edit("src/core/lease.ts", "  state.role.rounds.length = 0;\n  state.role.lease = null;", ""),
+    edit("src/lib/core/lease.ts", "  state.role.rounds.length = 0;\n  state.role.lease = null;", ""),
   ),
   mutant(
     "no-fsync",
     "the disk is never asked to sync",
-    edit("src/simulator/disk.ts", "        await file.sync();\n", ""),
+    edit("src/lab/simulator/disk.ts", "        await file.sync();\n", ""),
   ),
   mutant(
     "old-majority-only",
     "while members change, the old voters alone decide",
     edit(
-      "src/core/quorum.ts",
+      "src/lib/core/quorum.ts",
       "outgoing.length === 0 ? [voters] : [voters, outgoing];",
       "outgoing.length === 0 ? [voters] : [outgoing];",
     ),
@@ -264,7 +268,7 @@ export const MUTANTS = [
     "new-majority-only",
     "while members change, the new voters alone decide",
     edit(
-      "src/core/quorum.ts",
+      "src/lib/core/quorum.ts",
       "outgoing.length === 0 ? [voters] : [voters, outgoing];",
       "outgoing.length === 0 ? [voters] : [voters];",
     ),
@@ -272,9 +276,9 @@ export const MUTANTS = [
   mutant(
     "single-change-too-soon",
     "members change one at a time, without a joint configuration, before the leader has committed in its term (Ongaro, 2015)",
-    edit("src/core/membership.ts", '  if (state.commitIndex < leader.firstIndex) return "noOwnCommitYet";\n', ""),
+    edit("src/lib/core/membership.ts", '  if (state.commitIndex < leader.firstIndex) return "noOwnCommitYet";\n', ""),
     edit(
-      "src/core/membership.ts",
+      "src/lib/core/membership.ts",
       "outgoing: same ? [] : before.voters, learners",
       "outgoing: same ? [] : [], learners",
     ),
@@ -283,12 +287,12 @@ export const MUTANTS = [
     "learner-counted",
     "learners are counted with the voters",
     edit(
-      "src/core/quorum.ts",
+      "src/lib/core/quorum.ts",
       "const sides = ({ voters, outgoing }: Configuration)",
       "const sides = ({ voters, outgoing, learners }: Configuration)",
     ),
     edit(
-      "src/core/quorum.ts",
+      "src/lib/core/quorum.ts",
       "outgoing.length === 0 ? [voters] : [voters, outgoing];",
       "outgoing.length === 0 ? [[...voters, ...learners]] : [[...voters, ...learners], outgoing];",
     ),
@@ -297,7 +301,7 @@ export const MUTANTS = [
     "anonymous-votes",
     "two copies of one vote are two votes (graft)",
     edit(
-      "src/core/candidate.ts",
+      "src/lib/core/candidate.ts",
       "  if (granted) role.refused.delete(id);\n",
       "  if (granted) role.refused.delete(id);\n" +
         "  const more = configurationIn(turn.state).voters.find((voter) => !role.granted.has(voter.id));\n" +
@@ -308,7 +312,7 @@ export const MUTANTS = [
     "close-forgets",
     "closing in order clears the vote (graft)",
     edit(
-      "src/driver/driver.ts",
+      "src/lib/driver/driver.ts",
       "    await closed(transport);\n",
       "    const { term } = this.#parts.state;\n" +
         "    const gone = { formation: null, hardState: { term, votedFor: null }, entries: [], restartFrom: null };\n" +
@@ -320,7 +324,7 @@ export const MUTANTS = [
     "leader-for-ever",
     "a leader that is cut off leads on (graft)",
     edit(
-      "src/core/leader.ts",
+      "src/lib/core/leader.ts",
       "  if (nowMs - quorumContactMs(state, leader, nowMs) > state.timing.electionTimeoutMaxMs)\n",
       "  if (nowMs < 0)\n",
     ),
@@ -329,7 +333,7 @@ export const MUTANTS = [
     "late-append-truncates",
     "an AppendEntries that is late cuts off what came after it",
     edit(
-      "src/core/append.ts",
+      "src/lib/core/append.ts",
       "  state.verifiedIndex = Math.max(state.verifiedIndex, lastIndex);\n",
       "  if (lastPosition(state.log).index > lastIndex && state.commitIndex <= lastIndex) truncateFrom(state.log, lastIndex + 1);\n" +
         "  state.verifiedIndex = Math.max(state.verifiedIndex, lastIndex);\n",
@@ -339,7 +343,7 @@ export const MUTANTS = [
     "old-leader-obeyed",
     "entries of a leader of an older term are taken",
     edit(
-      "src/core/step.ts",
+      "src/lib/core/step.ts",
       "if (message.term < state.term) return",
       'if (message.term < state.term && message.body.type !== "appendEntries") return',
     ),
@@ -348,7 +352,7 @@ export const MUTANTS = [
     "refusal-hides-term",
     "a refused PreVote does not tell its asker of the newer term",
     edit(
-      "src/core/step.ts",
+      "src/lib/core/step.ts",
       'message.body.type === "preVoteResponse" && message.term <= state.term',
       'message.body.type === "preVoteResponse"',
     ),
@@ -357,7 +361,7 @@ export const MUTANTS = [
     "install-keeps-suffix",
     "the log behind an installed snapshot stays, though it conflicts",
     edit(
-      "src/core/log.ts",
+      "src/lib/core/log.ts",
       "  log.base = base;\n  log.entries = [];\n",
       "  log.entries = log.entries.slice(Math.max(0, base.index - log.base.index));\n  log.base = base;\n",
     ),
@@ -366,7 +370,7 @@ export const MUTANTS = [
     "loss-unnoticed",
     "a batch that was lost is never sent again",
     edit(
-      "src/core/replication.ts",
+      "src/lib/core/replication.ts",
       "  if (ack.verifiedIndex >= lastSent) return takeForAnswer(progress, ack);",
       "  if (lastSent >= 0) return takeForAnswer(progress, ack);",
     ),
@@ -375,7 +379,7 @@ export const MUTANTS = [
     "own-early-vote-unmarked",
     "a candidate that has just acknowledged a leader takes no account of it",
     edit(
-      "src/core/candidate.ts",
+      "src/lib/core/candidate.ts",
       "early: new Set(isEarly(state, turn.nowMs) ? [state.self.id] : []),",
       "early: new Set(isEarly(state, -1) ? [] : []),",
     ),
@@ -383,13 +387,13 @@ export const MUTANTS = [
   mutant(
     "first-term-kept",
     "of two terms in one write the first is kept",
-    edit("src/driver/persist.ts", "last = waiting.hardState ?? last", "last ??= waiting.hardState"),
+    edit("src/lib/driver/persist.ts", "last = waiting.hardState ?? last", "last ??= waiting.hardState"),
   ),
   mutant(
     "full-disk-acknowledges",
     "what found no room on the disk is acknowledged",
     edit(
-      "src/driver/persist.ts",
+      "src/lib/driver/persist.ts",
       'body.type === "appendAck" || (body.type',
       'body.type === "timeoutNow" || (body.type',
     ),
@@ -398,7 +402,7 @@ export const MUTANTS = [
     "torn-write-read",
     "the log's checksums are not looked at",
     edit(
-      "src/storage/segment.ts",
+      "src/lib/storage/segment.ts",
       "  if (crc32(segment.subarray(position + 8, end)) !== segment.readUInt32LE(position + 4)) return null;\n",
       "",
     ),
@@ -406,13 +410,13 @@ export const MUTANTS = [
   mutant(
     "name-not-synced",
     "the folder is not synced after a snapshot has got its name",
-    edit("src/storage/snapshots.ts", "    await this.#fileSystem.syncFolder(this.#folder);\n", ""),
+    edit("src/lib/storage/snapshots.ts", "    await this.#fileSystem.syncFolder(this.#folder);\n", ""),
   ),
   mutant(
     "hint-believed",
     "who is told that its leader is gone takes its lease for over",
     edit(
-      "src/core/hint.ts",
+      "src/lib/core/hint.ts",
       "  role.isLeaderGone = true;\n",
       "  role.isLeaderGone = true;\n  state.lastAckAtMs = Number.NEGATIVE_INFINITY;\n",
     ),
@@ -421,7 +425,7 @@ export const MUTANTS = [
     "client-id-from-index",
     "a client's id follows from a log index, which a restore repeats",
     edit(
-      "src/driver/intake.ts",
+      "src/lib/driver/requests/admission.ts",
       "return this.#register(request, respond);",
       "return this.#askToExecute(request, clientIds.withOffset(respond));",
     ),

@@ -10,7 +10,7 @@ each must be caught. They are the hazards of nats-io/graft, bugs that other Raft
 that a change could quietly lose. A mutant is a few replacements of text (\`.ci/mutant-list.mjs\`), made while the bundle is
 built; nothing in \`src/\` knows of them.
 
-"Caught by" names the checker (most are in \`src/scenario/checkers\`). "Seeds" counts the runs up to the one that fails, that one
+"Caught by" names the checker (most are in \`src/lab/checkers\`). "Seeds" counts the runs up to the one that fails, that one
 included; "simulated" is the time that passed in all of them.
 
 This table is written by \`npm run simulate -- --mutants --write-docs\`.
@@ -27,7 +27,7 @@ const INTRODUCTION_ZH = `# 变异体：模拟器抓得住错误吗？
 的隐患、其他 Raft 系统发布过的缺陷，以及我们自己的规则（某次改动可能悄悄丢掉它们）。变异体是构建时对源码文本的几处替换
 （\`.ci/mutant-list.mjs\`），\`src/\` 对此一无所知。
 
-“由谁抓住”是检查器的名字（大多在 \`src/scenario/checkers\`）；“种子”是到失败的那一次为止共运行了多少个种子（含失败的那次）；
+“由谁抓住”是检查器的名字（大多在 \`src/lab/checkers\`）；“种子”是到失败的那一次为止共运行了多少个种子（含失败的那次）；
 “模拟时间”是这些运行中流逝的虚拟时间之和。
 
 本表由 \`npm run simulate -- --mutants --write-docs\` 生成。

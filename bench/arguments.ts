@@ -3,10 +3,10 @@
  * benchmark does not know is refused, and not passed over; a problem names the option, its value and what is allowed.
  */
 import { parseArgs } from "node:util";
-import type { Language } from "../src/cli/language.ts";
-import { suggest } from "../src/cli/suggest.ts";
-import { normalizeArguments, type OptionKind } from "../src/input/command-line.ts";
-import { parseLanguageTag } from "../src/input/language-tag.ts";
+import { normalizeArguments, type OptionKind } from "../src/cli/args/command-line.ts";
+import { suggest } from "../src/cli/args/suggest.ts";
+import type { Language } from "../src/i18n/language.ts";
+import { parseLanguageTag } from "../src/i18n/language-tag.ts";
 import type { Bench } from "./bench.ts";
 import type { MessageKey } from "./messages.ts";
 

@@ -3,7 +3,7 @@
  * not understood; 1 for any other failure. What was measured is told in every case but the second.
  */
 import { loadavg } from "node:os";
-import type { Language } from "../src/cli/language.ts";
+import type { Language } from "../src/i18n/language.ts";
 import { type Parsed, parse, UsageProblem, type Wanted } from "./arguments.ts";
 import type { Bench } from "./bench.ts";
 import { sayIn } from "./messages.ts";

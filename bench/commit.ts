@@ -6,7 +6,7 @@
  * beforehand, an answer is checked, its time noted, and the next request sent. The first ones, by which code and caches get
  * warm, are not counted. With `--peers`, others are measured in the same run, in turns (`peers/contest.ts`).
  */
-import type { Consistency } from "../src/ports/client-door.ts";
+import type { Consistency } from "../src/lib/ports/client-listener.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { allMeasures, contest, countOf, type Pressure, pressures, titleOf, warmUp } from "./peers/contest.ts";
 import { driveSteadily, type Operation } from "./peers/load.ts";

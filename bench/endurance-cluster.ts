@@ -4,8 +4,8 @@
  */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { type Cluster, startCluster } from "../src/supervisor/cluster.ts";
-import { tuneGarbageCollection } from "../src/supervisor/memory.ts";
+import { type Cluster, startCluster } from "../src/lab/cluster/cluster.ts";
+import { tuneGarbageCollection } from "../src/lab/cluster/memory.ts";
 
 export interface ServeOptions {
   readonly nodes: number;

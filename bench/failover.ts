@@ -4,7 +4,7 @@
  * Law: those of `harness.ts`. Each case has a cluster of its own, and a warm-up trial that does not count, as a cluster that has
  * run for a while is what is asked after. A trial that fails ends the benchmark: what was left out would be the worst.
  */
-import { findNatsServer } from "../src/broker/nats-server.ts";
+import { findNatsServer } from "../src/lab/broker/nats-server.ts";
 import { type Broker, sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { type Electorate, type Harm, pause, runTrial } from "./harness.ts";

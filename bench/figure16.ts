@@ -11,8 +11,9 @@
  *
  * What the paper prints is drawn beside the curves (`PRINTED`).
  */
-import { connectKv } from "../src/kv/connect.ts";
-import type { Cluster } from "../src/supervisor/cluster.ts";
+
+import type { Cluster } from "../src/lab/cluster/cluster.ts";
+import { connectKv } from "../src/lib/client/connect.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { CLUSTER, type Leader, patient, pause } from "./harness.ts";

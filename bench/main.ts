@@ -5,12 +5,12 @@
  * speed. Some benchmarks start this file again as one of their processes (`BENCH_PROCESSES`).
  */
 import { spawnSync } from "node:child_process";
-import { environmentLanguage } from "../src/cli/language.ts";
+import { isShortVersionOption } from "../src/cli/args/command-line.ts";
+import { exitWith, stopSignal } from "../src/cli/this-process.ts";
 import { VERSION } from "../src/cli/version.ts";
-import { reasonOf } from "../src/errors.ts";
-import { isShortVersionOption } from "../src/input/command-line.ts";
-import { tuneGarbageCollection } from "../src/supervisor/memory.ts";
-import { exitWith, stopSignal } from "../src/this-process.ts";
+import { environmentLanguage } from "../src/i18n/language.ts";
+import { tuneGarbageCollection } from "../src/lab/cluster/memory.ts";
+import { reasonOf } from "../src/lib/errors.ts";
 import { plainArguments, type Wanted } from "./arguments.ts";
 import { runBenchCommand } from "./command.ts";
 import { profilesIn, topOfProfiles } from "./profiles.ts";

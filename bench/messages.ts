@@ -1,5 +1,5 @@
 /** What the benchmark command says to people. Law: each sentence stands in both languages, with the same placeholders (a test compares). */
-import type { Language } from "../src/cli/language.ts";
+import type { Language } from "../src/i18n/language.ts";
 import { EN } from "./messages-en.ts";
 import { ZH } from "./messages-zh.ts";
 

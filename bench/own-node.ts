@@ -2,7 +2,7 @@
  * One node as a process of its own, started as any program does it; for the benchmark that kills it. Law: it says when it leads
  * and when it holds its lease, by the clock that all processes of a machine share; and it ends with whoever started it.
  */
-import { startNode } from "../src/start-node.ts";
+import { startNode } from "../src/lib/node/start-node.ts";
 import { CLUSTER } from "./harness.ts";
 
 export interface OwnNodeOptions {

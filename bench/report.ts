@@ -1,8 +1,8 @@
 /** What a run is told as: to people, to programs, to files. Law: whoever reads a figure reads what it was measured under. */
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { codeOf, reasonOf } from "../src/errors.ts";
-import { RESULT_FILE_BYTES_MAX, readTextFile, unreadableReason } from "../src/input/text-file.ts";
+import { codeOf, reasonOf } from "../src/lib/errors.ts";
+import { RESULT_FILE_BYTES_MAX, readTextFile, unreadableReason } from "../src/lib/input/text-file.ts";
 import type { Bench } from "./bench.ts";
 import { draw } from "./chart.ts";
 import { type Change, type Comparison, compare } from "./compare.ts";

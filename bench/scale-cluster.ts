@@ -4,8 +4,8 @@
  */
 import { readFileSync } from "node:fs";
 import { performance } from "node:perf_hooks";
-import type { Cluster } from "../src/supervisor/cluster.ts";
-import { tuneGarbageCollection } from "../src/supervisor/memory.ts";
+import type { Cluster } from "../src/lab/cluster/cluster.ts";
+import { tuneGarbageCollection } from "../src/lab/cluster/memory.ts";
 import { pause } from "./harness.ts";
 import { warmUp } from "./peers/contest.ts";
 import { drive } from "./peers/load.ts";

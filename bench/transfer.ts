@@ -4,7 +4,7 @@
  *
  * Law: those of `harness.ts`.
  */
-import { isGraftError } from "../src/errors.ts";
+import { isGraftError } from "../src/lib/errors.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { runTrial } from "./harness.ts";

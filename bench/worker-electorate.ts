@@ -2,12 +2,12 @@
  * A cluster of workers in this process, as `startCluster` makes it, over a broker of its own or one that was started without the
  * events by which connections are said to have ended. Law: what it started it ends.
  */
-import { type NatsServer, startNatsServer } from "../src/broker/nats-server.ts";
-import type { Timing } from "../src/core/types.ts";
-import type { HintSources } from "../src/ports/transport.ts";
-import { type Cluster, startChecked } from "../src/supervisor/cluster.ts";
-import type { ClusterEvent } from "../src/supervisor/events.ts";
-import { checkOptions } from "../src/supervisor/options.ts";
+import { type NatsServer, startNatsServer } from "../src/lab/broker/nats-server.ts";
+import { type Cluster, startChecked } from "../src/lab/cluster/cluster.ts";
+import type { ClusterEvent } from "../src/lab/cluster/events.ts";
+import type { Timing } from "../src/lib/core/types.ts";
+import { checkOptions } from "../src/lib/node/options.ts";
+import type { HintSources } from "../src/lib/ports/transport.ts";
 import { CLUSTER, type Electorate, type Leader, type Moment, type NextLead, pause } from "./harness.ts";
 
 const LOOK_AGAIN_MS = 20;

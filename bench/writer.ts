@@ -2,9 +2,10 @@
  * A client that writes one value after the other, through whatever happens. Law: only a write that was acknowledged counts; one
  * whose outcome is not known is given up, and the next is begun at once.
  */
-import { isGraftError } from "../src/errors.ts";
-import type { KvClient } from "../src/kv/client.ts";
-import { connectKv } from "../src/kv/connect.ts";
+
+import { connectKv } from "../src/lib/client/connect.ts";
+import { isGraftError } from "../src/lib/errors.ts";
+import type { KvClient } from "../src/lib/kv/client.ts";
 import { CLUSTER, pause } from "./harness.ts";
 import { atShare } from "./summary.ts";
 

@@ -1,4 +1,24 @@
 /** The public door: every name that may be imported, one by one. */
+
+export type { ChaosReport, ChaosViolation, TimelineEntry } from "./lab/chaos/report.ts";
+export { type ChaosLevel, type ChaosOptions, runChaos } from "./lab/chaos/run-chaos.ts";
+export { type Cluster, type ClusterOptions, startCluster } from "./lab/cluster/cluster.ts";
+export type { ClockTrouble, ClusterNode, DiskTrouble } from "./lab/cluster/cluster-node.ts";
+export type { ClusterEvent } from "./lab/cluster/events.ts";
+export type { ActiveFault, InjectOptions } from "./lab/cluster/faults/active-fault.ts";
+export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./lab/cluster/faults/fault-api.ts";
+export type { DiskFault, Fault, Filter, Link, LinkWeather } from "./lab/scenario/language/syntax.ts";
+export {
+  type ClientConnection,
+  type ClientConnectionOptions,
+  connectClient,
+  connectKv,
+  connectMembers,
+} from "./lib/client/connect.ts";
+export type { MembersClient } from "./lib/client/members-client.ts";
+export type { CommandClient, Outcome } from "./lib/client/session-client.ts";
+export type { PositionHooks } from "./lib/compat/election-driver.ts";
+export type { GraftReport, Guard } from "./lib/compat/election-report.ts";
 export type {
   GraftNode,
   GraftNodeEvents,
@@ -6,46 +26,27 @@ export type {
   LeaderChange,
   NatsSource,
   StateChange,
-} from "./compose-graft.ts";
-export type { CloseOptions, RaftNats, RaftNode, RaftNodeEvents } from "./compose-node.ts";
-export type { Nats2Connection as NatsConnection } from "./compose-world.ts";
-export type { Cause, RoleName } from "./core/effect.ts";
-export type { MemberChange } from "./core/event.ts";
-export { DEFAULT_TIMING, type Member, type NodeId, type Term, type Timing } from "./core/types.ts";
-export type { PositionHooks } from "./driver/election-driver.ts";
-export type { GraftReport, Guard } from "./driver/election-report.ts";
-export type { NodeReport } from "./driver/report.ts";
-export type { StateHash } from "./driver/state-hash.ts";
-export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./errors.ts";
-export { type CasOutcome, KvClient, type KvEntry, type KvKey, type ListOptions, type Page } from "./kv/client.ts";
-export {
-  type ClientConnection,
-  type ClientConnectionOptions,
-  connectClient,
-  connectKv,
-  connectMembers,
-} from "./kv/connect.ts";
-export type { Expectation } from "./kv/format.ts";
-export type { MembersClient } from "./kv/members-client.ts";
-export type { CommandClient, Outcome } from "./kv/session-client.ts";
-export type { Consistency } from "./ports/client-door.ts";
-export type { FormationWait } from "./ports/formation.ts";
-export type { MemberReport, MembersReport } from "./ports/members.ts";
-export type { NatsAccess, NatsSecurity, NatsTls } from "./ports/nats.ts";
-export type { NatsClientConnection } from "./ports/nats-connection.ts";
-export type { StateMachine, StateMachineFactory } from "./ports/state-machine.ts";
-export type { DiskFault, Fault, Filter, Link, LinkWeather } from "./scenario/language/syntax.ts";
-export { type ElectedNode, type InThread, startNode } from "./start-node.ts";
-export type { RaftNodeOptions } from "./start-raft-node.ts";
-export type { ChaosReport, ChaosViolation, TimelineEntry } from "./supervisor/chaos/report.ts";
-export { type ChaosLevel, type ChaosOptions, runChaos } from "./supervisor/chaos/run-chaos.ts";
-export { type Cluster, type ClusterOptions, startCluster } from "./supervisor/cluster.ts";
-export type { ClockTrouble, ClusterNode, DiskTrouble } from "./supervisor/cluster-node.ts";
-export type { ClusterEvent } from "./supervisor/events.ts";
-export type { ActiveFault, InjectOptions } from "./supervisor/faults/active-fault.ts";
-export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./supervisor/faults/fault-words.ts";
-export type { Lead, LeadOptions, RunOptions } from "./supervisor/lead.ts";
-export type { NodeHandle } from "./supervisor/node-handle.ts";
-export type { LogLevel } from "./supervisor/node-protocol.ts";
-export type { RecordOptions, RestartOptions } from "./supervisor/options.ts";
-export type { Why, WhyCause, WhyEvidence } from "./why/explain.ts";
+} from "./lib/compat/graft-node.ts";
+export type { Cause, RoleName } from "./lib/core/effect.ts";
+export type { MemberChange } from "./lib/core/event.ts";
+export { DEFAULT_TIMING, type Member, type NodeId, type Term, type Timing } from "./lib/core/types.ts";
+export type { Why, WhyCause, WhyEvidence } from "./lib/diagnostics/leader-change/explain.ts";
+export type { StateHash } from "./lib/driver/apply/state-hash.ts";
+export type { NodeReport } from "./lib/driver/report.ts";
+export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
+export { type CasOutcome, KvClient, type KvEntry, type KvKey, type ListOptions, type Page } from "./lib/kv/client.ts";
+export type { Expectation } from "./lib/kv/format.ts";
+export type { Nats2Connection as NatsConnection } from "./lib/node/environment.ts";
+export type { Lead, LeadOptions, RunOptions } from "./lib/node/lease-guard.ts";
+export type { RecordOptions, RestartOptions } from "./lib/node/options.ts";
+export type { CloseOptions, RaftNats, RaftNode, RaftNodeEvents } from "./lib/node/raft-node.ts";
+export { type ElectedNode, type InThread, startNode } from "./lib/node/start-node.ts";
+export type { RaftNodeOptions } from "./lib/node/start-raft-node.ts";
+export type { NodeHandle } from "./lib/node/worker/node-handle.ts";
+export type { LogLevel } from "./lib/node/worker/protocol.ts";
+export type { Consistency } from "./lib/ports/client-listener.ts";
+export type { FormationWait } from "./lib/ports/formation.ts";
+export type { MemberReport, MembersReport } from "./lib/ports/members.ts";
+export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/ports/nats.ts";
+export type { NatsClientConnection } from "./lib/ports/nats-connection.ts";
+export type { StateMachine, StateMachineFactory } from "./lib/ports/state-machine.ts";

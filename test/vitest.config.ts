@@ -12,12 +12,24 @@ export const settings = {
 } as const;
 
 /** What starts no process and no thread. Its files share a process each worker, since to load all anew costs more than most of them do. */
-const UNITS = ["cli", "core", "driver", "kv", "scenario", "storage", "style", "wire"].map(
-  (folder) => `test/${folder}/**/*.test.ts`,
-);
+const UNITS = [
+  "cli",
+  "lib/bootstrap",
+  "lib/client",
+  "lib/core",
+  "lib/driver",
+  "lib/kv",
+  "lib/storage",
+  "lib/wire",
+  "lab/checkers",
+  "lab/console",
+  "lab/scenario",
+  "i18n",
+  "style",
+].map((folder) => `test/${folder}/**/*.test.ts`);
 
 /** Keeps two cores busy by itself, so it runs after the others: beside it, live clusters would wait for a core, and so would it. */
-const SEEDS = "test/simulator/seeds.test.ts";
+const SEEDS = "test/lab/simulator/seeds.test.ts";
 
 export default defineConfig({
   root: fileURLToPath(new URL("..", import.meta.url)),
@@ -31,12 +43,17 @@ export default defineConfig({
           name: "whole",
           include: ["test/**/*.test.ts"],
           exclude: ["test/long/**", "test/interop/**", ...UNITS, SEEDS],
-          globalSetup: ["test/build-first.ts"],
+          globalSetup: ["test/support/build-first.ts"],
         },
       },
       {
         extends: true,
-        test: { name: "seeds", include: [SEEDS], globalSetup: ["test/build-first.ts"], sequence: { groupOrder: 1 } },
+        test: {
+          name: "seeds",
+          include: [SEEDS],
+          globalSetup: ["test/support/build-first.ts"],
+          sequence: { groupOrder: 1 },
+        },
       },
     ],
   },

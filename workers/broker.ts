@@ -3,10 +3,10 @@
  * its supervisor tell each other.
  */
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
-import type { BrokerMessage, BrokerRequest, BrokerWorkerData } from "../src/broker/protocol.ts";
-import { startBroker } from "../src/broker/server.ts";
-import { GraftError, isGraftError } from "../src/errors.ts";
-import { FreezeWord } from "../src/supervisor/freeze-word.ts";
+import type { BrokerMessage, BrokerRequest, BrokerWorkerData } from "../src/lab/broker/protocol.ts";
+import { startBroker } from "../src/lab/broker/server.ts";
+import { GraftError, isGraftError } from "../src/lib/errors.ts";
+import { FreezeWord } from "../src/lib/node/worker/freeze-cell.ts";
 
 async function run(port: MessagePort, { options, freeze }: BrokerWorkerData): Promise<void> {
   const tell = (message: BrokerMessage): void => port.postMessage(message);

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { performance } from "node:perf_hooks";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { type NatsServer, startNatsServer } from "../../src/broker/nats-server.ts";
+import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { cpuUsOfOther, findProgram, Scratch, ServerProcess } from "./scratch.ts";
 
 export interface Timeouts {

@@ -6,9 +6,9 @@
  * death of processes and not a loss of power; `always` syncs each write, from nats-server 2.10 on. All connections go to
  * the stream's leader, which spares them a hop.
  */
-import { type NatsServer, startNatsServer } from "../../src/broker/nats-server.ts";
-import type { NatsLink } from "../../src/transport/link-transport.ts";
-import { connectNats } from "../../src/transport/nats-transport.ts";
+import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { connectNats } from "../../src/lib/nats/connection.ts";
+import type { NatsLink } from "../../src/lib/transport/link-transport.ts";
 import { openLinks } from "./over-nats.ts";
 import {
   type Done,

@@ -7,11 +7,11 @@
 import { fdatasync, openSync, write, writeSync } from "node:fs";
 import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
-import { AnswerSheet } from "../../src/transport/answer-sheet.ts";
-import type { LinkFrame, NatsLink } from "../../src/transport/link-transport.ts";
-import { connectNats } from "../../src/transport/nats-transport.ts";
-import { batchFrom, encodeBatch } from "../../src/wire/client-batches.ts";
-import { createClientCodec } from "../../src/wire/client-codec.ts";
+import { connectNats } from "../../src/lib/nats/connection.ts";
+import { AnswerSheet } from "../../src/lib/server/response-batch.ts";
+import type { LinkFrame, NatsLink } from "../../src/lib/transport/link-transport.ts";
+import { batchFrom, encodeBatch } from "../../src/lib/wire/client-batches.ts";
+import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 
 export const MODEL_NODE = "model-node";
 export const PROPOSE = "graft.model.propose";

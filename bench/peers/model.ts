@@ -4,12 +4,12 @@
  * leader replies. No terms, no checks, no machine, no recovery: it is of no use but to compare with.
  */
 import { Worker } from "node:worker_threads";
-import { startNatsServer } from "../../src/broker/nats-server.ts";
-import { openBroker } from "../../src/supervisor/broker-handle.ts";
-import { WORKER_LIMITS } from "../../src/supervisor/memory.ts";
-import type { NatsLink } from "../../src/transport/link-transport.ts";
-import { createRequester, type Requester } from "../../src/transport/nats-requester.ts";
-import { createClientCodec } from "../../src/wire/client-codec.ts";
+import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { openBroker } from "../../src/lab/cluster/broker-handle.ts";
+import { WORKER_LIMITS } from "../../src/lab/cluster/memory.ts";
+import { createRequester, type Requester } from "../../src/lib/client/requester.ts";
+import type { NatsLink } from "../../src/lib/transport/link-transport.ts";
+import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 import type { Broker } from "../arguments.ts";
 import { PROGRAM } from "../program.ts";
 import { MODEL_NODE, type ModelNodeData, PROPOSE } from "./model-node.ts";

@@ -3,14 +3,14 @@
  *
  * Puts are outside of a session, so that one client may have many under way, as the others' may; a put may be repeated.
  */
-import { type NatsServer, startNatsServer } from "../../src/broker/nats-server.ts";
-import { encodeQuery } from "../../src/kv/format.ts";
-import type { Consistency } from "../../src/ports/client-door.ts";
-import { type Cluster, startCluster } from "../../src/supervisor/cluster.ts";
-import type { NatsLink } from "../../src/transport/link-transport.ts";
-import { createRequester, type Requester } from "../../src/transport/nats-requester.ts";
-import { proposals, reads } from "../../src/transport/subjects.ts";
-import { createClientCodec } from "../../src/wire/client-codec.ts";
+import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
+import { createRequester, type Requester } from "../../src/lib/client/requester.ts";
+import { encodeQuery } from "../../src/lib/kv/format.ts";
+import { proposals, reads } from "../../src/lib/nats/subjects.ts";
+import type { Consistency } from "../../src/lib/ports/client-listener.ts";
+import type { NatsLink } from "../../src/lib/transport/link-transport.ts";
+import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 import { openLinks, preparedPuts } from "./over-nats.ts";
 import {
   type Done,

@@ -1,8 +1,8 @@
 /** What the peers that are spoken to over NATS share. Law: each client's puts are encoded before anything is timed. */
-import { encodeCommand } from "../../src/kv/format.ts";
-import type { NatsLink } from "../../src/transport/link-transport.ts";
-import { connectNats } from "../../src/transport/nats-transport.ts";
-import { createClientCodec } from "../../src/wire/client-codec.ts";
+import { encodeCommand } from "../../src/lib/kv/format.ts";
+import { connectNats } from "../../src/lib/nats/connection.ts";
+import type { NatsLink } from "../../src/lib/transport/link-transport.ts";
+import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 import { filledValue, keyName, prepared } from "./peer.ts";
 
 export const openLinks = (servers: readonly string[], connections: number): Promise<NatsLink[]> =>

@@ -1,8 +1,8 @@
 /** Arguments that the types do not allow, but whose meaning is clear, get the answer that the caller means. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { type Cluster, connectKv, KvClient, runChaos, startCluster, startNode } from "../../src/index.ts";
-import { checkChaosOptions } from "../../src/supervisor/chaos/options.ts";
-import { testFolder } from "../supervisor/bench.ts";
+import { checkChaosOptions } from "../../src/lab/chaos/options.ts";
+import { testFolder } from "../support/live-cluster.ts";
 
 /** Passes a value that the compiler would refuse. */
 const untyped = (value: unknown): never => value as never;

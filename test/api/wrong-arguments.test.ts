@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { connect } from "nats";
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import * as graft from "../../src/index.ts";
-import { withinMs } from "../../src/supervisor/within.ts";
+import { withinMs } from "../../src/lib/platform/within.ts";
 import { sourcesUnder } from "../style/sources.ts";
 import { type Call, callsFor, type Parameter } from "./parameters.ts";
 import { type Environment, NOT_PUBLIC, PUBLIC_API } from "./public-api.ts";

@@ -5,9 +5,9 @@ import { ProcessElectorate } from "../../bench/process-electorate.ts";
 import { untilTaken } from "../../bench/transfer.ts";
 import { WorkerElectorate } from "../../bench/worker-electorate.ts";
 import { longestGap, type Writer } from "../../bench/writer.ts";
-import type { Message } from "../../src/core/message.ts";
-import type { RecordedStep } from "../../src/driver/recording.ts";
-import { type ErrorCode, GraftError } from "../../src/errors.ts";
+import type { Message } from "../../src/lib/core/message.ts";
+import type { RecordedStep } from "../../src/lib/diagnostics/recorder/recording.ts";
+import { type ErrorCode, GraftError } from "../../src/lib/errors.ts";
 
 describe("the longest wait of a client", () => {
   test("is the longest between two answers that ends behind the harm, wherever it began", () => {

@@ -7,7 +7,7 @@ import { drive } from "../../bench/peers/load.ts";
 import { model } from "../../bench/peers/model.ts";
 import { ours } from "../../bench/peers/ours.ts";
 import { type Done, KEYS, type PeerKind, READ_NOTHING } from "../../bench/peers/peer.ts";
-import { ownTemporaryFolder } from "../supervisor/bench.ts";
+import { ownTemporaryFolder } from "../support/live-cluster.ts";
 
 const NEVER = new AbortController().signal;
 const OPTIONS = { nodes: 3, connections: 2, valueBytes: 100 };

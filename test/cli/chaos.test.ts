@@ -1,10 +1,10 @@
 /** `--chaos`: what is asked of the cluster, what is shown, and the exit code. */
 import { describe, expect, test } from "vitest";
-import { parseArguments } from "../../src/cli/arguments.ts";
-import { runCommand } from "../../src/cli/command.ts";
-import { GraftError } from "../../src/errors.ts";
-import type { ChaosReport } from "../../src/supervisor/chaos/report.ts";
-import type { ChaosOptions } from "../../src/supervisor/chaos/run-chaos.ts";
+import { parseArguments } from "../../src/cli/args/arguments.ts";
+import { runCommand } from "../../src/cli/commands/cluster.ts";
+import type { ChaosReport } from "../../src/lab/chaos/report.ts";
+import type { ChaosOptions } from "../../src/lab/chaos/run-chaos.ts";
+import { GraftError } from "../../src/lib/errors.ts";
 import { FakeWorld, type FakeWorldOptions, jsonLines, CHAOS_REPORT as REPORT } from "./fake-world.ts";
 
 const VIOLATED: ChaosReport = {

@@ -1,12 +1,12 @@
 /** A process, a terminal and a cluster for tests: time passes, signals come and nodes change only when the test says so. */
 import { EventEmitter } from "node:events";
 import { PassThrough } from "node:stream";
-import type { Environment } from "../../src/cli/language.ts";
-import type { OutputStream, RunningCluster, RunningNode, Signal, World } from "../../src/cli/world.ts";
-import type { NodeReport } from "../../src/driver/report.ts";
-import type { ChaosReport } from "../../src/supervisor/chaos/report.ts";
-import type { ClusterOptions } from "../../src/supervisor/cluster.ts";
-import type { ClusterEvent } from "../../src/supervisor/events.ts";
+import type { OutputStream, RunningCluster, RunningNode, Signal, World } from "../../src/cli/environment.ts";
+import type { Environment } from "../../src/i18n/language.ts";
+import type { ChaosReport } from "../../src/lab/chaos/report.ts";
+import type { ClusterOptions } from "../../src/lab/cluster/cluster.ts";
+import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
+import type { NodeReport } from "../../src/lib/driver/report.ts";
 
 export class FakeStream extends EventEmitter implements OutputStream {
   text = "";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { eventJson, failureJson, misuseJson, summaryJson } from "../../src/cli/event-json.ts";
-import { EMPTY_TALLY, tallied } from "../../src/cli/tally.ts";
-import { GraftError } from "../../src/errors.ts";
-import type { ClusterEvent } from "../../src/supervisor/events.ts";
+import { eventJson, failureJson, misuseJson, summaryJson } from "../../src/cli/terminal/event-json.ts";
+import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
+import { EMPTY_TALLY, tallied } from "../../src/lab/console/tally.ts";
+import { GraftError } from "../../src/lib/errors.ts";
 
 const stopped = (node: string, failed: boolean): ClusterEvent => ({
   type: "nodeStopped",

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { formatMoment, formatSpan, formatTime } from "../../src/cli/format.ts";
-import { clipSpans, span, spansText, spansWidth } from "../../src/cli/span.ts";
-import { editDistance } from "../../src/cli/suggest.ts";
-import { clipText, padEndTo, padStartTo, printable, textWidth } from "../../src/cli/text-width.ts";
+import { editDistance } from "../../src/cli/args/suggest.ts";
+import { formatMoment, formatSpan, formatTime } from "../../src/i18n/format.ts";
+import { clipText, padEndTo, padStartTo, printable, textWidth } from "../../src/i18n/text-width.ts";
+import { clipSpans, span, spansText, spansWidth } from "../../src/lab/console/span.ts";
 
 describe("the width of a text", () => {
   test.each([

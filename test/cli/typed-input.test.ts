@@ -1,16 +1,16 @@
 /** Durations, letter case, full-width characters and NATS_URL, as people type them. These tests only parse; nothing connects. */
 import { describe, expect, test, vi } from "vitest";
-import { parseArguments } from "../../src/cli/arguments.ts";
-import { parseKvArguments } from "../../src/cli/kv-arguments.ts";
-import { parseMembersArguments } from "../../src/cli/members-arguments.ts";
-import { sayIn } from "../../src/cli/messages.ts";
-import { parseNatsUrls } from "../../src/cli/nats-url.ts";
-import { parseNodeArguments } from "../../src/cli/node-arguments.ts";
-import { understand } from "../../src/cli/prompt-grammar.ts";
-import { usageMessage } from "../../src/cli/usage.ts";
-import { parseScenario } from "../../src/scenario/language/parse.ts";
-import { durationMs, languageOf, plainSimulateArguments } from "../../src/simulator/command-values.ts";
-import { durationOf, LinkFaults, signedDurationOf } from "../../src/supervisor/faults/fault-words.ts";
+import { parseArguments } from "../../src/cli/args/arguments.ts";
+import { parseKvArguments } from "../../src/cli/args/kv-arguments.ts";
+import { parseMembersArguments } from "../../src/cli/args/members-arguments.ts";
+import { parseNatsUrls } from "../../src/cli/args/nats-url.ts";
+import { parseNodeArguments } from "../../src/cli/args/node-arguments.ts";
+import { usageMessage } from "../../src/cli/args/usage.ts";
+import { durationMs, languageOf, plainSimulateArguments } from "../../src/cli/commands/simulate/values.ts";
+import { sayIn } from "../../src/i18n/messages.ts";
+import { durationOf, LinkFaults, signedDurationOf } from "../../src/lab/cluster/faults/fault-api.ts";
+import { understand } from "../../src/lab/console/prompt-grammar.ts";
+import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 
 const IDS = ["n1", "n2", "n3"];
 const cluster = (line: string) => parseArguments(line.split(" "), {});

@@ -2,14 +2,14 @@
 import { connect as connect3 } from "@nats-io/transport-node";
 import { connect as connect2 } from "nats";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { startNatsServer } from "../../src/broker/nats-server.ts";
-import { startBroker } from "../../src/broker/server.ts";
-import { encodeCommand } from "../../src/kv/format.ts";
-import { startNode } from "../../src/start-node.ts";
-import type { LinkFrame, LinkWatcher } from "../../src/transport/link-transport.ts";
-import { adoptNats } from "../../src/transport/nats-transport.ts";
-import { QUICK, testFolder } from "../supervisor/bench.ts";
-import { WeakLine } from "../transport/weak-line.ts";
+import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { startBroker } from "../../src/lab/broker/server.ts";
+import { encodeCommand } from "../../src/lib/kv/format.ts";
+import { adoptNats } from "../../src/lib/nats/connection.ts";
+import { startNode } from "../../src/lib/node/start-node.ts";
+import type { LinkFrame, LinkWatcher } from "../../src/lib/transport/link-transport.ts";
+import { WeakLine } from "../lib/transport/weak-line.ts";
+import { QUICK, testFolder } from "../support/live-cluster.ts";
 import { natsServerMissing, skipNote } from "./servers.ts";
 
 const NOTHING = new Uint8Array();

@@ -1,11 +1,11 @@
 /** Nodes whose users may subscribe to their own inbox prefix only. */
 import { expect, onTestFinished, test } from "vitest";
-import { startNatsServer } from "../../src/broker/nats-server.ts";
-import { connectKv } from "../../src/kv/connect.ts";
-import { encodeCommand } from "../../src/kv/format.ts";
-import { startNode } from "../../src/start-node.ts";
-import { startCluster } from "../../src/supervisor/cluster.ts";
-import { QUICK, testFolder } from "../supervisor/bench.ts";
+import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { startCluster } from "../../src/lab/cluster/cluster.ts";
+import { connectKv } from "../../src/lib/client/connect.ts";
+import { encodeCommand } from "../../src/lib/kv/format.ts";
+import { startNode } from "../../src/lib/node/start-node.ts";
+import { QUICK, testFolder } from "../support/live-cluster.ts";
 import { natsServerMissing, skipNote } from "./servers.ts";
 
 const user = (name: string): string =>

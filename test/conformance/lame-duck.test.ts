@@ -1,8 +1,8 @@
 /** Real servers in lame duck mode. Their grace period is longer than a test may take, so nobody is thrown out. */
 import { describe, expect, onTestFinished, test } from "vitest";
-import { type NatsServer, startNatsServer } from "../../src/broker/nats-server.ts";
-import { connectNats } from "../../src/transport/nats-transport.ts";
-import { nobodysAddress } from "../supervisor/bench.ts";
+import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { connectNats } from "../../src/lib/nats/connection.ts";
+import { nobodysAddress } from "../support/live-cluster.ts";
 import { REAL_SERVERS } from "./servers.ts";
 
 describe.each(REAL_SERVERS)("$name", ({ missing, executable }) => {

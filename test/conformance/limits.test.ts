@@ -1,6 +1,6 @@
 /** What a server does to a client that takes too much, says too little, or may not come in. */
 import { afterEach, describe, expect, test } from "vitest";
-import { startNatsServer } from "../../src/broker/nats-server.ts";
+import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { CONNECT, connectLine, RawClient } from "./raw-client.ts";
 import { SERVER_KINDS, type ServerLimits, type TestServer } from "./servers.ts";
 

@@ -6,8 +6,8 @@
  * GRAFT_NATS_SERVER names another file.
  */
 import { fileURLToPath } from "node:url";
-import { findNatsServer, openAccounts, startNatsServer } from "../../src/broker/nats-server.ts";
-import { startBroker } from "../../src/broker/server.ts";
+import { findNatsServer, openAccounts, startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { startBroker } from "../../src/lab/broker/server.ts";
 
 export interface TestServer {
   readonly port: number;

@@ -2,8 +2,8 @@
  * Hears all that a cluster says, and judges it. Law: what is judged was said on the wire; no node is asked.
  */
 import { connect, type NatsConnection } from "nats";
-import type { ElectionMessage } from "../../src/ports/election.ts";
-import { decodeElection } from "../../src/wire/election-codec.ts";
+import { decodeElection } from "../../src/lib/compat/election-codec.ts";
+import type { ElectionMessage } from "../../src/lib/compat/ports.ts";
 
 interface Grant {
   readonly candidate: string;

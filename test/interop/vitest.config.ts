@@ -6,7 +6,7 @@ export default defineConfig({
   root: fileURLToPath(new URL("../..", import.meta.url)),
   test: {
     include: ["test/interop/**/*.test.ts"],
-    globalSetup: ["test/build-first.ts"],
+    globalSetup: ["test/support/build-first.ts"],
     testTimeout: 60_000,
     hookTimeout: 300_000,
     pool: "forks",

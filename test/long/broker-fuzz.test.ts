@@ -6,8 +6,8 @@ import { setImmediate as turn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
-import { hearMangled } from "../broker/mangled.ts";
 import { randomOf } from "../conformance/dice.ts";
+import { hearMangled } from "../lab/broker/mangled.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
 const STREAMS = Number(process.env.FUZZ_STREAMS ?? 100_000);

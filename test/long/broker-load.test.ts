@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
 import { expect, test } from "vitest";
-import type { BrokerMessage } from "../../src/broker/protocol.ts";
+import type { BrokerMessage } from "../../src/lab/broker/protocol.ts";
 import { CONNECT, RawClient } from "../conformance/raw-client.ts";
 
 const MESSAGES = Number(process.env.LOAD_MESSAGES ?? 4_000_000);

@@ -3,7 +3,7 @@
  * plans the same faults again.
  */
 import { expect, test } from "vitest";
-import { Running } from "../cluster/run-cluster.ts";
+import { Running } from "../e2e/run-cluster.ts";
 
 const SECONDS = Number(process.env.GRAFT_CHAOS_SECONDS ?? 30) / 2;
 const SEED = String(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 1e9));

@@ -5,19 +5,19 @@
  *   node disk-node.mjs FOLDER       propose COUNT BYTES | report | journal | close
  */
 import { createInterface } from "node:readline";
-import { realWorld } from "../../src/compose-world.ts";
-import { initialState } from "../../src/core/state.ts";
-import { configurationOfVoters } from "../../src/core/types.ts";
-import { Driver } from "../../src/driver/driver.ts";
-import { Sessions } from "../../src/driver/sessions.ts";
-import type { ClientDoor } from "../../src/ports/client-door.ts";
-import type { Log } from "../../src/ports/log.ts";
-import type { Transport } from "../../src/ports/transport.ts";
-import { realFileSystem } from "../../src/storage/file-system.ts";
-import { openStorage } from "../../src/storage/open-storage.ts";
-import { realClock } from "../../src/transport/real-clock.ts";
-import { noTraffic } from "../driver/fake-transport.ts";
-import { JournalMachine } from "../driver/journal-machine.ts";
+import { initialState } from "../../src/lib/core/state.ts";
+import { configurationOfVoters } from "../../src/lib/core/types.ts";
+import { Sessions } from "../../src/lib/driver/apply/sessions.ts";
+import { Driver } from "../../src/lib/driver/driver.ts";
+import { realWorld } from "../../src/lib/node/environment.ts";
+import { realClock } from "../../src/lib/platform/real-clock.ts";
+import type { ClientDoor } from "../../src/lib/ports/client-listener.ts";
+import type { Log } from "../../src/lib/ports/log.ts";
+import type { Transport } from "../../src/lib/ports/transport.ts";
+import { realFileSystem } from "../../src/lib/storage/file-system.ts";
+import { openStorage } from "../../src/lib/storage/open-storage.ts";
+import { noTraffic } from "../lib/driver/fake-transport.ts";
+import { JournalMachine } from "../lib/driver/journal-machine.ts";
 
 const say = (line: object): void => void process.stdout.write(`${JSON.stringify(line)}\n`);
 const quiet: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };

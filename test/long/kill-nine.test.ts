@@ -9,10 +9,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
-import type { KvClient } from "../../src/kv/client.ts";
-import { type ClientConnection, connectKv } from "../../src/kv/connect.ts";
-import { Running } from "../cluster/run-cluster.ts";
-import { random, Writer } from "../cluster/workload.ts";
+import { type ClientConnection, connectKv } from "../../src/lib/client/connect.ts";
+import type { KvClient } from "../../src/lib/kv/client.ts";
+import { Running } from "../e2e/run-cluster.ts";
+import { random, Writer } from "../e2e/workload.ts";
 
 const KILLS = Number(process.env.GRAFT_KILLS ?? 10);
 const SEED = Number(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 2 ** 31));

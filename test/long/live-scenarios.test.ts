@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { basename, dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
-import { parseScenario } from "../../src/scenario/language/parse.ts";
+import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 
 const docs = fileURLToPath(new URL("../../docs/scenarios.md", import.meta.url));
 const folder = fileURLToPath(new URL("../scenarios", import.meta.url));

@@ -6,12 +6,12 @@
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
-import type { NodeId, Term } from "../../src/core/types.ts";
-import { isGraftError } from "../../src/errors.ts";
-import { connectKv } from "../../src/kv/connect.ts";
-import { type Cluster, startCluster } from "../../src/supervisor/cluster.ts";
-import type { ClusterEvent } from "../../src/supervisor/events.ts";
-import { random, Writer } from "../cluster/workload.ts";
+import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
+import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
+import { connectKv } from "../../src/lib/client/connect.ts";
+import type { NodeId, Term } from "../../src/lib/core/types.ts";
+import { isGraftError } from "../../src/lib/errors.ts";
+import { random, Writer } from "../e2e/workload.ts";
 
 const SECONDS = Number(process.env.GRAFT_CRASH_SECONDS ?? 20);
 const SEED = Number(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 2 ** 31));

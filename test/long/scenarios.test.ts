@@ -4,8 +4,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { parseScenario } from "../../src/scenario/language/parse.ts";
-import { simulateScenario } from "../../src/simulator/script.ts";
+import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
+import { simulateScenario } from "../../src/lab/simulator/script.ts";
 
 interface Played {
   readonly scenario: string;

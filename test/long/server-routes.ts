@@ -1,6 +1,6 @@
 /** Three nats-servers joined by routes, each of which can be killed and started again where it was; and who is connected to which. */
 import { createServer } from "node:net";
-import { type NatsServer, openAccounts, startNatsServer } from "../../src/broker/nats-server.ts";
+import { type NatsServer, openAccounts, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 
 async function freePorts(count: number): Promise<number[]> {
   const held = await Promise.all(

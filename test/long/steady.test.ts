@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { expect, test } from "vitest";
-import { Running } from "../cluster/run-cluster.ts";
+import { Running } from "../e2e/run-cluster.ts";
 
 const BURN = "const end = Date.now() + 62_000; while (Date.now() < end);";
 

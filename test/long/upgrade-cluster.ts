@@ -4,9 +4,9 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, vi } from "vitest";
-import { startNatsServer } from "../../src/broker/nats-server.ts";
 import type { KvClient, RaftNode, RaftNodeOptions } from "../../src/index.ts";
-import { testFolder } from "../supervisor/bench.ts";
+import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { testFolder } from "../support/live-cluster.ts";
 import { libraryUrl, releasedLibrary, type Version } from "./released.ts";
 
 const PROGRAM = fileURLToPath(new URL("upgrade-node.mjs", import.meta.url));

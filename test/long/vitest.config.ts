@@ -18,7 +18,7 @@ export default defineConfig({
   root: fileURLToPath(new URL("../..", import.meta.url)),
   test: {
     ...settings,
-    globalSetup: ["test/build-first.ts"],
+    globalSetup: ["test/support/build-first.ts"],
     projects: [
       {
         extends: true,

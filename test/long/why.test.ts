@@ -3,9 +3,9 @@
  * blames another node for good. `WHY_FAULTS` (default 20) and `WHY_SEED` say how many, and which; both are printed.
  */
 import { expect, test } from "vitest";
-import type { Cluster } from "../../src/supervisor/cluster.ts";
-import type { WhyCause } from "../../src/why/explain.ts";
-import { leaderOf, Sabotage } from "../why/saboteur.ts";
+import type { Cluster } from "../../src/lab/cluster/cluster.ts";
+import type { WhyCause } from "../../src/lib/diagnostics/leader-change/explain.ts";
+import { leaderOf, Sabotage } from "../lib/diagnostics/leader-change/saboteur.ts";
 
 /** A few trials may have more bad luck than 5%. */
 const MISSES_MIN = 2;

@@ -3,10 +3,10 @@
 // Law: a row that does not fit is an error, never skipped, so the table cannot rot. A row is a paragraph of mutants.txt:
 //
 //   [scenario 3] the rule that is taken out, in words
-//   src/core/membership.ts
+//   src/lib/core/membership.ts
 //   - the source text that is replaced: it stands in that file exactly once
 //   + what takes its place (none: it is cut out)
-//   test/core/scenarios-log.test.ts > words that the name of a test that must fail contains
+//   test/lib/core/scenarios-log.test.ts > words that the name of a test that must fail contains
 //
 // Several `-` or `+` lines are one text of as many lines. A rule that is kept twice is taken out in both places: each `-`
 // that follows a `+`, or another file's name, begins another edit. Lines with `#` are comments.

@@ -9,7 +9,7 @@ export default defineConfig({
     include: [
       "test/{core,driver,graft,kv,scenario,storage,transport,why}/**/*.test.ts",
       // Of the supervisor's, most want what is built.
-      "test/supervisor/lead.test.ts",
+      "test/lib/node/lease-guard.test.ts",
     ],
     testTimeout: 30_000,
     hookTimeout: 30_000,

@@ -3,7 +3,7 @@
  *
  * The three data folders hold log segments (version 2), snapshot files (2) and formation files (1), with sessions (1) and the
  * key-value store (1) both in the snapshots and in the logs. The recording has version 1, and so have the NATS messages. The frames
- * that nodes exchange are in `test/wire/golden.test.ts`.
+ * that nodes exchange are in `test/lib/wire/golden.test.ts`.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -11,19 +11,19 @@ import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { connect } from "nats";
 import { expect, onTestFinished, test } from "vitest";
-import { startBroker } from "../../src/broker/server.ts";
-import { decodeRecording } from "../../src/driver/recording.ts";
 import { connectKv, type Member, startNode } from "../../src/index.ts";
-import { replay } from "../../src/simulator/replay.ts";
-import { realFileSystem } from "../../src/storage/file-system.ts";
-import { openFormationFile } from "../../src/storage/formation-file.ts";
-import { answerFrom, requestFrom } from "../../src/transport/members-words.ts";
-import { answersFrom, batchFrom } from "../../src/wire/client-batches.ts";
-import { createClientCodec } from "../../src/wire/client-codec.ts";
-import { createFormationCodec } from "../../src/wire/formation-codec.ts";
-import { noKeys } from "../../src/wire/signature.ts";
-import { testFolder } from "../supervisor/bench.ts";
-import { fromHex, toHex } from "../wire/bytes.ts";
+import { startBroker } from "../../src/lab/broker/server.ts";
+import { replay } from "../../src/lab/simulator/replay.ts";
+import { decodeRecording } from "../../src/lib/diagnostics/recorder/recording.ts";
+import { realFileSystem } from "../../src/lib/storage/file-system.ts";
+import { openFormationFile } from "../../src/lib/storage/formation-file.ts";
+import { answersFrom, batchFrom } from "../../src/lib/wire/client-batches.ts";
+import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
+import { createFormationCodec } from "../../src/lib/wire/formation-codec.ts";
+import { answerFrom, requestFrom } from "../../src/lib/wire/members-messages.ts";
+import { noKeys } from "../../src/lib/wire/signature.ts";
+import { fromHex, toHex } from "../lib/wire/bytes.ts";
+import { testFolder } from "../support/live-cluster.ts";
 
 interface Exchange {
   readonly request: string;

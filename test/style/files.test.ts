@@ -3,12 +3,10 @@ import { describe, expect, test } from "vitest";
 import { importsOf, isGenerated, type Source, sourcesUnder } from "./sources.ts";
 
 const isEntry = (path: string): boolean =>
-  /^(workers\/|bench\/main\.ts$|src\/dashboard\/page\.js$|src\/(program|cluster|node|kv|members|simulate|index)\.ts$)/.test(
-    path,
-  );
+  /^(workers\/|bench\/main\.ts$|src\/lab\/dashboard\/page\.js$|src\/cli\/bin\/|src\/(lab\/)?index\.ts$)/.test(path);
 
 /** Parts of the house that stand ready for other worlds than a live one; tests and simulators put them in. */
-const STAND_INS = ["src/storage/memory-file-system.ts", "src/transport/memory-transport.ts"];
+const STAND_INS = ["src/lab/memory/memory-file-system.ts", "src/lab/memory/memory-transport.ts"];
 
 /** A declaration belongs to the file that it declares, or, where there is none, to the compiler. */
 const isDeclaration = (path: string): boolean => path.endsWith(".d.ts");

@@ -32,7 +32,7 @@ export const sourcesUnder = (...folders: readonly string[]): Source[] =>
     .sort()
     .map((path) => ({ path, text: readFileSync(join(ROOT, path), "utf8") }));
 
-export const isGenerated = ({ path }: Source): boolean => path.startsWith("src/wire/generated/");
+export const isGenerated = ({ path }: Source): boolean => path.startsWith("src/lib/wire/generated/");
 
 const TOKENS = /\/\*[\s\S]*?\*\/|\/\/[^\n]*|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\.|[^`\\])*`/g;
 

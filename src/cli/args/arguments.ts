@@ -1,0 +1,337 @@
+/**
+ * The command line, from words to settings. Law: what leaves here is valid and complete; a word that is not understood ends
+ * the run before anything is started.
+ *
+ * `parseArgs` cuts the words into tokens and is told to refuse nothing: its own errors are English prose, ours are values.
+ * `--help` and then `--version` win over every mistake; of an option given twice the last counts.
+ */
+import { parseArgs } from "node:util";
+import { type Environment, environmentLanguage, type Language } from "../../i18n/language.ts";
+import { parseLanguageTag } from "../../i18n/language-tag.ts";
+import { CHAOS_LEVELS, type ChaosLevel } from "../../lab/chaos/plan.ts";
+import { DEFAULT_TIMING, FEATURE_LEVEL_MAX, type Timing, timingProblem } from "../../lib/core/types.ts";
+import { withoutCredentials } from "../../lib/errors.ts";
+import type { NatsAccess } from "../../lib/node/options.ts";
+import type { LogLevel } from "../../lib/node/worker/protocol.ts";
+import { isShortVersionOption, normalizeArguments } from "./command-line.ts";
+import { parseDuration, parseTimeoutRange, parseWaitMs, parseWholeNumber } from "./duration.ts";
+import {
+  BROKERS,
+  FLAGS,
+  type Flag,
+  kindOf,
+  LOG_LEVELS,
+  SEED_MAX,
+  SIZE_MAX,
+  SNAPSHOT_EVERY_MAX,
+  SNAPSHOT_EVERY_MIN,
+  type SwitchFlag,
+  type ValueFlag,
+} from "./flags.ts";
+import { isNatsFlag, natsSecurityOf } from "./nats-flags.ts";
+import { parseNatsUrls } from "./nats-url.ts";
+import { suggest } from "./suggest.ts";
+import { UsageError, type UsageProblem } from "./usage.ts";
+
+const PORT_MAX = 65_535;
+
+export type Broker = (typeof BROKERS)[number];
+
+/** Where a cluster finds its NATS. */
+export interface Place {
+  /** null: start `broker`. */
+  readonly nats: NatsAccess | null;
+  readonly broker: Broker;
+}
+
+export interface Settings extends Place {
+  /** null: not given; as many as the data folder holds, or the default. */
+  readonly size: number | null;
+  readonly name: string;
+  /** null: frames are not signed. */
+  readonly clusterKeyFile: string | null;
+  /** null: a temporary folder. */
+  readonly dataDir: string | null;
+  readonly timing: Timing;
+  /** Entries between two snapshots. */
+  readonly snapshotEvery: number;
+  readonly featureLevel: number;
+  /** Keep each node's last events. */
+  readonly record: boolean;
+  /** null: nothing is broken on purpose. */
+  readonly chaos: ChaosSettings | null;
+  /** Serve a page of the cluster there; 0: at a free port. null: none. */
+  readonly dashboardPort: number | null;
+  /** null: until told to stop. */
+  readonly durationMs: number | null;
+  readonly logLevel: LogLevel;
+  /** Take commands where there is a terminal for it. */
+  readonly prompt: boolean;
+}
+
+export interface ChaosSettings {
+  readonly level: ChaosLevel;
+  /** null: a random one. */
+  readonly seed: number | null;
+  readonly historyFile: string | null;
+}
+
+export type Invocation<S = Settings> =
+  | {
+      readonly type: "run";
+      readonly language: Language;
+      readonly json: boolean;
+      readonly settings: S;
+    }
+  | { readonly type: "help"; readonly language: Language }
+  | { readonly type: "version" }
+  | {
+      readonly type: "misused";
+      readonly language: Language;
+      readonly json: boolean;
+      readonly problem: UsageProblem;
+    };
+
+/** `args` without the program's own name. */
+export const parseArguments = (args: readonly string[], env: Environment): Invocation =>
+  parseWords(args, env, FLAGS, settingsOf);
+
+/**
+ * The same for any table of options; `settingsOf`, and `takeWord` of a word that is no option, throw a UsageError. `every`: all that was
+ * given for an option, in order. `commands`: what the first word that is no option may be.
+ */
+export function parseWords<S>(
+  typed: readonly string[],
+  env: Environment,
+  flags: readonly Flag[],
+  settingsOf: (given: GivenValues, env: Environment, every: (option: ValueFlag) => readonly string[]) => S,
+  takeWord: (word: string) => void = refuseWord,
+  commands: readonly string[] = [],
+): Invocation<S> {
+  const args = plainArguments(typed, flags, commands);
+  const tokens = tokenize(args, flags);
+  const language = languageOf(tokens, env);
+  if (isGiven(tokens, "help") || asksShortly(tokens, args)) return { type: "help", language };
+  if (isGiven(tokens, "version") || asksVersionShortly(tokens, args)) return { type: "version" };
+  const json = isGiven(tokens, "json");
+  try {
+    const given = givenValues(tokens, args, flags, takeWord);
+    optional(given, "lang", parseLanguageTag);
+    return { type: "run", language, json, settings: settingsOf(given, env, (option) => valuesOf(tokens, option)) };
+  } catch (error) {
+    if (error instanceof UsageError) return { type: "misused", language, json, problem: error.problem };
+    throw error;
+  }
+}
+
+/** Converts the full-width characters of option names, commands and values that are syntax. */
+export const plainArguments = (
+  args: readonly string[],
+  flags: readonly Flag[],
+  commands: readonly string[] = [],
+): string[] => normalizeArguments(args, { options: new Map(flags.map((flag) => [flag.name, kindOf(flag)])), commands });
+
+const parserOptions = (flags: readonly Flag[]) =>
+  Object.fromEntries(
+    flags.map(({ name, value }) => [name, { type: value === null ? ("boolean" as const) : ("string" as const) }]),
+  );
+
+const tokenize = (args: readonly string[], flags: readonly Flag[]) =>
+  parseArgs({ args: [...args], options: parserOptions(flags), strict: false, tokens: true }).tokens;
+
+type Token = ReturnType<typeof tokenize>[number];
+type OptionToken = Extract<Token, { kind: "option" }>;
+
+/** In `--size --json` the parser takes `--json` for the size. */
+const swallowedOption = (token: OptionToken): string | null =>
+  token.inlineValue === false && token.value.startsWith("--") ? token.value : null;
+
+/** Also where it was swallowed: help, and errors as JSON, are wanted then too. */
+const isGiven = (tokens: readonly Token[], name: SwitchFlag): boolean =>
+  tokens.some((token) => token.kind === "option" && (token.name === name || swallowedOption(token) === `--${name}`));
+
+/** `-h`, the whole word: the parser cuts `-1h` into `-1` and `-h`. */
+const asksShortly = (tokens: readonly Token[], args: readonly string[]): boolean =>
+  tokens.some(({ kind, index }) => kind === "option" && args[index] === "-h");
+
+/** Next to a command, `-v` may be meant as a value, as in `put flag -v`. Printing the version would hide that nothing was written. */
+const asksVersionShortly = (tokens: readonly Token[], args: readonly string[]): boolean =>
+  tokens.every(({ kind }) => kind === "option") && tokens.some(({ index }) => isShortVersionOption(args[index]));
+
+const valuesOf = (tokens: readonly Token[], option: ValueFlag): string[] =>
+  tokens.flatMap((token) => (token.kind === "option" && token.name === option ? [token.value ?? ""] : []));
+
+/** Errors, one about `--lang` itself too, are told in the last language that could be understood. */
+const languageOf = (tokens: readonly Token[], env: Environment): Language =>
+  valuesOf(tokens, "lang")
+    .map(parseLanguageTag)
+    .findLast((language) => language !== null) ?? environmentLanguage(env);
+
+export type GivenValues = ReadonlyMap<string, string>;
+
+function refuseWord(value: string): never {
+  throw new UsageError({ type: "unexpectedArgument", value });
+}
+
+function givenValues(
+  tokens: readonly Token[],
+  args: readonly string[],
+  flags: readonly Flag[],
+  takeWord: (word: string) => void,
+): GivenValues {
+  const given = new Map<string, string>();
+  for (const token of tokens) {
+    if (token.kind === "positional") takeWord(token.value);
+    if (token.kind === "option") {
+      const [name, value] = checkedOption(token, args[token.index] ?? token.rawName, flags);
+      given.set(name, value);
+    }
+  }
+  return given;
+}
+
+function checkedOption(token: OptionToken, arg: string, flags: readonly Flag[]): readonly [string, string] {
+  const flag = flags.find(({ name }) => name === token.name);
+  if (flag === undefined) throw new UsageError(unknownOption(arg, flags));
+  if (flag.value === null) {
+    if (token.value !== undefined) {
+      throw new UsageError({
+        type: "unexpectedValue",
+        option: flag.name,
+        value: token.value,
+      });
+    }
+    return [flag.name, ""];
+  }
+  if (token.value === undefined || token.value === "" || swallowedOption(token) !== null) {
+    throw new UsageError({ type: "missingValue", option: flag.name });
+  }
+  return [flag.name, token.value];
+}
+
+/** `-size` is cut into `-s -i -z -e` by the parser: the whole word tells more. */
+function unknownOption(arg: string, flags: readonly Flag[]): UsageProblem {
+  const option = arg.split("=", 1)[0] ?? arg;
+  const names = flags.map(({ name }) => name);
+  const near = suggest(option.replace(/^-+/, ""), names);
+  return { type: "unknownOption", option, suggestion: near === null ? null : `--${near}` };
+}
+
+/** The value as given or by default, understood; a parser says null where it is not. */
+export function required<T>(
+  given: GivenValues,
+  option: ValueFlag,
+  parse: (text: string) => T | null,
+  flags: readonly Flag[] = FLAGS,
+): T {
+  const text = given.get(option) ?? flags.find(({ name }) => name === option)?.default ?? "";
+  const value = parse(text);
+  if (value === null)
+    throw new UsageError({ type: "badValue", option, value: option === "nats" ? withoutCredentials(text) : text });
+  return value;
+}
+
+export const optional = <T>(given: GivenValues, option: ValueFlag, parse: (text: string) => T | null): T | null =>
+  given.has(option) ? required(given, option, parse) : null;
+
+function settingsOf(given: GivenValues, env: Environment): Settings {
+  return {
+    ...placeOf(given, env),
+    size: optional(given, "size", wholeNumber(1, SIZE_MAX)),
+    name: required(given, "name", isNameWord),
+    clusterKeyFile: optional(given, "cluster-key-file", fileName),
+    dataDir: optional(given, "data", fileName),
+    timing: timingOf(given),
+    snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
+    featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
+    record: given.has("record"),
+    chaos: chaosOf(given),
+    dashboardPort: optional(given, "dashboard", wholeNumber(0, PORT_MAX)),
+    durationMs: optional(given, "duration", parseDuration),
+    logLevel: required(given, "log-level", oneOf(LOG_LEVELS)),
+    prompt: !given.has("no-prompt"),
+  };
+}
+
+export function placeOf(given: GivenValues, env: Environment): Place {
+  const place = { nats: accessOf(given, env), broker: required(given, "broker", oneOf(BROKERS)) };
+  if (given.has("nats") && given.has("broker")) throw new UsageError({ type: "natsAndBroker" });
+  return place;
+}
+
+function chaosOf(given: GivenValues): ChaosSettings | null {
+  const level = optional(given, "chaos", oneOf(CHAOS_LEVELS));
+  const seed = optional(given, "seed", wholeNumber(0, SEED_MAX));
+  const historyFile = optional(given, "history", fileName);
+  if (level !== null) return { level, seed, historyFile };
+  for (const option of ["seed", "history"] as const)
+    if (given.has(option)) throw new UsageError({ type: "needsChaos", option });
+  return null;
+}
+
+export const fileName = (text: string): string | null => (text.includes("\0") ? null : text);
+
+function accessOf(given: GivenValues, env: Environment): NatsAccess | null {
+  const servers = optional(given, "nats", parseNatsUrls);
+  if (servers !== null) return { servers, ...natsSecurityOf(given, servers, env) };
+  for (const option of given.keys()) if (isNatsFlag(option)) throw new UsageError({ type: "needsNats", option });
+  return null;
+}
+
+/** The servers of a program that always connects to some: `--nats`, or else NATS_URL, or else the default in `flags`. */
+export function serversOf(given: GivenValues, env: Environment, flags: readonly Flag[]): readonly string[] {
+  const variable = env.NATS_URL?.trim() ?? "";
+  if (given.has("nats") || variable === "") return required(given, "nats", parseNatsUrls, flags);
+  const servers = parseNatsUrls(variable);
+  if (servers !== null) return servers;
+  throw new UsageError({ type: "badValue", option: "nats", variable: "NATS_URL", value: withoutCredentials(variable) });
+}
+
+export const wholeNumber =
+  (least: number, most: number) =>
+  (text: string): number | null => {
+    const value = parseWholeNumber(text);
+    return value !== null && value >= least && value <= most ? value : null;
+  };
+
+export const oneOf =
+  <T extends string>(allowed: readonly T[]) =>
+  (text: string): T | null =>
+    allowed.find((value) => value === text.toLowerCase()) ?? null;
+
+export const isNameWord = (text: string): string | null => (/^[A-Za-z0-9_-]{1,64}$/.test(text) ? text : null);
+
+const GO_CLUSTER = /^(?=.{1,255}$)[^\s\p{Cc}.*>]+(\.[^\s\p{Cc}.*>]+)*$/u;
+
+/** Go nodes take for a cluster's name whatever may stand in a subject. */
+export const clusterNameOf =
+  (protocol: "raft" | "graft") =>
+  (text: string): string | null =>
+    protocol === "graft" && GO_CLUSTER.test(text) ? text : isNameWord(text);
+
+export function timingOf(given: GivenValues): Timing {
+  const { minMs, maxMs } = required(given, "election-timeout", parseTimeoutRange);
+  const heartbeatMs = required(given, "heartbeat", parseWaitMs);
+  const timing = {
+    ...DEFAULT_TIMING,
+    electionTimeoutMinMs: minMs,
+    electionTimeoutMaxMs: maxMs,
+    heartbeatMs,
+  };
+  switch (timingProblem(timing)) {
+    case null:
+      return timing;
+    case "heartbeatTooSlow":
+      throw new UsageError({
+        type: "heartbeatTooSlow",
+        heartbeatMs,
+        minMs,
+        limitMs: Math.floor(minMs / 3),
+      });
+    default:
+      throw new UsageError({
+        type: "timeoutsReversed",
+        value: `${minMs}-${maxMs}`,
+      });
+  }
+}

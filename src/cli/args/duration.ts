@@ -1,0 +1,25 @@
+/** The numbers and durations that flags take, with their limits. Each parser returns null for a value that is not allowed. */
+import { WAIT_MS_MAX } from "../../lib/core/types.ts";
+import { type DurationRange, parseDurationMs, parseDurationRange } from "../../lib/input/duration.ts";
+
+export { DURATION_MS_MAX, parseDuration } from "../../lib/platform/timer-duration.ts";
+
+/** The shortest election timeout that leaves room for three heartbeats of 1 ms. */
+const TIMEOUT_MS_MIN = 3;
+
+/** Parses `50ms`, `1.5s`, or `50` in milliseconds, to whole milliseconds from 1 ms to 1 h. */
+export function parseWaitMs(text: string): number | null {
+  const waitMs = Math.round(parseDurationMs(text, 1) ?? 0);
+  return waitMs >= 1 && waitMs <= WAIT_MS_MAX ? waitMs : null;
+}
+
+/** Parses `500ms-1s`, or `500-1000` in milliseconds, each from 3 ms to 1 h. `timingProblem` checks the order of the two. */
+export function parseTimeoutRange(text: string): DurationRange | null {
+  const range = parseDurationRange(text);
+  if (range === null) return null;
+  const [minMs, maxMs] = [Math.round(range.minMs), Math.round(range.maxMs)];
+  return [minMs, maxMs].every((ms) => ms >= TIMEOUT_MS_MIN && ms <= WAIT_MS_MAX) ? { minMs, maxMs } : null;
+}
+
+/** Digits only: `Number` would also take "", " 3", "3.0", "0x3" and "3e0". */
+export const parseWholeNumber = (text: string): number | null => (/^\d{1,10}$/.test(text) ? Number(text) : null);

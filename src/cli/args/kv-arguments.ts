@@ -1,0 +1,102 @@
+/** The command line of `graft-kv`. Law: as in `client-words`. */
+
+import type { Environment } from "../../i18n/language.ts";
+import { type GivenValues, type Invocation, oneOf, optional, required } from "./arguments.ts";
+import { valueFlag } from "./flags.ts";
+import {
+  type ClientTable,
+  type ClusterTarget,
+  clientFlags,
+  parseClientWords,
+  type TypedCommand,
+} from "./positionals.ts";
+import { UsageError } from "./usage.ts";
+
+const CONSISTENCIES = ["linearizable", "stale"] as const;
+export type KvConsistency = (typeof CONSISTENCIES)[number];
+
+/** A value as typed, or the file that holds it. */
+export type ValueSource = { readonly text: string } | { readonly file: string };
+
+export type KvRequest =
+  | { readonly type: "put"; readonly key: string; readonly value: ValueSource }
+  | { readonly type: "get"; readonly key: string }
+  /** `revision` null: whatever it is. */
+  | { readonly type: "delete"; readonly key: string; readonly revision: number | null }
+  /** `revision` null: the key must be absent. */
+  | { readonly type: "cas"; readonly key: string; readonly revision: number | null; readonly value: ValueSource }
+  | { readonly type: "list"; readonly prefix: string };
+
+interface KvAsked {
+  readonly request: KvRequest;
+  readonly consistency: KvConsistency;
+}
+
+export type KvSettings = ClusterTarget & KvAsked;
+
+export const KV_TABLE: ClientTable = {
+  program: "graft-kv",
+  intro: "kv.help.intro",
+  commands: [
+    { name: "put", synopsis: "put KEY VALUE|--file FILE", help: "kv.help.command.put" },
+    { name: "get", synopsis: "get KEY", help: "kv.help.command.get" },
+    { name: "delete", synopsis: "delete KEY [--expect REVISION]", help: "kv.help.command.delete" },
+    {
+      name: "cas",
+      synopsis: "cas KEY --expect REVISION|--absent VALUE|--file FILE",
+      help: "kv.help.command.cas",
+    },
+    { name: "list", synopsis: "list [PREFIX]", help: "kv.help.command.list" },
+  ],
+  flags: clientFlags(
+    "5s",
+    valueFlag("consistency", CONSISTENCIES.join("|"), "linearizable"),
+    valueFlag("file", "FILE"),
+    valueFlag("expect", "REVISION"),
+    { name: "absent", value: null, default: null },
+  ),
+  takenBy: { consistency: ["get", "list"], file: ["put", "cas"], expect: ["cas", "delete"], absent: ["cas"] },
+  exit: "kv.help.exit",
+};
+
+/** `args` without the program's own name. */
+export const parseKvArguments = (args: readonly string[], env: Environment): Invocation<KvSettings> =>
+  parseClientWords(KV_TABLE, args, env, (typed) => ({
+    consistency: required(typed.given, "consistency", oneOf(CONSISTENCIES), KV_TABLE.flags),
+    request: requestOf(typed),
+  }));
+
+function requestOf({ command, words, given }: TypedCommand): KvRequest {
+  const bad = new UsageError({ type: "badArguments", command });
+  const [first, ...rest] = words;
+  if (command === "list") {
+    if (rest.length > 0) throw bad;
+    return { type: "list", prefix: first ?? "" };
+  }
+  if (first === undefined || first === "") throw bad;
+  if (command === "put" || command === "cas") {
+    const value = valueFrom(rest, given.get("file"));
+    if (value === null) throw bad;
+    return command === "put" ? { type: "put", key: first, value } : casOf(first, value, given, bad);
+  }
+  if (rest.length > 0) throw bad;
+  if (command === "get") return { type: "get", key: first };
+  return { type: "delete", key: first, revision: optional(given, "expect", parseRevision) };
+}
+
+/** null: there are none, or several. */
+function valueFrom(words: readonly string[], file: string | undefined): ValueSource | null {
+  const [text] = words;
+  if (file !== undefined) return words.length === 0 ? { file } : null;
+  return text !== undefined && words.length === 1 ? { text } : null;
+}
+
+function casOf(key: string, value: ValueSource, given: GivenValues, bad: UsageError): KvRequest {
+  if (given.has("absent") === given.has("expect")) throw bad;
+  return { type: "cas", key, revision: optional(given, "expect", parseRevision), value };
+}
+
+function parseRevision(text: string): number | null {
+  const revision = /^\d{1,16}$/.test(text) ? Number(text) : 0;
+  return Number.isSafeInteger(revision) && revision > 0 ? revision : null;
+}

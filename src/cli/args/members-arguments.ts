@@ -1,0 +1,42 @@
+/** The command line of `graft-members`. Law: as in `client-words`. */
+
+import type { Environment } from "../../i18n/language.ts";
+import type { MembersRequest } from "../../lib/driver/members-report.ts";
+import { type Invocation, isNameWord } from "./arguments.ts";
+import {
+  type ClientTable,
+  type ClusterTarget,
+  clientFlags,
+  parseClientWords,
+  type TypedCommand,
+} from "./positionals.ts";
+import { UsageError } from "./usage.ts";
+
+export type MembersSettings = ClusterTarget & { readonly request: MembersRequest };
+
+export const MEMBERS_TABLE: ClientTable = {
+  program: "graft-members",
+  intro: "members.help.intro",
+  commands: [
+    { name: "list", synopsis: "list", help: "members.help.command.list" },
+    { name: "remove", synopsis: "remove ID", help: "members.help.command.remove" },
+    { name: "lead", synopsis: "lead [ID]", help: "members.help.command.lead" },
+  ],
+  flags: clientFlags("10s"),
+  takenBy: {},
+  exit: "members.help.exit",
+};
+
+/** `args` without the program's own name. */
+export const parseMembersArguments = (args: readonly string[], env: Environment): Invocation<MembersSettings> =>
+  parseClientWords(MEMBERS_TABLE, args, env, (typed) => ({ request: requestOf(typed) }));
+
+function requestOf({ command, words }: TypedCommand): MembersRequest {
+  const [word, ...more] = words;
+  const id = word === undefined ? null : isNameWord(word);
+  const isGood = more.length === 0 && (word === undefined || id !== null);
+  if (command === "list" && words.length === 0) return { type: "list" };
+  if (command === "remove" && isGood && id !== null) return { type: "remove", id };
+  if (command === "lead" && isGood) return { type: "lead", id };
+  throw new UsageError({ type: "badArguments", command });
+}

@@ -1,0 +1,117 @@
+/** The command line of `graft-node`. Law: as in `arguments`; what leaves here is valid and complete. */
+
+import type { Environment } from "../../i18n/language.ts";
+import { FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
+import type { NatsAccess } from "../../lib/node/options.ts";
+import type { LogLevel } from "../../lib/node/worker/protocol.ts";
+import {
+  clusterNameOf,
+  fileName,
+  type GivenValues,
+  type Invocation,
+  isNameWord,
+  oneOf,
+  optional,
+  parseWords,
+  required,
+  serversOf,
+  timingOf,
+  wholeNumber,
+} from "./arguments.ts";
+import { parseDuration } from "./duration.ts";
+import {
+  type Flag,
+  LOG_LEVELS,
+  SIZE_MAX,
+  SNAPSHOT_EVERY_MAX,
+  SNAPSHOT_EVERY_MIN,
+  sharedFlags,
+  type ValueFlag,
+  valueFlag,
+} from "./flags.ts";
+import { NATS_FLAGS, natsSecurityOf } from "./nats-flags.ts";
+import { UsageError } from "./usage.ts";
+
+export const NODE_PROGRAM = "graft-node";
+
+export interface NodeSettings {
+  /** null under protocol `graft`. */
+  readonly raft: RaftSettings | null;
+  readonly name: string;
+  readonly size: number;
+  /** False if `size` is the default. */
+  readonly isSizeGiven: boolean;
+  readonly nats: NatsAccess;
+  readonly dataDir: string;
+  /** null: as the folder says, or is called. */
+  readonly id: string | null;
+  readonly timing: Timing;
+  /** null: until told to stop. */
+  readonly durationMs: number | null;
+}
+
+/** What protocol `graft` has not. */
+export interface RaftSettings {
+  /** Be taken in by the cluster that there is, and form none. */
+  readonly join: boolean;
+  readonly clusterKeyFile: string | null;
+  readonly snapshotEvery: number;
+  readonly featureLevel: number;
+  readonly record: boolean;
+  readonly logLevel: LogLevel;
+}
+
+export type NodeInvocation = Invocation<NodeSettings>;
+
+const JOIN: Flag = { name: "join", value: null, default: null };
+
+const RAFT_FLAGS = [JOIN, ...sharedFlags("cluster-key-file", "snapshot-every", "feature-level", "record", "log-level")];
+
+export const NODE_FLAGS: readonly Flag[] = [
+  valueFlag("protocol", "raft|graft", "raft"),
+  valueFlag("data", "DIR"),
+  valueFlag("name", "NAME", "graft"),
+  valueFlag("size", "N", "3"),
+  valueFlag("nats", "URL[,URL]", "nats://127.0.0.1:4222"),
+  valueFlag("id", "ID"),
+  ...NATS_FLAGS,
+  ...sharedFlags("election-timeout", "heartbeat"),
+  ...RAFT_FLAGS,
+  ...sharedFlags("duration", "json", "lang", "help", "version"),
+];
+
+/** `args` without the program's own name. */
+export const parseNodeArguments = (args: readonly string[], env: Environment): NodeInvocation =>
+  parseWords(args, env, NODE_FLAGS, settingsOf);
+
+function settingsOf(given: GivenValues, env: Environment): NodeSettings {
+  const of = <T>(option: ValueFlag, parse: (text: string) => T | null): T => required(given, option, parse, NODE_FLAGS);
+  if (!given.has("data")) throw new UsageError({ type: "missingValue", option: "data" });
+  const servers = serversOf(given, env, NODE_FLAGS);
+  const protocol = of("protocol", oneOf(["raft", "graft"] as const));
+  return {
+    raft: protocol === "raft" ? raftSettingsOf(given) : noneOfRaft(given),
+    name: of("name", clusterNameOf(protocol)),
+    size: of("size", wholeNumber(1, SIZE_MAX)),
+    isSizeGiven: given.has("size"),
+    nats: { servers, ...natsSecurityOf(given, servers, env) },
+    dataDir: of("data", fileName),
+    id: optional(given, "id", isNameWord),
+    timing: timingOf(given),
+    durationMs: optional(given, "duration", parseDuration),
+  };
+}
+
+const raftSettingsOf = (given: GivenValues): RaftSettings => ({
+  join: given.has("join"),
+  clusterKeyFile: optional(given, "cluster-key-file", fileName),
+  snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
+  featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
+  record: given.has("record"),
+  logLevel: required(given, "log-level", oneOf(LOG_LEVELS)),
+});
+
+function noneOfRaft(given: GivenValues): null {
+  for (const { name } of RAFT_FLAGS) if (given.has(name)) throw new UsageError({ type: "needsRaft", option: name });
+  return null;
+}

@@ -1,0 +1,86 @@
+/**
+ * The command line of a program that asks something of a running cluster (`graft-kv`, `graft-members`): a command, its arguments,
+ * and options, from words to settings. Law: as in `arguments`; behind `--` every word is an argument.
+ */
+
+import type { Environment } from "../../i18n/language.ts";
+import type { PlainKey } from "../../i18n/messages.ts";
+import type { NatsSecurity } from "../../lib/node/options.ts";
+import { type GivenValues, type Invocation, isNameWord, parseWords, required, serversOf } from "./arguments.ts";
+import { parseDuration } from "./duration.ts";
+import { type Flag, sharedFlags, valueFlag } from "./flags.ts";
+import { NATS_FLAGS, natsSecurityOf } from "./nats-flags.ts";
+import { suggest } from "./suggest.ts";
+import { type CommandForm, UsageError } from "./usage.ts";
+
+/** All that a program knows: the parser and the help both read it, so that neither knows a word the other does not. */
+export interface ClientTable {
+  readonly program: string;
+  readonly commands: readonly (CommandForm & { readonly help: PlainKey })[];
+  readonly flags: readonly Flag[];
+  /** The commands of an option that not all take. */
+  readonly takenBy: Readonly<Record<string, readonly string[]>>;
+  readonly intro: PlainKey;
+  readonly exit: PlainKey;
+}
+
+/** Where the cluster is, how long to wait for it, what is the program's `own`, and what every program has. */
+export const clientFlags = (timeout: string, ...own: readonly Flag[]): readonly Flag[] => [
+  valueFlag("nats", "URL[,URL]", "nats://127.0.0.1:4222"),
+  ...NATS_FLAGS,
+  valueFlag("name", "NAME", "graft"),
+  valueFlag("timeout", "TIME", timeout),
+  ...own,
+  ...sharedFlags("json", "lang", "help", "version"),
+];
+
+export interface ClusterTarget {
+  readonly nats: readonly string[];
+  readonly security: NatsSecurity;
+  readonly name: string;
+  readonly timeoutMs: number;
+}
+
+/** A command with what was typed behind it. `words`: its arguments. */
+export interface TypedCommand {
+  readonly command: string;
+  readonly words: readonly string[];
+  readonly given: GivenValues;
+}
+
+/** `args` without the program's own name; `requestOf` throws a UsageError where it does not understand. */
+export function parseClientWords<Request>(
+  table: ClientTable,
+  args: readonly string[],
+  env: Environment,
+  requestOf: (typed: TypedCommand) => Request,
+): Invocation<ClusterTarget & Request> {
+  const typed: string[] = [];
+  const settingsOf = (given: GivenValues): ClusterTarget & Request => {
+    const [word, ...words] = typed;
+    const command = commandOf(table, word);
+    for (const option of given.keys())
+      if (table.takenBy[option]?.includes(command) === false)
+        throw new UsageError({ type: "notOfCommand", option, command });
+    return { ...targetOf(table, given, env), ...requestOf({ command, words, given }) };
+  };
+  const commands = table.commands.map(({ name }) => name);
+  return parseWords(args, env, table.flags, settingsOf, (word) => typed.push(word), commands);
+}
+
+function commandOf({ commands }: ClientTable, word: string | undefined): string {
+  if (word === undefined) throw new UsageError({ type: "noCommand" });
+  const names = commands.map(({ name }) => name);
+  if (names.includes(word)) return word;
+  throw new UsageError({ type: "unknownCommand", value: word, suggestion: suggest(word, names) });
+}
+
+function targetOf({ flags }: ClientTable, given: GivenValues, env: Environment): ClusterTarget {
+  const nats = serversOf(given, env, flags);
+  return {
+    nats,
+    security: natsSecurityOf(given, nats, env),
+    name: required(given, "name", isNameWord, flags),
+    timeoutMs: required(given, "timeout", parseDuration, flags),
+  };
+}

@@ -1,0 +1,55 @@
+/**
+ * What `graft-kv` may touch of the process that runs it. Law: nothing in `cli/` reaches for `process`, a file or the network
+ * by itself, so that a test can be all of them.
+ */
+import type { NatsSecurity } from "../../lib/node/options.ts";
+import type { KvConsistency } from "../args/kv-arguments.ts";
+import type { OutputStream } from "../environment.ts";
+import type { ClientWorld } from "./client-run.ts";
+
+export interface KvItem {
+  readonly key: string;
+  readonly revision: number;
+  readonly value: Uint8Array;
+}
+
+type Expectation = { readonly type: "absent" } | { readonly type: "revision"; readonly revision: number };
+
+type CasOutcome =
+  | { readonly done: true; readonly revision: number }
+  | { readonly done: false; readonly revision: number | null };
+
+export interface PageOptions {
+  readonly prefix: string;
+  readonly after: string;
+  readonly consistency: KvConsistency;
+}
+
+interface Page<Item> {
+  readonly items: readonly Item[];
+  readonly next: string | null;
+}
+
+/** As much of a key-value client as the command line uses. */
+export interface KvStore {
+  put(key: string, value: Uint8Array): Promise<number>;
+  delete(key: string): Promise<number | null>;
+  compareAndSet(key: string, expectation: Expectation, value: Uint8Array): Promise<CasOutcome>;
+  compareAndDelete(key: string, expectation: Extract<Expectation, { type: "revision" }>): Promise<CasOutcome>;
+  get(key: string, consistency: KvConsistency): Promise<KvItem | null>;
+  list(options: PageOptions): Promise<Page<KvItem>>;
+  listKeys(options: PageOptions): Promise<Page<Omit<KvItem, "value">>>;
+}
+
+export interface KvTarget extends NatsSecurity {
+  readonly servers: readonly string[];
+  readonly cluster: string;
+  /** For each call. */
+  readonly callTimeoutMs: number;
+}
+
+export interface KvWorld extends ClientWorld {
+  readonly stdout: OutputStream & { write(chunk: string | Uint8Array): unknown };
+  readonly readFile: (path: string) => Promise<Uint8Array>;
+  readonly connect: (target: KvTarget) => Promise<{ readonly client: KvStore; close(): Promise<void> }>;
+}

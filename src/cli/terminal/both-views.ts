@@ -1,0 +1,44 @@
+/** Two views of one run. Law: both are told all; what only one of them can be is the first. */
+import type { View } from "../../lab/console/view.ts";
+
+export const bothViews = (first: View, second: View): View => ({
+  get promptArea() {
+    return first.promptArea;
+  },
+  event(event, atMs, isTold) {
+    first.event(event, atMs, isTold);
+    second.event(event, atMs);
+  },
+  chaos(note, atMs) {
+    first.chaos(note, atMs);
+    second.chaos(note, atMs);
+  },
+  watch(cluster) {
+    first.watch(cluster);
+    second.watch(cluster);
+  },
+  log(line) {
+    first.log(line);
+    second.log(line);
+  },
+  page(url, atMs) {
+    first.page(url, atMs);
+    second.page(url, atMs);
+  },
+  stopping(atMs) {
+    first.stopping(atMs);
+    second.stopping(atMs);
+  },
+  summary(tally, atMs, killed) {
+    first.summary(tally, atMs, killed);
+    second.summary(tally, atMs, killed);
+  },
+  failure(error, atMs) {
+    first.failure(error, atMs);
+    second.failure(error, atMs);
+  },
+  close() {
+    first.close();
+    second.close();
+  },
+});

@@ -1,0 +1,58 @@
+/**
+ * Events for programs: one JSON object a line. Law: `at` and `type` come first and are always there; a field, once
+ * published, keeps its name and type. Messages are English whatever the language, codes and values are for programs.
+ */
+
+import { failureMessage } from "../../i18n/error-message.ts";
+import { sayIn } from "../../i18n/messages.ts";
+import type { ClusterEvent } from "../../lab/cluster/events.ts";
+import { durationMs, type Tally } from "../../lab/console/tally.ts";
+import { isGraftError } from "../../lib/errors.ts";
+import { type CommandForm, type UsageProblem, usageMessage } from "../args/usage.ts";
+
+/** Microseconds are all that the clock is good for. */
+const roundMs = (ms: number): number => Math.round(ms * 1000) / 1000;
+
+export const objectLine = (atMs: number, type: string, fields: object): string =>
+  `${JSON.stringify({ at: roundMs(atMs), type, ...fields })}\n`;
+
+export function eventJson(event: Exclude<ClusterEvent, { type: "clusterStopped" }>, atMs: number): string {
+  const { type, ...fields } = event;
+  return objectLine(atMs, type, fields);
+}
+
+/** The last line of every run that started. `killed`: it did not end in good order. */
+export const summaryJson = (tally: Tally, atMs: number, killed: boolean): string =>
+  objectLine(atMs, "clusterStopped", {
+    size: tally.size,
+    durationMs: roundMs(durationMs(tally, atMs)),
+    leaderChanges: tally.leaderChanges,
+    stateChanges: tally.stateChanges,
+    term: tally.term,
+    failedNodes: tally.failedNodes,
+    killed,
+  });
+
+export const failureJson = (error: unknown, atMs: number): string => objectLine(atMs, "error", failureFields(error));
+
+export function failureFields(error: unknown): object {
+  const message = failureMessage("en", error);
+  return isGraftError(error)
+    ? { code: error.code, message, values: error.values }
+    : { code: "UNEXPECTED", message, values: {} };
+}
+
+export function misuseJson(
+  problem: UsageProblem,
+  atMs: number,
+  program?: string,
+  commands?: readonly CommandForm[],
+): string {
+  const { type, ...fields } = problem;
+  const values = { problem: type, ...fields };
+  return objectLine(atMs, "error", {
+    code: "INVALID_OPTION",
+    message: usageMessage(sayIn("en"), problem, program, commands),
+    values,
+  });
+}

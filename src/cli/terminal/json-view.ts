@@ -1,0 +1,25 @@
+/** For programs. Law: stdout carries JSON lines only; what a person should know besides goes to stderr. */
+
+import { failureMessage } from "../../i18n/error-message.ts";
+import type { Language } from "../../i18n/language.ts";
+import type { View } from "../../lab/console/view.ts";
+import { PROGRAM } from "../args/flags.ts";
+import { chaosJson } from "../commands/chaos-text.ts";
+import type { Output } from "../environment.ts";
+import { eventJson, failureJson, objectLine, summaryJson } from "./event-json.ts";
+
+export const jsonView = (stdout: Output, stderr: Output, language: Language): View => ({
+  promptArea: null,
+  event: (event, atMs) => stdout.write(eventJson(event, atMs)),
+  chaos: (note, atMs) => stdout.write(chaosJson(note, atMs)),
+  watch: () => {},
+  log: (line) => stderr.write(`${line}\n`),
+  page: (url, atMs) => stdout.write(objectLine(atMs, "dashboard", { url })),
+  stopping: () => {},
+  summary: (tally, atMs, killed) => stdout.write(summaryJson(tally, atMs, killed)),
+  failure: (error, atMs) => {
+    stdout.write(failureJson(error, atMs));
+    stderr.write(`${PROGRAM}: ${failureMessage(language, error)}\n`);
+  },
+  close: () => {},
+});

@@ -1,0 +1,63 @@
+/** The options of `runChaos`. They are checked before a client connects or a fault begins. */
+import { invalidOption, isRecord, numberIfNumeric } from "../../lib/errors.ts";
+import { parseDuration } from "../../lib/platform/timer-duration.ts";
+import { CHAOS_LEVELS, type ChaosLevel } from "./plan.ts";
+import type { TimelineEntry } from "./report.ts";
+
+export interface ChaosOptions {
+  readonly level: ChaosLevel;
+  /** From 0 up. Default: random. */
+  readonly seed?: number;
+  /** Default: until `signal` is aborted, or one minute where there is none. */
+  readonly durationMs?: number;
+  /** Ends the faults at once; what was seen so far is judged. */
+  readonly signal?: AbortSignal;
+  /** From 0 to 1,000. Default 8. */
+  readonly clients?: number;
+  /** Where to write what clients asked and were told, a line of JSON each (`docs/chaos.md`). Default: nowhere. */
+  readonly historyFile?: string;
+  readonly onTimeline?: (entry: TimelineEntry) => void;
+}
+
+const CLIENTS_MAX = 1000;
+
+/**
+ * Returns the options with numbers that were given as strings converted, and `durationMs` in ms if it was a text such as "30s".
+ * @throws GraftError INVALID_OPTION
+ */
+export function checkChaosOptions(options: ChaosOptions): ChaosOptions {
+  if (!isRecord(options)) throw invalidOption("options", options, 'an object such as { level: "gentle" }');
+  const { level, seed, durationMs, clients, signal, historyFile, onTimeline }: ChaosOptions = options;
+  if (!CHAOS_LEVELS.includes(level)) throw invalidOption("level", level, CHAOS_LEVELS.join(", "));
+  if (signal !== undefined && !(signal instanceof AbortSignal)) throw invalidOption("signal", signal, "an AbortSignal");
+  if (historyFile !== undefined && !isPath(historyFile)) throw invalidOption("historyFile", historyFile, "a path");
+  if (isGiven(onTimeline) && typeof onTimeline !== "function")
+    throw invalidOption("onTimeline", onTimeline, "a function");
+  return {
+    ...options,
+    ...(isGiven(seed) ? { seed: checkedNumber("seed", seed, Number.isFinite, "a number") } : {}),
+    ...(isGiven(clients) ? { clients: checkedNumber("clients", clients, isClientCount, `0 to ${CLIENTS_MAX}`) } : {}),
+    ...(durationMs === undefined ? {} : { durationMs: checkedDuration(durationMs) }),
+  };
+}
+
+const isGiven = (value: unknown): boolean => value !== undefined && value !== null;
+
+const isClientCount = (count: number): boolean => Number.isInteger(count) && count >= 0 && count <= CLIENTS_MAX;
+
+const isPath = (value: unknown): boolean =>
+  value instanceof URL
+    ? value.protocol === "file:"
+    : (typeof value === "string" || Buffer.isBuffer(value)) && !value.includes("\0");
+
+function checkedDuration(given: unknown): number {
+  const value = numberIfNumeric(given);
+  const ms = typeof value === "string" ? (parseDuration(value) ?? value) : value;
+  return checkedNumber("durationMs", ms, (number) => !Number.isNaN(number), "ms, or a time such as 30s or 2m");
+}
+
+function checkedNumber(option: string, given: unknown, holds: (value: number) => boolean, allowed: string): number {
+  const value = numberIfNumeric(given);
+  if (typeof value !== "number" || !holds(value)) throw invalidOption(option, given, allowed);
+  return value;
+}

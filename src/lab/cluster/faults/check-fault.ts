@@ -1,0 +1,107 @@
+/** Whether a fault makes sense. Law: asked before anything is done; what is refused has changed nothing. */
+import type { NodeId } from "../../../lib/core/types.ts";
+import { type GraftError, invalidOption, isRecord, optionalOptions } from "../../../lib/errors.ts";
+import { unknownNode } from "../../../lib/node/worker/node-handle.ts";
+import { DURATION_MS_MAX } from "../../../lib/platform/timer-duration.ts";
+import { MESSAGE_KINDS } from "../../scenario/language/kinds.ts";
+import type { Fault, LinkWeather } from "../../scenario/language/syntax.ts";
+import type { InjectOptions } from "./active-fault.ts";
+import { checkFaultShape } from "./fault-shape.ts";
+import { isOfBroker, isOfNetwork, isRefused, nodesOf } from "./kinds-of-fault.ts";
+
+/** What leases allow for (DESIGN 4): within it no fault, however odd the clocks, may break a promise. */
+const DRIFT_MAX = 0.01;
+/** Of a busy loop. */
+const EVERY_MS_MAX = 60_000;
+
+/**
+ * Returns the options of a fault as an object, with `force` as a boolean. A string is refused as `force`, because "false" would
+ * switch the quorum check off.
+ * @throws GraftError INVALID_OPTION
+ */
+export function checkedFaultOptions<T extends Pick<InjectOptions, "force">>(
+  given: T | undefined,
+): Partial<T> & { readonly force: boolean } {
+  const options = optionalOptions("options", given, "an object with forMs and force");
+  const force: unknown = options.force;
+  if (force && force !== true && force !== 1) throw invalidOption("force", force, "the boolean true or false");
+  return { ...options, force: Boolean(force) };
+}
+
+/** @throws GraftError INVALID_OPTION, UNKNOWN_NODE */
+export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force: boolean): void {
+  if (isRecord(fault) && isRefused(fault))
+    throw invalidOption("fault", fault.type, "a fault that a live cluster can have, not only a simulated one");
+  checkFaultShape(fault);
+  // A story cuts off who is yet to be added.
+  const mayCome = force && isOfNetwork(fault);
+  for (const node of nodesOf(fault)) if (!mayCome && !known.includes(node)) throw unknownNode(node, known);
+  switch (fault.type) {
+    case "partition":
+      return checkSides(fault.sides);
+    case "link":
+      return checkWeather(fault.weather);
+    case "block":
+      return checkKind(fault.filter.kind);
+    case "disk":
+      if (fault.how.type === "slow") between("ms", fault.how.ms, 0, DURATION_MS_MAX);
+      return;
+    case "slowLoop":
+      between("everyMs", fault.everyMs, 1, EVERY_MS_MAX);
+      return between("busyMs", fault.busyMs, 1, fault.everyMs);
+    case "drift":
+      if (force) return between("rate", fault.rate, 0.1, 10);
+      return between("rate", fault.rate, 1 - DRIFT_MAX, 1 + DRIFT_MAX, "as leases assume; others by force");
+    case "broker":
+      return between("downMs", fault.downMs, 0, DURATION_MS_MAX);
+    default:
+  }
+}
+
+/**
+ * Raft, and TCP below it, take it for granted that what is spoilt is noticed; a frame says nothing of that but by its signature.
+ * @throws GraftError INVALID_OPTION
+ */
+export function refuseToSpoil(fault: Fault<NodeId>): void {
+  if (fault.type === "link" && fault.weather.type === "corrupt")
+    throw invalidOption("corrupt", fault.weather.chance, "a cluster with a key (clusterKeyFile), or by force");
+}
+
+/** @throws GraftError INVALID_OPTION */
+export function refuseOthersBroker(fault: Fault<NodeId>): void {
+  if (fault.type === "broker" || isOfBroker(fault)) throw notOurBroker();
+}
+
+/** @throws GraftError INVALID_OPTION */
+export function checkLifetime(forMs: number | null): void {
+  if (forMs !== null) between("forMs", forMs, 1, DURATION_MS_MAX);
+}
+
+/** Nobody is on two sides. */
+function checkSides(sides: readonly (readonly NodeId[])[]): void {
+  const all = sides.flat();
+  const twice = all.find((node, at) => all.indexOf(node) !== at);
+  if (twice !== undefined) throw invalidOption("sides", twice, "each node on one side");
+  if (sides.length < 2 || sides.some((side) => side.length === 0))
+    throw invalidOption("sides", sides.length, "two or more, of one node or more each");
+}
+
+function checkWeather(weather: LinkWeather): void {
+  if ("chance" in weather) return between("chance", weather.chance, 0, 1);
+  between("minMs", weather.minMs, 0, DURATION_MS_MAX);
+  between("maxMs", weather.maxMs, weather.minMs, DURATION_MS_MAX);
+}
+
+function checkKind(kind: string | null): void {
+  if (kind !== null && !Object.hasOwn(MESSAGE_KINDS, kind))
+    throw invalidOption("kind", kind, Object.keys(MESSAGE_KINDS).join(", "));
+}
+
+function between(option: string, value: number, min: number, max: number, why = ""): void {
+  if (Number.isFinite(value) && value >= min && value <= max) return;
+  if (typeof value !== "number") throw invalidOption(option, value, `a value of type number, ${min} to ${max}`);
+  throw invalidOption(option, value, `${min} to ${max}${why === "" ? "" : `, ${why}`}`);
+}
+
+export const notOurBroker = (): GraftError =>
+  invalidOption("broker", "not ours", "a broker that the cluster has started");

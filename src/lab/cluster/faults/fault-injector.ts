@@ -1,0 +1,377 @@
+/**
+ * Faults of a running cluster, on command. Laws: a fault is in force once `inject` has resolved, in every worker that can hear
+ * of it (one that stands still hears of it when it thaws); what lasts has an end, at which all is as it was; and none takes
+ * the quorum away, at any moment until its end, unless it is forced to (`quorum`).
+ *
+ * Nodes are told all that is wrong with their surroundings each time that something changes (`node-plan`), so the order in
+ * which faults end is of no matter.
+ */
+import { setTimeout as pause } from "node:timers/promises";
+import type { NodeId } from "../../../lib/core/types.ts";
+import { type ErrorCode, GraftError, isGraftError } from "../../../lib/errors.ts";
+import type { Fault } from "../../scenario/language/syntax.ts";
+import { faultText } from "../../scenario/language/write-fault.ts";
+import { all } from "../all.ts";
+import type { ActiveFault, InjectOptions } from "./active-fault.ts";
+import { checkedFaultOptions, checkFault, checkLifetime, refuseOthersBroker, refuseToSpoil } from "./check-fault.ts";
+import { Copies } from "./copies.ts";
+import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
+import {
+  isDoneOnce,
+  isOfBroker,
+  isOfNetwork,
+  lifetimeOf,
+  mayTakeDown,
+  nodesOf,
+  split,
+  takesDown,
+} from "./kinds-of-fault.ts";
+import { planFor } from "./node-plan.ts";
+import { type Shortage, shortageOf } from "./quorum.ts";
+import { Returns } from "./returns.ts";
+
+/** Of a change of members. */
+const IN_VAIN: readonly ErrorCode[] = ["UNCERTAIN", "TIMED_OUT"];
+
+export class FaultDesk {
+  readonly #cluster: FaultyCluster;
+  readonly #active = new Map<number, ActiveFault>();
+  readonly #timers = new Map<number, NodeJS.Timeout>();
+  readonly #copies = new Copies();
+  readonly #returns: Returns;
+  readonly #ending = new AbortController();
+  /** Faults that come about, or end by themselves. */
+  readonly #underWay = new Set<Promise<void>>();
+  #last = 0;
+
+  constructor(cluster: FaultyCluster) {
+    this.#cluster = cluster;
+    this.#returns = new Returns(cluster, this.#copies, (id) => this.holdsDown(id));
+  }
+
+  get faults(): readonly ActiveFault[] {
+    return [...this.#active.values()];
+  }
+
+  /** Some fault that has not ended does. */
+  holdsDown(id: NodeId): boolean {
+    return this.faults.some(({ fault }) => takesDown(fault) && nodesOf(fault).includes(id));
+  }
+
+  async inject(fault: Fault<NodeId>, options: InjectOptions): Promise<void> {
+    const { forMs, force } = checkedFaultOptions(options);
+    const { nodeIds, isSigned, hasBroker } = this.#cluster;
+    checkFault(fault, nodeIds, force);
+    const lifetimeMs = forMs === undefined ? lifetimeOf(fault) : forMs;
+    if (!hasBroker) refuseOthersBroker(fault);
+    if (!force && !isSigned) refuseToSpoil(fault);
+    checkLifetime(lifetimeMs);
+    const lastsMs = isDoneOnce(fault) ? 0 : lifetimeMs;
+    // Only then, since a fault is told of at once.
+    if (!force && this.#shortageBy(fault, lastsMs) !== null) {
+      await this.#lookForCopies();
+      this.#ending.signal.throwIfAborted();
+      const shortage = this.#shortageBy(fault, lastsMs);
+      if (shortage !== null) throw breaksQuorum(fault, shortage);
+    }
+    if (isDoneOnce(fault)) return this.#perform(fault);
+    const begun = split(fault).map((part) => this.#begin(part, lifetimeMs));
+    await this.#awaited(this.#comeAbout(begun));
+  }
+
+  /**
+   * Ends all of them. Whom a fault is just taking down, or is on its way back from one, is waited for.
+   * @throws what a node that comes back has to say, after all was tried
+   */
+  async heal(): Promise<void> {
+    const [ended] = await Promise.allSettled([this.#endAll(() => true), ...this.#underWay]);
+    // Who is in doubt runs, and stays so; and where nobody leads, whoever asks again at once waits as long again, in vain.
+    if (ended.status === "rejected" && isGraftError(ended.reason) && IN_VAIN.includes(ended.reason.code))
+      throw ended.reason;
+    // What else has failed so far is tried once more, now that nothing is in its way.
+    if (this.#cluster.hasBroker) await this.#settleBroker();
+    await this.#returns.tryAgain();
+  }
+
+  /** Who heals waits for it. */
+  #awaited(work: Promise<void>): Promise<void> {
+    const awaited = work.finally(() => this.#underWay.delete(awaited));
+    this.#underWay.add(awaited);
+    return awaited;
+  }
+
+  async #comeAbout(begun: readonly ActiveFault[]): Promise<void> {
+    try {
+      await this.#spread();
+      await all(begun.map((active) => this.#strike(active)));
+    } catch (error) {
+      await all(begun.map((active) => this.#end(active))).catch(() => undefined);
+      throw error;
+    }
+  }
+
+  /** A node has started, by whosever doing: it is neither down nor paused. A new one hears of what there is. */
+  nodeStarted(id: NodeId): void {
+    this.#returns.isBack(id);
+    this.#release(id);
+    if (this.#active.size > 0) this.#spread().catch(() => undefined);
+  }
+
+  /** It is neither down nor paused any more. */
+  #release(id: NodeId): void {
+    for (const active of this.faults) {
+      const { fault } = active;
+      if ((takesDown(fault) || fault.type === "pause") && nodesOf(fault).includes(id)) this.#forget(active);
+    }
+  }
+
+  /** It falls in the middle of a write: that is a crash, after which it comes back when the fault would have ended. */
+  writeTorn(id: NodeId): void {
+    for (const active of this.faults) {
+      const { fault, endsAtMs } = active;
+      if (fault.type !== "tornWrite" || !fault.nodes.includes(id) || !this.#forget(active)) continue;
+      const leftMs = endsAtMs === null ? null : Math.max(1, endsAtMs - Date.now());
+      this.#awaited(this.#strike(this.#begin({ type: "crash", nodes: [id] }, leftMs))).catch(() => undefined);
+    }
+    // Its next life is not to tear a write as well.
+    this.#spread().catch(() => undefined);
+  }
+
+  /** Its folder is a new one: it has nothing until it votes. What is returned takes that back. */
+  nodeIsNew(id: NodeId): () => void {
+    return this.#copies.learning(id);
+  }
+
+  /** It was removed: what befell it alone is over. */
+  nodeIsGone(id: NodeId): void {
+    for (const active of this.faults) {
+      const nodes = nodesOf(active.fault);
+      if (nodes.includes(id) && nodes.every((node) => node === id)) this.#forget(active);
+    }
+  }
+
+  /** It has caught up. */
+  nodeVotes(id: NodeId): void {
+    this.#copies.whole(id);
+    this.#returns.isBack(id);
+  }
+
+  /** Nothing heals any more: the cluster is about to end, for this `reason`. */
+  close(reason?: GraftError): void {
+    for (const timer of this.#timers.values()) clearTimeout(timer);
+    this.#timers.clear();
+    this.#ending.abort(reason);
+    for (const id of this.#cluster.nodeIds) this.#cluster.faultyNode(id).thaw();
+    if (this.faults.some(({ fault }) => fault.type === "brokerPause"))
+      void this.#cluster.faultyBroker().then((broker) => broker.thaw());
+  }
+
+  async #lookForCopies(): Promise<void> {
+    const running = this.#copies.doubtful.filter((id) => this.#nodeOf(id)?.running);
+    const found = await Promise.all(running.map((id) => this.#cluster.hasCaughtUp(id)));
+    for (const [at, id] of running.entries()) if (found[at] === true) this.#copies.whole(id);
+  }
+
+  /** A copy that is damaged or lost is made up for from others, so those are counted besides. */
+  #shortageBy(fault: Fault<NodeId>, lifetimeMs: number | null): Shortage | null {
+    const losesCopies = fault.type === "corrupt" || fault.type === "wipe";
+    const copies = losesCopies ? this.#copies.shortageWithout(fault.nodes, this.#cluster.nodeIds) : null;
+    return copies ?? (fault.type === "corrupt" ? null : this.#shortageWith(fault, lifetimeMs));
+  }
+
+  /** Now, or once others are over that end before it does: what they took away would be there again then. */
+  #shortageWith(fault: Fault<NodeId>, lifetimeMs: number | null): Shortage | null {
+    const untilMs = lifetimeMs === null ? Infinity : Date.now() + lifetimeMs;
+    const endOf = ({ endsAtMs }: ActiveFault): number => endsAtMs ?? Infinity;
+    const sooner = this.faults.filter((active) => endOf(active) < untilMs).sort((a, b) => endOf(a) - endOf(b));
+    for (let over = 0; over <= sooner.length; over += 1) {
+      const shortage = this.#shortageAfter(sooner.slice(0, over), fault);
+      if (shortage !== null) return shortage;
+    }
+    return null;
+  }
+
+  /** Whom those held down runs again. What there is no quorum for anyway takes none away. */
+  #shortageAfter(over: readonly ActiveFault[], fault: Fault<NodeId>): Shortage | null {
+    const { nodeIds: nodes } = this.#cluster;
+    const back = over.flatMap((active) => (mayTakeDown(active.fault) ? nodesOf(active.fault) : []));
+    const runs = (id: NodeId): boolean => back.includes(id) || this.#cluster.faultyNode(id).running;
+    const running = nodes.filter((id) => runs(id) && this.#copies.isWhole(id));
+    const others = this.faults.filter((active) => !over.includes(active)).map((active) => active.fault);
+    const without = shortageOf({ nodes, running, faults: others });
+    const shortage = shortageOf({ nodes, running, faults: [...others, fault] });
+    const isHarmless = without !== null && shortage?.together.length === without.together.length;
+    return isHarmless ? null : shortage;
+  }
+
+  #begin(asked: Fault<NodeId>, lifetimeMs: number | null): ActiveFault {
+    const fault = "forMs" in asked ? { ...asked, forMs: lifetimeMs } : asked;
+    const beganAtMs = Date.now();
+    this.#last += 1;
+    const endsAtMs = lifetimeMs === null ? null : beganAtMs + lifetimeMs;
+    const active: ActiveFault = { id: this.#last, fault, beganAtMs, endsAtMs };
+    this.#active.set(active.id, active);
+    if (lifetimeMs !== null) this.#endAfter(active, lifetimeMs);
+    this.#cluster.onBegan(active);
+    return active;
+  }
+
+  /** A timer of ours alone does not keep a process running. */
+  #endAfter(active: ActiveFault, lifetimeMs: number): void {
+    const timer = setTimeout(() => void this.#awaited(this.#end(active)).catch(() => undefined), lifetimeMs);
+    this.#timers.set(active.id, timer.unref());
+  }
+
+  /** What telling the nodes does not do. */
+  async #strike(active: ActiveFault): Promise<void> {
+    const { fault } = active;
+    if (isOfBroker(fault)) return this.#settleBroker();
+    if (fault.type === "pause") return each(fault.nodes, () => this.#refreeze(fault.nodes));
+    if (!takesDown(fault)) return;
+    await each(nodesOf(fault), (id) => this.#returns.falls(id, this.#takeDown(id, fault.type)));
+    // A fault that ended while they were still going down found them running.
+    if (!this.#active.has(active.id)) await each(nodesOf(fault), (id) => this.#returns.bringBack(id));
+  }
+
+  async #takeDown(id: NodeId, type: Fault<NodeId>["type"]): Promise<void> {
+    const node = this.#cluster.faultyNode(id);
+    if (type === "stop") return node.close();
+    await node.crash();
+    if (type !== "wipe") return;
+    this.#copies.lost(id);
+    await this.#cluster.loseDisk(id);
+  }
+
+  /** As long as the longest pause that is left. Once the end has begun nobody is: who stands still would hold it up. */
+  async #refreeze(nodes: readonly NodeId[]): Promise<void> {
+    for (const id of nodes) {
+      const ends = this.faults.filter(({ fault }) => fault.type === "pause" && fault.nodes.includes(id));
+      const node = this.#nodeOf(id);
+      if (ends.length === 0 || this.#ending.signal.aborted) node?.thaw();
+      else if (node?.running) await node.freeze(longestMs(ends));
+    }
+  }
+
+  /** For as long as the nodes that stand still are not awake, they cannot answer. */
+  async #spread(): Promise<void> {
+    const { nodeIds } = this.#cluster;
+    const faults = this.faults.map(({ fault }) => fault);
+    const paused = new Set(faults.flatMap((fault) => (fault.type === "pause" ? fault.nodes : [])));
+    await all(
+      nodeIds.map(async (id) => {
+        const told = this.#cluster.faultyNode(id).setFaults(planFor(id, faults));
+        if (paused.has(id)) told.catch(() => undefined);
+        else await told;
+      }),
+    );
+  }
+
+  #perform(fault: Fault<NodeId>): Promise<void> {
+    switch (fault.type) {
+      case "restart":
+        return this.#restart(fault.nodes);
+      case "resume":
+        return this.#endAll((active) => active.type === "pause" && fault.nodes.some((id) => active.nodes.includes(id)));
+      case "disk":
+        return this.#endAll((active) => active.type === "disk" && fault.nodes.some((id) => active.nodes.includes(id)));
+      case "corrupt":
+        return this.#flip(fault.nodes, fault.file);
+      case "broker":
+        return this.#restartBroker(fault.downMs);
+      default:
+        return this.#endAll(isOfNetwork);
+    }
+  }
+
+  /** One that runs ends first; one that has lost its disk is given another. */
+  #restart(nodes: readonly NodeId[]): Promise<void> {
+    return each(nodes, async (id) => {
+      if (this.#copies.isLost(id)) {
+        this.#release(id);
+        return this.#returns.bringBack(id);
+      }
+      const node = this.#cluster.faultyNode(id);
+      await node.close();
+      await node.restart().catch((error: unknown) => {
+        this.#returns.isMissing(id);
+        throw error;
+      });
+    });
+  }
+
+  async #flip(nodes: readonly NodeId[], file: "log" | "snapshot"): Promise<void> {
+    for (const id of nodes)
+      if (this.#cluster.faultyNode(id).running)
+        throw new GraftError("NODE_RUNNING", `${id} runs: a bit is flipped while it is down`, { node: id });
+    for (const id of nodes) {
+      await this.#cluster.flipBit(id, file);
+      this.#copies.damaged(id);
+      this.#returns.isMissing(id);
+    }
+  }
+
+  async #restartBroker(downMs: number): Promise<void> {
+    const broker = await this.#cluster.faultyBroker();
+    await broker.stop();
+    await pause(downMs, undefined, { signal: this.#ending.signal }).catch(() => undefined);
+    await this.#settleBroker();
+  }
+
+  /** As the faults that are left have it: stopped, or standing still for as long as the longest pause, or neither. */
+  async #settleBroker(): Promise<void> {
+    const broker = await this.#cluster.faultyBroker();
+    if (this.faults.some(({ fault }) => fault.type === "brokerStop")) return broker.stop();
+    await broker.start();
+    const pauses = this.faults.filter(({ fault }) => fault.type === "brokerPause");
+    if (pauses.length === 0) broker.thaw();
+    else await broker.freeze(longestMs(pauses));
+  }
+
+  /** The broker first, then the network, then nodes: who comes back finds a world that works. */
+  async #endAll(which: (fault: Fault<NodeId>) => boolean): Promise<void> {
+    const ending = this.faults.filter(({ fault }) => which(fault));
+    const last = ending.filter(({ fault }) => mayTakeDown(fault));
+    await all(ending.filter((active) => !last.includes(active)).map((active) => this.#end(active)));
+    await all(last.map((active) => this.#end(active)));
+  }
+
+  async #end(active: ActiveFault): Promise<void> {
+    if (!this.#forget(active)) return;
+    const { fault } = active;
+    if (isOfBroker(fault)) await this.#settleBroker();
+    if (fault.type === "pause") await this.#refreeze(fault.nodes);
+    await this.#spread();
+    if (mayTakeDown(fault)) await each(nodesOf(fault), (id) => this.#returns.bringBack(id));
+  }
+
+  /** null: it was removed meanwhile. */
+  #nodeOf(id: NodeId): FaultyNode | null {
+    return this.#cluster.nodeIds.includes(id) ? this.#cluster.faultyNode(id) : null;
+  }
+
+  /** False: it has ended before. */
+  #forget(active: ActiveFault): boolean {
+    clearTimeout(this.#timers.get(active.id));
+    this.#timers.delete(active.id);
+    if (!this.#active.delete(active.id)) return false;
+    this.#cluster.onEnded(active);
+    return true;
+  }
+}
+
+function longestMs(faults: readonly ActiveFault[]): number | null {
+  const nowMs = Date.now();
+  const left = faults.map(({ endsAtMs }) => (endsAtMs === null ? null : Math.max(0, endsAtMs - nowMs)));
+  return left.reduce((a, b) => (a === null || b === null ? null : Math.max(a, b)), 0);
+}
+
+function breaksQuorum(fault: Fault<NodeId>, { together, needed }: Shortage): GraftError {
+  const what = faultText(fault);
+  const left = together.length === 0 ? "no node" : together.join(", ");
+  const message = `${what} would leave ${left} working together, where ${needed} are needed: refused unless forced`;
+  return new GraftError("FAULT_BREAKS_QUORUM", message, { fault: what, left, needed });
+}
+
+const each = async <T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> => {
+  await all(items.map(work));
+};

@@ -1,0 +1,197 @@
+/**
+ * Who comes to a cluster that runs, and who goes: the change of members, and what has to be done for it to workers and folders.
+ *
+ * Law: what surely has not come about is undone, and the end of the cluster waits for that; a node that may yet become a member is left
+ * running. Nothing is done to anybody before there is a leader who could change anything. Of one node there is one change at a time: who is
+ * being removed and comes back at once would be a member whom nobody runs.
+ */
+import { setTimeout as pause } from "node:timers/promises";
+import type { Member, NodeId } from "../../lib/core/types.ts";
+import { GraftError, isGraftError, reasonOf } from "../../lib/errors.ts";
+import { SIZE_MAX } from "../../lib/node/options.ts";
+import { plainError } from "../../lib/node/worker/error-transfer.ts";
+import type { PlainError } from "../../lib/node/worker/protocol.ts";
+import type { Formation } from "../../lib/ports/storage.ts";
+import type { ClusterNode } from "./cluster-node.ts";
+import type { ClusterNodes } from "./cluster-nodes.ts";
+import type { DataFolder } from "./data-folder.ts";
+import type { ClusterEvent } from "./events.ts";
+import type { FaultDesk } from "./faults/fault-injector.ts";
+import { changeThroughLeader, formationByLeader, type Leaders } from "./member-change.ts";
+
+const WAIT_FOR_LEADER_MS = 10_000;
+/** A new member may have a snapshot to receive. */
+const CHANGE_MEMBERS_MS = 60_000;
+const CHANGE_AGAIN_MS = 500;
+
+export interface MembershipParts {
+  readonly nodes: ClusterNodes;
+  readonly leaders: Leaders;
+  readonly data: DataFolder;
+  /** Are told whose copy of the log is whole. */
+  readonly faults: Pick<FaultDesk, "nodeIsNew" | "nodeVotes" | "nodeIsGone">;
+  readonly tell: (event: ClusterEvent) => void;
+  /** The removal of a leader may take this much longer, because it drains its work first. Default 0. */
+  readonly drainMs?: number;
+  /** Aborted when the end of the cluster begins. */
+  readonly ending: AbortSignal;
+}
+
+export class Membership {
+  readonly #parts: MembershipParts;
+  readonly #admissions = new Set<Promise<void>>();
+  /** Nodes that are no members yet. */
+  readonly #arriving = new Set<NodeId>();
+  /** Nodes that are being removed, replaced or readmitted. */
+  readonly #changing = new Set<NodeId>();
+  /** Nodes that have another folder than the one they came back with. */
+  readonly #replaced = new Set<NodeId>();
+
+  constructor(parts: MembershipParts) {
+    this.#parts = parts;
+  }
+
+  async add(): Promise<NodeId> {
+    const { nodes, leaders, data, faults } = this.#parts;
+    if (nodes.all.length >= SIZE_MAX) throw tooMany(nodes.all.length + 1);
+    const formation = await formationByLeader(leaders, WAIT_FOR_LEADER_MS);
+    const node = nodes.spawn(nodes.nextId);
+    const { id } = node;
+    faults.nodeIsNew(id);
+    await this.#admit(node, formation, async () => {
+      await this.#drop(node);
+      await data.removeNode(id);
+    });
+    return id;
+  }
+
+  remove(id: NodeId): Promise<void> {
+    return this.#alone(id, () => this.#remove(id));
+  }
+
+  replace(id: NodeId): Promise<void> {
+    return this.#alone(id, () => this.#replace(id));
+  }
+
+  /** @throws GraftError CHANGE_UNDER_WAY */
+  async #alone(id: NodeId, change: () => Promise<void>): Promise<void> {
+    if (this.#changing.has(id))
+      throw new GraftError("CHANGE_UNDER_WAY", `${id} is being removed, or made a member anew`);
+    this.#changing.add(id);
+    await change().finally(() => this.#changing.delete(id));
+  }
+
+  async #remove(id: NodeId): Promise<void> {
+    const { nodes, leaders, drainMs = 0 } = this.#parts;
+    const node = nodes.get(id);
+    await changeThroughLeader(leaders, { type: "remove", id }, CHANGE_MEMBERS_MS + drainMs).catch((error: unknown) => {
+      // Of an earlier removal that ended in doubt, or with the cluster: what is left is to let go of the node.
+      const isGone = isGraftError(error) && error.code === "UNKNOWN_NODE" && !this.#arriving.has(id);
+      if (!isGone) throw error;
+    });
+    await this.#drop(node);
+  }
+
+  async #replace(id: NodeId): Promise<void> {
+    const { nodes, leaders, data, faults } = this.#parts;
+    const node = nodes.get(id);
+    refuseRunning(node);
+    const formation = await formationByLeader(leaders, WAIT_FOR_LEADER_MS);
+    // Somebody may have started it meanwhile; from here until it is started anew nobody else has a turn.
+    refuseRunning(node);
+    const aside = data.moveAside(id);
+    const isAsBefore = faults.nodeIsNew(id);
+    this.#replaced.add(id);
+    await this.#admit(node, formation, async () => {
+      isAsBefore();
+      this.#replaced.delete(id);
+      await data.moveBack(aside, id);
+    });
+  }
+
+  /** Members that came back with an empty folder, as other incarnations: one after the other they become members again. */
+  async readmit(members: readonly Member[]): Promise<void> {
+    const { faults, tell, ending } = this.#parts;
+    for (const { id } of members) faults.nodeIsNew(id);
+    for (const member of members) {
+      const error = await this.#readmitted(member);
+      if (error === "gone" || ending.aborted) continue;
+      if (error === null) faults.nodeVotes(member.id);
+      tell({ type: "nodeReadmitted", node: member.id, error });
+    }
+  }
+
+  /**
+   * null: it votes. "gone": the cluster ends, or somebody has removed or replaced it meanwhile, and it must not push out who came in
+   * its place.
+   */
+  async #readmitted(member: Member): Promise<PlainError | null | "gone"> {
+    const { nodes, leaders, ending } = this.#parts;
+    for (;;) {
+      if (ending.aborted || nodes.find(member.id) === undefined || this.#replaced.has(member.id)) return "gone";
+      try {
+        await this.#alone(member.id, () => changeThroughLeader(leaders, { type: "add", member }, CHANGE_MEMBERS_MS));
+        return null;
+      } catch (reason) {
+        const error = isGraftError(reason) ? reason : unexpected(member.id, reason);
+        // Somebody else's, which will be done.
+        if (error.code !== "CHANGE_UNDER_WAY") return plainError(error);
+      }
+      await pause(CHANGE_AGAIN_MS, undefined, { signal: ending }).catch(() => undefined);
+    }
+  }
+
+  /** Once the end has begun: resolves when all is undone that has to be. */
+  async settled(): Promise<void> {
+    await Promise.allSettled(this.#admissions);
+  }
+
+  #admit(node: ClusterNode, formation: Formation, undo: () => Promise<void>): Promise<void> {
+    this.#arriving.add(node.id);
+    const admission = this.#tryToAdmit(node, formation, undo).finally(() => {
+      this.#admissions.delete(admission);
+      this.#arriving.delete(node.id);
+    });
+    this.#admissions.add(admission);
+    return admission;
+  }
+
+  /** Starts a node on its empty folder and makes it a member. Where that surely did not happen, the node is ended. */
+  async #tryToAdmit(node: ClusterNode, formation: Formation, undo: () => Promise<void>): Promise<void> {
+    const { leaders, faults } = this.#parts;
+    try {
+      const member = await node.join(formation);
+      await changeThroughLeader(leaders, { type: "add", member }, CHANGE_MEMBERS_MS);
+      faults.nodeVotes(node.id);
+    } catch (error) {
+      if (isGraftError(error) && error.code === "UNCERTAIN") throw error;
+      // One that did not start is down by itself: nobody wants it so.
+      if (node.running) await node.crash();
+      await undo();
+      throw error;
+    }
+  }
+
+  async #drop(node: ClusterNode): Promise<void> {
+    const { nodes, faults, tell } = this.#parts;
+    if (!(await nodes.drop(node))) return;
+    faults.nodeIsGone(node.id);
+    tell({ type: "nodeRemoved", node: node.id });
+  }
+}
+
+const unexpected = (node: NodeId, cause: unknown): GraftError => {
+  const reason = reasonOf(cause);
+  return new GraftError("UNCERTAIN", `${node} may yet become a member again: ${reason}`, { reason }, { cause });
+};
+
+function refuseRunning({ id, running }: ClusterNode): void {
+  if (running) throw new GraftError("NODE_RUNNING", `${id} is running: stop it before it is replaced`, { node: id });
+}
+
+const tooMany = (size: number): GraftError =>
+  new GraftError("INVALID_OPTION", `size is ${size}: allowed is 1 to ${SIZE_MAX}`, {
+    option: "size",
+    value: size,
+    allowed: `1 to ${SIZE_MAX}`,
+  });

@@ -1,0 +1,209 @@
+/**
+ * A run as a page in the browser: what the live view shows of it, and the commands of the prompt.
+ *
+ * Law: it says the same, in the same words, as the terminal does; nodes are asked only while somebody looks. While chaos is judged it
+ * takes no commands, as the prompt does not.
+ */
+import { type ChaosNote, chaosLines } from "../../cli/commands/chaos-text.ts";
+import { NodeWatch } from "../../cli/commands/node-watch.ts";
+import { markAt } from "../../cli/commands/scenario-text.ts";
+import type { Page, RunningCluster, World } from "../../cli/environment.ts";
+import { POLL_PERIOD_MS } from "../../cli/terminal/live-view.ts";
+import { ANSWER_INDENT, PROMPT_SIGN } from "../../cli/terminal/prompt-line.ts";
+import { failureMessage } from "../../i18n/error-message.ts";
+import type { Language } from "../../i18n/language.ts";
+import { type Say, sayIn } from "../../i18n/messages.ts";
+import { printable } from "../../i18n/text-width.ts";
+import { eventLine, noteLine, summaryLine } from "./event-line.ts";
+import { FaultWatch, faultsLine } from "./fault-watch.ts";
+import { clusterSummary, currentLeader, headings, type NodeRow, nodeCells } from "./node-table.ts";
+import { ChaosDesk } from "./prompt-chaos.ts";
+import { PromptExecutor } from "./prompt-executor.ts";
+import { understand } from "./prompt-grammar.ts";
+import { columnOf, problemLines } from "./prompt-text.ts";
+import { type Span, type Style, span } from "./span.ts";
+import type { View, WatchedEvent } from "./view.ts";
+import { WhyLines } from "./why-sentence.ts";
+
+const ANSWER_COLUMNS = 120;
+
+export interface PageViewOptions {
+  readonly language: Language;
+  readonly port: number;
+  readonly takesCommands: boolean;
+  /** Somebody has typed `quit` there. */
+  readonly onQuit: () => void;
+  /** Of chaos that was asked for there: whoever looks elsewhere sees the faults, and is to know why. */
+  readonly onChaos: (note: ChaosNote) => void;
+}
+
+/** @throws GraftError INVALID_OPTION where the port cannot be had */
+export async function openPageView(
+  world: World,
+  options: PageViewOptions,
+): Promise<{ readonly view: View; readonly url: string }> {
+  const say = sayIn(options.language);
+  const words = {
+    crash: say("page.crash"),
+    restart: say("page.restart"),
+    pause: say("page.pause"),
+    isolate: say("page.isolate"),
+    lead: say("page.lead"),
+    heal: say("page.heal"),
+    add: say("page.add"),
+    why: say("page.why"),
+    line: say("page.line"),
+    send: say("page.send"),
+    refused: say("page.refused"),
+    over: say("page.over"),
+    silent: say("page.silent"),
+  };
+  const { port, language } = options;
+  const page = await world.openPage({
+    ...{ port, language, words },
+    onWatched: (isWatched) => view.watched(isWatched),
+    onCommand: (line) => void view.enter(line),
+  });
+  const view = new PageView(world, page, options);
+  return { view, url: page.url };
+}
+
+class PageView implements View {
+  readonly promptArea = null;
+  readonly #world: World;
+  readonly #page: Page;
+  readonly #options: PageViewOptions;
+  readonly #say: Say;
+  readonly #nodes = new NodeWatch();
+  readonly #faults = new FaultWatch();
+  readonly #whys: WhyLines;
+  #about: { readonly name: string; readonly nats: string; readonly startedAtMs: number } | null = null;
+  #running: { readonly cluster: RunningCluster; readonly executor: PromptExecutor } | null = null;
+  #stopPolling: (() => void) | null = null;
+
+  constructor(world: World, page: Page, options: PageViewOptions) {
+    this.#world = world;
+    this.#page = page;
+    this.#options = options;
+    this.#say = sayIn(options.language);
+    this.#whys = new WhyLines(this.#say);
+  }
+
+  event(event: WatchedEvent, atMs: number): void {
+    this.#nodes.observe(event);
+    this.#faults.observe(event, atMs);
+    this.#running?.executor.observe(event);
+    if (event.type === "clusterStarted") this.#about = { name: event.name, nats: event.nats, startedAtMs: atMs };
+    if (event.type !== "why" || this.#whys.isWorthOne(event))
+      this.#print(eventLine(this.#options.language, event, atMs));
+  }
+
+  chaos(note: ChaosNote, atMs: number): void {
+    for (const line of chaosLines(this.#say, note, atMs)) this.#print(line);
+  }
+
+  watch(cluster: RunningCluster): void {
+    const { language, onQuit, onChaos } = this.#options;
+    const { timers, nowMs } = this.#world;
+    const chaos = new ChaosDesk({
+      cluster,
+      say: this.#say,
+      nowMs,
+      tell: (note) => {
+        this.chaos(note, nowMs());
+        onChaos(note);
+      },
+      fail: (error) => this.#answer([failureMessage(language, error)], "red"),
+    });
+    const faults = () => this.#faults.seen(nowMs());
+    const columns = () => ANSWER_COLUMNS;
+    const executor = new PromptExecutor({ cluster, language, timers, chaos, faults, columns, quit: onQuit });
+    this.#running = { cluster, executor };
+    this.#show();
+  }
+
+  log(): void {}
+
+  page(): void {}
+
+  stopping(atMs: number): void {
+    this.#print(noteLine(this.#say("line.stopping"), atMs));
+  }
+
+  summary(tally: Parameters<View["summary"]>[0], atMs: number, killed: boolean): void {
+    this.#print(summaryLine(this.#say, tally, atMs, killed));
+  }
+
+  failure(error: unknown, atMs: number): void {
+    this.#print(noteLine(failureMessage(this.#options.language, error), atMs));
+  }
+
+  close(): void {
+    this.watched(false);
+    void this.#running?.executor.close();
+    this.#running = null;
+    void this.#page.close();
+  }
+
+  watched(isWatched: boolean): void {
+    this.#stopPolling?.();
+    this.#stopPolling = isWatched ? this.#world.timers.every(POLL_PERIOD_MS, () => this.#show()) : null;
+  }
+
+  /** As at the prompt: a line is echoed, and what comes of it told. */
+  async enter(line: string): Promise<void> {
+    if (this.#running === null || !this.#options.takesCommands) return;
+    const { cluster, executor } = this.#running;
+    const understood = understand(line, cluster.nodeIds);
+    if (understood.type === "nothing") return;
+    const [moment = span("")] = noteLine("", this.#world.nowMs());
+    this.#print([moment, span(`${PROMPT_SIGN}${printable(line)}`, "bold")]);
+    if (understood.type === "problem") {
+      const { problem } = understood;
+      this.#answer([`${" ".repeat(PROMPT_SIGN.length)}${markAt(line, columnOf(problem))}`], "red");
+      return this.#answer(problemLines(this.#say, problem, cluster.nodeIds), "plain");
+    }
+    const { ok, lines } = await executor.execute(understood.command);
+    this.#answer(lines, ok ? "plain" : "red");
+  }
+
+  #answer(lines: readonly string[], style: Style): void {
+    for (const line of lines) this.#print([span(`${ANSWER_INDENT}${line}`, style)]);
+  }
+
+  #print(spans: readonly Span[]): void {
+    const message = { type: "line", spans };
+    this.#page.tell(message);
+  }
+
+  /** What the nodes said last; and asks them anew. */
+  #show(): void {
+    if (this.#running === null || this.#about === null) return;
+    const say = this.#say;
+    const { rows } = this.#nodes;
+    const { takesCommands } = this.#options;
+    const nowMs = this.#world.nowMs();
+    const leader = currentLeader(rows);
+    const faults = this.#faults.seen(nowMs);
+    const state = {
+      type: "state",
+      name: this.#about.name,
+      summary: clusterSummary(say, { nats: this.#about.nats, rows, runningMs: nowMs - this.#about.startedAtMs }),
+      headings: headings(say),
+      leader,
+      nodes: rows.map((row) => ({ ...placeInRing(row, leader), cells: nodeCells(say, row) })),
+      faults: faults.length === 0 ? [] : faultsLine(say, faults),
+      takesCommands,
+    };
+    this.#page.tell(state);
+    this.#nodes.poll(this.#running.cluster);
+  }
+}
+
+/** `hears`: the leader. */
+function placeInRing({ id, status, report }: NodeRow, leader: string | null) {
+  const answers = status === "answering" && report !== null;
+  const seeks = report?.role === "candidate" || report?.role === "preCandidate";
+  const colour = !answers ? "red" : id === leader ? "green" : seeks || !report.connected ? "yellow" : "plain";
+  return { id, colour, hears: answers && id !== leader && leader !== null && report.leader === leader };
+}

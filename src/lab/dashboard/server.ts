@@ -1,0 +1,202 @@
+/**
+ * The page of a cluster, for browsers on this machine.
+ *
+ * Laws: it listens on loopback alone. Whoever cannot show the secret that stands in the address gets the empty page and the words on
+ * it, and no more; a page of another site gets nothing, whatever name it gives this machine (DNS rebinding). Who reads too slowly misses
+ * states, which come anew, and is cut off before lines pile up for it.
+ *
+ *     GET   /, /page.css, /page.js    the page
+ *     GET   /words                    what stands on it, in the language of the command: {language, words}
+ *     GET   /stream                   with the secret: one JSON object a line, for as long as the cluster runs
+ *     POST  /command                  with the secret: a line as at the prompt; what comes of it is told in the stream
+ *
+ * The secret stands behind the `#` of the address, which no browser sends to anybody, and travels as `Authorization: Bearer`.
+ */
+import { randomBytes, timingSafeEqual } from "node:crypto";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { GraftError, reasonOf } from "../../lib/errors.ts";
+
+export interface DashboardOptions {
+  /** 0: a free one. */
+  readonly port: number;
+  readonly language: string;
+  /** By key. */
+  readonly words: Readonly<Record<string, string>>;
+  /** Told when the first page begins to look (true), and when nobody does any more. */
+  readonly onWatched: (isWatched: boolean) => void;
+  readonly onCommand: (line: string) => void;
+}
+
+/** `line`: stays, also for pages that are opened later; of the others the latest of its type does. */
+export interface Message {
+  readonly type: string;
+}
+
+export interface Dashboard {
+  /** With the secret. */
+  readonly url: string;
+  tell(message: Message): void;
+  /** All pages are told that it is over. */
+  close(): Promise<void>;
+}
+
+const HOST = "127.0.0.1";
+const SECRET_BYTES = 16;
+const COMMAND_BYTES_MAX = 4096;
+const LINES_MAX = 200;
+/** Unread by one page. */
+const BACKLOG_BYTES_MAX = 1024 * 1024;
+
+/** Beside this file, or under dist/ beside the bundle that it is in. */
+const ASSETS = new URL(import.meta.url.endsWith(".ts") ? "./" : "./dashboard/", import.meta.url);
+
+const PAGE: Readonly<Record<string, readonly [file: string, type: string]>> = {
+  "/": ["page.html", "text/html"],
+  "/page.css": ["page.css", "text/css"],
+  "/page.js": ["page.js", "text/javascript"],
+};
+
+const HEADERS = {
+  "content-security-policy":
+    "default-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+  "cross-origin-resource-policy": "same-origin",
+  "referrer-policy": "no-referrer",
+  "x-content-type-options": "nosniff",
+  "cache-control": "no-store",
+};
+
+/** @throws GraftError INVALID_OPTION where the port cannot be had */
+export async function openDashboard(options: DashboardOptions): Promise<Dashboard> {
+  const dashboard = new Served(options);
+  await dashboard.listen();
+  return dashboard;
+}
+
+class Served implements Dashboard {
+  readonly #options: DashboardOptions;
+  readonly #server = createServer((request, response) => this.#answer(request, response));
+  readonly #secret = randomBytes(SECRET_BYTES).toString("hex");
+  readonly #pages = new Set<ServerResponse>();
+  readonly #latest = new Map<string, string>();
+  #lines: string[] = [];
+
+  constructor(options: DashboardOptions) {
+    this.#options = options;
+  }
+
+  async listen(): Promise<void> {
+    const { port } = this.#options;
+    this.#server.listen(port, HOST);
+    try {
+      await once(this.#server, "listening");
+    } catch (error) {
+      const reason = reasonOf(error);
+      const values = { option: "dashboard", value: port, allowed: `a free port (${reason})` };
+      throw new GraftError("INVALID_OPTION", `the page cannot be served at port ${port}: ${reason}`, values);
+    }
+    // The page does not keep the process running.
+    this.#server.unref();
+  }
+
+  get url(): string {
+    return `http://${HOST}:${this.#port}/#${this.#secret}`;
+  }
+
+  tell(message: Message): void {
+    const line = `${JSON.stringify(message)}\n`;
+    const stays = message.type === "line";
+    if (stays) this.#lines = [...this.#lines, line].slice(-LINES_MAX);
+    else this.#latest.set(message.type, line);
+    for (const page of this.#pages) if (stays || !page.writableNeedDrain) this.#write(page, line);
+  }
+
+  async close(): Promise<void> {
+    const pages = [...this.#pages];
+    // What is told from now on, of a command that was under way, is for nobody: written behind the end, it would end the process.
+    this.#pages.clear();
+    for (const page of pages) page.end();
+    this.#server.close();
+    this.#server.closeIdleConnections();
+  }
+
+  get #port(): number {
+    const address = this.#server.address() as AddressInfo | null;
+    return address?.port ?? this.#options.port;
+  }
+
+  #answer(request: IncomingMessage, response: ServerResponse): void {
+    for (const [name, value] of Object.entries(HEADERS)) response.setHeader(name, value);
+    const status = this.#refusal(request);
+    if (status !== null) return void response.writeHead(status).end();
+    const { method, url = "" } = request;
+    const file = PAGE[url];
+    if (method === "GET" && file !== undefined) return sendFile(response, file);
+    if (method === "GET" && url === "/words") return this.#sendWords(response);
+    if (method === "GET" && url === "/stream") return this.#follow(response);
+    if (method === "POST" && url === "/command") return void this.#command(request, response);
+    response.writeHead(404).end();
+  }
+
+  /** null: it may go on. */
+  #refusal({ url, headers }: IncomingMessage): number | null {
+    const names = [HOST, "localhost"];
+    // Browsers leave out the port that is usual.
+    const hosts = [...names.map((name) => `${name}:${this.#port}`), ...(this.#port === 80 ? names : [])];
+    const { host = "", origin, authorization = "" } = headers;
+    if (!hosts.includes(host)) return 421;
+    if (origin !== undefined && origin !== `http://${host}`) return 403;
+    const isOpen = url === "/words" || PAGE[url ?? ""] !== undefined;
+    return isOpen || isSame(authorization, `Bearer ${this.#secret}`) ? null : 401;
+  }
+
+  #sendWords(response: ServerResponse): void {
+    const { language, words } = this.#options;
+    response.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify({ language, words }));
+  }
+
+  #follow(response: ServerResponse): void {
+    // Nothing else is asked on a connection that ends with the cluster.
+    response.writeHead(200, { "content-type": "application/x-ndjson", connection: "close" });
+    for (const line of [...this.#latest.values(), ...this.#lines]) response.write(line);
+    this.#pages.add(response);
+    if (this.#pages.size === 1) this.#options.onWatched(true);
+    response.on("close", () => {
+      this.#pages.delete(response);
+      if (this.#pages.size === 0) this.#options.onWatched(false);
+    });
+  }
+
+  #write(page: ServerResponse, line: string): void {
+    if (page.writableLength > BACKLOG_BYTES_MAX) page.destroy();
+    else page.write(line);
+  }
+
+  async #command(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const chunks: Buffer[] = [];
+    let bytes = 0;
+    try {
+      for await (const chunk of request) {
+        chunks.push(chunk);
+        bytes += chunk.length;
+        if (bytes > COMMAND_BYTES_MAX) return void response.writeHead(413).end();
+      }
+    } catch {
+      return; // the page is gone
+    }
+    response.writeHead(204).end();
+    this.#options.onCommand(Buffer.concat(chunks).toString("utf8"));
+  }
+}
+
+function sendFile(response: ServerResponse, [file, type]: readonly [string, string]): void {
+  response.writeHead(200, { "content-type": `${type}; charset=utf-8` }).end(readFileSync(new URL(file, ASSETS)));
+}
+
+/** In a time that tells nothing of where they differ. */
+function isSame(given: string, expected: string): boolean {
+  const [a, b] = [Buffer.from(given), Buffer.from(expected)];
+  return a.length === b.length && timingSafeEqual(a, b);
+}

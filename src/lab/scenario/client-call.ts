@@ -1,0 +1,49 @@
+/**
+ * One operation of a history, asked of the production client, and what was told of it. Law: only an error of the client's own
+ * says that nothing was done; what else it throws is a bug, and nothing is known of the operation.
+ */
+import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
+import type { KvClient } from "../../lib/kv/client.ts";
+import { decodeResult } from "../../lib/kv/format.ts";
+import type { ClientResponse, Consistency } from "../../lib/ports/client-listener.ts";
+import type { Call, Outcome } from "../checkers/history.ts";
+
+/** Leave open whether it was executed; the second is of a node that was asked itself. */
+const IN_DOUBT: readonly ErrorCode[] = ["UNCERTAIN", "NODE_STOPPED"];
+
+/** What an error tells of the operation; `onBug` is told of one that is not the client's. */
+export function toldBy(error: unknown, onBug: (error: unknown) => void): Outcome {
+  if (!isGraftError(error)) onBug(error);
+  else if (!IN_DOUBT.includes(error.code)) return { type: "refused", code: error.code };
+  return { type: "unknown" };
+}
+
+/** @throws GraftError */
+export async function ask(client: KvClient, key: string, call: Call, how?: Consistency): Promise<Outcome> {
+  switch (call.type) {
+    case "get": {
+      const found = await client.get(key, how);
+      if (found === null) return { type: "read", value: null, revision: null };
+      return { type: "read", value: Buffer.from(found.value).toString(), revision: found.revision };
+    }
+    case "put":
+      return { type: "done", revision: await client.put(key, Buffer.from(call.value)) };
+    case "delete":
+      return { type: "done", revision: await client.delete(key) };
+    case "cas": {
+      const { expected, value } = call;
+      const expectation =
+        expected === null ? ({ type: "absent" } as const) : ({ type: "value", value: Buffer.from(expected) } as const);
+      const { done, revision } = await client.compareAndSet(key, expectation, Buffer.from(value));
+      return done ? { type: "done", revision } : { type: "conflict", revision };
+    }
+  }
+}
+
+export function readOutcome(response: ClientResponse): Outcome {
+  if (response.type === "error") return { type: "refused", code: response.code };
+  const result = decodeResult(response.result);
+  if (result?.type === "absent") return { type: "read", value: null, revision: null };
+  if (result?.type !== "found") return { type: "unknown" };
+  return { type: "read", value: Buffer.from(result.value).toString(), revision: result.revision };
+}

@@ -1,0 +1,82 @@
+/**
+ * What a scenario does to a cluster that lives. Law: a story says what it does, so nothing is refused for what it would cost;
+ * what cannot be done to real workers is refused, with the reason.
+ */
+import type { NodeId } from "../../../lib/core/types.ts";
+import { isGraftError } from "../../../lib/errors.ts";
+import { withinMs } from "../../../lib/platform/within.ts";
+import type { Formation } from "../../../lib/ports/storage.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { Refusal } from "../backend.ts";
+import type { Fault } from "../language/syntax.ts";
+import type { LiveClients } from "./clients.ts";
+import type { LiveView } from "./view.ts";
+
+export interface LiveParts {
+  readonly cluster: Cluster;
+  readonly view: LiveView;
+  readonly clients: LiveClients;
+  /** What a new folder is told. */
+  readonly formation: Formation;
+}
+
+/** As in the simulator. */
+const CONNECTION_LOST_MS = 1_000;
+const AT_ONCE_MS = 50;
+
+export class LiveFaults {
+  readonly #parts: LiveParts;
+  readonly #wiped = new Set<NodeId>();
+
+  constructor(parts: LiveParts) {
+    this.#parts = parts;
+  }
+
+  /** Resolves once it is in force. @throws Refusal */
+  async perform(fault: Fault<string>): Promise<void> {
+    const { clients } = this.#parts;
+    if (fault.type === "clients") return clients.load(fault.count);
+    if (fault.type === "restart") return this.#restart(fault.nodes);
+    if (fault.type === "wipe") for (const id of fault.nodes) this.#wiped.add(id);
+    const injected = this.#inject(fault);
+    // It takes as long as the broker is away, and the story goes on meanwhile.
+    if (fault.type === "broker") await withinMs(AT_ONCE_MS, injected);
+    else await injected;
+  }
+
+  #restart(nodes: readonly NodeId[]): void {
+    const { nodeIds } = this.#parts.cluster;
+    const stranger = nodes.find((id) => !nodeIds.includes(id));
+    if (stranger !== undefined)
+      throw new Refusal(`${stranger} has not been added: this cluster has ${nodeIds.join(", ")}`);
+    for (const id of nodes) void this.start(id);
+  }
+
+  async #inject(fault: Fault<string>): Promise<void> {
+    try {
+      await this.#parts.cluster.inject(fault, { force: true, forMs: lifetimeMs(fault) });
+    } catch (error) {
+      throw isGraftError(error) ? new Refusal(error.message) : error;
+    }
+  }
+
+  /** A node that is down, on whatever is on its disk. Why it refuses is shown. */
+  async start(id: NodeId): Promise<void> {
+    const { cluster, view, formation } = this.#parts;
+    const node = cluster.node(id);
+    if (node.running) return;
+    view.starting(id);
+    try {
+      if (this.#wiped.delete(id)) await node.join(formation);
+      else await node.restart();
+    } catch (error) {
+      view.refused(id, isGraftError(error) ? error.code : "NODE_STOPPED");
+    }
+  }
+}
+
+/** As long as it says; without that, until the story takes it back. */
+function lifetimeMs(fault: Fault<string>): number | null {
+  const forMs = "forMs" in fault ? fault.forMs : null;
+  return forMs ?? (fault.type === "clog" || fault.type === "disconnect" ? CONNECTION_LOST_MS : null);
+}

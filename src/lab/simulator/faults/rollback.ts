@@ -1,0 +1,48 @@
+/**
+ * The restore from a backup: all nodes are stopped and their folders are copied, the cluster runs on for a while, and then all
+ * folders are put back. The clients keep running throughout.
+ *
+ * What happens between the backup and the restore is meant to be lost, so the checkers must not see it. The nodes spend that time
+ * on copies of their disks, and report to a judge that nobody listens to. To the real judge the fault is one long outage, in which
+ * the outcome of every call is unknown.
+ */
+
+import { featureLevelOf } from "../../../lib/core/types.ts";
+import { RANDOM_IDS_LEVEL } from "../../../lib/driver/requests/client-ids.ts";
+import { Judge } from "../checkers.ts";
+import { type FaultTools, mendDisk, type Repertoire } from "./tools.ts";
+
+export function rollbackFaults(tools: FaultTools): Repertoire {
+  const { cluster, dice, loop, timing, history } = tools;
+
+  function rollBack(): string | null {
+    // At feature level 1 a restore does repeat client ids.
+    if (cluster.isReplacing || featureLevelOf(cluster.configuration()) < RANDOM_IDS_LEVEL) return null;
+    const backupAtMs = loop.nowMs;
+    const clients = dice.shuffled(tools.clients);
+    const [early, late] = [clients.splice(0, Math.ceil(clients.length / 2)), clients];
+    const unheard = new Judge(() => loop.nowMs, timing);
+    for (const node of cluster.nodes) {
+      node.die("power");
+      mendDisk(node);
+      node.runOnCopy(unheard);
+    }
+    // Both groups register right after a start from the same log, so their entries tend to get the same indexes.
+    for (const client of early) client.restartSoon();
+    for (const node of cluster.nodes) cluster.restart(node);
+
+    const forMs = tools.timeoutsMs(1, 5);
+    tools.runAlone(forMs, () => {
+      for (const node of cluster.nodes) {
+        node.die("power");
+        node.discardCopy();
+      }
+      history.rollBack(backupAtMs, loop.nowMs);
+      for (const client of late) client.restartSoon();
+      for (const node of cluster.nodes) cluster.restart(node);
+    });
+    return `all folders, after ${Math.round(forMs)} ms`;
+  }
+
+  return { rollback: rollBack };
+}

@@ -1,0 +1,273 @@
+/**
+ * Brings about what `formation` decides: hears and says, writes and syncs, and wakes it. Law: a word that rests on something
+ * written leaves after it is durable, which `formation` sees to, since it is told so only then; and a node that is formed
+ * goes on answering for as long as it runs, for somebody else may still be in doubt.
+ */
+import type { Member } from "../core/types.ts";
+import { supervised } from "../driver/driver-errors.ts";
+import { GraftError } from "../errors.ts";
+import type { Clock, Timer } from "../ports/clock.ts";
+import type {
+  FormationAsked,
+  FormationStore,
+  FormationTransport,
+  FormationWait,
+  FormationWord,
+  FormedBody,
+} from "../ports/formation.ts";
+import type { Log } from "../ports/log.ts";
+import type { Formation } from "../ports/storage.ts";
+import { type DepartureHost, Departures } from "./departures.ts";
+import {
+  type FormationEffect,
+  type FormationEvent,
+  type FormationState,
+  formationWakesAtMs,
+  initialFormation,
+  type Membership,
+  stanceOf,
+  stepFormation,
+} from "./formation.ts";
+import { latestClusterOf, memberIdsOf, VOTERS_RECOMMENDED_MAX, WORD_PERIOD_MS } from "./formation-peers.ts";
+
+/** The node itself, once it takes part. */
+export interface Participant {
+  /** Who the members are, as is committed; and the index of the entry that made them so. */
+  readonly membership: Membership;
+  /** `member` asks to be one of them. It asks again until it is, so nobody waits for an answer. */
+  admit(member: Member, featureLevel: number): void;
+  /** Default: members cannot leave by themselves. */
+  readonly departureHost?: DepartureHost;
+}
+
+export interface FormationParts extends FormationAsked {
+  readonly clusterName: string;
+  readonly self: Member;
+  /** null: the folder is new. */
+  readonly formation: Formation | null;
+  readonly store: FormationStore;
+  readonly transport: FormationTransport;
+  readonly clock: Clock;
+  /** Takes the warning about a join that makes too many voters. */
+  readonly log?: Log;
+  /** 16 random bytes in hex. */
+  readonly makeId: () => string;
+  /** null: it does not run yet. */
+  readonly participant: () => Participant | null;
+  /** On whom it waits now. */
+  readonly onWait: (on: FormationWait) => void;
+  /** It was of a cluster, whose members have removed it. */
+  readonly onRemoved: () => void;
+}
+
+export class FormationDriver {
+  readonly #parts: FormationParts;
+  readonly #state: FormationState;
+  readonly #departures: Departures;
+  #timer: Timer | null = null;
+  #isClosed = false;
+  #hasWarnedOfVoters = false;
+  #settle: { resolve(formation: Formation): void; reject(error: unknown): void } | null = null;
+
+  constructor(parts: FormationParts) {
+    this.#parts = parts;
+    const { self, size, leaseMs, aim, formation, store } = parts;
+    const stance = formation === null ? store.record : ({ type: "formed", formation } as const);
+    this.#state = initialFormation(self, { size: size ?? 0, leaseMs, aim }, stance);
+    this.#departures = new Departures({
+      ...parts,
+      isSupervised: aim === "answer",
+      host: () => parts.participant()?.departureHost ?? null,
+      announce: (extra) => this.#announce(extra),
+    });
+  }
+
+  /** See `Departures.leave`. */
+  leave(timeoutMs: number): Promise<void> {
+    return this.#departures.leave(timeoutMs);
+  }
+
+  /**
+   * Resolves once this node is of a cluster, which is in its log then.
+   * @throws GraftError CLUSTER_FULL, CLUSTER_SUPERVISED, DUPLICATE_ID, NATS_REFUSED, NATS_UNREACHABLE, STORAGE_FAILED; NODE_STOPPED
+   * where it is closed before
+   */
+  async run(): Promise<Formation> {
+    await this.#parts.transport.start(
+      (word) => this.#receive(word),
+      (error) => this.#onRefused(error),
+    );
+    if (this.#isClosed) throw this.#stopped();
+    const { formation } = this.#parts;
+    const formed = new Promise<Formation>((resolve, reject) => {
+      this.#settle = { resolve, reject };
+    });
+    this.#take({ type: "wake" });
+    if (formation !== null) this.#settle?.resolve(formation);
+    return formed;
+  }
+
+  close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#timer?.cancel();
+    this.#departures.close();
+    this.#parts.transport.close();
+    this.#settle?.reject(this.#stopped());
+  }
+
+  #stopped(): GraftError {
+    const { id: node } = this.#parts.self;
+    return new GraftError("NODE_STOPPED", `${node} was closed before it was in a cluster`, { node });
+  }
+
+  #receive(word: FormationWord): void {
+    this.#take({ type: "heard", word });
+    const { stance } = this.#state;
+    const { body } = word;
+    if (this.#isClosed || stance.type !== "formed" || body.type !== "formed") return;
+    if (body.clusterId === stance.formation.clusterId) this.#departures.receive(word, body);
+  }
+
+  #announce(extra: Partial<FormedBody>): void {
+    // A step takes up the latest committed members.
+    this.#take({ type: "wake" });
+    const word = stanceOf(this.#state);
+    if (!this.#isClosed && word.body.type === "formed")
+      this.#parts.transport.say({ ...word, body: { ...word.body, ...extra } });
+  }
+
+  #take(event: FormationEvent): void {
+    if (this.#isClosed) return;
+    const { clock, makeId, participant } = this.#parts;
+    const moment = { nowMs: clock.nowMs(), freshId: makeId(), membership: participant()?.membership ?? null };
+    const effects = stepFormation(this.#state, event, moment);
+    for (const effect of effects) this.#perform(effect);
+    if (this.#isClosed) return;
+    this.#timer?.cancel();
+    const atMs = formationWakesAtMs(this.#state);
+    this.#timer = atMs === Number.POSITIVE_INFINITY ? null : clock.at(atMs, () => this.#take({ type: "wake" }));
+  }
+
+  #perform(effect: FormationEffect): void {
+    const { store, transport, participant, onWait, onRemoved, self } = this.#parts;
+    switch (effect.type) {
+      case "say":
+        return transport.say(effect.word);
+      case "save":
+        return this.#afterwards(store.save(effect.record));
+      case "form":
+        return this.#afterwards(store.form(effect.formation));
+      case "formed":
+        return this.#settle?.resolve(effect.formation);
+      case "admit":
+        return participant()?.admit(effect.member, effect.featureLevel);
+      case "waits":
+        this.#warnOfTooManyVoters(effect.on);
+        return onWait(effect.on);
+      case "removed":
+        if (this.#departures.confirm()) return this.close();
+        this.close();
+        return onRemoved();
+      case "full":
+        return this.#fail(this.#refusal(effect.members));
+      case "duplicateId":
+        return this.#fail(duplicateId(self.id));
+    }
+  }
+
+  /** Who asks to join is refused only where one program runs all the nodes. */
+  #refusal(members: readonly Member[]): GraftError {
+    const { aim, clusterName, self } = this.#parts;
+    if (aim === "join") return supervised(clusterName);
+    const cluster = latestClusterOf(this.#state);
+    if (cluster?.isClosed === true) return clusterFull(clusterName, self.id, members, "supervised");
+    const wasMember = cluster !== undefined && memberIdsOf(cluster).has(self.id);
+    return clusterFull(clusterName, self.id, members, wasMember ? "dataLost" : "notMember");
+  }
+
+  #warnOfTooManyVoters(on: FormationWait): void {
+    if (on.type !== "admission" || on.tooManyVoters === undefined || this.#hasWarnedOfVoters) return;
+    this.#hasWarnedOfVoters = true;
+    this.#parts.log?.warn(
+      { voters: on.tooManyVoters, recommendedMax: VOTERS_RECOMMENDED_MAX },
+      "this join makes more than seven voters: a stopped node counts towards the majority until it is removed, so remove members before scaling down",
+    );
+  }
+
+  #afterwards(write: Promise<void>): void {
+    write.then(
+      () => this.#take({ type: "saved" }),
+      (error: unknown) => this.#fail(error),
+    );
+  }
+
+  /** Who is formed only answers others, and can do without. */
+  #onRefused(error: Error): void {
+    if (this.#state.stance.type !== "formed") this.#fail(error);
+  }
+
+  #fail(error: unknown): void {
+    this.#settle?.reject(error);
+    this.close();
+  }
+}
+
+/**
+ * For who forms a cluster by other means, which other processes have no part in: asks whether there is one of this name already,
+ * and gives it time to answer.
+ * @throws GraftError CLUSTER_EXISTS where there is; NATS_REFUSED, NATS_UNREACHABLE
+ */
+export async function refuseSecondCluster(
+  parts: Pick<FormationParts, "clusterName" | "self" | "transport" | "clock" | "leaseMs"> & { readonly size: number },
+): Promise<void> {
+  const { clusterName, self, transport, clock, leaseMs, size } = parts;
+  let over: (members: readonly Member[] | null) => void = () => undefined;
+  let fail: (error: Error) => void = () => undefined;
+  const answered = new Promise<readonly Member[] | null>((resolve, reject) => {
+    over = resolve;
+    fail = reject;
+  });
+  answered.catch(() => undefined); // a refusal may come before anybody waits
+  let timer: Timer | null = null;
+  try {
+    await transport.start(({ body }) => (body.type === "formed" ? over(body.members) : undefined), fail);
+    timer = clock.at(clock.nowMs() + WORD_PERIOD_MS, () => over(null));
+    transport.say({ from: self, size, leaseMs, body: { type: "free" } });
+    const members = await answered;
+    if (members !== null) throw clusterExists(clusterName, members);
+  } finally {
+    timer?.cancel();
+    transport.close();
+  }
+}
+
+const namesOf = (members: readonly Member[]): string => members.map(({ id }) => id).join(", ");
+
+function clusterExists(cluster: string, members: readonly Member[]): GraftError {
+  const names = namesOf(members);
+  const message = `a cluster ${cluster} runs on these servers already (${names}): give this one another name`;
+  return new GraftError("CLUSTER_EXISTS", message, { cluster, members: names });
+}
+
+function clusterFull(
+  cluster: string,
+  node: string,
+  members: readonly Member[],
+  reason: "dataLost" | "notMember" | "supervised",
+): GraftError {
+  const names = namesOf(members);
+  const messages = {
+    dataLost:
+      `${node} is a member of the cluster ${cluster} (${names}), but its data is gone: its data folder is empty. ` +
+      "If the data still exists, start the node on that folder. Otherwise start it with `join: true` while a majority of the members runs",
+    notMember: `${node} is not a member of the cluster ${cluster} (${names}): start it with \`join: true\` to add it`,
+    supervised: `one program runs all nodes of the cluster ${cluster} (${names}): add ${node} there, or use another cluster name`,
+  };
+  return new GraftError("CLUSTER_FULL", messages[reason], { cluster, node, members: names, reason });
+}
+
+function duplicateId(node: string): GraftError {
+  const message = `another process runs as ${node}, on another data folder: give each node its own \`id\` (the default is the name of its data folder)`;
+  return new GraftError("DUPLICATE_ID", message, { node, reason: "newFolder" });
+}

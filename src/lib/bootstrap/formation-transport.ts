@@ -1,0 +1,99 @@
+/**
+ * How nodes hear each other before they are a cluster, over a link to NATS. Law: nothing is said while disconnected, and
+ * nothing is kept for later: who has to say something says it again. A word whose subject names another than its sender is
+ * dropped, so that a server's permissions stop one node from saying another's yes.
+ */
+import type { NodeId } from "../core/types.ts";
+import type { GraftError } from "../errors.ts";
+import { natsRefused, natsUnreachable } from "../nats/errors.ts";
+import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
+import { formationSpeaker, formationWords, subscriptionToFormation } from "../nats/subjects.ts";
+import { within } from "../platform/deadline.ts";
+import type { Clock } from "../ports/clock.ts";
+import type { FormationTransport, FormationWord } from "../ports/formation.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../transport/link-transport.ts";
+import { createFormationCodec, type FormationCodec } from "../wire/formation-codec.ts";
+import type { KeySource } from "../wire/signature.ts";
+
+export interface FormationTransportOptions {
+  /** Left open. */
+  readonly link: NatsLink;
+  readonly keys: KeySource;
+  readonly clusterName: string;
+  readonly nodeId: NodeId;
+  readonly clock: Clock;
+  readonly log: TransportLog;
+  /** For the server's word on the subscription. Default 2500. */
+  readonly timeoutMs?: number;
+}
+
+const START_TIMEOUT_MS = 2500;
+
+export const createFormationTransport = (options: FormationTransportOptions): FormationTransport =>
+  new LinkFormationTransport(options);
+
+class LinkFormationTransport implements FormationTransport {
+  readonly #options: FormationTransportOptions;
+  readonly #codec: FormationCodec;
+  readonly #logOnce: OnceLog;
+  #subscription: LinkSubscription | null = null;
+  #isClosed = false;
+  #refused: GraftError | null = null;
+
+  constructor(options: FormationTransportOptions) {
+    this.#options = options;
+    this.#codec = createFormationCodec(options.clusterName, options.keys);
+    this.#logOnce = onceLog(options.log);
+  }
+
+  async start(onWord: (word: FormationWord) => void, onRefused: (error: Error) => void): Promise<void> {
+    if (this.#isClosed) return;
+    const { link, clusterName, nodeId, timeoutMs = START_TIMEOUT_MS } = this.#options;
+    link.watch({
+      onEnded: (error) => {
+        if (!this.#isClosed) onRefused(error);
+      },
+      onPublicationRefused: (subject, reason) => {
+        if (!this.#isClosed && subject === formationWords(clusterName, nodeId))
+          onRefused(natsRefused(link.servers, "a publication", reason));
+      },
+    });
+    this.#subscription = link.subscribe(
+      subscriptionToFormation(clusterName),
+      (frame) => this.#receive(frame, onWord),
+      (reason) => {
+        if (this.#refused !== null) return; // the link asks again
+        this.#refused = natsRefused(link.servers, "a subscription", reason);
+        this.#options.log(this.#refused.message, this.#refused.values);
+      },
+    );
+    const flushing = link.flush().catch(() => "late" as const);
+    const flushed = await within(flushing, timeoutMs, this.#options.clock);
+    if (this.#refused !== null) throw this.#refused;
+    if (flushed === "late") throw natsUnreachable(link.servers);
+  }
+
+  say(word: FormationWord): void {
+    if (this.#isClosed) return;
+    const { link, clusterName, nodeId } = this.#options;
+    if (link.isUp) link.publish(formationWords(clusterName, nodeId), this.#codec.encode(word));
+  }
+
+  close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#subscription?.drain();
+  }
+
+  #receive({ subject, bytes }: LinkFrame, onWord: (word: FormationWord) => void): void {
+    if (this.#isClosed) return;
+    const decoded = this.#codec.decode(bytes);
+    if (!decoded.ok) return this.#complain(subject, decoded.problem);
+    if (decoded.word.from.id !== formationSpeaker(subject)) return this.#complain(subject, "misaddressed");
+    onWord(decoded.word);
+  }
+
+  #complain(subject: string, problem: string): void {
+    this.#logOnce("a word about the forming of a cluster was not understood", problem, { subject, problem });
+  }
+}

@@ -1,0 +1,37 @@
+/**
+ * The board of events over a link to NATS (`graft.<cluster>.events.<id>`). Law: what is no JSON, too long, or on a subject that names
+ * nobody is dropped.
+ */
+
+import { onceLog, type TransportLog } from "../../nats/log.ts";
+import { eventSpeaker, events, subscriptionToEvents } from "../../nats/subjects.ts";
+import type { EventBoard } from "../../ports/event-bus.ts";
+import type { NatsLink } from "../../transport/link-transport.ts";
+import { objectIn } from "../../wire/json.ts";
+
+const EVENT_BYTES_MAX = 8_192;
+
+export interface EventBoardOptions {
+  readonly link: NatsLink;
+  readonly clusterName: string;
+  readonly nodeId: string;
+  readonly log: TransportLog;
+}
+
+export const createEventBoard = ({ link, clusterName, nodeId, log }: EventBoardOptions): EventBoard => ({
+  listen(onEvent) {
+    const subject = subscriptionToEvents(clusterName);
+    const logOnce = onceLog(log);
+    link.subscribe(
+      subject,
+      (frame) => {
+        const from = eventSpeaker(frame.subject);
+        const event = objectIn(frame.bytes, EVENT_BYTES_MAX);
+        if (from !== null && event !== null) onEvent(from, event);
+      },
+      (reason) => logOnce("NATS does not let this node hear why others lost the lead", subject, { subject, reason }),
+    );
+  },
+  tell: (event) => link.publish(events(clusterName, nodeId), new TextEncoder().encode(JSON.stringify(event))),
+  echo: () => link.flush(),
+});

@@ -1,0 +1,216 @@
+/**
+ * The client of the key-value machine. Law: as that of `session-client`: of a change, UNCERTAIN says that it may have
+ * happened or may yet, and any other error that it surely did not; a change is made once, however often it had to be sent.
+ *
+ * Keys are texts of 1 to 1024 bytes in UTF-8, values are bytes. A revision is the index of the log entry that last wrote the
+ * key; it grows with each write, also through a deletion.
+ */
+
+import { checkedConsistency, invalid } from "../client/arguments.ts";
+import type { CommandClient } from "../client/session-client.ts";
+import { GraftError, isRecord } from "../errors.ts";
+import type { Consistency } from "../ports/client-listener.ts";
+import { checkedBytes, tooLarge } from "../wire/client-codec.ts";
+import { byteStringOf, textOf } from "./bytes.ts";
+import {
+  decodeResult,
+  type Expectation,
+  encodeCommand,
+  encodeQuery,
+  KEY_BYTES_MAX,
+  type KvCommand,
+  type KvQuery,
+  type KvResult,
+  PAGE_KEYS_MAX,
+  VALUE_BYTES_MAX,
+} from "./format.ts";
+
+export interface KvEntry {
+  readonly key: string;
+  readonly revision: number;
+  readonly value: Uint8Array;
+}
+
+export interface KvKey {
+  readonly key: string;
+  readonly revision: number;
+}
+
+export type CasOutcome =
+  | { readonly done: true; readonly revision: number }
+  /** Nothing was changed; `revision`: of what is there, null: the key is absent. */
+  | { readonly done: false; readonly revision: number | null };
+
+export interface ListOptions {
+  readonly prefix?: string;
+  /** Only keys behind this one: the last key of the page before. */
+  readonly after?: string;
+  /** Default and greatest 1000. */
+  readonly limit?: number;
+  readonly consistency?: Consistency;
+}
+
+export interface Page<Item> {
+  readonly items: readonly Item[];
+  /** null: this was the last page; otherwise the next one's `after`. */
+  readonly next: string | null;
+}
+
+export class KvClient {
+  readonly #client: CommandClient;
+
+  /**
+   * Wraps the `client` of `connectClient`. Most programs call `connectKv` instead.
+   * @throws GraftError INVALID_OPTION
+   */
+  constructor(client: CommandClient) {
+    if (typeof client?.execute !== "function" && typeof client?.query !== "function")
+      throw invalid("client", client, "a CommandClient, such as the client that connectClient returns");
+    this.#client = client;
+  }
+
+  /** Gives the new revision. */
+  async put(key: string, value: Uint8Array): Promise<number> {
+    const result = await this.#change({ type: "put", key: checkedKey(key), value: checkedValue(value) });
+    return result.type === "written" ? result.revision : unexpected(result);
+  }
+
+  /** Gives the revision that was deleted, or null: there was no such key. */
+  async delete(key: string): Promise<number | null> {
+    const result = await this.#change({ type: "delete", key: checkedKey(key) });
+    return result.type === "written" ? result.revision || null : unexpected(result);
+  }
+
+  /** Writes the value if the key is as expected at that moment. */
+  async compareAndSet(key: string, expectation: Expectation, value: Uint8Array): Promise<CasOutcome> {
+    const expected = checkedExpectation(expectation);
+    return this.#compared({
+      type: "cas",
+      key: checkedKey(key),
+      expectation: expected,
+      value: checkedValue(value),
+    });
+  }
+
+  /** Deletes the key if it is as expected at that moment. `revision` where it is done: the one that was deleted. */
+  async compareAndDelete(key: string, expectation: Exclude<Expectation, { type: "absent" }>): Promise<CasOutcome> {
+    const expected = checkedExpectation(expectation);
+    if (expected.type === "absent") throw invalid("expectation.type", expected.type, "revision, value");
+    return this.#compared({ type: "cad", key: checkedKey(key), expectation: expected });
+  }
+
+  async #compared(command: Extract<KvCommand, { readonly expectation: Expectation }>): Promise<CasOutcome> {
+    const result = await this.#change(command);
+    if (result.type === "written") return { done: true, revision: result.revision };
+    return result.type === "conflict" ? { done: false, revision: result.revision || null } : unexpected(result);
+  }
+
+  /** null: there is no such key. */
+  async get(key: string, consistency: Consistency = "linearizable"): Promise<KvEntry | null> {
+    const result = await this.#ask({ type: "get", key: checkedKey(key) }, consistency);
+    if (result.type === "absent") return null;
+    if (result.type !== "found") return unexpected(result, refused);
+    return { key, revision: result.revision, value: result.value };
+  }
+
+  /**
+   * Returns one page of entries, ordered by the bytes of their keys. Each page is a separate read, so the store may change between
+   * two pages. A string as the first argument is the prefix.
+   * @throws GraftError INVALID_OPTION, and the errors of `CommandClient.query`
+   * @example
+   * const { items, next } = await kv.list("config/", { limit: 100 });
+   * if (next !== null) await kv.list({ prefix: "config/", limit: 100, after: next });
+   */
+  async list(prefixOrOptions?: string | ListOptions, options?: Omit<ListOptions, "prefix">): Promise<Page<KvEntry>> {
+    return this.#page(listOptions(prefixOrOptions, options), true);
+  }
+
+  /** Works like `list`, but leaves out the values. */
+  async listKeys(prefixOrOptions?: string | ListOptions, options?: Omit<ListOptions, "prefix">): Promise<Page<KvKey>> {
+    const { items, next } = await this.#page(listOptions(prefixOrOptions, options), false);
+    return { items: items.map(({ key, revision }) => ({ key, revision })), next };
+  }
+
+  async #page(options: ListOptions, withValues: boolean): Promise<Page<KvEntry>> {
+    const { prefix = "", after = "", limit = PAGE_KEYS_MAX, consistency = "linearizable" } = options;
+    if (!Number.isInteger(limit) || limit < 1 || limit > PAGE_KEYS_MAX)
+      throw invalid("limit", limit, `1 to ${PAGE_KEYS_MAX}`);
+    const range = { prefix: checkedText("prefix", prefix), after: checkedText("after", after) };
+    const query = { type: "list", ...range, limit, withValues } as const;
+    const result = await this.#ask(query, consistency);
+    if (result.type !== "page") return unexpected(result, refused);
+    const items = result.items.map((item) => ({ ...item, key: textOf(item.key) }));
+    return { items, next: result.more ? (items.at(-1)?.key ?? null) : null };
+  }
+
+  async #change(command: KvCommand): Promise<KvResult> {
+    return understood(await this.#client.execute(encodeCommand(command)), uncertain);
+  }
+
+  async #ask(query: KvQuery, consistency: Consistency): Promise<KvResult> {
+    return understood(await this.#client.query(encodeQuery(query), checkedConsistency(consistency)), refused);
+  }
+}
+
+/** What an answer means that is none of the key-value machine (the cluster may run another one): of a read, never a doubt. */
+type Foreign = (reason: string) => GraftError;
+
+function understood({ result }: { readonly result: Uint8Array }, foreign: Foreign): KvResult {
+  const decoded = decodeResult(result);
+  if (decoded === null) throw foreign("the answer is not of the key-value format");
+  if (decoded.type === "invalid") throw refused("the machine does not know this command");
+  return decoded;
+}
+
+function unexpected(result: KvResult, foreign: Foreign = uncertain): never {
+  throw foreign(`the answer "${result.type}" does not fit the request`);
+}
+
+const uncertain: Foreign = (reason) => new GraftError("UNCERTAIN", reason, { reason });
+const refused: Foreign = (reason) => new GraftError("INVALID_REQUEST", reason, { reason });
+
+/** Anything but a prefix or an options object is refused, because reading it as "no options" would list every key. */
+function listOptions(first: string | ListOptions = {}, second: ListOptions = {}): ListOptions {
+  const options = typeof first === "string" ? second : first;
+  if (!isRecord(options) || options instanceof RegExp)
+    throw invalid("options", options, "a prefix, or an object with prefix, after, limit and consistency");
+  if (typeof first !== "string") return options;
+  if (options.prefix !== undefined)
+    throw invalid("prefix", options.prefix, "one prefix, as an argument or as an option");
+  return { ...options, prefix: first };
+}
+
+function checkedKey(key: string): string {
+  if (key === "") throw invalid("key", key, `1 to ${KEY_BYTES_MAX} bytes`);
+  return checkedText("key", key);
+}
+
+/** A lone surrogate would silently become another key. */
+function checkedText(option: "key" | "prefix" | "after", text: string): string {
+  const bytes = typeof text === "string" ? byteStringOf(text) : null;
+  if (bytes === null || bytes.length > KEY_BYTES_MAX || textOf(bytes) !== text)
+    throw invalid(option, text, `a text of ${option === "key" ? 1 : 0} to ${KEY_BYTES_MAX} bytes in UTF-8`);
+  return bytes;
+}
+
+/** One that is not understood would be sent as "absent", and might be met. */
+function checkedExpectation(expectation: Expectation): Expectation {
+  switch (expectation?.type) {
+    case "absent":
+      return expectation;
+    case "revision":
+      if (Number.isSafeInteger(expectation.revision) && expectation.revision >= 0) return expectation;
+      throw invalid("expectation.revision", expectation.revision, "a revision");
+    case "value":
+      checkedValue(expectation.value);
+      return expectation;
+    default:
+      throw invalid("expectation.type", Object(expectation).type, "absent, revision, value");
+  }
+}
+
+function checkedValue(value: Uint8Array): Uint8Array {
+  const { length } = checkedBytes("value", value);
+  if (length > VALUE_BYTES_MAX) throw tooLarge(length, VALUE_BYTES_MAX);
+  return value;
+}

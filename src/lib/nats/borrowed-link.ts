@@ -1,0 +1,38 @@
+/** A link over a connection that the application owns. Its client pings and reconnects; the link follows its status events. */
+import { GraftError } from "../errors.ts";
+import type { NatsClientConnection } from "../ports/nats-connection.ts";
+import { ClientLink } from "./client-link.ts";
+import { inboxPrefixOf } from "./clients.ts";
+import { isInbox } from "./subjects.ts";
+
+export class BorrowedLink extends ClientLink {
+  constructor(client: NatsClientConnection) {
+    const prefix = inboxPrefixOf(client);
+    // Nodes do not answer to their own subjects or to system subjects, so such a prefix cannot be used.
+    super(client, [client.getServer()], prefix && isInbox(`${prefix}.`) ? prefix : undefined);
+    void this.#followStatus(client);
+    void client.closed().then(() => this.#handleClosed());
+  }
+
+  /** Unsubscribes, and leaves the connection open. */
+  close(): Promise<void> {
+    return this.shutDown();
+  }
+
+  async #followStatus(client: NatsClientConnection): Promise<void> {
+    for await (const status of client.status()) {
+      if (this.isClosing) return;
+      if (status.type === "error") this.handleError(status);
+      else if (status.type === "disconnect") this.handleDown(`the connection to ${this.shown} was lost`);
+      else if (status.type === "staleConnection") this.handleDown(`${this.shown} does not answer pings`);
+      else if (status.type === "reconnect") this.handleUp();
+    }
+  }
+
+  #handleClosed(): void {
+    const reason = `the connection to ${this.shown} is closed`;
+    this.handleDown(reason);
+    const error = new GraftError("NATS_CLOSED", reason, { servers: this.shown });
+    if (!this.isClosing) this.emit((watcher) => watcher.onEnded?.(error));
+  }
+}

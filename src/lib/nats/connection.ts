@@ -1,0 +1,51 @@
+/** The two ways to get a link to NATS: over connections of our own, or over one that the application lends. */
+
+import { realClock } from "../platform/real-clock.ts";
+import type { NatsClientConnection } from "../ports/nats-connection.ts";
+import type { NatsLink } from "../transport/link-transport.ts";
+import { BorrowedLink } from "./borrowed-link.ts";
+import { checkConnection } from "./clients.ts";
+import { LoginRefused } from "./diagnosis.ts";
+import { Dialer } from "./dialer.ts";
+import { natsRefused, natsUnreachable } from "./errors.ts";
+import { HostResolver } from "./host-resolver.ts";
+import { prepareLogin } from "./login.ts";
+import { checkNatsOptions, type NatsOptions, natsAddress } from "./options.ts";
+import { OwnLink } from "./own-link.ts";
+
+export type { NatsLink, NatsOptions };
+
+const CONNECT_TIMEOUT_MS = 2500;
+const PING_INTERVAL_MS = 1000;
+
+/**
+ * Connects to one of the servers. The link then reconnects by itself until it is closed.
+ * @throws GraftError NATS_UNREACHABLE {servers} if no server answered within `timeoutMs`; NATS_REFUSED {servers, reason} if one
+ * answered, but one side did not accept the other; INVALID_OPTION if an option, or a file that it names, is unusable
+ */
+export async function connectNats(given: NatsOptions): Promise<NatsLink> {
+  const options = checkNatsOptions(given);
+  const { timeoutMs = CONNECT_TIMEOUT_MS, pingIntervalMs = PING_INTERVAL_MS, inboxPrefix } = options;
+  const address = natsAddress(options);
+  const { servers } = address;
+  const logIn = prepareLogin(options, address, timeoutMs);
+  const resolver = new HostResolver();
+  const dialer = new Dialer({ servers, timeoutMs, clock: realClock, resolve: (host) => resolver.resolve(host), logIn });
+  const connection = await dialer.connect().catch((error: unknown) => {
+    throw error instanceof LoginRefused
+      ? natsRefused(servers, "the connection", error.message)
+      : natsUnreachable(servers, error);
+  });
+  return new OwnLink(connection, { servers, dialer, pingIntervalMs, inboxPrefix });
+}
+
+/**
+ * Makes a link over the application's connection. Closing the link unsubscribes and leaves the connection open.
+ * @throws GraftError NATS_UNREACHABLE if the connection is closed or draining; INVALID_OPTION if it is not a connection
+ */
+export function adoptNats(connection: NatsClientConnection): NatsLink {
+  checkConnection(connection);
+  if (connection.isClosed() || connection.isDraining())
+    throw natsUnreachable([connection.getServer()], new Error("the connection is closed"));
+  return new BorrowedLink(connection);
+}

@@ -1,0 +1,153 @@
+/**
+ * Logs in to one NATS server. This is the only file that uses the `nats` package. The client speaks the protocol over a socket
+ * from `nats-socket.ts` and ends with that socket: it does not dial, ping or reconnect.
+ */
+import {
+  type ConnectionOptions,
+  connect,
+  credsAuthenticator,
+  type NatsConnection,
+  nkeyAuthenticator,
+  nkeys,
+} from "nats";
+import { NodeTransport } from "nats/lib/src/node_transport.js";
+import { WAIT_MS_MAX } from "../core/types.ts";
+import { codeOf, reasonOf } from "../errors.ts";
+import { realClock } from "../platform/real-clock.ts";
+import type { NatsClientConnection } from "../ports/nats-connection.ts";
+import { readSecrets } from "./credentials.ts";
+import { complaintIn, isTlsCode, LoginRefused, tlsReason } from "./diagnosis.ts";
+import type { Dialed } from "./dialer.ts";
+import type { NatsAddress, NatsOptions } from "./options.ts";
+import { type GreetedSocket, listenForRefusal, openSocket, type ServerAddress, type SocketTls } from "./socket.ts";
+import { withTimeout } from "./staggered-race.ts";
+
+/** An error during the login is short, and is the last thing that the server sends. */
+const LOGIN_TEXT_KEPT = 4096;
+
+export interface OwnConnection extends Dialed {
+  readonly client: NatsClientConnection;
+  bytesReceived(): number;
+  /** Resolves if the same address greets a new socket within the timeout. */
+  probe(signal: AbortSignal): Promise<void>;
+}
+
+/** The connection type of `nats` 2.x. Options take the wider `NatsClientConnection`. */
+export type Nats2Connection = NatsConnection;
+
+interface ClientOptions extends ConnectionOptions {
+  readonly greetedSocket?: GreetedSocket;
+}
+
+const dialByItself = NodeTransport.prototype.connect;
+
+/** The client has no option for an existing socket, so one is added here. Other users of the package are not affected. */
+NodeTransport.prototype.connect = async function (server, options: ClientOptions) {
+  if (options.greetedSocket === undefined) return dialByItself.call(this, server, options);
+  const { socket, greeting } = options.greetedSocket;
+  this.options = options;
+  this.socket = socket;
+  this.yields.push(greeting);
+  this.connected = true;
+  this.setupHandlers();
+  this.signal.resolve();
+  socket.resume();
+};
+
+/**
+ * Returns the function that opens a connection and logs in. Its promise rejects with `LoginRefused` if the server answers but
+ * one side does not accept the other.
+ * @throws GraftError INVALID_OPTION if the credentials contradict each other, or a file is unusable
+ */
+export function prepareLogin(
+  options: NatsOptions,
+  { credentials, tls: isRequired }: NatsAddress,
+  timeoutMs: number,
+): (address: ServerAddress, signal: AbortSignal) => Promise<OwnConnection> {
+  const { nkeySeed, creds, tlsPem } = readSecrets(options, isSeed);
+  const handshakeFirst = options.tls?.handshakeFirst === true;
+  const tls: SocketTls = { isRequired, handshakeFirst, options: () => ({ ...options.tls, ...tlsPem() }) };
+  const clientOptions: ConnectionOptions = {
+    ...credentials,
+    ...(nkeySeed === null ? {} : { authenticator: nkeyAuthenticator(nkeySeed) }),
+    ...(creds === null ? {} : { authenticator: credsAuthenticator(creds) }),
+    name: options.name,
+    noEcho: true,
+    noAsyncTraces: true,
+    reconnect: false,
+    resolve: false,
+    timeout: WAIT_MS_MAX,
+    pingInterval: WAIT_MS_MAX,
+  };
+  return async (address, signal) => {
+    try {
+      const greeted = await openSocket(address, tls, signal);
+      const client = await logIn(greeted, clientOptions, signal).catch(async (error: unknown) => {
+        // A write to a server that has hung up fails before the server's reason is read.
+        const isReset = codeOf(error) === "EPIPE" || codeOf(error) === "ECONNRESET";
+        throw (isReset ? await listenForRefusal(address, tls, signal) : null) ?? error;
+      });
+      return {
+        client,
+        isShuttingDown: client.info?.ldm === true,
+        bytesReceived: () => greeted.socket.bytesRead,
+        probe: (parent) =>
+          withTimeout({ clock: realClock, timeoutMs, parent }, async (probing) => {
+            (await openSocket(address, tls, probing)).socket.destroy();
+          }),
+        close: () => void client.close(),
+      };
+    } catch (error) {
+      const code = codeOf(error);
+      if (!isTlsCode(code)) throw error;
+      throw new LoginRefused(tlsReason(code, reasonOf(error), options.tls?.certFile !== undefined));
+    }
+  };
+}
+
+/** The client recognises only errors about credentials during a login, so the server's answer is read here as well. */
+async function logIn(
+  greetedSocket: GreetedSocket,
+  common: ConnectionOptions,
+  signal: AbortSignal,
+): Promise<NatsConnection> {
+  const { socket } = greetedSocket;
+  let text = "";
+  let failure: unknown;
+  const onData = (chunk: Buffer): void => {
+    text = (text + chunk.toString("latin1")).slice(-LOGIN_TEXT_KEPT);
+    if (complaintIn(text) !== null) socket.destroy();
+  };
+  const onError = (error: Error): void => {
+    failure ??= error;
+    socket.destroy();
+  };
+  const abort = (): void => void socket.destroy();
+  socket.on("data", onData).on("error", onError);
+  signal.addEventListener("abort", abort);
+  try {
+    signal.throwIfAborted();
+    if (socket.destroyed) throw new Error("the server closed the connection");
+    const options: ClientOptions = { ...common, greetedSocket };
+    const client: NatsConnection & { readonly protocol?: { resetOutbound(): void } } = await connect(options);
+    // This rejects the flushes that still wait, which the client does only when it reconnects.
+    void client.closed().then(() => client.protocol?.resetOutbound());
+    return client;
+  } catch (error) {
+    socket.destroy();
+    const complaint = complaintIn(text);
+    throw complaint === null ? (failure ?? error) : new LoginRefused(complaint);
+  } finally {
+    socket.off("data", onData).off("error", onError);
+    signal.removeEventListener("abort", abort);
+  }
+}
+
+function isSeed(text: string): boolean {
+  try {
+    nkeys.fromSeed(Buffer.from(text)).clear();
+    return true;
+  } catch {
+    return false;
+  }
+}

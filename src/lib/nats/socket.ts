@@ -1,0 +1,171 @@
+/**
+ * Opens a socket to one NATS server: TCP, the server's INFO, and TLS in either order. Nothing here uses libuv's thread pool.
+ *
+ * Invariant: a socket that is not handed to the caller is destroyed, so an abandoned attempt never becomes a connection.
+ */
+import { connect, type Socket } from "node:net";
+import { type ConnectionOptions, checkServerIdentity, connect as connectTls, type TLSSocket } from "node:tls";
+import { codeOf } from "../errors.ts";
+import { complaintIn, isTlsCode, LoginRefused, WANTS_TLS_FIRST } from "./diagnosis.ts";
+
+const LINE_BYTES_MAX = 1024 * 1024;
+/** A server that has been silent for this long is tested for whether it expects TLS first. */
+const TLS_FIRST_TEST_AFTER_MS = 800;
+const REFUSAL_WAIT_MS = 500;
+
+export interface ServerAddress {
+  readonly ip: string;
+  /** As configured or announced: a name or an IP address. */
+  readonly host: string;
+  readonly port: number;
+  /** Sent as the TLS server name (SNI). The certificate must be valid for this name or for `host`. */
+  readonly tlsName: string | undefined;
+}
+
+export interface SocketTls {
+  /** A server without TLS is refused. Otherwise TLS is used if the server offers it. */
+  readonly isRequired: boolean;
+  readonly handshakeFirst: boolean;
+  /** Gives the certificates and the key for one handshake. */
+  options(): ConnectionOptions;
+}
+
+export interface GreetedSocket {
+  /** Paused. */
+  readonly socket: Socket;
+  /** What has been read from the socket: the INFO line, and whatever came with it. */
+  readonly greeting: Buffer;
+}
+
+/** Rejects with `LoginRefused`, with the error of the socket, or with the signal's reason. */
+export async function openSocket(address: ServerAddress, tls: SocketTls, signal: AbortSignal): Promise<GreetedSocket> {
+  signal.throwIfAborted();
+  let socket = dial(address);
+  const secure = async (): Promise<void> => {
+    socket = startTls(socket, address, tls, tls.options());
+    await until(socket, "secureConnect", signal);
+  };
+  try {
+    await until(socket, "connect", signal);
+    if (tls.handshakeFirst) await secure();
+    const stopTest = tls.handshakeFirst ? null : testForTlsFirst(socket, address, tls);
+    const greeting = await readLine(socket, signal).finally(stopTest);
+    const offersTls = parseGreeting(greeting);
+    if (!tls.handshakeFirst) {
+      if (offersTls) await secure();
+      else if (tls.isRequired) throw new LoginRefused("no tls");
+    }
+    return { socket, greeting };
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  }
+}
+
+/** Connects and sends nothing, to hear why the server hangs up. Resolves with the error, or with null if none comes in time. */
+export async function listenForRefusal(address: ServerAddress, tls: SocketTls, signal: AbortSignal): Promise<unknown> {
+  let socket: Socket | undefined;
+  try {
+    ({ socket } = await openSocket(address, tls, signal));
+    const timer = setTimeout(() => socket?.destroy(), REFUSAL_WAIT_MS);
+    const line = await readLine(socket.resume(), signal).finally(() => clearTimeout(timer));
+    const complaint = complaintIn(line.toString());
+    return complaint === null ? null : new LoginRefused(complaint);
+  } catch (error) {
+    return error instanceof LoginRefused || isTlsCode(codeOf(error)) ? error : null;
+  } finally {
+    socket?.destroy();
+  }
+}
+
+/** Errors are read where the socket is awaited; the listener here keeps one in between from ending the process. */
+const dial = ({ ip, port }: ServerAddress): Socket => connect({ host: ip, port, noDelay: true }).on("error", () => {});
+
+function startTls(
+  socket: Socket,
+  { host, tlsName }: ServerAddress,
+  tls: SocketTls,
+  options: ConnectionOptions,
+): TLSSocket {
+  // Without any TLS option, a certificate for "localhost" is good for the loopback address, as it is for the `nats` client.
+  const isLocal = !tls.isRequired && (host === "127.0.0.1" || host === "::1");
+  const otherName = tlsName ?? (isLocal ? "localhost" : host);
+  return connectTls({
+    rejectUnauthorized: true,
+    ...(tlsName === undefined ? {} : { servername: tlsName.replace(/\.$/, "") }),
+    ...options,
+    socket,
+    checkServerIdentity: (_, certificate) =>
+      checkServerIdentity(otherName, certificate) && checkServerIdentity(host, certificate),
+  }).on("error", () => {});
+}
+
+/**
+ * A server that expects TLS first is as silent as a frozen one. If it completes a handshake on a second socket, `waiting` fails
+ * with that reason. Nothing is sent over the second socket, so its certificate is not checked. Returns a function that stops the test.
+ */
+function testForTlsFirst(waiting: Socket, address: ServerAddress, tls: SocketTls): () => void {
+  let test: Socket | undefined;
+  const timer = setTimeout(() => {
+    test = dial(address);
+    try {
+      test = startTls(test, address, tls, { ...tls.options(), rejectUnauthorized: false });
+      test.once("secureConnect", () => waiting.destroy(new LoginRefused(WANTS_TLS_FIRST)));
+    } catch {
+      // The certificate files are unusable at the moment, which a real handshake would report.
+    }
+  }, TLS_FIRST_TEST_AFTER_MS);
+  return () => {
+    clearTimeout(timer);
+    test?.destroy();
+  };
+}
+
+/** Reads until there is a whole line, and pauses the socket. */
+async function readLine(socket: Socket, signal: AbortSignal): Promise<Buffer> {
+  let bytes = Buffer.alloc(0);
+  await until(socket, "data", signal, (chunk) => {
+    bytes = Buffer.concat([bytes, chunk]);
+    const isDone = bytes.includes("\r\n") || bytes.length > LINE_BYTES_MAX;
+    if (isDone) socket.pause();
+    return isDone;
+  });
+  return bytes;
+}
+
+/** Returns whether the server offers TLS. */
+function parseGreeting(greeting: Buffer): boolean {
+  const text = greeting.toString();
+  const complaint = complaintIn(text);
+  if (complaint !== null) throw new LoginRefused(complaint);
+  const json = /^INFO\s+(\{.*\})\s*\r\n/i.exec(text)?.[1];
+  if (json === undefined) throw new Error("unexpected response from server");
+  const info: { proto?: number; tls_required?: boolean; tls_available?: boolean } = JSON.parse(json);
+  if ((info.proto ?? 0) < 1) throw new LoginRefused("no noEcho");
+  return info.tls_required === true || info.tls_available === true;
+}
+
+/** Waits for an event for which `isDone` holds. Rejects if the socket fails or closes first, or if `signal` aborts. */
+function until(
+  socket: Socket,
+  event: "connect" | "secureConnect" | "data",
+  signal: AbortSignal,
+  isDone: (chunk: Buffer) => boolean = () => true,
+): Promise<void> {
+  return new Promise((resolve, reject) => {
+    signal.throwIfAborted();
+    const end = (error?: unknown): void => {
+      socket.off(event, onEvent).off("error", end).off("close", onClose);
+      signal.removeEventListener("abort", onAbort);
+      if (error === undefined) resolve();
+      else reject(error);
+    };
+    const onEvent = (chunk: Buffer): void => {
+      if (isDone(chunk)) end();
+    };
+    const onClose = (): void => end(new Error("the server closed the connection"));
+    const onAbort = (): void => end(signal.reason);
+    socket.on(event, onEvent).on("error", end).on("close", onClose);
+    signal.addEventListener("abort", onAbort);
+  });
+}

@@ -1,0 +1,106 @@
+/**
+ * Run-time checks of the arguments of a node's public methods, for JavaScript callers.
+ *
+ * They run in the caller's thread, because a bad value may not even be transferable to the worker. Each throws GraftError
+ * INVALID_OPTION, which names the argument, its value and what is allowed.
+ */
+import type { MemberChange } from "../core/event.ts";
+import { invalidOption } from "../errors.ts";
+import type { ClientRequest } from "../ports/client-listener.ts";
+
+const NAME_PATTERN = /^[A-Za-z0-9_-]{1,64}$/;
+
+/** Whether the value is a valid name for a cluster or a node. */
+export const isName = (text: unknown): text is string => typeof text === "string" && NAME_PATTERN.test(text);
+
+export const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
+
+export function checkFunction(name: string, value: unknown): void {
+  if (typeof value !== "function") throw invalidOption(name, value, "a function");
+}
+
+/** Accepts the signals of polyfills and of other realms too. */
+export const isSignal = (value: unknown): value is AbortSignal =>
+  isObject(value) && "aborted" in value && "addEventListener" in value && "throwIfAborted" in value;
+
+export function checkSignal(signal: unknown): void {
+  if (signal !== undefined && signal !== null && !isSignal(signal))
+    throw invalidOption("signal", signal, "an AbortSignal, such as the `signal` of an AbortController");
+}
+
+/** Returns the signal of `{ signal }`. A signal that is passed without the braces is accepted as well. */
+export function signalOf(options: { readonly signal?: AbortSignal } | undefined): AbortSignal | undefined {
+  if (options === undefined || isSignal(options)) return options;
+  if (!isObject(options)) throw invalidOption("options", options, "an object such as { signal }");
+  checkSignal(options.signal);
+  return options.signal ?? undefined;
+}
+
+export function checkTarget(to: unknown): void {
+  if (to !== null && typeof to !== "string") throw invalidOption("to", to, "the id of a node, or nothing");
+}
+
+export function checkFile(file: unknown): void {
+  if (file !== null && (typeof file !== "string" || file === "" || file.includes("\0")))
+    throw invalidOption("file", file, "the path of a file, or nothing");
+}
+
+/** Returns a copy that holds the known fields only. */
+export function checkedChange(change: MemberChange, timeoutMs: unknown): MemberChange {
+  if (!isObject(change)) throw invalidOption("change", change, '{ type: "add", member } or { type: "remove", id }');
+  if (typeof timeoutMs !== "number" || Number.isNaN(timeoutMs)) throw invalidOption("timeoutMs", timeoutMs, "ms");
+  const { type }: { readonly type: unknown } = change;
+  if (change.type === "remove") return { type: "remove", id: memberName(change.id) };
+  if (type !== "add") throw invalidOption("change.type", type, "add, remove");
+  const { member } = change;
+  return { type, member: { id: memberName(member?.id), incarnation: memberName(member?.incarnation) } };
+}
+
+function memberName(name: unknown): string {
+  if (!isName(name)) throw invalidOption("member", name, "1 to 64 letters, digits, _ or -");
+  return name;
+}
+
+/** Returns a copy that holds the known fields only. */
+export function checkedRequest(request: ClientRequest): ClientRequest {
+  if (!isObject(request)) throw invalidOption("request", request, "an object with a type");
+  const { type }: { readonly type: unknown } = request;
+  switch (request.type) {
+    case "register":
+      return { type: "register" };
+    case "propose": {
+      const [clientId, sequence] = [count("clientId", request.clientId), count("sequence", request.sequence)];
+      return { type: "propose", clientId, sequence, command: bytes("command", request.command) };
+    }
+    case "read": {
+      const { consistency, query } = request;
+      if (consistency !== "linearizable" && consistency !== "stale")
+        throw invalidOption("request.consistency", consistency, "linearizable, stale");
+      return { type: "read", consistency, query: bytes("query", query) };
+    }
+    default:
+      throw invalidOption("request.type", type, "register, propose, read");
+  }
+}
+
+function count(field: string, value: number): number {
+  if (!Number.isSafeInteger(value) || value < 0) throw invalidOption(`request.${field}`, value, "whole numbers from 0");
+  return value;
+}
+
+function bytes(field: string, value: Uint8Array): Uint8Array {
+  if (!ArrayBuffer.isView(value)) throw invalidOption(`request.${field}`, value, "a Uint8Array");
+  return value;
+}
+
+/** Emits a process warning for each key of `given` that is not in `known`, so that a misspelt option does not go unnoticed. */
+export function warnOfUnknown(prefix: string, given: object, known: object): void {
+  for (const [key, value] of Object.entries(given))
+    if (value !== undefined && !Object.hasOwn(known, key))
+      warnOfIgnored(`${prefix}${key}`, `the options are ${Object.keys(known).join(", ")}`);
+}
+
+/** For a mistake that does not prevent a start. */
+export function warnOfIgnored(option: string, advice: string): void {
+  process.emitWarning(`the option ${option} is ignored: ${advice}`, { type: "GraftWarning", code: "INVALID_OPTION" });
+}

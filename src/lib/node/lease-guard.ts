@@ -1,0 +1,322 @@
+/**
+ * Runs work that only the leader may do: starts it while the lease is held, and aborts it before a hand-over or when the lease ends.
+ *
+ * Invariant: work starts only under a lease and outside a drain. A timer in this thread reads the shared lease, so the work is
+ * aborted when the lease expires even if the Raft thread hangs. No signal reaches a suspended machine, so external writes must
+ * carry the fencing token. Each call yields to the event loop once; otherwise short work in a loop would starve this thread.
+ */
+import { AsyncLocalStorage } from "node:async_hooks";
+import type { MemberChange } from "../core/event.ts";
+import { GraftError } from "../errors.ts";
+import { withinMs } from "../platform/within.ts";
+import { checkFunction, signalOf } from "./arguments.ts";
+import type { LeaseNow, LeaseWord } from "./lease-cell.ts";
+
+/** What the work of `lead()` and `run()` receives. */
+export interface Lead {
+  /**
+   * Aborted when the work should stop: before a planned hand-over, while the lease is still held, or when the lease is lost. Its
+   * reason is a GraftError LEAD_LOST, or the reason of the signal that was given to `run()`.
+   */
+  readonly signal: AbortSignal;
+  /** Aborted only when the lease is really gone, with a GraftError LEAD_LOST. Pass it to calls that may finish during a drain. */
+  readonly lost: AbortSignal;
+  /** The leader's term, which grows with every leader. Send it with each external write, and let the receiver refuse a smaller one. */
+  readonly fencingToken: number;
+}
+
+export interface LeadOptions {
+  /** Ends the wait for the lease. Work that has started continues. */
+  readonly signal?: AbortSignal;
+}
+
+export interface RunOptions {
+  /** Ends the loop, and aborts the work that is running. */
+  readonly signal?: AbortSignal;
+}
+
+export type Work<T> = (lead: Lead) => Promise<T> | T;
+
+export const DRAIN_MS_DEFAULT = 10_000;
+
+/** A lease that is being written is read again after this long. */
+const AGAIN_MS = 1;
+
+interface Waiting {
+  readonly begin: (lease: LeaseNow) => void;
+  readonly giveUp: (reason: unknown) => void;
+}
+
+/** One call of the work, until it returns. */
+interface Job {
+  readonly term: number;
+  readonly stop: AbortController;
+  readonly lost: AbortController;
+  /** A drain waits for the job only while this is 0. Each hand-over that the job itself is waiting for adds 1. */
+  exemptions: number;
+  hasReturned: boolean;
+}
+
+/** The jobs that the current asynchronous call chain belongs to. There are several if one job calls `lead()` again. */
+const callers = new AsyncLocalStorage<readonly Job[]>();
+
+const nextTurn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
+
+export class LeadDesk {
+  readonly #nodeId: string;
+  readonly #word: LeaseWord;
+  readonly #drainMs: number;
+  readonly #waiting = new Set<Waiting>();
+  readonly #jobs = new Set<Job>();
+  /** One controller for each `run()` loop. */
+  readonly #loops = new Set<AbortController>();
+  #timer: NodeJS.Timeout | null = null;
+  #over = false;
+  /** The last drain, set once the node is closing. No work starts after that. */
+  #drained: Promise<void> | null = null;
+  #isOverdue = false;
+  #onDrained: () => void = () => undefined;
+  #onStopped: (failure: GraftError | null) => void = () => undefined;
+  readonly #stopped = new Promise<GraftError | null>((resolve) => {
+    this.#onStopped = resolve;
+  });
+
+  constructor(nodeId: string, word: LeaseWord, drainMs = DRAIN_MS_DEFAULT) {
+    this.#nodeId = nodeId;
+    this.#word = word;
+    this.#drainMs = drainMs;
+  }
+
+  isLeader(): boolean {
+    return !this.#over && this.#held() !== null;
+  }
+
+  /** See `RaftNode.lead`. */
+  async lead<T>(work: Work<T>, options?: LeadOptions): Promise<T> {
+    checkFunction("work", work);
+    return this.#underLease((job) => work(leadOf(job)), signalOf(options));
+  }
+
+  /** See `RaftNode.run`. */
+  async run(work: Work<unknown>, options?: RunOptions): Promise<void> {
+    checkFunction("work", work);
+    const signal = signalOf(options);
+    const loop = new AbortController();
+    const ended = new Promise((resolve) => loop.signal.addEventListener("abort", resolve));
+    const end = (): void => loop.abort(signal?.reason);
+    signal?.addEventListener("abort", end);
+    this.#loops.add(loop);
+    if (signal?.aborted === true || this.#isEnding) end();
+    try {
+      const repeating = this.#repeat(work, loop.signal);
+      await Promise.race([repeating, ended]);
+      await withinMs(this.#drainMs, repeating);
+    } finally {
+      signal?.removeEventListener("abort", end);
+      this.#loops.delete(loop);
+    }
+    const failure = signal?.aborted === true ? null : await this.#stopped;
+    if (failure !== null) throw failure;
+  }
+
+  /** Calls `handOver`. If running work is the caller, no drain waits for that work until `handOver` has settled. */
+  async exemptingCaller<T>(handOver: () => Promise<T>): Promise<T> {
+    const jobs = callers.getStore() ?? [];
+    for (const job of jobs) this.#exempt(job, 1);
+    try {
+      // Timers and listeners that the node creates for this call must not count as part of the work.
+      return await (jobs.length === 0 ? handOver() : callers.run([], handOver));
+    } finally {
+      for (const job of jobs) this.#exempt(job, -1);
+      // The worker's answer may overtake its notification that the lease has ended.
+      this.look();
+    }
+  }
+
+  /** Calls `begin`. A change that removes or replaces this node is a hand-over, so it exempts the caller. */
+  changingMembers(change: MemberChange, begin: () => Promise<void>): Promise<void> {
+    const id = change.type === "add" ? change.member.id : change.id;
+    return id === this.#nodeId ? this.exemptingCaller(begin) : begin();
+  }
+
+  /**
+   * Prepares for the node's stop: aborts all work and starts no more. Resolves when the work has returned, `drainMs` after the first
+   * call, or when the node has stopped. It does not wait for work that is itself the caller.
+   */
+  drain(): Promise<void> {
+    // Work that is overdue must not delay a later step of the stop by another drain.
+    for (const job of this.#isOverdue ? this.#jobs : (callers.getStore() ?? [])) this.#exempt(job, 1);
+    this.#drained ??= this.#untilReturned();
+    this.#endWork();
+    return this.#drained;
+  }
+
+  /**
+   * Reacts to a change of the lease or of the drain. The lease is read once, because a second reading could show a change for which
+   * the first has only set the timer.
+   */
+  look(): void {
+    const found = this.#over ? null : this.#word.look();
+    const held = found === "beingWritten" ? null : begun(found);
+    // The timer is set before any listener runs, because a listener may be slow or may call this method again.
+    this.#lookIn(found === null ? null : nextLookMs(found));
+    const isDraining = this.#drained !== null || this.#word.work.isDraining();
+    for (const job of [...this.#jobs])
+      if (job.term !== held?.term) this.#abortLost(job);
+      else if (isDraining && !job.stop.signal.aborted) job.stop.abort(handingOver(this.#nodeId));
+    if (held !== null && !isDraining) for (const { begin } of [...this.#waiting]) begin(held);
+  }
+
+  /** The node has stopped, on request or because of `failure`. */
+  close(failure: GraftError | null = null): void {
+    this.#over = true;
+    this.#onStopped(this.#drained === null ? failure : null);
+    this.#onDrained();
+    this.#endWork();
+    const error = new GraftError("NODE_STOPPED", `${this.#nodeId} is not running`, { node: this.#nodeId });
+    for (const { giveUp } of [...this.#waiting]) giveUp(error);
+  }
+
+  get #isEnding(): boolean {
+    return this.#over || this.#drained !== null;
+  }
+
+  #endWork(): void {
+    this.look();
+    for (const loop of [...this.#loops]) loop.abort();
+  }
+
+  async #underLease<T>(work: (job: Job) => Promise<T> | T, signal: AbortSignal | undefined): Promise<T> {
+    await nextTurn();
+    let job: Job | null = null;
+    while (job === null) {
+      const { term } = await this.#lease(signal);
+      // Other callers start in the same turn. They may have aborted the signal, or blocked this thread until the lease expired.
+      signal?.throwIfAborted();
+      job = this.#register(term);
+    }
+    this.look();
+    try {
+      const outer = (callers.getStore() ?? []).filter(({ hasReturned }) => !hasReturned);
+      return await callers.run([...outer, job], work, job);
+    } finally {
+      this.#unregister(job);
+      this.look();
+    }
+  }
+
+  /** The job is counted before the checks. So either this thread sees the drain, or the Raft thread sees the job. */
+  #register(term: number): Job | null {
+    const job = { term, stop: new AbortController(), lost: new AbortController(), exemptions: 0, hasReturned: false };
+    this.#jobs.add(job);
+    this.#publishCounts();
+    if (!this.#isEnding && !this.#word.work.isDraining() && this.#held()?.term === term) return job;
+    this.#unregister(job);
+    return null;
+  }
+
+  #unregister(job: Job): void {
+    job.hasReturned = true;
+    this.#jobs.delete(job);
+    this.#publishCounts();
+  }
+
+  #exempt(job: Job, change: 1 | -1): void {
+    if (!this.#jobs.has(job)) return;
+    job.exemptions += change;
+    this.#publishCounts();
+  }
+
+  #publishCounts(): void {
+    const awaited = [...this.#jobs].filter(({ exemptions }) => exemptions === 0).length;
+    this.#word.work.setCounts(this.#jobs.size, awaited);
+    if (awaited === 0) this.#onDrained();
+  }
+
+  async #untilReturned(): Promise<void> {
+    if (this.#over || !this.#word.work.isAwaited()) return;
+    const returned = new Promise<void>((resolve) => {
+      this.#onDrained = resolve;
+    });
+    this.#isOverdue = (await withinMs(this.#drainMs, returned)) === "late";
+  }
+
+  async #repeat(work: Work<unknown>, end: AbortSignal): Promise<void> {
+    const once = async (job: Job): Promise<void> => {
+      const stop = (): void => job.stop.abort(end.reason);
+      end.addEventListener("abort", stop);
+      try {
+        await work(leadOf(job));
+      } catch (error) {
+        // The work may have noticed the loss of the lease before the timer did.
+        this.look();
+        if (!job.stop.signal.aborted) throw error;
+      } finally {
+        end.removeEventListener("abort", stop);
+      }
+    };
+    try {
+      for (;;) await this.#underLease(once, end);
+    } catch (error) {
+      if (!end.aborted) throw error;
+    }
+  }
+
+  #held(): LeaseNow | null {
+    return begun(this.#word.read());
+  }
+
+  #lease(signal: AbortSignal | undefined): Promise<LeaseNow> {
+    return new Promise((resolve, reject) => {
+      const abort = (): void => waiting.giveUp(signal?.reason);
+      const settle = (): void => {
+        this.#waiting.delete(waiting);
+        signal?.removeEventListener("abort", abort);
+      };
+      const waiting: Waiting = {
+        begin: (lease) => {
+          settle();
+          resolve(lease);
+        },
+        giveUp: (reason) => {
+          settle();
+          reject(reason);
+        },
+      };
+      this.#waiting.add(waiting);
+      signal?.addEventListener("abort", abort);
+      if (signal?.aborted === true) abort();
+      else if (this.#over) this.close();
+      else this.look();
+    });
+  }
+
+  #abortLost({ stop, lost }: Job): void {
+    if (lost.signal.aborted) return;
+    const node = this.#nodeId;
+    const reason = new GraftError("LEAD_LOST", `${node} has lost its lease of the lead`, { node });
+    // `lost` comes first, so that a listener of `signal` can tell a loss from a drain.
+    lost.abort(reason);
+    stop.abort(reason);
+  }
+
+  /** Sets the timer for the next `look`. With null, only a notification causes one. */
+  #lookIn(ms: number | null): void {
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    const isWanted = ms !== null && this.#waiting.size + this.#jobs.size > 0;
+    this.#timer = isWanted ? setTimeout(() => this.look(), ms) : null;
+  }
+}
+
+const leadOf = ({ stop, lost, term }: Job): Lead => ({ signal: stop.signal, lost: lost.signal, fencingToken: term });
+
+const handingOver = (node: string): GraftError =>
+  new GraftError("LEAD_LOST", `${node} is about to give up leadership`, { node, reason: "handover" });
+
+const begun = (lease: LeaseNow | null): LeaseNow | null => (lease?.beginsInMs === 0 ? lease : null);
+
+/** The time until a lease begins for the callers that wait, or may have ended for the work that runs. */
+function nextLookMs(found: LeaseNow | "beingWritten"): number {
+  if (found === "beingWritten") return AGAIN_MS;
+  return Math.ceil(found.beginsInMs > 0 ? found.beginsInMs : found.endsInMs);
+}

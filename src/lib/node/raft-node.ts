@@ -1,0 +1,352 @@
+/**
+ * A node of protocol `raft` as an application holds it. Law: what is read without waiting (`state`, `leader`, `term`) is what
+ * the node announced last, and is about the past; `isLeader()` looks at the lease itself, and fails closed.
+ *
+ * Where the node runs, in a worker or in this thread, is its engine's affair. Commands and reads go over NATS to whoever
+ * leads, by a session of their own, as any other client's do.
+ */
+import { resolve } from "node:path";
+import { type ClientConnection, commandsOver } from "../client/connect.ts";
+import type { Outcome, ProposalClient } from "../client/session-client.ts";
+import type { GraftNodeEvents } from "../compat/graft-node.ts";
+import type { Cause, RoleName, Standing } from "../core/effect.ts";
+import type { MemberChange } from "../core/event.ts";
+import { type Configuration, type NodeId, type Term, WAIT_MS_MAX } from "../core/types.ts";
+import type { Why } from "../diagnostics/leader-change/explain.ts";
+import type { Told } from "../diagnostics/leader-change/history.ts";
+import type { StateHash } from "../driver/apply/state-hash.ts";
+import type { NodeReport } from "../driver/report.ts";
+import { GraftError, invalidOption } from "../errors.ts";
+import { adoptNats, connectNats, type NatsLink } from "../nats/connection.ts";
+import { securityFor } from "../nats/credentials.ts";
+import { type Listener, Listeners, type ListenersOf } from "../platform/listeners.ts";
+import { realClock } from "../platform/real-clock.ts";
+import type { Consistency } from "../ports/client-listener.ts";
+import type { FormationAsked } from "../ports/formation.ts";
+import type { NatsAccess } from "../ports/nats.ts";
+import type { Formation } from "../ports/storage.ts";
+import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
+import type { NatsConnection } from "./environment.ts";
+
+/** Servers to connect to, or an application's connection, without `noEcho`, with `maxReconnectAttempts: -1`; it is left open. */
+export type RaftNats = NatsAccess | { readonly connection: NatsConnection };
+
+/** What `lead` gives to the work that it is handed. */
+interface Leading {
+  /** Aborted when the work should stop: before a planned hand-over, or when the lease is lost. */
+  readonly signal: AbortSignal;
+  /** Aborted only when the lease is really gone. */
+  readonly lost: AbortSignal;
+  /** The leader's term. Send it with each external write, and let the receiver refuse a smaller one. */
+  readonly fencingToken: number;
+}
+
+type Work<T> = (lead: Leading) => Promise<T> | T;
+
+/** The node itself, wherever it runs. */
+export interface NodeEngine {
+  /** `latest`: the newest configuration in its log. @throws GraftError of the folder or of NATS */
+  open(): Promise<{
+    readonly formation: Formation | null;
+    readonly latest: { readonly configuration: Configuration };
+  }>;
+  formAmongOthers(asked: FormationAsked): Promise<Formation>;
+  start(): Promise<void>;
+  isLeader(): boolean;
+  lead<T>(work: Work<T>, options?: { readonly signal?: AbortSignal }): Promise<T>;
+  run(work: Work<unknown>, options?: { readonly signal?: AbortSignal }): Promise<void>;
+  /** Aborts the work and starts no more. Each call also exempts the work that makes it from being waited for. */
+  drain(): Promise<void>;
+  report(): Promise<NodeReport>;
+  transferLeadership(to: NodeId | null): Promise<void>;
+  changeMembers(change: MemberChange, timeoutMs?: number): Promise<void>;
+  stateHash(): Promise<StateHash>;
+  dumpRecording(file: string | null): Promise<string>;
+  /** Drains, then removes this node from its cluster. The node keeps running until `close`. */
+  leave(timeoutMs: number): Promise<void>;
+  /** A leader hands over first. */
+  close(): Promise<void>;
+  /** Without a hand-over; also of one that never started. */
+  stop(): Promise<void>;
+}
+
+export interface RaftNodeEvents extends GraftNodeEvents {
+  /** Why the lead has passed on; again, `refined`, where a later word tells more. */
+  readonly why: { readonly why: Why; readonly refined: boolean };
+}
+
+export interface CloseOptions {
+  /** Also remove this node from the cluster, so that it does not count towards the majority. Default false. */
+  readonly leave?: boolean;
+  /** How long to wait for that removal after the drain, in ms from 1 to 3,600,000. Default 10,000. */
+  readonly timeoutMs?: number;
+}
+
+const WHYS_MAX = 32;
+const LEAVE_MS = 10_000;
+
+export interface RaftNodeParts {
+  readonly id: NodeId;
+  readonly clusterName: string;
+  readonly engine: NodeEngine;
+  readonly nats: RaftNats;
+}
+
+export class RaftNode {
+  readonly protocol = "raft";
+  readonly id: NodeId;
+  readonly #parts: RaftNodeParts;
+  #standing: Standing = { role: "follower", term: 0, leader: null };
+  #isStopped = false;
+  #whys: readonly Why[] = [];
+  /** The error that stopped the node. */
+  #failure: GraftError | null = null;
+  #closing: Promise<void> | null = null;
+  /** The removal that the first `close` asked for. */
+  #leaving: Promise<void> | null = null;
+  #client: Promise<ClientConnection<ProposalClient>> | null = null;
+  #hungUp: Promise<void> = Promise.resolve();
+  readonly #listeners: ListenersOf<RaftNodeEvents> = {
+    stateChange: new Listeners(),
+    leaderChange: new Listeners(),
+    why: new Listeners(),
+    error: new Listeners(),
+    stopped: new Listeners(),
+  };
+
+  /** Use `startNode`. */
+  constructor(parts: RaftNodeParts) {
+    this.id = parts.id;
+    this.#parts = parts;
+  }
+
+  get state(): RoleName {
+    return this.#standing.role;
+  }
+
+  /** null: none is known. */
+  get leader(): NodeId | null {
+    return this.#standing.leader;
+  }
+
+  get term(): Term {
+    return this.#standing.term;
+  }
+
+  /** Whether this node holds the lease of the lead at this moment: then no other does. */
+  isLeader(): boolean {
+    return this.#parts.engine.isLeader();
+  }
+
+  /** Why the lead has passed on, as far as this node has heard since its start; latest first, 32 at most. */
+  get whys(): readonly Why[] {
+    return this.#whys;
+  }
+
+  /** The latest of `whys`; null: the lead has not passed on since this node's start. */
+  why(): Why | null {
+    return this.#whys[0] ?? null;
+  }
+
+  /**
+   * Waits until this node holds the lease, then calls `work` once and settles as it does. The work's `signal` aborts before a planned
+   * hand-over, which then waits up to `drainMs` for the work to return. Both `signal` and `lost` abort when the lease is lost.
+   * @throws GraftError INVALID_OPTION; NODE_STOPPED if the node stops before it leads; the reason of `options.signal` if that aborts first
+   * @example
+   * await node.lead(({ lost, fencingToken }) => migrate({ signal: lost, fencingToken }));
+   */
+  lead<T>(work: Work<T>, options?: { readonly signal?: AbortSignal }): Promise<T> {
+    return this.#parts.engine.lead(work, options);
+  }
+
+  /**
+   * Calls `work` as `lead()` does, and again each time it returns, whenever this node holds the lease. An error that the work throws
+   * after its `signal` has aborted is ignored. Resolves when the node has been closed.
+   *
+   * When `options.signal` aborts, `run` aborts the work, waits up to `drainMs` for it and resolves. The node keeps its lease.
+   * @throws GraftError INVALID_OPTION; the error that stopped the node; what `work` throws while its `signal` is not aborted
+   * @example
+   * process.once("SIGTERM", () => node.close());
+   * await node.run(async ({ signal, fencingToken }) => {
+   *   while (!signal.aborted) await sendNextInvoice(fencingToken);
+   * });
+   */
+  run(work: Work<unknown>, options?: { readonly signal?: AbortSignal }): Promise<void> {
+    return this.#parts.engine.run(work, options);
+  }
+
+  /**
+   * Has the cluster execute a command, exactly once, whoever leads; those of one node in the order of the calls. Its bytes may
+   * be changed as soon as this has returned.
+   * @throws GraftError UNCERTAIN: it may have been executed; any other code: it surely was not
+   */
+  async propose(command: Uint8Array): Promise<Outcome> {
+    const proposal = proposalOf(command);
+    return (await this.#commands()).submit(proposal);
+  }
+
+  /**
+   * @throws GraftError NO_LEADER, OVERLOADED, TIMED_OUT, TOO_LARGE, INVALID_REQUEST, INVALID_OPTION; NATS_* where its connection
+   * is yet to be made, and cannot be; NODE_STOPPED or CLIENT_CLOSED where the node is closed before, or meanwhile
+   */
+  async read(query: Uint8Array, consistency: Consistency = "linearizable"): Promise<Outcome> {
+    if (consistency !== "linearizable" && consistency !== "stale")
+      throw invalidOption("consistency", consistency, "linearizable, stale");
+    const own = Buffer.from(checkedBytes("query", query));
+    return (await this.#commands()).query(own, consistency);
+  }
+
+  /**
+   * Drains the `lead()` work for up to `drainMs`, then hands leadership to `to`, or to the best-placed voter. Resolves once this node
+   * has stepped down. A transfer that is refused does not abort the work, and work can start again after one that fails.
+   * @throws GraftError INVALID_OPTION, NOT_LEADER, UNKNOWN_NODE, NOT_A_VOTER, NODE_STOPPED; TIMED_OUT if no node took over, in which
+   * case this node may still lead
+   */
+  transferLeadership(to: NodeId | null = null): Promise<void> {
+    return this.#parts.engine.transferLeadership(to);
+  }
+
+  /**
+   * Changes the members of the cluster that this node leads. A leader that removes itself drains its `lead()` work first.
+   * `timeoutMs` (default 60,000) counts from the end of that drain.
+   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, INVALID_OPTION:
+   * nothing was changed; UNCERTAIN or NODE_STOPPED: it may yet commit
+   */
+  changeMembers(change: MemberChange, timeoutMs?: number): Promise<void> {
+    return this.#parts.engine.changeMembers(change, timeoutMs);
+  }
+
+  /** @throws GraftError NODE_STOPPED */
+  report(): Promise<NodeReport> {
+    return this.#parts.engine.report();
+  }
+
+  /** What its state machine holds, as one value. @throws GraftError NODE_STOPPED */
+  stateHash(): Promise<StateHash> {
+    return this.#parts.engine.stateHash();
+  }
+
+  /** As `NodeHandle.dumpRecording`. @throws GraftError NOT_RECORDING, RECORDING_NOT_WRITTEN, NODE_STOPPED */
+  dumpRecording(file: string | null = null): Promise<string> {
+    return this.#parts.engine.dumpRecording(typeof file === "string" && file !== "" ? resolve(file) : file);
+  }
+
+  /** Listeners are called after the fact, each in order; none holds up the node. An `error` nobody listens for is a warning. */
+  on<Type extends keyof RaftNodeEvents>(type: Type, listener: Listener<RaftNodeEvents[Type]>): this {
+    const listeners = this.#listenersOf(type);
+    if (typeof listener !== "function") throw invalidOption("listener", listener, "a function");
+    listeners.add(listener);
+    return this;
+  }
+
+  off<Type extends keyof RaftNodeEvents>(type: Type, listener: Listener<RaftNodeEvents[Type]>): this {
+    this.#listenersOf(type).remove(listener);
+    return this;
+  }
+
+  /**
+   * Stops the node gracefully. It aborts the `lead()` work and waits up to `drainMs` for it to return, unless that work is the
+   * caller. A leader keeps its lease meanwhile, and then hands over. Commands and reads work until the node has stopped. A borrowed
+   * connection stays open, and the data stays on disk. May be called more than once.
+   *
+   * With `leave`, the node also removes itself from the cluster, and needs an empty folder to join again. It stops even if that fails.
+   * @throws GraftError INVALID_OPTION, and the node keeps running. With `leave`: LAST_VOTER, TOO_FEW_VOTERS, NO_LEADER or
+   * CLUSTER_SUPERVISED if it is still a member; UNCERTAIN or NODE_STOPPED if it may be
+   * @example
+   * await node.close({ leave: true }); // this replica will not come back
+   */
+  async close(options?: CloseOptions): Promise<void> {
+    const { leave, timeoutMs } = checkedClose(options);
+    const { engine } = this.#parts;
+    void engine.drain();
+    if (leave && this.#closing === null) this.#leaving = engine.leave(timeoutMs);
+    this.#closing ??= this.#close();
+    await this.#closing;
+    if (!leave || this.#failure?.code === "NODE_REMOVED") return;
+    if (this.#leaving !== null) return this.#leaving;
+    throw new GraftError("NODE_STOPPED", `${this.id} was closed without leaving, so it is still a member`, {
+      node: this.id,
+    });
+  }
+
+  /** For the engine, and nobody else. */
+  hear(from: Standing, to: Standing, cause: Cause): void {
+    this.#standing = to;
+    const { stateChange, leaderChange } = this.#listeners;
+    if (from.role !== to.role) stateChange.tell({ from: from.role, to: to.role, term: to.term, cause });
+    if (from.leader !== to.leader) leaderChange.tell({ leader: to.leader, term: to.term, cause });
+  }
+
+  /** For the engine, and nobody else. */
+  hearWhy({ why, refined }: Told): void {
+    const others = this.#whys.filter(({ term }) => term !== why.term);
+    this.#whys = [why, ...others].sort((a, b) => b.term - a.term).slice(0, WHYS_MAX);
+    this.#listeners.why.tell({ why, refined });
+  }
+
+  /** For the engine, and nobody else. */
+  stopped(error: GraftError | null): void {
+    if (this.#isStopped) return;
+    this.#isStopped = true;
+    this.#failure = error;
+    // A thread that dies has not said that it leads no more.
+    const { role, term } = this.#standing;
+    if (role !== "stopped") this.hear(this.#standing, { role: "stopped", term, leader: null }, "closed");
+    if (error !== null && this.#listeners.error.count === 0) process.emitWarning(error);
+    else if (error !== null) this.#listeners.error.tell(error);
+    this.#listeners.stopped.tell({ error });
+    this.#hungUp = this.#hangUp();
+  }
+
+  #listenersOf<Type extends keyof RaftNodeEvents>(type: Type): ListenersOf<RaftNodeEvents>[Type] {
+    if (typeof type !== "string" || !Object.hasOwn(this.#listeners, type))
+      throw invalidOption("event", type, Object.keys(this.#listeners).join(", "));
+    return this.#listeners[type];
+  }
+
+  /** Its client goes last: work under `lead` may use it for as long as the node leads. */
+  async #close(): Promise<void> {
+    if (this.#leaving !== null) await this.#leaving.catch(() => undefined);
+    await this.#parts.engine.close();
+    this.stopped(null);
+    await this.#hungUp;
+  }
+
+  /** Its connection would keep the process running that a node which stops by itself may be all of. */
+  async #hangUp(): Promise<void> {
+    const opened = this.#client;
+    this.#client = null;
+    const client = await opened?.catch(() => null);
+    await client?.close().catch(() => undefined);
+  }
+
+  async #commands(): Promise<ProposalClient> {
+    const node = this.id;
+    if (this.#isStopped) throw new GraftError("NODE_STOPPED", `${node} is closed`, { node });
+    this.#client ??= openClient(this.#parts);
+    try {
+      return (await this.#client).client;
+    } catch (error) {
+      this.#client = null;
+      throw error;
+    }
+  }
+}
+
+/** Anything but an object counts as no options, because `close` is also used as a listener, which receives a signal's name. */
+function checkedClose(options: CloseOptions | undefined): Required<CloseOptions> {
+  const { leave = false, timeoutMs = LEAVE_MS } = typeof options === "object" && options !== null ? options : {};
+  if (typeof leave !== "boolean") throw invalidOption("leave", leave, "true, false");
+  if (typeof timeoutMs !== "number" || !(timeoutMs >= 1 && timeoutMs <= WAIT_MS_MAX))
+    throw invalidOption("timeoutMs", timeoutMs, `ms from 1 to ${WAIT_MS_MAX}`);
+  return { leave, timeoutMs };
+}
+
+async function openClient({ id, clusterName, nats }: RaftNodeParts): Promise<ClientConnection<ProposalClient>> {
+  const link = "connection" in nats ? adoptNats(nats.connection) : await connectOwn(id, clusterName, nats);
+  return commandsOver({ cluster: clusterName, link, clock: realClock, random: Math.random });
+}
+
+function connectOwn(id: NodeId, clusterName: string, { servers, ...security }: NatsAccess): Promise<NatsLink> {
+  return connectNats({ ...securityFor(id, security), servers, name: `graft-${clusterName}-${id}-client` });
+}

@@ -1,0 +1,81 @@
+/**
+ * Where whoever looks after a cluster asks its leader for the members, and changes them (`members-words`).
+ *
+ * Laws: it is open while the clients' door is, which it stands beside. It is in no queue group, so that a leader that hangs keeps
+ * no other from answering; one that is none any more says so. A server that does not let a node listen here costs it nothing but
+ * a line in its log.
+ */
+
+import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
+import { isInbox, members } from "../nats/subjects.ts";
+import type { ClientDoor, ClientRequest, Respond } from "../ports/client-listener.ts";
+import type { MembersHost, MembersRequest } from "../ports/members.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../transport/link-transport.ts";
+import { encodeWord, errorAnswer, type MembersAnswer, requestFrom } from "../wire/members-messages.ts";
+
+export interface MembersDoorOptions {
+  /** The clients'. */
+  readonly door: ClientDoor;
+  readonly link: NatsLink;
+  readonly clusterName: string;
+  readonly host: MembersHost;
+  readonly log: TransportLog;
+}
+
+const NOT_UNDERSTOOD: MembersAnswer = {
+  type: "error",
+  code: "INVALID_REQUEST",
+  message: 'asked may be {"type":"list"}, {"type":"remove","id":"n1"}, {"type":"lead","id":"n1"}',
+  values: { reason: "not understood" },
+};
+
+export class MembersDoor implements ClientDoor {
+  readonly #options: MembersDoorOptions;
+  readonly #logOnce: OnceLog;
+  #subscription: LinkSubscription | null = null;
+
+  constructor(options: MembersDoorOptions) {
+    this.#options = options;
+    this.#logOnce = onceLog(options.log);
+  }
+
+  open(onRequest: (request: ClientRequest, respond: Respond) => void): void {
+    this.#leave();
+    this.#options.door.open(onRequest);
+    this.#subscription = this.#listen();
+  }
+
+  shut(): void {
+    this.#leave();
+    this.#options.door.shut();
+  }
+
+  #leave(): void {
+    this.#subscription?.drain();
+    this.#subscription = null;
+  }
+
+  #listen(): LinkSubscription {
+    const { link, clusterName } = this.#options;
+    const subject = members(clusterName);
+    return link.subscribe(
+      subject,
+      (frame) => void this.#answer(frame),
+      (reason) => this.#logOnce("NATS does not let this node be asked for its members", subject, { subject, reason }),
+    );
+  }
+
+  async #answer({ bytes, reply }: LinkFrame): Promise<void> {
+    if (!isInbox(reply)) return;
+    const request = requestFrom(bytes);
+    const answer = request === null ? NOT_UNDERSTOOD : await this.#do(request).catch(errorAnswer);
+    this.#options.link.publish(reply, encodeWord(answer));
+  }
+
+  async #do(request: MembersRequest): Promise<MembersAnswer> {
+    const { host } = this.#options;
+    if (request.type === "list") return { type: "members", ...(await host.list()) };
+    await (request.type === "remove" ? host.remove(request.id) : host.lead(request.id));
+    return { type: "done" };
+  }
+}

@@ -1,0 +1,110 @@
+import { expect, test } from "vitest";
+import { MEMBERS_TABLE } from "../../../src/cli/args/members-arguments.ts";
+import { type MembersAsked, type MembersTarget, runMembersCommand } from "../../../src/cli/commands/members.ts";
+import type { MemberReport } from "../../../src/lib/driver/members-report.ts";
+import { GraftError } from "../../../src/lib/errors.ts";
+import { FakeStream, jsonLines } from "../fake-world.ts";
+
+const MEMBERS: readonly MemberReport[] = [
+  { id: "n1", role: "follower", silentMs: 312_000, behind: 9000 },
+  { id: "n2", role: "leader", silentMs: 0, behind: 0 },
+  { id: "node-3", role: "learner", silentMs: 80, behind: 120 },
+  { id: "n4", role: "follower", silentMs: 80, behind: null },
+];
+
+async function run(args: readonly string[], changes: Partial<MembersAsked> = {}) {
+  const [stdout, stderr] = [new FakeStream(), new FakeStream()];
+  const asked: unknown[] = [];
+  const targets: MembersTarget[] = [];
+  let closed = 0;
+  const client: MembersAsked = {
+    list: async () => ({ cluster: "zy", term: 7, members: MEMBERS }),
+    remove: async (id) => void asked.push(["remove", id]),
+    lead: async (id) => void asked.push(["lead", id]),
+    ...changes,
+  };
+  const connect = async (target: MembersTarget) => {
+    targets.push(target);
+    return {
+      client,
+      async close() {
+        closed += 1;
+      },
+    };
+  };
+  const exitCode = await runMembersCommand({ args, env: {}, stdout, stderr, nowMs: () => 1, connect });
+  expect(closed).toBe(targets.length);
+  return { exitCode, out: stdout.text, err: stderr.text, asked, targets };
+}
+
+test("list says of each member what it is, and what is amiss", async () => {
+  const { exitCode, out } = await run(["list"]);
+  expect(exitCode).toBe(0);
+  expect(out).toBe(
+    "n1      follower, silent for 5 m 12 s\nn2      leader\nnode-3  learner, 120 entries behind\nn4      follower\n",
+  );
+  const lines = jsonLines((await run(["list", "--json"])).out);
+  expect(lines.slice(0, -1)).toEqual(MEMBERS.map((member) => ({ at: 1, type: "member", ...member })));
+  expect(lines.at(-1)).toEqual({ at: 1, type: "members", cluster: "zy", term: 7, count: 4 });
+});
+
+test("what answers may be anybody: no name moves the cursor", async () => {
+  const list = async () => ({ cluster: "zy", term: 7, members: [{ ...MEMBERS[1], id: "n\x1b[2J" } as MemberReport] });
+  expect((await run(["list"], { list })).out).toBe("n\\x1b[2J  leader\n");
+});
+
+test("remove and lead say what they did", async () => {
+  const removed = "n1 is no member any more\n";
+  expect(await run(["remove", "n1"])).toMatchObject({ out: removed, asked: [["remove", "n1"]] });
+  expect(await run(["lead"])).toMatchObject({ out: "the lead has been handed over\n", asked: [["lead", null]] });
+  const { out, asked } = await run(["lead", "n3", "--json"]);
+  expect([jsonLines(out), asked]).toEqual([[{ at: 1, type: "lead", id: "n3" }], [["lead", "n3"]]]);
+});
+
+test("passes on where the cluster is, and how long to wait", async () => {
+  const { targets } = await run(["list", "--nats", "a:1,b:2", "--name", "z", "--timeout", "2s"]);
+  expect(targets).toEqual([{ servers: ["a:1", "b:2"], cluster: "z", callTimeoutMs: 2000 }]);
+});
+
+test("a refusal is told in the language asked for, and exits 1", async () => {
+  const remove = () => Promise.reject(new GraftError("TOO_FEW_VOTERS", "too few", { node: "n2" }));
+  const { exitCode, err, out } = await run(["remove", "n2", "--json", "--lang", "zh"], { remove });
+  expect([exitCode, jsonLines(out)]).toMatchObject([1, [{ type: "error", code: "TOO_FEW_VOTERS" }]]);
+  expect(err).toContain("移除 n2 之后");
+});
+
+test.each([
+  ["noHeir", "nobody can take the lead over; nothing was changed"],
+  ["notTakenOver", "no other node has taken the lead over in time"],
+  ["heirIsSilent", "n2 has not taken the lead over in time"],
+])("a lead that is not taken over is told as that: %s", async (reason, text) => {
+  const lead = () => Promise.reject(new GraftError("TIMED_OUT", "late", { timeoutMs: 500, node: "n2", reason }));
+  const { exitCode, err, out } = await run(["lead", "--json"], { lead });
+  expect([exitCode, jsonLines(out)]).toMatchObject([1, [{ type: "error", code: "TIMED_OUT" }]]);
+  expect(err).toContain(text);
+});
+
+test.each([
+  [[]],
+  [["lst"]],
+  [["list", "n1"]],
+  [["remove"]],
+  [["remove", "n.1"]],
+  [["remove", "n1", "n2"]],
+  [["lead", "n 1"]],
+  [["lead", "n1", "--file", "f"]],
+])("%j is not understood: exits 2, and connects to nothing", async (args) => {
+  for (const lang of ["en", "zh"]) {
+    const { exitCode, err, targets } = await run(["--lang", lang, ...args]);
+    expect([exitCode, targets]).toEqual([2, []]);
+    expect(err).toMatch(/^graft-members: [^{}\n]+graft-members --help[^\n]*\n$/);
+  }
+});
+
+test.each(["en", "zh"])("the help in %s names every command and option", async (lang) => {
+  const { exitCode, out } = await run(["--lang", lang, "--help"]);
+  expect(exitCode).toBe(0);
+  for (const { synopsis } of MEMBERS_TABLE.commands) expect(out).toContain(`  ${synopsis} `);
+  for (const { name } of MEMBERS_TABLE.flags) expect(out).toContain(`--${name}`);
+  expect(out).not.toMatch(/\.help|\{/);
+});

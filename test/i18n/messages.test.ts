@@ -1,0 +1,255 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { FLAGS } from "../../src/cli/args/flags.ts";
+import { helpText } from "../../src/cli/args/help.ts";
+import { EN } from "../../src/i18n/en/commands.ts";
+import { failureMessage, operatingErrorMessage } from "../../src/i18n/error-message.ts";
+import { environmentLanguage, LANGUAGES } from "../../src/i18n/language.ts";
+import { CATALOGUES, fill, placeholdersOf, sayIn } from "../../src/i18n/messages.ts";
+import { ZH } from "../../src/i18n/zh/commands.ts";
+import type { Cause, RoleName } from "../../src/lib/core/effect.ts";
+import { type ErrorCode, type ErrorValues, GraftError } from "../../src/lib/errors.ts";
+
+const keys = Object.keys(EN) as (keyof typeof EN)[];
+
+/** Complete by their types: a new code, cause or role does not compile until it stands here, nor pass until it is told. */
+const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
+  INVALID_OPTION: { option: "size", value: 0, allowed: "1 to 99" },
+  NATS_UNREACHABLE: { servers: "nats://127.0.0.1:1" },
+  NATS_REFUSED: { servers: "nats://127.0.0.1:1", reason: "Authorization Violation" },
+  NATS_PAYLOAD_TOO_SMALL: { servers: "nats://127.0.0.1:1", allowedBytes: 1024, neededBytes: 300_000 },
+  NATS_SERVER_NOT_FOUND: {},
+  BROKER_FAILED: { reason: "address already in use" },
+  CLUSTER_EXISTS: { cluster: "graft", members: "n1, n2, n3" },
+  CLUSTER_FULL: { cluster: "graft", node: "n4", members: "n1, n2, n3" },
+  NODE_REMOVED: { node: "n2", cluster: "graft", folder: "/data/n2" },
+  CLUSTER_SIZE_DIFFERS: { folder: "/data", size: 5, found: 3 },
+  DATA_FOLDER_IN_USE: { folder: "/data/n1" },
+  DATA_FOLDER_OF_ANOTHER: { folder: "/data/n1", expected: "n1 of graft", found: "n2 of graft" },
+  DATA_FOLDER_UNREADABLE: { folder: "/data/n1", reason: "EACCES" },
+  DATA_FOLDER_LOST: { folder: "/data/n1", file: "/data/n1/1.log" },
+  LOG_DAMAGED: { file: "/data/n1/1.log", offset: 4096 },
+  NATS_LOST: { reason: "the connection to nats://127.0.0.1:1 was lost" },
+  NATS_CLOSED: { servers: "nats://127.0.0.1:1" },
+  STATE_MISSING: { file: "/data/n1/graft-state.json" },
+  STATE_EMPTY: { file: "/data/n1/graft-state.json" },
+  STATE_CORRUPT: { file: "/data/n1/graft-state.json" },
+  STATE_NOT_SAVED: { file: "/data/n1/graft-state.json", reason: "EACCES" },
+  TWO_LEADERS: { leader: "n1", other: "n2", term: 7 },
+  HOOK_FAILED: { reason: "not a function" },
+  STORAGE_FAILED: { reason: "EIO" },
+  DISK_FULL: { reason: "ENOSPC" },
+  APPLY_FAILED: { index: 7, reason: "division by zero" },
+  DUPLICATE_ID: { node: "n1" },
+  NODE_STOPPED: { node: "n1" },
+  CLUSTER_STOPPED: { name: "graft" },
+  UNKNOWN_NODE: { node: "n9" },
+  NOT_A_VOTER: { node: "n4" },
+  MACHINE_UNUSABLE: { file: "file:///app/machine.js", reason: "it exports no function createStateMachine" },
+  LEAD_LOST: { node: "n1" },
+  NODE_RUNNING: { node: "n2" },
+  ALREADY_MEMBER: { node: "n2" },
+  LAST_VOTER: { node: "n1" },
+  TOO_FEW_VOTERS: { node: "n1" },
+  FAULT_BREAKS_QUORUM: { fault: "pause n1", left: "n2", needed: 2 },
+  CLUSTER_SUPERVISED: { cluster: "graft" },
+  CHANGE_UNDER_WAY: {},
+  NOT_LEADER: {},
+  TIMED_OUT: { timeoutMs: 100 },
+  OVERLOADED: { reason: "the disk of the leader is full" },
+  TOO_LARGE: { bytes: 300_000, allowedBytes: 262_144 },
+  SESSION_EXPIRED: {},
+  CLIENT_CLOSED: {},
+  UNCERTAIN: { reason: "no answer in time" },
+  NO_LEADER: {},
+  INVALID_REQUEST: { reason: "unknown command" },
+  SNAPSHOT_FAILED: { reason: "snapshot() gave String where a Uint8Array was due" },
+  SNAPSHOT_UNREADABLE: { reason: "cut short" },
+  NOT_RECORDING: { node: "n1" },
+  RECORDING_NOT_WRITTEN: { file: "/data/n1/x.graft", reason: "EEXIST" },
+  RECORDING_UNREADABLE: { reason: "a checksum is wrong, at byte 9" },
+  RESTARTS_EXHAUSTED: { node: "n1", max: 3, withinMs: 60_000 },
+  INVARIANT_BROKEN: { reason: "two votes in term 3" },
+};
+const CAUSES: Readonly<Record<Cause, true>> = {
+  started: true,
+  connected: true,
+  disconnected: true,
+  electionTimeout: true,
+  leaderGone: true,
+  preVoteWon: true,
+  electionWon: true,
+  electionLost: true,
+  heardLeader: true,
+  heardHigherTerm: true,
+  votedForOther: true,
+  lostQuorum: true,
+  timeoutNow: true,
+  removed: true,
+  diskFailed: true,
+  diskStalled: true,
+  closed: true,
+};
+const ROLES: Readonly<Record<RoleName, true>> = {
+  follower: true,
+  preCandidate: true,
+  candidate: true,
+  leader: true,
+  stopped: true,
+};
+const CHINESE_TEXT = /\p{Script=Han}/u;
+
+describe("the catalogues", () => {
+  test("have the same keys in the same order", () => expect(Object.keys(ZH)).toEqual(Object.keys(EN)));
+
+  test.each(keys)("%s says something in both languages, with the same placeholders", (key) => {
+    expect(EN[key].trim()).not.toBe("");
+    expect(ZH[key].trim()).not.toBe("");
+    expect(placeholdersOf(ZH[key]).sort()).toEqual(placeholdersOf(EN[key]).sort());
+  });
+
+  test("are each in their own language", () => {
+    for (const key of keys) expect(EN[key], key).not.toMatch(CHINESE_TEXT);
+    const untranslated = keys.filter((key) => !CHINESE_TEXT.test(ZH[key]));
+    expect(untranslated).toEqual([]);
+  });
+
+  test("call a revision by one name in Chinese", () => {
+    const named = keys.filter((key) => EN[key].includes("{revision}"));
+    expect(named.length).toBeGreaterThan(1);
+    for (const key of named) expect(ZH[key], key).toContain("版本");
+  });
+
+  test("name every cause, role and error code", () => {
+    const named = [
+      ...Object.keys(CAUSES).map((cause) => `cause.${cause}`),
+      ...Object.keys(ROLES).map((role) => `role.${role}`),
+      ...Object.keys(ERRORS).map((code) => `error.${code}`),
+    ];
+    for (const key of named) expect(keys).toContain(key);
+    const unknown = keys.filter((key) => /^(cause|role|error)\./.test(key) && !named.includes(key));
+    expect(unknown).toEqual([
+      ...["error.owner", "error.nodeCrashed"],
+      ...[
+        "error.noHeir",
+        "error.notTakenOver",
+        "error.heirHasNoRoom",
+        "error.successorReplaying",
+        "error.heirIsSilent",
+      ],
+      ...["error.memberDataLost", "error.fullAndSupervised", "error.idTaken"],
+      ...["error.unexpected", "error.unexpectedAt", "error.output"],
+    ]);
+  });
+});
+
+describe("an operating error", () => {
+  test.each(Object.entries(ERRORS) as [ErrorCode, ErrorValues][])(
+    "%s is one line with its values, in both",
+    (code, values) => {
+      const english = operatingErrorMessage("en", { code, values, message: "fallback" });
+      const chinese = operatingErrorMessage("zh", { code, values, message: "fallback" });
+      expect(chinese).toMatch(CHINESE_TEXT);
+      for (const text of [english, chinese]) {
+        expect(text).not.toMatch(/fallback|\{|\n/);
+        if (code !== "TIMED_OUT") for (const value of Object.values(values)) expect(text).toContain(String(value));
+      }
+    },
+  );
+
+  test("whose values do not fill its sentence speaks by its own message", () =>
+    expect(operatingErrorMessage("zh", { code: "LOG_DAMAGED", values: { file: "f" }, message: "bad log\nmore" })).toBe(
+      "bad log",
+    ));
+
+  test("over an option names it as it is typed", () => {
+    const values = { option: "credsFile", value: "/no (ENOENT)", allowed: "a file that can be read" };
+    const message = operatingErrorMessage("en", { code: "INVALID_OPTION", values, message: "" });
+    expect(message).toBe('the setting --creds cannot be "/no (ENOENT)"; allowed: a file that can be read.');
+    const long = { option: "key", value: "k".repeat(70_000), allowed: "at most 65535 bytes" };
+    expect(operatingErrorMessage("en", { code: "INVALID_OPTION", values: long, message: "" }).length).toBeLessThan(300);
+  });
+
+  test("of a later version, which this one does not know, speaks by its own message", () => {
+    const error = JSON.parse('{ "code": "MOON_TOO_FULL", "values": { "phase": 1 }, "message": "wait a week" }');
+    expect(operatingErrorMessage("zh", error)).toBe("wait a week");
+  });
+
+  test("over somebody else's folder names both owners", () => {
+    const values = {
+      folder: "/d",
+      expectedClusterName: "a",
+      expectedNodeId: "n1",
+      foundClusterName: "b",
+      foundNodeId: "n2",
+    };
+    const error = { code: "DATA_FOLDER_OF_ANOTHER", message: "", values } as const;
+    expect(operatingErrorMessage("en", error)).toContain("/d belongs to n2 of cluster b, not to n1 of cluster a;");
+    expect(operatingErrorMessage("zh", error)).toContain("/d 属于 集群 b 的 n2，而不是 集群 a 的 n1；");
+  });
+
+  test("of a worker that died says what of", () =>
+    expect(
+      operatingErrorMessage("en", {
+        code: "NODE_STOPPED",
+        values: { node: "n1", reason: "out of memory" },
+        message: "",
+      }),
+    ).toBe("its worker failed: out of memory"));
+
+  test("cannot forge a line or an escape sequence by its values", () => {
+    const error = new GraftError("STORAGE_FAILED", "m", { reason: "a\nb\x1b[2J" });
+    expect(failureMessage("en", error)).not.toMatch(/\p{Cc}/u);
+  });
+});
+
+test("a failure that nobody foresaw is one line without a stack, and says where it arose", () => {
+  const message = failureMessage("en", new Error("boom\n    at secret (file.js:1:1)"));
+  expect(message).toMatch(/^unexpected failure: boom \(at messages\.test\.ts:\d+:\d+\)\.$/);
+  expect(failureMessage("zh", new Error("boom"))).toMatch(/^意外故障：boom（出处 messages\.test\.ts:\d+:\d+）。$/);
+  expect(failureMessage("en", "boom")).toBe("unexpected failure: boom.");
+  expect(failureMessage("en", Object.assign(new Error("boom"), { stack: "boom" }))).toBe("unexpected failure: boom.");
+});
+
+test("a sentence with a placeholder that has no value is not filled", () => {
+  expect(fill("{a} and {b}", { a: 1 })).toBeNull();
+  expect(fill("{a} and {toString}", { a: 1 })).toBeNull();
+  expect(fill("{a} and {b}", { a: "{b}", b: "$&" })).toBe("{b} and $&");
+});
+
+test("values are put in as they are, whatever they contain", () => {
+  fc.assert(
+    fc.property(fc.string(), (node) => {
+      expect(sayIn("en")("line.nodeStarted", { node })).toBe(`${node} started`);
+    }),
+  );
+});
+
+describe("the language", () => {
+  test.each([
+    [{}, "en"],
+    [{ LANG: "zh_CN.UTF-8" }, "zh"],
+    [{ LANG: "zh" }, "zh"],
+    [{ LANG: "zh-Hant" }, "zh"],
+    [{ LANG: "zha_CN" }, "en"],
+    [{ LANG: "C" }, "en"],
+    [{ LANG: "zh_CN", LC_MESSAGES: "en_GB" }, "en"],
+    [{ LANG: "en_US", LC_MESSAGES: "zh_TW" }, "zh"],
+    [{ LANG: "zh_CN", LC_MESSAGES: "zh_CN", LC_ALL: "C.UTF-8" }, "en"],
+    [{ LANG: "zh_CN", LC_ALL: "" }, "zh"],
+  ])("of %j is %s", (env, language) => expect(environmentLanguage(env)).toBe(language));
+});
+
+describe("the help", () => {
+  test.each(LANGUAGES)("lists every option and its default in %s", (language) => {
+    const help = helpText(sayIn(language));
+    for (const flag of FLAGS) {
+      const line = help.split("\n").find((text) => new RegExp(`--${flag.name}(?![a-z-])`).test(text.slice(0, 40)));
+      expect(line, flag.name).toBeDefined();
+      if (flag.default !== null) expect(line).toContain(flag.default);
+    }
+    expect(Object.keys(CATALOGUES[language]).filter((key) => help.includes(key))).toEqual([]);
+    expect(help).not.toMatch(/\{|\n\n\n/);
+    expect(help.endsWith("\n")).toBe(true);
+  });
+});

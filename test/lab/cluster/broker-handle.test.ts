@@ -1,0 +1,61 @@
+/** A broker that a cluster has started: what becomes of it when it dies, and when somebody takes it away. */
+import { expect, test } from "vitest";
+import { OwnBroker, type RunningBroker } from "../../../src/lab/cluster/broker-handle.ts";
+
+interface FakeBroker extends RunningBroker {
+  readonly die: (reason: string) => void;
+}
+
+function fakeBroker(port: number): FakeBroker {
+  let die = (_: string): void => undefined;
+  const ended = new Promise<string>((resolve) => (die = resolve));
+  const end = async (): Promise<void> => die("ended");
+  return { url: `nats://fake:${port}`, port, ended, die, freeze: end, thaw: () => undefined, close: end, kill: end };
+}
+
+/** As it was first started, with what came after it. */
+function ownBroker() {
+  const first = fakeBroker(4222);
+  const started: number[] = [];
+  const died: string[] = [];
+  let heard = (): void => undefined;
+  const next = (): Promise<void> => new Promise((resolve) => (heard = resolve));
+  const start = async (port: number): Promise<RunningBroker> => {
+    started.push(port);
+    heard();
+    return fakeBroker(port);
+  };
+  return { first, started, died, next, broker: new OwnBroker(start, first, (reason) => died.push(reason)) };
+}
+
+test("one that has died by itself is started again where it was, and that is told", async () => {
+  const { first, started, died, next } = ownBroker();
+  const again = next();
+  first.die("out of memory");
+  await again;
+  expect({ started, died }).toEqual({ started: [4222], died: ["out of memory"] });
+});
+
+test("one that was taken away stays away until it is put back, and nothing is told", async () => {
+  const { broker, started, died } = ownBroker();
+  await broker.stop();
+  expect(started).toEqual([]);
+  await broker.start();
+  await broker.close();
+  expect({ started, died }).toEqual({ started: [4222], died: [] });
+});
+
+test("one that cannot be put back, since its port is another's by now, is told of, and can be tried again", async () => {
+  const died: string[] = [];
+  let isTaken = true;
+  const start = async (port: number): Promise<RunningBroker> => {
+    if (isTaken) throw new Error("the port is taken");
+    return fakeBroker(port);
+  };
+  const broker = new OwnBroker(start, fakeBroker(4222), (reason) => died.push(reason));
+  await broker.stop();
+  await expect(broker.start()).rejects.toThrow("the port is taken");
+  expect(died).toEqual(["the port is taken"]);
+  isTaken = false;
+  await broker.start();
+});

@@ -1,0 +1,184 @@
+/** The application's side of a drain, and the `run()` loop. Time is virtual. */
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { GraftError } from "../../../src/lib/errors.ts";
+import { LeaseWord, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
+import { type Lead, LeadDesk } from "../../../src/lib/node/lease-guard.ts";
+
+const CLOCKS = { monotonicNs: () => BigInt(Date.now()) * 1_000_000n, wallMs: () => Date.now() };
+const DRAIN_MS = 1_000;
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date"] }));
+afterEach(() => void vi.useRealTimers());
+
+async function settle(): Promise<void> {
+  for (let turns = 0; turns < 3; turns += 1) await new Promise(setImmediate);
+}
+
+/** A node that holds a long lease. Each call of `work` is added to `calls`, and returns when the test says so. */
+function leader() {
+  const word = new LeaseWord(newLeaseBuffer(), CLOCKS);
+  const desk = new LeadDesk("n1", word, DRAIN_MS);
+  const setTerm = (term: number | null): void => {
+    word.write(
+      term === null ? null : { fromMs: Date.now(), untilMs: Date.now() + 60_000, term, marginMs: 6 },
+      Date.now,
+    );
+    desk.look();
+  };
+  setTerm(1);
+  const calls: (Lead & { finish(): void; fail(error: Error): void })[] = [];
+  const work = (lead: Lead): Promise<void> => new Promise((finish, fail) => calls.push({ ...lead, finish, fail }));
+  return { desk, driver: word.work.forDriver(DRAIN_MS, () => desk.look()), setTerm, calls, work };
+}
+
+function watch(promise: Promise<unknown>): { outcome: unknown } {
+  const watched: { outcome: unknown } = { outcome: "pending" };
+  promise.then(
+    () => Object.assign(watched, { outcome: "resolved" }),
+    (outcome: unknown) => Object.assign(watched, { outcome }),
+  );
+  return watched;
+}
+
+test("work does not start if the lease has ended since it was granted", async () => {
+  const { desk, setTerm, calls, work } = leader();
+  setTerm(null);
+  void desk.lead(work);
+  await settle();
+  setTerm(1);
+  setTerm(null);
+  await settle();
+  expect(calls).toEqual([]);
+});
+
+describe("a drain by the driver", () => {
+  test("aborts `signal`, and `lost` only when the lease ends", async () => {
+    const { desk, driver, setTerm, calls, work } = leader();
+    void desk.lead(work);
+    await settle();
+    driver.setDraining(true);
+    expect(calls[0]?.signal.reason).toMatchObject({ code: "LEAD_LOST", values: { reason: "handover" } });
+    expect([calls[0]?.lost.aborted, desk.isLeader(), driver.isAwaited()]).toEqual([false, true, true]);
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(calls[0]?.lost.reason).toMatchObject({ code: "LEAD_LOST" });
+    setTerm(null);
+    calls[0]?.finish();
+    await settle();
+    expect(driver.isRunning()).toBe(false);
+  });
+
+  test("keeps work from starting until it ends, even work that was just granted the lease", async () => {
+    const { desk, driver, setTerm, calls, work } = leader();
+    setTerm(null);
+    void desk.lead(work);
+    await settle();
+    setTerm(1);
+    driver.setDraining(true);
+    await settle();
+    expect([calls.length, driver.isRunning()]).toEqual([0, false]);
+    driver.setDraining(false);
+    await settle();
+    expect(calls.map(({ signal }) => signal.aborted)).toEqual([false]);
+  });
+
+  test("does not wait for work that asks for the hand-over, until that has failed", async () => {
+    const { desk, driver, work } = leader();
+    let isAwaitedDuring = true;
+    void desk.lead(async (lead) => {
+      await Promise.resolve();
+      await desk.exemptingCaller(async () => {
+        isAwaitedDuring = driver.isAwaited();
+      });
+      await work(lead);
+    });
+    await settle();
+    expect([isAwaitedDuring, driver.isAwaited()]).toEqual([false, true]);
+  });
+});
+
+describe("the drain before a stop", () => {
+  test("waits for all work but the caller's", async () => {
+    const { desk, calls, work } = leader();
+    void desk.lead(work);
+    await settle();
+    const closing = watch(desk.lead(() => desk.drain()));
+    await settle();
+    expect([closing.outcome, calls[0]?.signal.aborted]).toEqual(["pending", true]);
+    calls[0]?.finish();
+    await settle();
+    expect(closing.outcome).toBe("resolved");
+  });
+
+  test("gives up after drainMs, and a later step of the stop does not wait for that work again", async () => {
+    const { desk, driver, work } = leader();
+    void desk.lead(work);
+    await settle();
+    const drained = watch(desk.drain());
+    await vi.advanceTimersByTimeAsync(DRAIN_MS - 1);
+    expect(drained.outcome).toBe("pending");
+    await vi.advanceTimersByTimeAsync(1);
+    // The driver's own drain still sees the work, and logs that it is overdue.
+    expect([drained.outcome, driver.isAwaited()]).toEqual(["resolved", true]);
+    await desk.drain();
+    expect(driver.isAwaited()).toBe(false);
+  });
+});
+
+describe("run", () => {
+  test("calls the work again after it returns and after each loss, and ignores errors that follow an abort", async () => {
+    const { desk, setTerm, calls, work } = leader();
+    const running = watch(desk.run(work));
+    await settle();
+    calls[0]?.finish();
+    await settle();
+    setTerm(null);
+    calls[1]?.fail(new Error("fetch was aborted"));
+    await settle();
+    setTerm(2);
+    await settle();
+    expect([calls.map(({ fencingToken }) => fencingToken), running.outcome]).toEqual([[1, 1, 2], "pending"]);
+  });
+
+  test("rejects with an error that the work throws by itself", async () => {
+    const { desk } = leader();
+    await expect(desk.run(() => Promise.reject(new Error("mine")))).rejects.toThrow("mine");
+  });
+
+  test.each(["returns", "is overdue"])(
+    "aborts the work with its signal, and resolves when the work %s",
+    async (how) => {
+      const { desk, calls, work } = leader();
+      const caller = new AbortController();
+      const running = watch(desk.run(work, { signal: caller.signal }));
+      await settle();
+      caller.abort("enough");
+      await settle();
+      expect([calls[0]?.signal.reason, calls[0]?.lost.aborted, running.outcome]).toEqual(["enough", false, "pending"]);
+      if (how === "returns") calls[0]?.finish();
+      else await vi.advanceTimersByTimeAsync(DRAIN_MS);
+      await settle();
+      expect([running.outcome, calls.length]).toEqual(["resolved", 1]);
+    },
+  );
+
+  test("resolves only when a closing node has stopped", async () => {
+    const { desk, calls, work } = leader();
+    const running = watch(desk.run(work));
+    await settle();
+    void desk.drain();
+    calls[0]?.finish();
+    await settle();
+    expect([running.outcome, calls.length]).toEqual(["pending", 1]);
+    desk.close();
+    await settle();
+    expect(running.outcome).toBe("resolved");
+  });
+
+  test("rejects with the error that stopped the node", async () => {
+    const { desk, setTerm, work } = leader();
+    setTerm(null);
+    const running = desk.run(work);
+    desk.close(new GraftError("STORAGE_FAILED", "EIO"));
+    await expect(running).rejects.toMatchObject({ code: "STORAGE_FAILED" });
+  });
+});

@@ -1,0 +1,75 @@
+/** Who is asked whether it hangs, and when it is told of, by a clock that the test works by hand. */
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { HangWatch } from "../../../src/lab/cluster/hang-watch.ts";
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval", "performance"] });
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+/** Promises have settled. */
+const heard = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+function watch() {
+  const told: string[] = [];
+  let answer = (): void => undefined;
+  const node = {
+    id: "n1",
+    running: true,
+    restedMs: 0,
+    report: vi.fn(
+      () =>
+        new Promise<void>((resolve) => {
+          answer = resolve;
+        }),
+    ),
+  };
+  const hangs = new HangWatch(2_000, () => [node], {
+    onHung: (id, silentMs) => told.push(`${id} hangs for ${silentMs}`),
+    onAnswers: (id, hungMs) => told.push(`${id} answers after ${hungMs}`),
+  });
+  const rests = (times: number): void => {
+    for (let look = 0; look < times; look += 1) {
+      node.restedMs += 400;
+      vi.advanceTimersByTime(500);
+    }
+  };
+  return { node, hangs, told, rests, answer: () => answer() };
+}
+
+test("a node whose thread has waited for something to do is not woken up by a question", () => {
+  const { node, hangs, told, rests } = watch();
+  rests(100);
+  expect(node.report).not.toHaveBeenCalled();
+  expect(told).toEqual([]);
+  hangs.close();
+});
+
+test("one that has not is asked once, is hung if it does not answer, and well again when it does", async () => {
+  const { node, hangs, told, rests, answer } = watch();
+  rests(3);
+  vi.advanceTimersByTime(1_500);
+  expect([node.report.mock.calls.length, hangs.isHung("n1")]).toEqual([1, false]);
+  vi.advanceTimersByTime(500);
+  expect([told, hangs.isHung("n1")]).toEqual([["n1 hangs for 2000"], true]);
+  vi.advanceTimersByTime(1_000);
+  answer();
+  await heard();
+  expect([told[1], node.report.mock.calls.length]).toEqual(["n1 answers after 3000", 1]);
+  hangs.close();
+});
+
+test("one that is busy but answers does not hang", async () => {
+  const { node, hangs, told, rests, answer } = watch();
+  rests(1);
+  for (let look = 0; look < 20; look += 1) {
+    vi.advanceTimersByTime(700);
+    answer();
+    await heard();
+  }
+  expect(node.report.mock.calls.length).toBeGreaterThan(5);
+  expect(told).toEqual([]);
+  hangs.close();
+});

@@ -1,0 +1,71 @@
+/** Who is started again after it has died by itself, and who is given up. */
+import { describe, expect, onTestFinished, test } from "vitest";
+import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
+import { type Ward, Warden } from "../../../src/lab/cluster/worker-monitor.ts";
+import { type ErrorCode, GraftError } from "../../../src/lib/errors.ts";
+
+/** A node that has died, and what comes of starting it, try by try: null is "it runs". Resolves to the last word on it. */
+function revived(max: number, tries: readonly (ErrorCode | null)[]): Promise<ClusterEvent | "runs"> {
+  const left = [...tries];
+  return new Promise((resolve) => {
+    const ward: Ward = {
+      id: "n1",
+      running: false,
+      isDismissed: false,
+      restedMs: 0,
+      report: () => Promise.reject(new Error("not asked for")),
+      async restart() {
+        const code = left.shift() ?? null;
+        if (code !== null) throw new GraftError(code, code);
+        resolve("runs");
+      },
+    };
+    const warden = new Warden({ restart: { max, withinMs: 60_000 }, hungAfterMs: 60_000 }, () => ward, resolve);
+    onTestFinished(() => warden.close());
+    warden.ended("n1", null, { how: "died", atMs: 0 });
+  });
+}
+
+const givenUp = (code: ErrorCode) => ({ type: "nodeGivenUp", node: "n1", error: { code } });
+
+/** As above; somebody asks for its end when it is started for the `at`th time. Resolves once it is surely left alone. */
+async function dismissed(at: number): Promise<{ readonly tries: number; readonly told: readonly ClusterEvent[] }> {
+  const told: ClusterEvent[] = [];
+  const ward = {
+    ...{ id: "n1", running: false, isDismissed: at === 0, restedMs: 0 },
+    report: () => Promise.reject(new Error("not asked for")),
+    tries: 0,
+    async restart() {
+      this.tries += 1;
+      this.isDismissed = this.tries === at;
+      throw new GraftError("NODE_STOPPED", "it was crashed as it started");
+    },
+  };
+  const warden = new Warden(
+    { restart: { max: 2, withinMs: 60_000 }, hungAfterMs: 60_000 },
+    () => ward,
+    (event) => told.push(event),
+  );
+  warden.ended("n1", null, { how: "died", atMs: 0 });
+  await new Promise((resolve) => setTimeout(resolve, 150));
+  warden.close();
+  return { tries: ward.tries, told };
+}
+
+describe("a node that has died by itself", () => {
+  test("is left down, and no word is said of it, where somebody wants it down before it is back", async () => {
+    expect(await dismissed(0)).toEqual({ tries: 0, told: [] });
+    expect(await dismissed(1)).toEqual({ tries: 1, told: [] });
+    expect(await dismissed(2)).toEqual({ tries: 2, told: [] });
+  });
+
+  test("is not given up because NATS is away, nor does a try that fails of that count", async () => {
+    expect(await revived(1, ["NATS_UNREACHABLE", null])).toBe("runs");
+    expect(await revived(2, ["NATS_UNREACHABLE", "NODE_STOPPED", null])).toBe("runs");
+  });
+
+  test("is given up where it dies again too often, and at once where its folder is refused", async () => {
+    expect(await revived(2, ["NODE_STOPPED", "NODE_STOPPED", null])).toMatchObject(givenUp("RESTARTS_EXHAUSTED"));
+    expect(await revived(3, ["LOG_DAMAGED", null])).toMatchObject(givenUp("LOG_DAMAGED"));
+  });
+});

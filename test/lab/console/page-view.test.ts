@@ -1,0 +1,152 @@
+/** The page of a run: what it is told, and what it may do. */
+import { expect, test } from "vitest";
+import { runCommand } from "../../../src/cli/commands/cluster.ts";
+import type { PageOptions } from "../../../src/cli/environment.ts";
+import { sayIn } from "../../../src/i18n/messages.ts";
+import { ChaosDesk } from "../../../src/lab/console/prompt-chaos.ts";
+import { GraftError } from "../../../src/lib/errors.ts";
+import { CHAOS_REPORT, FakeWorld, jsonLines } from "../../cli/fake-world.ts";
+
+interface Told {
+  readonly type: string;
+  readonly spans?: readonly { readonly text: string }[];
+  readonly takesCommands?: boolean;
+  readonly leader?: string | null;
+  readonly nodes?: readonly { readonly id: string; readonly colour: string; readonly hears: boolean }[];
+}
+
+/** A run with a page, begun. */
+async function run(...args: readonly string[]) {
+  const fake = new FakeWorld({ args: ["--dashboard", "0", ...args] });
+  const told: Told[] = [];
+  let closed = 0;
+  let opened: (options: PageOptions) => void = () => undefined;
+  const opening = new Promise<PageOptions>((resolve) => {
+    opened = resolve;
+  });
+  fake.openPage = async (options) => {
+    opened(options);
+    return {
+      url: "http://127.0.0.1:1/#secret",
+      tell: (message) => told.push(message),
+      async close() {
+        closed += 1;
+      },
+    };
+  };
+  const exitCode = runCommand(fake.world);
+  const page = await opening;
+  await fake.settle();
+  const lines = (): string[] =>
+    told.flatMap(({ type, spans = [] }) => (type === "line" ? [spans.map(({ text }) => text).join("")] : []));
+  const end = async (): Promise<number> => {
+    fake.signal("SIGINT");
+    await fake.settle();
+    const code = await exitCode;
+    expect(closed).toBe(1);
+    return code;
+  };
+  return { fake, told, page, lines, end };
+}
+
+test("the address is told first, to programs as an object", async () => {
+  const { fake, end } = await run("--json");
+  expect(jsonLines(fake.stdout.text)[0]).toEqual({ at: 0, type: "dashboard", url: "http://127.0.0.1:1/#secret" });
+  expect(await end()).toBe(0);
+  expect((await run()).fake.stdout.text).toContain("the page of this cluster: http://127.0.0.1:1/#secret\n");
+});
+
+test("where the port cannot be had nothing is started", async () => {
+  const fake = new FakeWorld({ args: ["--dashboard", "80"] });
+  const values = { option: "dashboard", value: 80, allowed: "a free port (EACCES)" };
+  fake.openPage = () => Promise.reject(new GraftError("INVALID_OPTION", "EACCES", values));
+  expect(await runCommand(fake.world)).toBe(2);
+  expect(fake.startOptions).toBeNull();
+  expect(fake.stderr.text).toContain('the setting --dashboard cannot be "80"');
+});
+
+test("nodes are asked only while somebody looks", async () => {
+  const { fake, told, page, end } = await run();
+  const states = () => told.filter(({ type }) => type === "state");
+  const before = states().length;
+  await fake.advance(1000);
+  expect(states()).toHaveLength(before);
+  page.onWatched(true);
+  await fake.advance(1000);
+  expect(states()).toHaveLength(before + 5);
+  expect(states().at(-1)).toMatchObject({ takesCommands: true, nodes: [{ id: "n1" }, { id: "n2" }, { id: "n3" }] });
+  page.onWatched(false);
+  await fake.advance(1000);
+  expect(states()).toHaveLength(before + 5);
+  await end();
+});
+
+test("a line does what it does at the prompt; a mistake is told with its place", async () => {
+  const { fake, page, lines, end } = await run();
+  const injected: unknown[] = [];
+  fake.cluster.inject = async (fault) => void injected.push(fault);
+  page.onCommand("crash n2");
+  page.onCommand("  ");
+  page.onCommand("crash n9");
+  await fake.settle();
+  expect(injected).toEqual([{ type: "crash", nodes: ["n2"] }]);
+  expect(lines().filter((line) => line.includes("> "))).toEqual(["   0.000  > crash n2", "   0.000  > crash n9"]);
+  expect(lines()).toContain("                  ^");
+  page.onCommand("quit");
+  await fake.settle();
+  expect(fake.cluster.calls).toEqual(["close"]);
+  await end();
+});
+
+test("chaos that runs already is not begun a second time, wherever that was asked for", async () => {
+  const { fake, page, lines } = await run();
+  let begun = 0;
+  fake.cluster.chaos = () => {
+    begun += 1;
+    return new Promise(() => undefined);
+  };
+  const say = sayIn("en");
+  const elsewhere = new ChaosDesk({ cluster: fake.cluster, say, nowMs: () => 0, tell: () => {}, fail: () => {} });
+  elsewhere.begin({ type: "chaosOn", level: "gentle", seed: 1, forMs: null });
+  page.onCommand("chaos on rough");
+  await fake.settle();
+  expect([begun, lines().at(-1)]).toEqual([1, expect.stringContaining("gentle")]);
+});
+
+test("chaos that was asked for there is ended and judged before the cluster is, and told elsewhere too", async () => {
+  const { fake, page, lines, end } = await run("--json");
+  fake.cluster.chaos = ({ signal }) =>
+    new Promise((resolve) => {
+      signal?.addEventListener("abort", () => {
+        fake.cluster.calls.push("judge");
+        resolve(CHAOS_REPORT);
+      });
+    });
+  page.onCommand("chaos on rough seed 7");
+  await fake.settle();
+  expect(await end()).toBe(0);
+  expect(fake.cluster.calls).toEqual(["judge", "close"]);
+  expect(lines()).toContainEqual(expect.stringContaining("verdict: no violation"));
+  const told = jsonLines(fake.stdout.text).filter(({ type }) => String(type).startsWith("chaos"));
+  expect(told).toMatchObject([
+    { type: "chaosBegins", seed: 7 },
+    { type: "chaosEnded", verdict: "ok" },
+  ]);
+});
+
+test("while chaos is judged it takes no commands", async () => {
+  const { fake, told, page } = await run("--chaos", "gentle");
+  fake.cluster.inject = () => Promise.reject(new Error("a fault that nobody has asked for"));
+  page.onCommand("crash n2");
+  await fake.settle();
+  expect(told.filter(({ type }) => type === "state").at(-1)?.takesCommands).toBe(false);
+  expect(JSON.stringify(told)).not.toContain("crash n2");
+});
+
+test("a cluster whose nodes have all been stopped there goes on: somebody can start them again", async () => {
+  const { fake, end } = await run();
+  for (const node of ["n1", "n2", "n3"]) fake.tell({ type: "nodeStopped", node, error: null });
+  await fake.settle();
+  expect(fake.cluster.calls).toEqual([]);
+  expect(await end()).toBe(0);
+});

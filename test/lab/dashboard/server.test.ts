@@ -1,0 +1,149 @@
+/** Who gets what from the page's server, and in what order. */
+import { request } from "node:http";
+import { expect, onTestFinished, test } from "vitest";
+import { type Dashboard, openDashboard } from "../../../src/lab/dashboard/server.ts";
+
+async function served(port = 0) {
+  const watched: boolean[] = [];
+  const typed: string[] = [];
+  let onTyped = (): void => undefined;
+  const dashboard = await openDashboard({
+    port,
+    language: "en",
+    words: { send: "do it" },
+    onWatched: (isWatched) => watched.push(isWatched),
+    onCommand: (line) => {
+      typed.push(line);
+      onTyped();
+    },
+  });
+  onTestFinished(() => dashboard.close());
+  const [base = "", secret = ""] = dashboard.url.split("#");
+  const nextTyped = () =>
+    new Promise<void>((resolve) => {
+      onTyped = resolve;
+    });
+  return { dashboard, base, secret, watched, typed, nextTyped };
+}
+
+interface Asked {
+  readonly method?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string;
+}
+
+/** `fetch` lets nobody choose the Host. */
+function statusOf(url: string, { method = "GET", headers = {}, body = "" }: Asked = {}): Promise<number | undefined> {
+  return new Promise((resolve, reject) => {
+    const asked = request(url, { method, headers }, (response) => {
+      resolve(response.statusCode);
+      response.destroy();
+    });
+    asked.on("error", reject).end(body);
+  });
+}
+
+/** What it has said once there are so many lines. */
+async function linesOf({ base, secret }: { base: string; secret: string }, count: number): Promise<unknown[]> {
+  const response = await fetch(`${base}stream`, { headers: { authorization: `Bearer ${secret}` } });
+  const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
+  let text = "";
+  while (text.split("\n").length <= count) {
+    const { done, value = "" } = (await reader?.read()) ?? { done: true };
+    if (done) break;
+    text += value;
+  }
+  await reader?.cancel();
+  return text
+    .split("\n")
+    .filter((line) => line !== "")
+    .map((line) => JSON.parse(line));
+}
+
+test("without the secret there is the page and its words, and nothing of the cluster", async () => {
+  const { base, secret, typed } = await served();
+  for (const open of ["", "page.css", "page.js", "words"]) expect(await statusOf(base + open)).toBe(200);
+  for (const headers of [{}, { authorization: "Bearer " }, { authorization: `Bearer ${secret.slice(1)}0` }]) {
+    expect(await statusOf(`${base}stream`, { headers })).toBe(401);
+    expect(await statusOf(`${base}command`, { method: "POST", headers, body: "crash n1" })).toBe(401);
+  }
+  expect(typed).toEqual([]);
+  expect(await statusOf(`${base}../server.ts`, { headers: { authorization: `Bearer ${secret}` } })).toBe(404);
+});
+
+test("a page of another site gets nothing, by whatever name it calls this machine", async () => {
+  const { base, secret, typed } = await served();
+  const own = { authorization: `Bearer ${secret}` };
+  const { host, port } = new URL(base);
+  expect(await statusOf(base, { headers: { host: `evil.example:${port}` } })).toBe(421);
+  expect(await statusOf(`${base}stream`, { headers: { ...own, host: `evil.example:${port}` } })).toBe(421);
+  const evil = { ...own, origin: "http://evil.example" };
+  expect(await statusOf(`${base}command`, { method: "POST", headers: evil, body: "crash n1" })).toBe(403);
+  expect(typed).toEqual([]);
+  const good = { ...own, origin: `http://${host}` };
+  expect(await statusOf(`${base}command`, { method: "POST", headers: good, body: "crash n1" })).toBe(204);
+  expect(await statusOf(base, { headers: { host: `localhost:${port}` } })).toBe(200);
+});
+
+test("at port 80 it answers to addresses without a port, as browsers ask for it there", async (context) => {
+  // Not everybody may have that port, and somebody else may.
+  const { base, secret } = await served(80).catch(() => context.skip());
+  const headers = { authorization: `Bearer ${secret}`, origin: "http://127.0.0.1" };
+  expect((await fetch(base)).status).toBe(200);
+  expect(await statusOf(`${base}command`, { method: "POST", headers, body: "heal" })).toBe(204);
+  expect(await statusOf(base, { headers: { host: "evil.example" } })).toBe(421);
+});
+
+test("a page that is opened later is told the latest state, and the lines so far", async () => {
+  const all = await served();
+  const { dashboard, watched } = all;
+  const tell = (message: object): void => dashboard.tell(message as Parameters<Dashboard["tell"]>[0]);
+  for (const at of [1, 2]) tell({ type: "state", at });
+  for (let at = 1; at <= 250; at += 1) tell({ type: "line", at });
+  const lines = await linesOf(all, 201);
+  expect(lines[0]).toEqual({ type: "state", at: 2 });
+  expect([lines.length, lines[1], lines.at(-1)]).toEqual([201, { type: "line", at: 51 }, { type: "line", at: 250 }]);
+  await expect.poll(() => watched).toEqual([true, false]);
+});
+
+test("a command arrives as it was typed; one that is no line does not", async () => {
+  const { base, secret, typed, nextTyped } = await served();
+  const headers = { authorization: `Bearer ${secret}` };
+  const arrived = nextTyped();
+  expect(await statusOf(`${base}command`, { method: "POST", headers, body: "put 名 value" })).toBe(204);
+  await arrived;
+  expect(await statusOf(`${base}command`, { method: "POST", headers, body: "x".repeat(5000) })).toBe(413);
+  expect(typed).toEqual(["put 名 value"]);
+});
+
+test("the end of the cluster ends the stream, and a port that is taken is refused", async () => {
+  const all = await served();
+  const { port } = new URL(all.base);
+  const second = openDashboard({
+    port: Number(port),
+    language: "en",
+    words: {},
+    onWatched: () => {},
+    onCommand: () => {},
+  });
+  await expect(second).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option: "dashboard" } });
+  const lines = linesOf(all, 5);
+  await expect.poll(() => all.watched).toEqual([true]);
+  await all.dashboard.close();
+  expect(await lines).toEqual([]);
+});
+
+test("what is still told when the page has been closed, of a command that was under way, harms nobody", async () => {
+  const uncaught: unknown[] = [];
+  const onUncaught = (error: unknown): void => void uncaught.push(error);
+  process.on("uncaughtException", onUncaught);
+  onTestFinished(() => void process.off("uncaughtException", onUncaught));
+  const all = await served();
+  const lines = linesOf(all, 5);
+  await expect.poll(() => all.watched).toEqual([true]);
+  const closed = all.dashboard.close();
+  all.dashboard.tell({ type: "line" });
+  await closed;
+  expect(await lines).toEqual([]);
+  expect(uncaught).toEqual([]);
+});

@@ -1,0 +1,218 @@
+/** Nodes that stand still, are slow, fall, or lose NATS; real workers. */
+import { expect, test } from "vitest";
+import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
+import { becomes, ended, faultBench, leads, nobody } from "./bench.ts";
+
+test("a paused leader stands still with its sockets open, is replaced, and follows when its time is over", async () => {
+  const { cluster, leader, event, events, until } = await faultBench();
+  const from = events.length;
+  await cluster.node(leader).pause("3s");
+  let answered = false;
+  const report = cluster
+    .node(leader)
+    .report()
+    .then(() => {
+      answered = true;
+    });
+  expect(await event(leads, from)).toMatchObject({ node: expect.not.stringMatching(leader) });
+  expect(answered).toBe(false);
+  expect(cluster.node(leader).running).toBe(true);
+  await event(ended("pause"), from);
+  await report;
+  await until(leader, ({ leader: heard }) => heard === cluster.leader && heard !== leader);
+});
+
+test("a paused node goes on at once where it is resumed, and so by heal", async () => {
+  const { cluster, followers } = await faultBench();
+  const [one = nobody()] = followers;
+  for (const resume of [() => cluster.node(one).resume(), () => cluster.heal()]) {
+    await cluster.node(one).pause("60s");
+    expect(cluster.faults).toHaveLength(1);
+    await resume();
+    expect(cluster.faults).toEqual([]);
+    expect((await cluster.node(one).report()).id).toBe(one);
+  }
+});
+
+test("of two pauses the longer one counts", async () => {
+  const { cluster, followers, event } = await faultBench();
+  const [one = nobody()] = followers;
+  // The second comes while the first lasts, however slow the machine is.
+  await cluster.node(one).pause(1_500);
+  await cluster.node(one).pause("60s");
+  const answer = cluster
+    .node(one)
+    .report()
+    .then(() => "answered");
+  await event(ended("pause"));
+  await expect(Promise.race([answer, new Promise((resolve) => setImmediate(resolve, "still"))])).resolves.toBe("still");
+  await cluster.heal();
+  expect(await answer).toBe("answered");
+});
+
+test("a slow event loop makes a node answer late, until it is healed", async () => {
+  const { cluster, followers } = await faultBench();
+  const [one = nobody()] = followers;
+  const answerMs = async (): Promise<number> => {
+    const fromMs = performance.now();
+    await cluster.node(one).report();
+    return performance.now() - fromMs;
+  };
+  const slowest = async (): Promise<number> => {
+    const untilMs = performance.now() + 1_000;
+    let slowestMs = 0;
+    while (performance.now() < untilMs) slowestMs = Math.max(slowestMs, await answerMs());
+    return slowestMs;
+  };
+  await cluster.node(one).slow({ busyMs: 400, everyMs: 420 });
+  expect(await slowest()).toBeGreaterThan(200);
+  await cluster.heal();
+  expect(await slowest()).toBeLessThan(200);
+});
+
+test("a disconnected leader says that it lost NATS, is replaced, and comes back by itself", async () => {
+  const { cluster, leader, event, events, until } = await faultBench();
+  const from = events.length;
+  await cluster.node(leader).disconnect("1s");
+  await event(becomes(leader, "follower", "disconnected"), from);
+  expect(await event(leads, from)).toMatchObject({ node: expect.not.stringMatching(leader) });
+  expect(await cluster.node(leader).report()).toMatchObject({ connected: false, leader: null });
+  await event(ended("disconnect"), from);
+  await until(leader, (report) => report.connected && report.leader === cluster.leader);
+});
+
+test("a disconnected node is told of as gone by the broker: the others need not wait for a timeout", async () => {
+  const { cluster, leader, event, events } = await faultBench();
+  const from = events.length;
+  await cluster.node(leader).disconnect("60s");
+  await event((one) => one.type === "stateChange" && one.node !== leader && one.cause === "leaderGone", from);
+});
+
+test("a clogged leader is not heard, and what was held arrives when it is over", async () => {
+  const { cluster, leader, event, events, until } = await faultBench();
+  const from = events.length;
+  await cluster.node(leader).clog("1500ms");
+  expect(await event(leads, from)).toMatchObject({ node: expect.not.stringMatching(leader) });
+  await event(ended("clog"), from);
+  const { connected } = await until(leader, (report) => report.leader === cluster.leader && report.leader !== leader);
+  expect(connected).toBe(true);
+});
+
+test("a node that was crashed for a while is started again, and so is one that was stopped, by heal", async () => {
+  const { cluster, followers, event, events } = await faultBench();
+  const [one = nobody()] = followers;
+  const told = (wanted: "nodeStopped" | "nodeStarted", after: number): Promise<unknown> =>
+    event((event) => event.type === wanted && event.node === one, after);
+  let from = events.length;
+  await cluster.inject({ type: "crash", nodes: [one] }, { forMs: 300 });
+  // On a busy machine it may run again by now.
+  await told("nodeStopped", from);
+  await told("nodeStarted", from);
+  from = events.length;
+  await cluster.inject({ type: "stop", nodes: [one] });
+  expect(cluster.node(one).running).toBe(false);
+  await cluster.heal();
+  await told("nodeStarted", from);
+  expect(cluster.faults).toEqual([]);
+});
+
+test("a leader that is stopped hands over before it ends", async () => {
+  const { cluster, leader, event, events } = await faultBench();
+  const from = events.length;
+  await cluster.inject({ type: "stop", nodes: [leader] });
+  const follows = await event(becomes(leader, "follower"), from);
+  const stopped = await event(({ type }) => type === "nodeStopped", from);
+  expect(events.indexOf(follows)).toBeLessThan(events.indexOf(stopped));
+});
+
+test("a node that is restarted while it runs ends, and starts again", async () => {
+  const { cluster, followers, events } = await faultBench();
+  const [one = nobody()] = followers;
+  const from = events.length;
+  await cluster.inject({ type: "restart", nodes: [one] });
+  const lives = events.slice(from).flatMap((event) => ("node" in event && event.node === one ? [event.type] : []));
+  expect(lives.filter((type) => type === "nodeStopped" || type === "nodeStarted")).toEqual([
+    "nodeStopped",
+    "nodeStarted",
+  ]);
+});
+
+test("a node that ends before it could listen to newcomers has nothing to complain of", async () => {
+  const { cluster, followers, event, events, logs } = await faultBench();
+  const [one = nobody()] = followers;
+  await cluster.node(one).crash();
+  const from = events.length;
+  await cluster.node(one).restart();
+  await cluster.node(one).clog("60s");
+  // Longer than it waits before it listens.
+  await event(becomes(one, "preCandidate"), from);
+  await cluster.inject({ type: "stop", nodes: [one] }, { force: true });
+  expect(logs.filter((line) => line.includes("newcomers"))).toEqual([]);
+});
+
+test("a node comes back whose fault is healed while it still goes down", async () => {
+  const { cluster, followers } = await faultBench();
+  const [one = nobody()] = followers;
+  const node = cluster.node(one);
+  const crash = node.crash.bind(node);
+  let isHealed: Promise<void> | null = null;
+  node.crash = async () => {
+    isHealed = cluster.heal();
+    await crash();
+  };
+  await cluster.inject({ type: "crash", nodes: [one] });
+  await isHealed;
+  expect(cluster.faults).toEqual([]);
+  expect(node.running).toBe(true);
+});
+
+test("a node that is crashed for a while as soon as its start is told comes back as well", async () => {
+  const { cluster, followers, event, events } = await faultBench();
+  const [one = nobody()] = followers;
+  const hasStarted = (event: ClusterEvent): boolean => event.type === "nodeStarted" && event.node === one;
+  await cluster.node(one).crash();
+  const crashed = new Promise<number>((resolve) => {
+    const ignore = cluster.observe((event) => {
+      if (!hasStarted(event)) return;
+      ignore();
+      const from = events.length;
+      void cluster.inject({ type: "crash", nodes: [one] }, { forMs: 300 }).then(() => resolve(from));
+    });
+  });
+  // It may fall before it has answered that it runs.
+  await cluster
+    .node(one)
+    .restart()
+    .catch(() => undefined);
+  await event(hasStarted, await crashed);
+});
+
+test("a node whose disk was wiped comes back as another incarnation", async () => {
+  const { cluster, followers } = await faultBench();
+  const [one = nobody()] = followers;
+  const { incarnation } = await cluster.node(one).report();
+  await cluster.node(one).wipe();
+  expect(cluster.node(one).running).toBe(false);
+  await cluster.heal();
+  const after = await cluster.node(one).report();
+  expect(after.incarnation).not.toBe(incarnation);
+  // Its own log may not say so yet.
+  const { voters } = await cluster.node(await cluster.waitForLeader()).report();
+  expect(voters).toContainEqual({ id: one, incarnation: after.incarnation });
+});
+
+test("a node whose disk was wiped is given another one when somebody restarts it before its time", async () => {
+  const { cluster, followers } = await faultBench();
+  const [one = nobody()] = followers;
+  await cluster.node(one).wipe();
+  await cluster.inject({ type: "restart", nodes: [one] });
+  expect([cluster.node(one).running, cluster.faults]).toEqual([true, []]);
+});
+
+test("a disk is not lost where too few whole copies would be left, though nothing runs that could be harmed", async () => {
+  const { cluster } = await faultBench();
+  const [one = nobody(), other = nobody()] = cluster.nodeIds;
+  await cluster.inject({ type: "crash", nodes: cluster.nodeIds }, { force: true });
+  await cluster.node(one).wipe();
+  await expect(cluster.node(other).wipe()).rejects.toMatchObject({ code: "FAULT_BREAKS_QUORUM" });
+});

@@ -1,0 +1,75 @@
+/** Broken ports by themselves, without a cluster behind them. */
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { BusyLoop } from "../../../src/lab/faults/busy-loop.ts";
+import { FaultyLink } from "../../../src/lab/faults/faulty-link.ts";
+import type { LinkEffect } from "../../../src/lab/faults/node-faults.ts";
+import { MemoryNats } from "../../../src/lab/memory/memory-nats.ts";
+import { fromAll, subscriptionToAll } from "../../../src/lib/nats/subjects.ts";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const CALM = { links: [], disconnected: false, clogged: false };
+
+/** A node that hears another through a link with faults. */
+function pair() {
+  const nats = new MemoryNats({ afterInput: (turn) => turn() });
+  const parts = { clusterName: "graft", nodeId: "n2", codec: () => null, random: Math.random };
+  const link = new FaultyLink({ ...parts, connect: async () => nats.connect() }, nats.connect());
+  const heard: number[] = [];
+  link.subscribe(
+    subscriptionToAll("graft"),
+    ({ bytes }) => heard.push(bytes[0] ?? -1),
+    () => undefined,
+  );
+  const sender = nats.connect();
+  return {
+    heard,
+    say: (word: number) => sender.publish(fromAll("graft", "n1"), Uint8Array.of(word)),
+    suffer: (effect: LinkEffect) => link.setFaults({ ...CALM, links: [{ from: null, to: null, types: null, effect }] }),
+    heal: () => link.setFaults(CALM),
+  };
+}
+
+test("of messages that are delayed none overtakes another, nor does one that follows the healing", async () => {
+  const { heard, say, suffer, heal } = pair();
+  suffer({ type: "delay", minMs: 20, maxMs: 40 });
+  for (let word = 0; word < 50; word += 1) {
+    say(word);
+    await vi.advanceTimersByTimeAsync(word % 2);
+  }
+  heal();
+  say(50);
+  expect(heard.length).toBeLessThan(50);
+  await vi.advanceTimersByTimeAsync(41);
+  expect(heard).toEqual(Array.from({ length: 51 }, (_, word) => word));
+  say(51);
+  expect(heard.at(-1)).toBe(51);
+});
+
+test("messages that are reordered each come in their own time", async () => {
+  const { heard, say, suffer, heal } = pair();
+  suffer({ type: "reorder", minMs: 20, maxMs: 20 });
+  say(1);
+  heal();
+  say(2);
+  await vi.advanceTimersByTimeAsync(21);
+  expect(heard).toEqual([2, 1]);
+});
+
+test("a loop that is to be busy comes to it, however often it is told so", async () => {
+  vi.useRealTimers();
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  const looked = vi.spyOn(performance, "now");
+  const loop = new BusyLoop();
+  for (let told = 0; told < 4; told += 1) {
+    loop.set({ busyMs: 1, everyMs: 100 });
+    await vi.advanceTimersByTimeAsync(40);
+  }
+  expect(looked).toHaveBeenCalled();
+  loop.set(null);
+  looked.mockClear();
+  await vi.advanceTimersByTimeAsync(400);
+  expect(looked).not.toHaveBeenCalled();
+  looked.mockRestore();
+});

@@ -1,0 +1,34 @@
+/** What a scenario sees of a cluster that lives. */
+import { expect, test } from "vitest";
+import { LiveView } from "../../../../src/lab/scenario/live/view.ts";
+import type { NodeReport } from "../../../../src/lib/driver/report.ts";
+
+const voters = ["n1", "n2"].map((id) => ({ id, incarnation: `of-${id}` }));
+
+/** As much of it as is looked at. */
+const reportOf = (id: string): NodeReport =>
+  ({
+    ...{ id, incarnation: `of-${id}`, voters, learners: [], term: 1, votedFor: null },
+    ...{ role: "follower", commitIndex: 9, appliedIndex: 9, snapshotIndex: 0, traffic: { otherCluster: 0 } },
+  }) as unknown as NodeReport;
+
+test("a voter that has just started again, and was not heard yet, is one still, and has applied nothing", async () => {
+  const answers = new Map([["n1", reportOf("n1")]]);
+  const node = (id: string) => ({
+    id,
+    isLeader: () => false,
+    report: () => Promise.resolve(answers.get(id)).then((report) => report ?? Promise.reject(new Error("silent"))),
+  });
+  const view = new LiveView(
+    () => [node("n1"), node("n2")],
+    [],
+    () => undefined,
+  );
+  for (const id of ["n1", "n2"]) view.hear({ type: "nodeStarted", node: id });
+  await view.look();
+  await view.look();
+  expect(view.view().nodes).toMatchObject([
+    { id: "n1", membership: "voter", appliedIndex: 9 },
+    { id: "n2", membership: "voter", appliedIndex: 0 },
+  ]);
+});

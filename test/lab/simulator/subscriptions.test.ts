@@ -1,0 +1,29 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { Subscriptions } from "../../../src/lab/simulator/subscriptions.ts";
+import { matches } from "../../../src/lib/wire/subject-pattern.ts";
+
+const SUBJECTS = ["graft.a", "graft.b", "graft.a.b", "_INBOX.a"];
+const PATTERNS = [...SUBJECTS, "graft.*", "graft.>", "_INBOX.*", "*.a", ">"];
+
+const step = fc.record({
+  pattern: fc.constantFrom(...PATTERNS),
+  goes: fc.nat(20),
+  asked: fc.constantFrom(...SUBJECTS),
+});
+
+test("who is subscribed is what a search of all finds, in their order, whoever has come and gone", () => {
+  fc.assert(
+    fc.property(fc.array(step, { minLength: 20 }), (steps) => {
+      let all: { id: number; subject: string[] }[] = [];
+      const subscriptions = new Subscriptions<(typeof all)[number]>();
+      for (const [id, { pattern, goes, asked }] of steps.entries()) {
+        const comes = { id, subject: pattern.split(".") };
+        subscriptions.add(comes);
+        subscriptions.remove((one) => one.id === goes);
+        all = [...all, comes].filter((one) => one.id !== goes);
+        expect(subscriptions.to(asked).all).toEqual(all.filter(({ subject }) => matches(subject, asked.split("."))));
+      }
+    }),
+  );
+});

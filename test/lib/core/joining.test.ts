@@ -1,0 +1,29 @@
+/** Who asks to be a member by itself (DESIGN 3.8): which ids the leader gives away. */
+import { expect, test } from "vitest";
+import { mayJoin } from "../../../src/lib/core/membership.ts";
+import { ledByN1, THREE } from "./scenario-lab.ts";
+
+test("a place is taken for as long as its member answers, and is given to another incarnation once that is silent", () => {
+  const lab = ledByN1({ ids: THREE });
+  const admits = (id: string): boolean => mayJoin(lab.state("n1"), { id, incarnation: "another" }, lab.nowMs);
+  lab.run(5_000);
+  expect(["n1", "n2", "n3", "n4"].map(admits)).toEqual([false, false, false, true]);
+  lab.crash("n3");
+  lab.run(100);
+  expect(admits("n3")).toBe(false);
+  lab.run(5_000);
+  expect(["n1", "n2", "n3"].map(admits)).toEqual([false, false, true]);
+  expect(mayJoin(lab.state("n2"), { id: "n4", incarnation: "another" }, lab.nowMs)).toBe(false);
+});
+
+test("a member that pauses keeps its place, also where election timeouts are shorter than its pause", () => {
+  const timing = { electionTimeoutMinMs: 12, electionTimeoutMaxMs: 24, heartbeatMs: 3, earlyStartStepMs: 1 };
+  const lab = ledByN1({ ids: THREE, timing });
+  const admits = (): boolean => mayJoin(lab.state("n1"), { id: "n3", incarnation: "another" }, lab.nowMs);
+  lab.crash("n3");
+  lab.run(500);
+  expect(lab.state("n1").role.name).toBe("leader");
+  expect(admits()).toBe(false);
+  lab.run(1_000);
+  expect(admits()).toBe(true);
+});

@@ -1,0 +1,29 @@
+/** Where all ask all, a large cluster must not drown its election in requests that are made again. */
+import { expect, test } from "vitest";
+import { initialState } from "../../../src/lib/core/state.ts";
+import { step } from "../../../src/lib/core/step.ts";
+import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
+import { memberOf } from "./lab.ts";
+import { said } from "./unit.ts";
+
+const { heartbeatMs, electionTimeoutMinMs, electionTimeoutMaxMs } = DEFAULT_TIMING;
+
+test.each([
+  [3, heartbeatMs, heartbeatMs],
+  [9, heartbeatMs, heartbeatMs],
+  [18, 4 * heartbeatMs, 4 * heartbeatMs],
+  [51, electionTimeoutMinMs, electionTimeoutMaxMs],
+])("one of %i voters that gets no answer asks again after %i to %i ms", (voters, minMs, maxMs) => {
+  const configuration = configurationOfVoters(Array.from({ length: voters }, (_, at) => memberOf(`n${at + 1}`)));
+  const hardState = { term: 0, votedFor: null };
+  const state = initialState({ self: memberOf("n1"), timing: DEFAULT_TIMING, seed: 1, configuration, hardState });
+  step(state, { type: "connected", connection: "S/1" }, 0);
+  const ask = (atMs: number): number => {
+    expect(said(step(state, { type: "wake" }, atMs))).toMatchObject([{ body: { type: "preVoteRequest" } }]);
+    return atMs;
+  };
+  const firstMs = ask(electionTimeoutMaxMs);
+  const gapMs = ask(state.wakeAtMs) - firstMs;
+  expect(gapMs).toBeGreaterThanOrEqual(minMs);
+  expect(gapMs).toBeLessThanOrEqual(maxMs);
+});

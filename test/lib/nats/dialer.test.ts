@@ -1,0 +1,139 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { LoginRefused } from "../../../src/lib/nats/diagnosis.ts";
+import { Dialer } from "../../../src/lib/nats/dialer.ts";
+import { VirtualClock } from "../transport/virtual-clock.ts";
+
+/** A number is the time in ms that the login takes. */
+type Behaviour = number | "silent" | "down" | "refuses" | "lame";
+
+// The dialer then keeps the order of its servers, and every wait has nearly its full length.
+beforeEach(() => void vi.spyOn(Math, "random").mockReturnValue(0.9999));
+afterEach(() => void vi.restoreAllMocks());
+
+function network(hosts: Record<string, Behaviour>, names: Record<string, string[]> = {}, given = Object.keys(hosts)) {
+  const clock = new VirtualClock();
+  const attempts: { ip: string; atMs: number; tlsName: string | undefined }[] = [];
+  const open = new Set<string>();
+  const dialer = new Dialer({
+    servers: given.map((host) => `nats://${host}`),
+    timeoutMs: 2500,
+    clock,
+    resolve: async (host) => names[host] ?? [host],
+    logIn: ({ ip, tlsName }, signal) =>
+      new Promise<{ ip: string; isShuttingDown: boolean; close(): void }>((resolve, reject) => {
+        attempts.push({ ip, tlsName, atMs: clock.nowMs() });
+        const behaviour = hosts[ip];
+        if (behaviour === "down") return reject(new Error("ECONNREFUSED"));
+        if (behaviour === "refuses") return reject(new LoginRefused("'Authorization Violation'"));
+        signal.addEventListener("abort", () => reject(signal.reason));
+        if (behaviour === "silent") return;
+        clock.at(clock.nowMs() + (behaviour === "lame" ? 0 : (behaviour ?? 0)), () => {
+          if (signal.aborted) return;
+          open.add(ip);
+          resolve({ ip, isShuttingDown: behaviour === "lame", close: () => void open.delete(ip) });
+        });
+      }),
+  });
+  /** Runs for `ms`, and returns how `work` has settled by then. */
+  const run = async <T>(work: Promise<T>, ms: number): Promise<T | Error | "pending"> => {
+    let outcome: T | Error | "pending" = "pending";
+    const keep = (value: T | Error): void => {
+      outcome = value;
+    };
+    work.then(keep, keep);
+    for (let passed = 0; passed <= ms; passed += 10) {
+      await new Promise(setImmediate);
+      if (passed < ms) clock.advance(10);
+    }
+    return outcome;
+  };
+  return { clock, dialer, attempts, open, run };
+}
+
+const never = new AbortController().signal;
+
+test.each([1, 3, 20])("a login that takes 2 s succeeds with %i addresses, and one connection stays", async (count) => {
+  const { dialer, open, run } = network(Object.fromEntries(Array.from({ length: count }, (_, n) => [`s${n}`, 2000])));
+  expect(await run(dialer.connect(), 3000)).toMatchObject({ ip: "s0" });
+  expect([...open]).toEqual(["s0"]);
+  expect(
+    await run(
+      dialer.reconnect(never, () => {}),
+      2100,
+    ),
+  ).toHaveProperty("ip");
+});
+
+test("silent addresses cost a fraction of a second, and closed ports nothing", async () => {
+  const silent = network({ a: "silent", b: "silent", c: 0 });
+  expect(await silent.run(silent.dialer.connect(), 450)).toMatchObject({ ip: "c" });
+  const down = network({ a: "down", b: "down", c: 0 });
+  expect(await down.run(down.dialer.connect(), 10)).toMatchObject({ ip: "c" });
+  expect([silent.clock.waiting, down.clock.waiting]).toEqual([0, 0]);
+});
+
+test("all IP addresses of a name are tried, under that name", async () => {
+  const { dialer, attempts, run } = network({ x: "silent", y: 1000 }, { "nats.test": ["x", "y"] }, ["nats.test"]);
+  expect(await run(dialer.connect(), 1300)).toMatchObject({ ip: "y" });
+  expect(attempts.map(({ tlsName }) => tlsName)).toEqual(["nats.test", "nats.test"]);
+});
+
+test("a refusal is reported rather than the silence of another server", async () => {
+  const { dialer, run } = network({ a: "refuses", b: "silent" });
+  expect(await run(dialer.connect(), 2510)).toBeInstanceOf(LoginRefused);
+});
+
+test("a server that refuses the login is tried less and less often, until it has accepted one", async () => {
+  const hosts: Record<string, Behaviour> = { a: "refuses" };
+  const { dialer, attempts, run } = network(hosts);
+  const waits = (): number[] => attempts.slice(1).map(({ atMs }, n) => atMs - (attempts[n]?.atMs ?? 0));
+  const reconnecting = dialer.reconnect(never, () => {});
+  await run(reconnecting, 18_000);
+  expect(waits()).toEqual([500, 1000, 2000, 4000, 5000, 5000]);
+  hosts.a = 0;
+  expect(await run(reconnecting, 5000)).toMatchObject({ ip: "a" });
+  hosts.a = "refuses";
+  attempts.length = 0;
+  await run(
+    dialer.reconnect(never, () => {}),
+    1000,
+  );
+  expect(waits()).toEqual([500]);
+});
+
+test("servers that refuse or are silent do not delay the return to one that was down", async () => {
+  const hosts: Record<string, Behaviour> = { a: "refuses", b: "silent", c: "down" };
+  const { dialer, run } = network(hosts);
+  const reconnecting = dialer.reconnect(never, () => {});
+  await run(reconnecting, 8000);
+  hosts.c = 0;
+  expect(await run(reconnecting, 170)).toMatchObject({ ip: "c" });
+});
+
+test("a server in lame duck mode is good enough for a reconnect, but is no place to move to", async () => {
+  const { clock, dialer, open, run } = network({ a: "lame", b: "down" });
+  const search = new AbortController();
+  const moving = dialer.findOther(search.signal);
+  expect([await run(moving, 3100), open.size]).toEqual(["pending", 0]);
+  search.abort();
+  expect([await run(moving, 0), clock.waiting]).toEqual([null, 0]);
+  expect(
+    await run(
+      dialer.reconnect(never, () => {}),
+      1100,
+    ),
+  ).toMatchObject({ ip: "a" });
+});
+
+test("announced servers are used under the name of the announcing one, until they are withdrawn", async () => {
+  const hosts: Record<string, Behaviour> = { a: 0, "127.0.0.2": 0, "127.0.0.3": 0 };
+  const { dialer, attempts, run } = network(hosts, {}, ["a"]);
+  await run(dialer.connect(), 10);
+  dialer.learn(["127.0.0.2:4222", "127.0.0.3:4222"]);
+  dialer.learn(["127.0.0.3:4222", "not an address"]);
+  await run(
+    dialer.reconnect(never, () => {}),
+    10,
+  );
+  expect(attempts.slice(1)).toMatchObject([{ ip: "127.0.0.3", tlsName: "a" }]);
+});

@@ -1,0 +1,94 @@
+import { expect, test } from "vitest";
+import { LivenessMonitor } from "../../../src/lib/nats/liveness.ts";
+import { VirtualClock } from "../transport/virtual-clock.ts";
+
+const KIB = 1024;
+
+/** A connection whose uplink carries `bytesPerSecond`. A pong arrives when all that was sent before its ping has been carried. */
+function connection(bytesPerSecond: number, probe: () => Promise<void> = async () => {}) {
+  const clock = new VirtualClock();
+  const state = { received: 0, deadAfterMs: null as number | null, probes: 0 };
+  const startMs = clock.nowMs();
+  let freeAtMs = startMs;
+  const monitor = new LivenessMonitor({
+    clock,
+    intervalMs: 1000,
+    bytesReceived: () => state.received,
+    ping: () =>
+      new Promise((resolve) => {
+        if (bytesPerSecond === 0) return;
+        clock.at(freeAtMs, () => {
+          state.received += 6;
+          resolve();
+        });
+      }),
+    probe: () => {
+      state.probes += 1;
+      return probe();
+    },
+    onDead: () => {
+      state.deadAfterMs = clock.nowMs() - startMs;
+    },
+  });
+  const send = (bytes: number): void => {
+    freeAtMs = Math.max(freeAtMs, clock.nowMs()) + (bytes / bytesPerSecond) * 1000;
+    monitor.countSent(bytes);
+  };
+  const run = async (seconds: number, eachSecond = (): void => {}): Promise<void> => {
+    for (let second = 0; second < seconds; second += 1) {
+      eachSecond();
+      clock.advance(1000);
+      await new Promise(setImmediate);
+    }
+  };
+  return { clock, state, send, run };
+}
+
+const noGreeting = (): Promise<void> => Promise.reject(new Error("no answer"));
+
+test("a silent server is dead after three intervals, and no timer is left", async () => {
+  const { clock, state, run } = connection(0);
+  await run(10);
+  expect([state.deadAfterMs, state.probes, clock.waiting]).toEqual([3000, 0, 0]);
+});
+
+test("incoming bytes keep a connection whose pongs wait behind them", async () => {
+  const { state, run } = connection(0);
+  await run(30, () => {
+    state.received += 1;
+  });
+  expect(state.deadAfterMs).toBeNull();
+  await run(2);
+  expect(state.deadAfterMs).toBe(32_000);
+});
+
+test("a backlog of small messages on a thin uplink is proven alive by the pings between them", async () => {
+  const { state, send, run } = connection(32 * KIB, noGreeting);
+  for (let count = 0; count < 1024; count += 1) send(KIB);
+  await run(40);
+  expect([state.deadAfterMs, state.probes]).toEqual([null, 0]);
+});
+
+test("such a backlog does not delay finding a dead connection", async () => {
+  const { state, send, run } = connection(0);
+  for (let count = 0; count < 10_000; count += 1) send(KIB);
+  await run(10);
+  expect(state.deadAfterMs).toBe(2000);
+});
+
+test("one large message on a thin uplink gets the time that it needs", async () => {
+  const { state, send, run } = connection(20 * KIB);
+  send(1024 * KIB);
+  await run(70);
+  expect(state.deadAfterMs).toBeNull();
+});
+
+test.each([
+  ["greets no new connection", noGreeting, 2000],
+  ["still greets new connections", async () => {}, 64_000],
+])("a connection that swallows a large message is given up if the server %s", async (_, probe, afterMs) => {
+  const { state, send, run } = connection(0, probe);
+  send(1024 * KIB);
+  await run(70);
+  expect(state.deadAfterMs).toBe(afterMs);
+});

@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import type { NodeReport } from "../../../src/lib/driver/report.ts";
+import { untilReplayed } from "../../../src/lib/node/readiness.ts";
+
+/** Plays the reports [commit index, applied index] in order, and returns how many were left when the wait ended. */
+async function reportsLeft(heartbeatMs: number, ...reports: [number, number][]): Promise<number> {
+  const report = async () => {
+    const [commitIndex, appliedIndex] = (reports.length > 1 ? reports.shift() : reports[0]) ?? [];
+    return { role: "follower", snapshotIndex: 0, commitIndex, appliedIndex } as NodeReport;
+  };
+  await untilReplayed({ report, onWait: () => undefined, signal: undefined }, heartbeatMs);
+  return reports.length;
+}
+
+test("a restarted node is ready when it has applied what was committed at its first contact with a leader", async () => {
+  expect(await reportsLeft(60_000, [0, 0], [80, 1], [90, 40], [95, 80], [99, 90], [99, 99])).toBe(2);
+});
+
+test("a restarted node that hears no leader is ready all the same", async () => {
+  expect(await reportsLeft(1, [0, 0])).toBe(1);
+});

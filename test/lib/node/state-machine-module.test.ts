@@ -1,0 +1,41 @@
+/** A node's folder is opened with the kind of machine that it was written with, and no other. */
+import { readdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { loadMachine, machineUrl, openWithItsMachine } from "../../../src/lib/node/state-machine-module.ts";
+import { testFolder } from "../../support/live-cluster.ts";
+
+const INVALID = { code: "INVALID_OPTION", values: { option: "stateMachine" } };
+
+test.each([true, false])(
+  "a folder is opened by the kind of machine that wrote it (the user's: %s), not the other",
+  async (isOwn) => {
+    const folder = await testFolder();
+    let opened = 0;
+    const open = async (): Promise<number> => ++opened;
+    expect(await openWithItsMachine(folder, isOwn, open)).toBe(1);
+    const before = await readdir(folder);
+    await expect(openWithItsMachine(folder, !isOwn, open)).rejects.toMatchObject(INVALID);
+    expect([opened, await readdir(folder)]).toEqual([1, before]);
+    expect(await openWithItsMachine(folder, isOwn, open)).toBe(2);
+  },
+);
+
+test("a folder that was not opened is given no mark", async () => {
+  const folder = await testFolder();
+  const fails = openWithItsMachine(folder, true, () => Promise.reject(new Error("in use")));
+  await expect(fails).rejects.toThrow("in use");
+  expect(await openWithItsMachine(folder, false, async () => "opened")).toBe("opened");
+});
+
+test.each([
+  ["throws", 'export function createStateMachine() { throw new TypeError("no schema"); }', "threw: no schema"],
+  ["is a class", "export class createStateMachine {}", "threw"],
+  ["is async", 'export async function createStateMachine() { throw new Error("late"); }', "returns a promise"],
+])("a createStateMachine that %s is reported with its file", async (_, source, reason) => {
+  const file = join(await testFolder(), "machine.mjs");
+  await writeFile(file, source);
+  const create = await loadMachine(machineUrl(file));
+  const values = { file: machineUrl(file), reason: expect.stringContaining(reason) };
+  expect(create).toThrow(expect.objectContaining({ code: "MACHINE_UNUSABLE", values }));
+});

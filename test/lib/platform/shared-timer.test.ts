@@ -1,0 +1,86 @@
+/** Many timers on one of Node's: when each fires, and how often Node has to wake up. */
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { SharedTimer } from "../../../src/lib/platform/shared-timer.ts";
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date"] });
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+/** What was asked of Node, and what has fired: as "name@ms". */
+function start() {
+  const timer = new SharedTimer(Date.now);
+  const startedMs = Date.now();
+  const fired: string[] = [];
+  const armed = vi.spyOn(globalThis, "setTimeout");
+  const at = (name: string, inMs: number, more: () => void = () => undefined) =>
+    timer.at(Date.now() + inMs, () => {
+      fired.push(`${name}@${Date.now() - startedMs}`);
+      more();
+    });
+  return { at, fired, armed };
+}
+
+test("each fires once, in the order of their moments, whatever the order in which they were asked for", () => {
+  const { at, fired } = start();
+  at("late", 40);
+  at("soon", 10);
+  at("middle", 20);
+  vi.advanceTimersByTime(1_000);
+  expect(fired).toEqual(["soon@10", "middle@20", "late@40"]);
+});
+
+test("one that was cancelled does not fire, though it was due together with the one that cancels it", () => {
+  const { at, fired } = start();
+  const other = { cancel: (): void => undefined };
+  at("first", 10, () => other.cancel());
+  other.cancel = at("second", 10).cancel;
+  at("third", 10);
+  vi.advanceTimersByTime(100);
+  expect(fired).toEqual(["first@10", "third@10"]);
+});
+
+test("none is lost where one of them throws", () => {
+  const { at, fired } = start();
+  at("broken", 10, () => {
+    throw new Error("on purpose");
+  });
+  at("whole", 10);
+  expect(() => vi.advanceTimersByTime(10)).toThrow("on purpose");
+  vi.advanceTimersByTime(10);
+  expect(fired.map((one) => one.split("@")[0])).toEqual(["broken", "whole"]);
+});
+
+test("those that are put off again and again wake nobody more often than the earliest would", () => {
+  const { at, fired, armed } = start();
+  let [probe, pulse] = [at("probe", 150), at("pulse", 125)];
+  for (let heartbeat = 0; heartbeat < 100; heartbeat += 1) {
+    vi.advanceTimersByTime(100);
+    pulse.cancel();
+    pulse = at("pulse", 125);
+    probe.cancel();
+    probe = at("probe", 150);
+  }
+  expect(fired).toEqual([]);
+  expect(armed.mock.calls.length).toBeLessThanOrEqual(110);
+});
+
+test("nothing is asked of Node once none is left, so that the thread may end", () => {
+  const { at } = start();
+  const timers = [at("one", 10), at("other", 20)];
+  for (const timer of timers) timer.cancel();
+  expect(vi.getTimerCount()).toBe(0);
+});
+
+test("one that is further away than Node can count fires in its time, and keeps nobody busy until then", () => {
+  const { at, fired, armed } = start();
+  const inMs = 40 * 24 * 3_600_000;
+  at("far", inMs);
+  vi.advanceTimersByTime(inMs - 1);
+  expect(fired).toEqual([]);
+  vi.advanceTimersByTime(10);
+  expect(fired).toHaveLength(1);
+  expect(armed.mock.calls.length).toBeLessThan(5);
+});

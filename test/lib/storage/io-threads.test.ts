@@ -1,0 +1,61 @@
+/** The threads that make the storage's file system calls. */
+import { once } from "node:events";
+import { mkdirSync, readdirSync, readlinkSync, realpathSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { Worker } from "node:worker_threads";
+import { build } from "esbuild";
+import { expect, test } from "vitest";
+import { DiskFileSystem } from "../../../src/lib/storage/file-system.ts";
+import { IoThreads } from "../../../src/lib/storage/io-threads.ts";
+import { blockOnFifo, hasFifos } from "./fifo.ts";
+import { scratchFolder } from "./scratch.ts";
+
+test.runIf(hasFifos)("a call that hangs blocks neither the caller nor the sync of another file", async () => {
+  const { call } = new IoThreads();
+  const descriptor = await call("open", join(scratchFolder(), "file"), "wx+");
+  const release = blockOnFifo(async (path) => call("close", await call("open", path, "r")));
+  await call("fdatasync", descriptor);
+  await release();
+  await call("close", descriptor);
+});
+
+test("an error keeps its code and its message", async () => {
+  const path = join(scratchFolder(), "missing");
+  const error = await new IoThreads().call("open", path, "r").catch((thrown: unknown) => thrown);
+  expect(error).toBeInstanceOf(Error);
+  expect(error).toMatchObject({ code: "ENOENT", syscall: "open", message: expect.stringContaining(path) });
+});
+
+test("a write and a read of several megabytes are whole, and leave the caller's buffer usable", async () => {
+  const file = await new DiskFileSystem(new IoThreads().call).open(join(scratchFolder(), "file"), "create");
+  const bytes = Buffer.alloc(2_500_000, "abcdefg").subarray(3);
+  await file.write(bytes, 5);
+  const found = Buffer.alloc(3_000_000);
+  const count = await file.read(found, 5);
+  await file.close();
+  expect(count).toBe(2_499_997);
+  expect(found.subarray(0, count).equals(bytes)).toBe(true);
+});
+
+test.runIf(process.platform === "linux")("a worker that is terminated leaves no file of its node open", async () => {
+  const scratch = realpathSync(scratchFolder());
+  const [folder, outfile] = [join(scratch, "n1"), join(scratch, "holder.mjs")];
+  mkdirSync(folder);
+  const entryPoints = [fileURLToPath(new URL("fixtures/holder.ts", import.meta.url))];
+  await build({ entryPoints, outfile, bundle: true, platform: "node", format: "esm" });
+  const worker = new Worker(outfile, { workerData: folder });
+  await once(worker, "message");
+  expect(openFiles()).toContain(join(folder, "segment-0.log"));
+  await worker.terminate();
+  expect(openFiles().filter((path) => path.startsWith(folder))).toEqual([]);
+});
+
+const openFiles = (): string[] =>
+  readdirSync("/proc/self/fd").flatMap((descriptor) => {
+    try {
+      return [readlinkSync(`/proc/self/fd/${descriptor}`)];
+    } catch {
+      return [];
+    }
+  });

@@ -1,0 +1,49 @@
+/** A wrong id or cluster name can be corrected on the same folder, for as long as the node has promised nothing. */
+import { expect, test } from "vitest";
+import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
+import { openFormationFile } from "../../../src/lib/storage/formation-file.ts";
+import { append, chooser, FOLDER, formation, INCARNATION, NOTHING, open, refusal, reopen, vote } from "./support.ts";
+
+async function unusedDisk(): Promise<MemoryFileSystem> {
+  const disk = new MemoryFileSystem();
+  await reopen(disk, { segmentBytes: 512 });
+  return disk;
+}
+
+test.each([{ nodeId: "n2" }, { clusterName: "other" }])("an unused folder opens as %j", async (corrected) => {
+  const { identity } = await reopen(await unusedDisk(), { ...corrected, makeIncarnation: () => "fresh" });
+  expect(identity).toMatchObject({ ...corrected, incarnation: "fresh" });
+});
+
+test.each([
+  ["belongs to a cluster", { ...NOTHING, formation }],
+  ["has voted", vote(1, "n1")],
+])("a folder that %s keeps its identity", async (_, batch) => {
+  const disk = await unusedDisk();
+  const storage = await open(disk);
+  await append(storage, batch);
+  await storage.close();
+  expect((await refusal(open(disk, { nodeId: "n2" }))).code).toBe("DATA_FOLDER_OF_ANOTHER");
+});
+
+test("a folder that has taken part in forming a cluster keeps its identity", async () => {
+  const fileSystem = await unusedDisk();
+  await (await openFormationFile({ fileSystem, folder: FOLDER, incarnation: INCARNATION })).save({ type: "free" });
+  expect((await refusal(open(fileSystem, { nodeId: "n2" }))).code).toBe("DATA_FOLDER_OF_ANOTHER");
+});
+
+test("a power loss at any step of the change leaves a folder that opens", async () => {
+  const corrected = { nodeId: "n2", segmentBytes: 512 };
+  for (let steps = 0, isDone = false; !isDone; steps++) {
+    for (let seed = 1; seed <= 4; seed++) {
+      const disk = await unusedDisk();
+      let left = steps;
+      disk.failOperation = () => (left-- > 0 ? null : new Error("power loss"));
+      await reopen(disk, corrected).catch(() => undefined);
+      isDone = left >= 0;
+      disk.failOperation = null;
+      disk.crash(chooser(seed));
+      expect((await reopen(disk, corrected)).identity.nodeId).toBe("n2");
+    }
+  }
+});

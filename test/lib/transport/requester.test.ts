@@ -1,0 +1,278 @@
+import { describe, expect, test } from "vitest";
+import { MemoryLink, MemoryNats } from "../../../src/lab/memory/memory-nats.ts";
+import { createRequester, type RequestOutcome } from "../../../src/lib/client/requester.ts";
+import { atDoorOf, events, LEADERS, whoListens } from "../../../src/lib/nats/subjects.ts";
+import { createNatsDoor } from "../../../src/lib/server/client-listener.ts";
+import { type LinkWatcher, RETRY_WAIT_MS } from "../../../src/lib/transport/link-transport.ts";
+import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
+import { VirtualClock } from "../driver/virtual-clock.ts";
+
+const PROPOSE = "graft.zy.propose";
+const READ = "graft.zy.read";
+
+/** To a server that does not let us do all, until it is told otherwise. */
+class GuardedLink extends MemoryLink {
+  /** How the subjects begin. */
+  refused = "";
+  readonly #nats: MemoryNats;
+  readonly #told: LinkWatcher[] = [];
+
+  constructor(nats: MemoryNats) {
+    super(nats);
+    this.#nats = nats;
+  }
+
+  override watch(watcher: LinkWatcher): void {
+    super.watch(watcher);
+    this.#told.push(watcher);
+  }
+
+  override publish(subject: string, bytes: Uint8Array, reply?: string): boolean {
+    if (!this.#refuses(subject)) return super.publish(subject, bytes, reply);
+    this.#nats.later(() => {
+      for (const { onPublicationRefused } of this.#told) onPublicationRefused?.(subject, "Permissions Violation");
+    });
+    return true;
+  }
+
+  override subscribe(...asked: Parameters<MemoryLink["subscribe"]>) {
+    const [subject, , onRefused] = asked;
+    if (!this.#refuses(subject)) return super.subscribe(...asked);
+    this.#nats.later(() => onRefused("Permissions Violation"));
+    return { drain: () => undefined };
+  }
+
+  #refuses(subject: string): boolean {
+    return this.refused !== "" && subject.startsWith(this.refused);
+  }
+}
+
+test.each<[string, string, RequestOutcome]>([
+  ["publish there", PROPOSE, { kind: "timedOut" }],
+  // Known before it was sent.
+  ["hear the answer", "_INBOX.", { kind: "disconnected", wasSent: false }],
+])("who may not %s is told so at once, and served once an operator has corrected it", async (_, refused, first) => {
+  const clock = new VirtualClock();
+  const link = new GuardedLink(new MemoryNats(clock));
+  link.refused = refused;
+  const requester = createRequester({ link, clusterName: "zy", clock });
+  const ask = (subject: string): Promise<RequestOutcome> => {
+    const outcome = requester.request(subject, new Uint8Array([1]), 60_000);
+    clock.settle();
+    return outcome;
+  };
+  expect(await ask(PROPOSE)).toEqual(first);
+  await expect(ask(PROPOSE)).rejects.toMatchObject({
+    code: "NATS_REFUSED",
+    values: { reason: "Permissions Violation" },
+  });
+  if (refused === PROPOSE) expect(await ask(READ)).toEqual({ kind: "noResponders" });
+  link.refused = "";
+  clock.pass(RETRY_WAIT_MS);
+  expect(await ask(PROPOSE)).toEqual({ kind: "noResponders" });
+});
+
+test("requests of one turn share no message that is larger than the server takes", () => {
+  class NarrowLink extends MemoryLink {
+    override readonly payloadBytesMax = 4096;
+    readonly sizes: number[] = [];
+
+    override publish(subject: string, bytes: Uint8Array, reply?: string): boolean {
+      if (subject === PROPOSE) this.sizes.push(bytes.length);
+      return super.publish(subject, bytes, reply);
+    }
+  }
+  const clock = new VirtualClock();
+  const link = new NarrowLink(new MemoryNats(clock));
+  const requester = createRequester({ link, clusterName: "zy", clock });
+  const outcomes: string[] = [];
+  for (const size of [1500, 1500, 1500, 4096, 1500])
+    requester.ask(PROPOSE, new Uint8Array(size), 1000, ({ kind }) => outcomes.push(kind));
+  clock.settle();
+  expect(outcomes).toHaveLength(5);
+  expect(link.sizes).toHaveLength(4);
+  expect(Math.max(...link.sizes)).toBe(4096);
+});
+
+describe("a node that has said that it listens", () => {
+  const clock = new VirtualClock();
+
+  /** An old leader that hangs is subscribed first, so this server gives it all that is for any leader. */
+  function scene() {
+    const nats = new MemoryNats(clock);
+    const heard: string[] = [];
+    const hanging = new Set(["n1"]);
+    const listen = (link: MemoryLink, id: string, subject: string, queue?: string) =>
+      link.subscribe(
+        subject,
+        ({ reply }) => {
+          heard.push(id);
+          if (!hanging.has(id)) link.publish(reply, new Uint8Array([7]));
+        },
+        () => undefined,
+        queue,
+      );
+    listen(nats.connect(), "n1", PROPOSE, LEADERS);
+    const [leader, link] = [nats.connect(), new GuardedLink(nats)];
+    const door = listen(leader, "n2", atDoorOf("n2", PROPOSE));
+    const requester = createRequester({ link, clusterName: "zy", clock });
+    const ask = async (): Promise<string> => {
+      const outcome = requester.request(PROPOSE, new Uint8Array([1]), 100);
+      clock.settle();
+      clock.pass(101);
+      return (await outcome).kind;
+    };
+    const tells = (): void => {
+      leader.publish(events("zy", "n2"), new TextEncoder().encode('{"type":"listens","node":"n2"}'));
+      clock.settle();
+    };
+    return { heard, hanging, link, door, ask, tells };
+  }
+
+  test("is asked, rather than an old leader that hangs", async () => {
+    const { heard, ask, tells } = scene();
+    expect(await ask()).toBe("timedOut");
+    tells();
+    expect([await ask(), await ask(), heard]).toEqual(["reply", "reply", ["n1", "n2", "n2"]]);
+  });
+
+  test("and does so no more, is not waited for: the same request goes to any leader", async () => {
+    const { heard, door, ask, tells } = scene();
+    tells();
+    door.drain();
+    expect([await ask(), heard]).toEqual(["timedOut", ["n1"]]);
+  });
+
+  test("and may not be asked alone, is asked as any leader is", async () => {
+    const { heard, link, ask, tells } = scene();
+    link.refused = atDoorOf("n2", PROPOSE);
+    tells();
+    expect([await ask(), heard]).toEqual(["timedOut", []]);
+    tells();
+    expect([await ask(), heard]).toEqual(["timedOut", ["n1"]]);
+    link.refused = "";
+    link.flap();
+    clock.settle();
+    tells();
+    expect([await ask(), heard]).toEqual(["reply", ["n1", "n2"]]);
+  });
+
+  test("and does not answer, is doubted: the next request goes to any leader", async () => {
+    const { heard, hanging, ask, tells } = scene();
+    tells();
+    hanging.add("n2");
+    expect([await ask(), await ask(), heard]).toEqual(["timedOut", "timedOut", ["n2", "n1"]]);
+  });
+});
+
+describe("a client that has not heard who listens", () => {
+  /** n1 has led and hangs: this server gives it all that is for any leader. n2 leads once its door is open. */
+  function scene() {
+    const clock = new VirtualClock();
+    const nats = new MemoryNats(clock);
+    const heard: string[] = [];
+    const hung = nats.connect();
+    for (const [subject, queue] of [[PROPOSE, LEADERS], [whoListens("zy")]] as const)
+      hung.subscribe(
+        subject,
+        ({ bytes }) => heard.push(`n1: ${bytes.join()}`),
+        () => undefined,
+        queue,
+      );
+    const door = createNatsDoor({ link: nats.connect(), clusterName: "zy", nodeId: "n2" });
+    let isSlow = false;
+    const open = (): void => {
+      door.open((_, respond) => {
+        heard.push("n2");
+        if (!isSlow) respond({ type: "ok", index: 1, result: new Uint8Array() });
+      });
+      clock.settle();
+    };
+    const slow = (is: boolean): void => {
+      isSlow = is;
+    };
+    const connect = () => {
+      const link = nats.connect();
+      const requester = createRequester({ link, clusterName: "zy", clock });
+      const outcomes: string[] = [];
+      const ask = (bytes = REGISTER, timeoutMs = 1000): void => {
+        requester.ask(PROPOSE, bytes, timeoutMs, ({ kind }) => outcomes.push(kind));
+        clock.settle();
+      };
+      return { link, requester, outcomes, ask };
+    };
+    return { clock, heard, open, slow, connect };
+  }
+
+  const REGISTER = createClientCodec().encodeRequest({ type: "register" });
+  const QUESTION = "n1: ";
+
+  test("asks, and is served at once by who does, though an old leader hangs", () => {
+    const { open, connect, heard } = scene();
+    open();
+    const { outcomes, ask } = connect();
+    ask();
+    ask();
+    expect([outcomes, heard]).toEqual([
+      ["reply", "reply"],
+      [QUESTION, "n2", "n2"],
+    ]);
+  });
+
+  test("any more asks again: its connection is a new one, or one request was not answered in time", () => {
+    const { clock, open, slow, connect, heard } = scene();
+    open();
+    const { link, outcomes, ask } = connect();
+    link.flap();
+    clock.settle();
+    ask();
+    slow(true);
+    ask();
+    clock.pass(1000);
+    slow(false);
+    ask();
+    expect(outcomes).toEqual(["reply", "timedOut", "reply"]);
+    expect(heard).toEqual([QUESTION, QUESTION, "n2", "n2", QUESTION, "n2"]);
+  });
+
+  test("and gets no answer, soon sends to any leader, in order; what has no time for that was not sent", () => {
+    const { clock, connect, heard } = scene();
+    const { requester, outcomes, ask } = connect();
+    ask(new Uint8Array([1]), 100);
+    ask(new Uint8Array([2]));
+    ask(new Uint8Array([3]));
+    expect(requester.waiting).toBe(3);
+    clock.pass(499);
+    expect([heard, outcomes]).toEqual([[QUESTION], ["timedOut"]]);
+    clock.pass(1);
+    expect(heard).toEqual([QUESTION, "n1: 2", "n1: 3"]);
+    clock.pass(500);
+    expect([outcomes, requester.waiting]).toEqual([["timedOut", "timedOut", "timedOut"], 0]);
+  });
+
+  test("sends what has waited to who says meanwhile that it does", () => {
+    const { open, connect, heard } = scene();
+    const { outcomes, ask } = connect();
+    ask();
+    open();
+    expect([outcomes, heard]).toEqual([["reply"], [QUESTION, "n2"]]);
+  });
+
+  test("and is closed, or loses NATS, says of what has waited that it was not sent", () => {
+    const { clock, connect, heard } = scene();
+    const outcomes: RequestOutcome[] = [];
+    for (const end of ["close", "flap"] as const) {
+      const { link, requester } = connect();
+      requester.ask(PROPOSE, REGISTER, 1000, (outcome) => outcomes.push(outcome));
+      clock.settle();
+      if (end === "close") requester.close();
+      else link.flap();
+      clock.settle();
+    }
+    expect(outcomes).toEqual([
+      { kind: "closed", wasSent: false },
+      { kind: "disconnected", wasSent: false },
+    ]);
+    expect(heard).toEqual([QUESTION, QUESTION, QUESTION]);
+  });
+});
