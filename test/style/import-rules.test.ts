@@ -1,0 +1,123 @@
+/** The import rules of docs/architecture.md. Imports of types count too. */
+import { describe, expect, test } from "vitest";
+import { importsOf, isGenerated, type Source, sourcesUnder } from "./sources.ts";
+
+const within = (path: string, ...places: string[]) => places.some((place) => path.startsWith(place));
+
+const lib = (...names: string[]) => names.map((name) => `src/lib/${name}`);
+
+/** Each rule returns true if `from` must not import the file `to`. */
+const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
+  "the library imports only the library": (from, to) =>
+    within(from, "src/lib/", "workers/raft-node.ts") && !within(to, "src/lib/"),
+  "the lab does not import the commands": (from, to) =>
+    within(from, "src/lab/", "workers/", "src/index.ts") && within(to, "src/cli/"),
+  "messages import neither the lab nor the commands": (from, to) =>
+    within(from, "src/i18n/") && !within(to, "src/i18n/", "src/lib/"),
+  "the core imports nothing": (from, to) => within(from, ...lib("core/")) && !within(to, ...lib("core/")),
+  "ports import only the core": (from, to) =>
+    within(from, ...lib("ports/")) && !within(to, ...lib("ports/", "core/", "errors.ts")),
+  "the driver imports only the core and ports": (from, to) =>
+    within(from, ...lib("driver/")) && !within(to, ...lib("driver/", "core/", "ports/", "errors.ts")),
+  "a client loads nothing of a node": (from, to) =>
+    within(from, ...lib("client/", "coordination/", "kv/")) && within(to, ...lib("driver/", "storage/", "server/")),
+  "only node/ and compat/ assemble a node": (from, to) =>
+    within(from, "src/lib/") &&
+    !within(from, ...lib("node/", "compat/", "driver/")) &&
+    within(to, ...lib("node/", "compat/", "driver/driver.ts")),
+};
+
+/** Each package has one place, so that it can be replaced there. */
+const PACKAGES: Record<string, string[]> = {
+  nats: lib("nats/"),
+  protobufjs: lib("wire/"),
+  long: lib("wire/generated/"),
+  piscina: ["src/lab/simulator/"],
+  comlink: [...lib("node/"), "src/lab/cluster/", "workers/"],
+  pino: [...lib("node/"), "workers/"],
+  "string-width": ["src/i18n/"],
+};
+
+function packageProblem(from: string, specifier: string): string | null {
+  if (specifier.startsWith("node:")) return within(from, ...lib("core/", "ports/")) ? "no platform here" : null;
+  const [name = ""] = specifier.split("/");
+  return within(from, ...(PACKAGES[name] ?? [])) ? null : `${name} belongs elsewhere`;
+}
+
+const violations = (sources: readonly Source[]): string[] =>
+  sources.flatMap((source) =>
+    importsOf(source).flatMap(({ specifier, target }) => {
+      const problem =
+        target === null
+          ? packageProblem(source.path, specifier)
+          : Object.keys(FILE_RULES).find((rule) => FILE_RULES[rule]?.(source.path, target));
+      return problem ? [`${source.path} imports ${target ?? specifier}: ${problem}`] : [];
+    }),
+  );
+
+/** Returns one cycle for each import that closes one in a depth-first search. */
+function cycles(sources: readonly Source[]): string[] {
+  const targets = new Map(
+    sources.map((source) => [source.path, importsOf(source).flatMap(({ target }) => target ?? [])]),
+  );
+  const done = new Set<string>();
+  const visit = (path: string, trail: string[]): string[] => {
+    if (trail.includes(path)) return [[...trail.slice(trail.indexOf(path)), path].join(" -> ")];
+    if (done.has(path)) return [];
+    done.add(path);
+    return (targets.get(path) ?? []).flatMap((target) => visit(target, [...trail, path]));
+  };
+  return [...targets.keys()].flatMap((path) => visit(path, []));
+}
+
+describe("the source", () => {
+  const sources = sourcesUnder("src", "workers");
+
+  test("keeps the import rules", () => {
+    expect(violations(sources)).toEqual([]);
+  });
+
+  test("has no import cycle", () => {
+    expect(cycles(sources)).toEqual([]);
+  });
+
+  test("has at most two files directly in src, and four folders", () => {
+    const tops = sources.filter(({ path }) => within(path, "src/")).map(({ path }) => path.split("/")[1] ?? "");
+    expect(tops.filter((name) => name.endsWith(".ts")).length).toBeLessThanOrEqual(2);
+    expect([...new Set(tops.filter((name) => !name.endsWith(".ts")))]).toEqual(["cli", "i18n", "lab", "lib"]);
+  });
+
+  test("has no import that these checks overlook", () => {
+    const overlooked = sources.filter(
+      (source) =>
+        !isGenerated(source) &&
+        importsOf(source).length < [...source.text.matchAll(/^(import|export|\}).*\bfrom "/gm)].length,
+    );
+    expect(overlooked.map(({ path }) => path)).toEqual([]);
+  });
+});
+
+describe("the checks", () => {
+  test.each([
+    ["src/lib/node/x.ts", 'import type { X } from "../../lab/cluster/cluster.ts";', "only the library"],
+    ["workers/raft-node.ts", 'import "../src/lab/faults/fault-ports.ts";', "only the library"],
+    ["src/lab/x.ts", 'const x = await import("../cli/main.ts");', "not import the commands"],
+    ["src/i18n/x.ts", 'import "../lab/y.ts";', "messages import neither"],
+    ["src/lib/core/x.ts", 'import type { X } from "../ports/clock.ts";', "imports nothing"],
+    ["src/lib/core/x.ts", 'import { randomInt } from "node:crypto";', "no platform"],
+    ["src/lib/ports/x.ts", 'export * from "../wire/codec.ts";', "ports import only"],
+    ["src/lib/driver/x.ts", 'import {\n  x,\n} from "../wire/codec.ts";', "the driver imports only"],
+    ["src/lib/client/x.ts", 'import "../storage/wal.ts";', "a client loads nothing"],
+    ["src/lib/server/x.ts", 'import "../driver/driver.ts";', "assemble"],
+    ["src/cli/x.ts", 'import { connect } from "nats";', "nats belongs elsewhere"],
+    ["src/cli/x.ts", 'import x from "left-pad";', "left-pad belongs elsewhere"],
+  ])("refuse in %s: %s", (path, text, problem) => {
+    expect(violations([{ path, text }])).toEqual([expect.stringContaining(problem)]);
+  });
+
+  test("find a cycle", () => {
+    const a = { path: "a.ts", text: 'import "./b.ts";' };
+    const b = { path: "b.ts", text: 'import type { A } from "./a.ts";' };
+    expect(cycles([a, b])).toEqual(["a.ts -> b.ts -> a.ts"]);
+  });
+});
