@@ -8,12 +8,12 @@ import type { MemberChange } from "../../core/event.ts";
 import type { Member, NodeId } from "../../core/types.ts";
 import type { StateHash } from "../../driver/apply/state-hash.ts";
 import type { NodeReport } from "../../driver/report.ts";
-import { GraftError } from "../../errors.ts";
+import { GraftError, shownValue } from "../../errors.ts";
 import { withinMs } from "../../platform/within.ts";
 import type { ClientRequest, ClientResponse } from "../../ports/client-listener.ts";
 import type { FormationAsked } from "../../ports/formation.ts";
 import type { Formation } from "../../ports/storage.ts";
-import { checkedChange, checkedRequest, checkFile, checkTarget } from "../arguments.ts";
+import { checkedChange, checkedRequest, checkFile, checkTarget, checkTransferable } from "../arguments.ts";
 import type { LeadOptions, RunOptions, Work } from "../lease-guard.ts";
 import { type LifeEnd, NodeLife, type NodeLifeOptions } from "./node-worker.ts";
 import type { NodeEvent, OpenedNode, PlainError } from "./protocol.ts";
@@ -50,6 +50,7 @@ export class NodeHandle {
 
   /** Spawns the worker at once. */
   constructor(options: NodeLifeOptions, natsServers: () => Promise<readonly string[]>, hooks: NodeHooks) {
+    checkTransferable("nats", options.security);
     this.id = options.nodeId;
     this.#options = options;
     this.#natsServers = natsServers;
@@ -324,7 +325,7 @@ const stoppedAgain = (node: string): GraftError =>
   new GraftError("NODE_STOPPED", `${node} was stopped again before it could start`, { node });
 
 export const unknownNode = (node: string, known: readonly string[]): GraftError =>
-  new GraftError("UNKNOWN_NODE", `there is no node ${String(node)}: this cluster has ${known.join(", ")}`, {
-    node: String(node),
+  new GraftError("UNKNOWN_NODE", `there is no node ${shownValue("id", node)}: this cluster has ${known.join(", ")}`, {
+    node: String(shownValue("id", node)),
     known: known.join(", "),
   });
