@@ -8,19 +8,19 @@ import { suggest } from "../src/cli/args/suggest.ts";
 import type { Language } from "../src/i18n/language.ts";
 import { parseLanguageTag } from "../src/i18n/language-tag.ts";
 import type { Bench } from "./bench.ts";
-import type { MessageKey } from "./messages.ts";
+import type { BenchMessageKey } from "./messages.ts";
 
-export const BROKERS = ["embedded", "nats-server"] as const;
+export const BENCH_BROKERS = ["embedded", "nats-server"] as const;
 export const PEERS = ["graft", "etcd", "jetstream"] as const;
-export type Broker = (typeof BROKERS)[number];
-export type Peer = (typeof PEERS)[number];
+export type BenchBroker = (typeof BENCH_BROKERS)[number];
+export type PeerName = (typeof PEERS)[number];
 
 /** What the benchmarks are told; each looks at what concerns it. */
 export interface BenchOptions {
   readonly trials: number;
   /** Sizes of clusters; a case each, or one only (`oneOf`). */
   readonly nodes: readonly number[];
-  readonly broker: Broker;
+  readonly broker: BenchBroker;
   /** Of the benchmark's cases, those to be run. */
   readonly cases: readonly string[];
   /** Writes under way at once. */
@@ -28,12 +28,12 @@ export interface BenchOptions {
   /** On how many connections; more than one only where each has enough to do. */
   readonly connections: readonly number[];
   readonly valueBytes: readonly number[];
-  readonly peers: readonly Peer[];
+  readonly peers: readonly PeerName[];
   readonly commits: number;
   readonly snapshotEvery: number;
 }
 
-export interface Wanted {
+export interface BenchRequest {
   readonly name: string;
   readonly options: BenchOptions;
   /** Folder of JSON, SVG and PNG. null: none are written. */
@@ -46,16 +46,16 @@ export interface Wanted {
   readonly language: Language;
 }
 
-export type Parsed = { readonly help: true; readonly language: Language } | ({ readonly help: false } & Wanted);
+export type Parsed = { readonly help: true; readonly language: Language } | ({ readonly help: false } & BenchRequest);
 
 type Values = Readonly<Record<string, string | number>>;
 
 /** What is wrong with the command line; exit code 2. */
-export class UsageProblem extends Error {
-  readonly key: MessageKey;
+export class BenchUsageError extends Error {
+  readonly key: BenchMessageKey;
   readonly values: Values;
 
-  constructor(key: MessageKey, values: Values) {
+  constructor(key: BenchMessageKey, values: Values) {
     super(`${key} ${JSON.stringify(values)}`);
     this.name = "UsageProblem";
     this.key = key;
@@ -100,8 +100,8 @@ const CONNECTIONS_MAX = 256;
 const VALUE_BYTES_MAX = 250 * 1024;
 const SNAPSHOT_EVERY_MIN = 100;
 
-const wrong = (option: FlagName, value: string, allowed: string): UsageProblem =>
-  new UsageProblem("usage.badValue", { option: `--${option}`, value: JSON.stringify(value), allowed });
+const badValue = (option: FlagName, value: string, allowed: string): BenchUsageError =>
+  new BenchUsageError("usage.badValue", { option: `--${option}`, value: JSON.stringify(value), allowed });
 
 /** @param benches by name; @throws UsageProblem */
 export function parse(
@@ -109,26 +109,26 @@ export function parse(
   benches: Readonly<Record<string, Bench>>,
   environment: Language,
 ): Parsed {
-  const { values, positionals, given } = tokens(plainArguments(args, Object.keys(benches)));
+  const { values, positionals, given } = tokens(normalizeBenchArguments(args, Object.keys(benches)));
   const language = values.lang === undefined ? environment : languageNamed(values.lang);
   if (values.help) return { help: true, language };
   const [name, ...more] = positionals;
-  if (name === undefined) throw new UsageProblem("usage.noBench", { known: Object.keys(benches).join(", ") });
-  if (more[0] !== undefined) throw new UsageProblem("usage.extra", { value: JSON.stringify(more[0]) });
+  if (name === undefined) throw new BenchUsageError("usage.noBench", { known: Object.keys(benches).join(", ") });
+  if (more[0] !== undefined) throw new BenchUsageError("usage.extra", { value: JSON.stringify(more[0]) });
   const bench = Object.hasOwn(benches, name) ? benches[name] : undefined;
   if (bench === undefined) throw unknown(name, Object.keys(benches), "usage.unknownBench", "usage.unknownBenchNear");
   for (const flag of given) refuseForeign(flag, name);
   const nodes = list("nodes", values.nodes, bench.nodes, bench.nodesMin, 99);
-  if (nodes.length > 1 && !bench.isOfManySizes)
-    throw new UsageProblem("usage.oneNumber", { option: "--nodes", value: nodes.join(",") });
+  if (nodes.length > 1 && !bench.acceptsManySizes)
+    throw new BenchUsageError("usage.oneNumber", { option: "--nodes", value: nodes.join(",") });
   const valueBytes = list("value-bytes", values["value-bytes"], [256], 1, VALUE_BYTES_MAX);
-  const peers = words("peers", values.peers, PEERS) ?? [];
+  const peers = choices("peers", values.peers, PEERS) ?? [];
   if (peers.length > 0) refuseBesidePeers(given, { nodes, "value-bytes": valueBytes });
   const options: BenchOptions = {
     trials: one("trials", values.trials, bench.trials, 1, 1_000_000),
     nodes,
-    broker: among("broker", values.broker ?? BROKERS[0], BROKERS),
-    cases: words("case", values.case, bench.cases) ?? bench.cases,
+    broker: among("broker", values.broker ?? BENCH_BROKERS[0], BENCH_BROKERS),
+    cases: choices("case", values.case, bench.cases) ?? bench.cases,
     outstanding: list("outstanding", values.outstanding, [1, 16, 128, 256, 1024], 1, 16_384),
     connections: list("connections", values.connections, [1, 8], 1, CONNECTIONS_MAX),
     valueBytes,
@@ -138,7 +138,7 @@ export function parse(
   };
   const { out = null, against = null, "cpu-prof": cpuProf = null, json } = values;
   for (const [option, path] of [["out", out] as const, ["against", against] as const, ["cpu-prof", cpuProf] as const])
-    if (path === "") throw new UsageProblem("usage.badPath", { option: `--${option}` });
+    if (path === "") throw new BenchUsageError("usage.badPath", { option: `--${option}` });
   return { help: false, name, options, out, against, json, cpuProf, language };
 }
 
@@ -157,7 +157,7 @@ interface Tokens {
 const PATH_FLAGS: readonly string[] = ["out", "against", "cpu-prof"];
 
 /** Converts the full-width characters of everything but paths. */
-export function plainArguments(args: readonly string[], commands: readonly string[]): string[] {
+export function normalizeBenchArguments(args: readonly string[], commands: readonly string[]): string[] {
   const options = Object.entries(FLAGS).map(([name, { type }]): [string, OptionKind] => {
     if (type === "boolean") return [name, "switch"];
     return [name, PATH_FLAGS.includes(name) ? "text" : "syntax"];
@@ -181,9 +181,9 @@ function tokens(args: readonly string[]): Tokens {
         "usage.unknownNear",
       );
     if (FLAGS[typed].type === "string" && (token.value === undefined || token.value.startsWith("--")))
-      throw new UsageProblem("usage.noValue", { option: token.rawName });
+      throw new BenchUsageError("usage.noValue", { option: token.rawName });
     if (FLAGS[typed].type === "boolean" && token.value !== undefined)
-      throw new UsageProblem("usage.noValueWanted", { option: token.rawName });
+      throw new BenchUsageError("usage.noValueWanted", { option: token.rawName });
     given.push(typed);
   }
   // Each value tied to its option: of `--trials -5` Node would say, in English, that it is ambiguous.
@@ -196,17 +196,22 @@ function tokens(args: readonly string[]): Tokens {
 
 const isFlag = (name: string): name is FlagName => Object.hasOwn(FLAGS, name);
 
-function unknown(typed: string, known: readonly string[], plain: MessageKey, near: MessageKey): UsageProblem {
+function unknown(
+  typed: string,
+  known: readonly string[],
+  plain: BenchMessageKey,
+  near: BenchMessageKey,
+): BenchUsageError {
   const suggestion = suggest(typed, known);
   const value = JSON.stringify(typed);
-  if (suggestion === null) return new UsageProblem(plain, { value, known: known.join(", ") });
-  return new UsageProblem(near, { value, suggestion });
+  if (suggestion === null) return new BenchUsageError(plain, { value, known: known.join(", ") });
+  return new BenchUsageError(near, { value, suggestion });
 }
 
 function refuseForeign(flag: FlagName, bench: string): void {
   const owners = OWNERS[flag];
   if (owners === undefined || owners.includes(bench)) return;
-  throw new UsageProblem("usage.foreign", { option: `--${flag}`, bench, owners: owners.join(", ") });
+  throw new BenchUsageError("usage.foreign", { option: `--${flag}`, bench, owners: owners.join(", ") });
 }
 
 /** All are measured alike: one size of cluster, one of value, and all that can be compared. */
@@ -214,44 +219,45 @@ function refuseBesidePeers(
   given: readonly FlagName[],
   sizes: Readonly<Record<"nodes" | "value-bytes", readonly number[]>>,
 ): void {
-  if (given.includes("case")) throw new UsageProblem("usage.notBesidePeers", { option: "--case" });
+  if (given.includes("case")) throw new BenchUsageError("usage.notBesidePeers", { option: "--case" });
   for (const [flag, each] of Object.entries(sizes))
-    if (each.length > 1) throw new UsageProblem("usage.oneBesidePeers", { option: `--${flag}`, value: each.join(",") });
+    if (each.length > 1)
+      throw new BenchUsageError("usage.oneBesidePeers", { option: `--${flag}`, value: each.join(",") });
 }
 
 function languageNamed(name: string): Language {
   const language = parseLanguageTag(name);
   if (language !== null) return language;
-  throw wrong("lang", name, "en, zh");
+  throw badValue("lang", name, "en, zh");
 }
 
-function one(option: FlagName, text: string | undefined, standard: number, min: number, max: number): number {
-  if (text === undefined) return standard;
+function one(option: FlagName, text: string | undefined, fallback: number, min: number, max: number): number {
+  if (text === undefined) return fallback;
   const value = Number(text);
   if (/^\d{1,15}$/.test(text) && value >= min && value <= max) return value;
-  throw wrong(option, text, `${min} – ${max}`);
+  throw badValue(option, text, `${min} – ${max}`);
 }
 
 function list(
   option: FlagName,
   text: string | undefined,
-  standard: readonly number[],
+  fallback: readonly number[],
   min: number,
   max: number,
 ): readonly number[] {
   return text === undefined
-    ? standard
+    ? fallback
     : [...new Set(text.split(",").map((each) => one(option, each.trim(), 0, min, max)))];
 }
 
 function among<T extends string>(option: FlagName, text: string, allowed: readonly T[]): T {
   const found = allowed.find((each) => each.toLowerCase() === text.trim().toLowerCase());
   if (found !== undefined) return found;
-  throw wrong(option, text, allowed.join(", "));
+  throw badValue(option, text, allowed.join(", "));
 }
 
 /** null: the option was not given. */
-function words<T extends string>(
+function choices<T extends string>(
   option: FlagName,
   text: string | undefined,
   allowed: readonly T[],

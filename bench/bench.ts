@@ -14,7 +14,7 @@ export interface BenchRun {
   /** `done` of `of` trials, of all cases together. */
   progress(done: number, of: number): void;
   /** A line for people, on stderr: what was left out, and why. */
-  tell(line: string): void;
+  note(line: string): void;
 }
 
 export interface Bench {
@@ -25,7 +25,7 @@ export interface Bench {
   /** With fewer there would be nobody to take over. */
   readonly nodesMin: number;
   /** `--nodes` may name several sizes. */
-  readonly isOfManySizes: boolean;
+  readonly acceptsManySizes: boolean;
   /** What `--case` may name; none: it has no such parts. */
   readonly cases: readonly string[];
   /** What is on disk when something counts as done. */

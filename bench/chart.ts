@@ -12,7 +12,7 @@ export interface DrawnPicture {
 }
 
 const WIDTH = 860;
-const PLOT_HEIGHT = 360;
+const GRID_HEIGHT = 360;
 const TOP = 56;
 const BOTTOM = 48;
 const LEGEND_ROW = 20;
@@ -45,7 +45,7 @@ export async function draw(picture: Picture): Promise<DrawnPicture> {
 async function drawSvg(picture: Picture): Promise<string> {
   const { init } = await import("echarts");
   const rows = picture.type === "bars" ? 0 : legendRows(picture.curves, picture.marks ?? []);
-  const size = { width: WIDTH, height: TOP + PLOT_HEIGHT + BOTTOM + rows * LEGEND_ROW };
+  const size = { width: WIDTH, height: TOP + GRID_HEIGHT + BOTTOM + rows * LEGEND_ROW };
   const chart = init(null, null, { renderer: "svg", ssr: true, ...size });
   try {
     chart.setOption(optionsOf(picture, rows));
@@ -85,7 +85,7 @@ function optionsOf(picture: Picture, rows: number): EChartsOption {
   if (picture.type === "bars") return { ...common, ...bars(picture) };
   const { curves, marks = [] } = picture;
   const published = marks.length > 0 ? [PUBLISHED] : [];
-  const legend = [...curves.map(({ name }) => name), ...published].map(legendAt(TOP + PLOT_HEIGHT + BOTTOM));
+  const legend = [...curves.map(({ name }) => name), ...published].map(legendAt(TOP + GRID_HEIGHT + BOTTOM));
   const series = [...curves.map(lineOf(picture.type === "lines")), ...(marks.length > 0 ? [pointsOf(marks)] : [])];
   return { ...common, legend, series, ...axes(picture) };
 }

@@ -9,7 +9,7 @@
 import type { Consistency } from "../src/lib/ports/client-listener.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { allMeasures, contest, countOf, type Pressure, pressures, titleOf, warmUp } from "./peers/contest.ts";
-import { driveSteadily, type Operation } from "./peers/load.ts";
+import { type BenchOperation, driveSteadily } from "./peers/load.ts";
 import { ours } from "./peers/ours.ts";
 import type { Peer } from "./peers/peer.ts";
 import { linesOf } from "./picture.ts";
@@ -20,13 +20,13 @@ const OUTSTANDING_BYTES_MAX = 16 * 1024 * 1024;
 /** Written in one cell. */
 const CELL_BYTES_MAX = 256 * 1024 * 1024;
 
-interface Part {
-  readonly operation: Operation;
+interface Workload {
+  readonly operation: BenchOperation;
   readonly consistency: Consistency;
   readonly title: string;
 }
 
-const PARTS: Readonly<Record<string, Part>> = {
+const WORKLOADS: Readonly<Record<string, Workload>> = {
   put: { operation: "put", consistency: "linearizable", title: "commit" },
   linearizable: { operation: "get", consistency: "linearizable", title: "linearizable read" },
   stale: { operation: "get", consistency: "stale", title: "stale read" },
@@ -37,8 +37,8 @@ export const commit: Bench = {
   trials: 4_000,
   nodes: [3],
   nodesMin: 1,
-  isOfManySizes: true,
-  cases: [...Object.keys(PARTS), FLOOR],
+  acceptsManySizes: true,
+  cases: [...Object.keys(WORKLOADS), FLOOR],
   sync: "fdatasync of each batch on every node",
   run: benchCommit,
   picture: (recorded) => ({
@@ -56,7 +56,7 @@ async function benchCommit(run: BenchRun): Promise<void> {
   const { options } = run;
   if (options.peers.length > 0) return contest(run, allMeasures(options));
   const clusters = options.nodes.flatMap((nodes) => options.valueBytes.map((valueBytes) => ({ nodes, valueBytes })));
-  const consistencies = (["linearizable", "stale"] as const).filter((each) => partsOf(run, each).length > 0);
+  const consistencies = (["linearizable", "stale"] as const).filter((each) => workloadsOf(run, each).length > 0);
   const cells = clusters.flatMap((cluster) => consistencies.map((consistency) => ({ ...cluster, consistency })));
   const withFloor = options.cases.includes(FLOOR);
   for (const [done, cell] of cells.entries()) {
@@ -64,15 +64,15 @@ async function benchCommit(run: BenchRun): Promise<void> {
     await measureCell(run, cell);
     run.progress(done + 1, cells.length + (withFloor ? 1 : 0));
   }
-  if (withFloor && !run.signal.aborted) await besideTheFloor(run);
+  if (withFloor && !run.signal.aborted) await compareWithFloor(run);
 }
 
 /** What is asked of a cluster of this consistency: a client's reads are of one kind. */
-const partsOf = ({ options }: BenchRun, consistency: Consistency): Part[] =>
-  options.cases.flatMap((name) => PARTS[name] ?? []).filter((part) => part.consistency === consistency);
+const workloadsOf = ({ options }: BenchRun, consistency: Consistency): Workload[] =>
+  options.cases.flatMap((name) => WORKLOADS[name] ?? []).filter((workload) => workload.consistency === consistency);
 
 /** The most under way, where it is the work that bounds the rate, and one, where it is the wait. */
-async function besideTheFloor(run: BenchRun): Promise<void> {
+async function compareWithFloor(run: BenchRun): Promise<void> {
   await syncAlone(run.record);
   const extremes = new Set([Math.min(...run.options.outstanding), Math.max(...run.options.outstanding)]);
   const chosen = pressures(run.options).filter(({ outstanding }) => extremes.has(outstanding));
@@ -95,31 +95,35 @@ async function measureCell(run: BenchRun, cell: Cell): Promise<void> {
   const peer = await ours({ broker: options.broker, consistency }).start({ nodes, valueBytes, connections });
   try {
     await warmUp(peer, connections, valueBytes, signal);
-    for (const part of partsOf(run, consistency))
-      for (const pressure of pressures(options)) if (!signal.aborted) await measure(run, peer, cell, part, pressure);
+    for (const workload of workloadsOf(run, consistency))
+      for (const pressure of pressures(options))
+        if (!signal.aborted) await measure(run, peer, cell, workload, pressure);
   } finally {
     await peer.close();
   }
 }
 
-async function measure(run: BenchRun, peer: Peer, cell: Cell, part: Part, pressure: Pressure): Promise<void> {
+async function measure(run: BenchRun, peer: Peer, cell: Cell, workload: Workload, pressure: Pressure): Promise<void> {
   const { nodes, valueBytes } = cell;
   const { outstanding } = pressure;
   const which = `${nodes} nodes, ${valueBytes} B, ${titleOf(pressure)}`;
   if (outstanding * valueBytes > OUTSTANDING_BYTES_MAX)
-    return run.tell(
-      `${part.title}, ${which}: left out, more than ${OUTSTANDING_BYTES_MAX / 1024 / 1024} MiB under way`,
+    return run.note(
+      `${workload.title}, ${which}: left out, more than ${OUTSTANDING_BYTES_MAX / 1024 / 1024} MiB under way`,
     );
   const most = Math.max(outstanding, Math.floor(CELL_BYTES_MAX / valueBytes));
-  const load = { ...pressure, operation: part.operation, count: countOf(pressure, run.options.trials) };
+  const load = { ...pressure, operation: workload.operation, count: countOf(pressure, run.options.trials) };
   const { tookMs, elapsedMs, cpuUs } = await driveSteadily(peer, load, run.signal, most);
   if (tookMs.length === 0) return;
   const place = {
-    line: `${part.title}, ${nodes} nodes, ${valueBytes} B, ${pressure.connections} conn.`,
+    line: `${workload.title}, ${nodes} nodes, ${valueBytes} B, ${pressure.connections} conn.`,
     x: outstanding,
   };
-  run.record.spread(`${part.title}, ${which}`, "ms").addAll(tookMs);
-  run.record.rate(`${part.title} rate, ${which}`, "/s", (1000 * tookMs.length) / elapsedMs, { better: "more", place });
+  run.record.spread(`${workload.title}, ${which}`, "ms").addAll(tookMs);
+  run.record.rate(`${workload.title} rate, ${which}`, "/s", (1000 * tookMs.length) / elapsedMs, {
+    better: "more",
+    place,
+  });
   // Of broker, nodes and client together: what bounds the rate where all of them share few cores.
-  run.record.rate(`CPU of a ${part.title}, ${which}`, "us", cpuUs / tookMs.length, { better: "less" });
+  run.record.rate(`CPU of a ${workload.title}, ${which}`, "us", cpuUs / tookMs.length, { better: "less" });
 }

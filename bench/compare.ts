@@ -11,17 +11,17 @@
 import type { Recorded } from "./record.ts";
 import type { Better } from "./summary.ts";
 
-export type Verdict = "better" | "worse" | "noise";
+export type ComparisonVerdict = "better" | "worse" | "noise";
 
-export interface Change {
+export interface FigureChange {
   /** Now, by before. */
   readonly ratio: number;
-  readonly verdict: Verdict;
+  readonly verdict: ComparisonVerdict;
 }
 
 export type Comparison =
-  | { readonly name: string; readonly type: "spread"; readonly p50: Change; readonly p99: Change }
-  | { readonly name: string; readonly type: "rate"; readonly rate: Change }
+  | { readonly name: string; readonly type: "spread"; readonly p50: FigureChange; readonly p99: FigureChange }
+  | { readonly name: string; readonly type: "rate"; readonly rate: FigureChange }
   | { readonly name: string; readonly type: "missing" };
 
 const APART = 1.05;
@@ -49,7 +49,7 @@ function compareCase(now: Recorded, before: Recorded | undefined): Comparison {
   return { name, type: "spread", p50: percentile(is, was, 0.5, better), p99: percentile(is, was, 0.99, better) };
 }
 
-function percentile(is: Float64Array, was: Float64Array, share: number, better: Better): Change {
+function percentile(is: Float64Array, was: Float64Array, share: number, better: Better): FigureChange {
   const [now, before] = [interval(is, share), interval(was, share)];
   const isClear = now.low > before.high || now.high < before.low;
   return changeOf(now.value, before.value, better, isClear && isApart(now.value, before.value, APART));
@@ -75,7 +75,7 @@ export function interval(sorted: ArrayLike<number>, share: number): Interval {
   };
 }
 
-function changeOf(now: number, before: number, better: Better, isDifferent: boolean): Change {
+function changeOf(now: number, before: number, better: Better, isDifferent: boolean): FigureChange {
   const ratio = now === before ? 1 : now / before; // nothing, as before
   if (!isDifferent) return { ratio, verdict: "noise" };
   return { ratio, verdict: ratio < 1 === (better === "less") ? "better" : "worse" };

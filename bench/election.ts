@@ -8,7 +8,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import { type Broker, sizeOf } from "./arguments.ts";
+import { type BenchBroker, sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { distributions } from "./picture.ts";
 
@@ -16,7 +16,7 @@ export const election: Bench = {
   trials: 40,
   nodes: [3],
   nodesMin: 1,
-  isOfManySizes: false,
+  acceptsManySizes: false,
   cases: [],
   sync: "fdatasync before each vote",
   run: benchElection,
@@ -50,7 +50,7 @@ interface ColdStart {
   readonly readyMs: number;
 }
 
-async function coldStart(nodes: number, broker: Broker): Promise<ColdStart> {
+async function coldStart(nodes: number, broker: BenchBroker): Promise<ColdStart> {
   const startedMs = performance.now();
   const child = spawn(process.execPath, [CLUSTER, "--size", String(nodes), "--broker", broker, "--json"], {
     stdio: ["ignore", "pipe", "inherit"],

@@ -13,9 +13,9 @@ export interface ServeOptions {
   readonly dataDir: string;
 }
 
-export type Order = "lose a follower" | "replace it" | "reports" | "close";
+export type EnduranceCommand = "lose a follower" | "replace it" | "reports" | "close";
 
-export type Word =
+export type EnduranceMessage =
   | { readonly type: "started"; readonly nats: string }
   /** It hears the others: what it lacks is about to be sent to it. */
   | { readonly type: "nodeStarted" }
@@ -25,7 +25,7 @@ export type Word =
   | { readonly type: "failed"; readonly message: string };
 
 /** A follower crashes, and its folder is emptied, as on a new disk. */
-async function loseFollower(cluster: Cluster, dataDir: string): Promise<Word> {
+async function loseFollower(cluster: Cluster, dataDir: string): Promise<EnduranceMessage> {
   const leader = await cluster.waitForLeader();
   const node = cluster.nodeIds.find((id) => id !== leader) ?? leader;
   await cluster.node(node).crash();
@@ -33,7 +33,7 @@ async function loseFollower(cluster: Cluster, dataDir: string): Promise<Word> {
   return { type: "lost", node };
 }
 
-async function replaceFollower(cluster: Cluster): Promise<Word> {
+async function replaceFollower(cluster: Cluster): Promise<EnduranceMessage> {
   const node = cluster.nodeIds.find((id) => !cluster.node(id).running) ?? "";
   const startedMs = performance.now();
   await cluster.replace(node);
@@ -42,7 +42,7 @@ async function replaceFollower(cluster: Cluster): Promise<Word> {
   return { type: "replaced", node, tookMs, lastIndex };
 }
 
-async function reports(cluster: Cluster): Promise<Word> {
+async function reports(cluster: Cluster): Promise<EnduranceMessage> {
   const all = await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).report()));
   return {
     type: "reports",
@@ -54,7 +54,7 @@ async function reports(cluster: Cluster): Promise<Word> {
 /** Runs until told to close, or until whoever could tell has gone. */
 export async function serve({ nodes, snapshotEvery, dataDir }: ServeOptions): Promise<void> {
   tuneGarbageCollection(nodes);
-  const say = (word: Word): void => void process.send?.(word);
+  const send = (message: EnduranceMessage): void => void process.send?.(message);
   let nats = "";
   const cluster = await startCluster({
     size: nodes,
@@ -63,19 +63,19 @@ export async function serve({ nodes, snapshotEvery, dataDir }: ServeOptions): Pr
     snapshotEvery,
     onEvent: (event) => {
       if (event.type === "clusterStarted") nats = event.nats;
-      if (event.type === "nodeStarted") say({ type: "nodeStarted" });
+      if (event.type === "nodeStarted") send({ type: "nodeStarted" });
     },
   });
   await cluster.waitForLeader();
-  const failed = (error: unknown): void => say({ type: "failed", message: String(error) });
-  process.on("message", (order: Order) => {
-    if (order === "lose a follower") loseFollower(cluster, dataDir).then(say, failed);
-    if (order === "replace it") replaceFollower(cluster).then(say, failed);
-    if (order === "reports") reports(cluster).then(say, failed);
-    if (order === "close") process.disconnect();
+  const failed = (error: unknown): void => send({ type: "failed", message: String(error) });
+  process.on("message", (command: EnduranceCommand) => {
+    if (command === "lose a follower") loseFollower(cluster, dataDir).then(send, failed);
+    if (command === "replace it") replaceFollower(cluster).then(send, failed);
+    if (command === "reports") reports(cluster).then(send, failed);
+    if (command === "close") process.disconnect();
   });
   const end = (): void => void cluster.close().finally(() => rm(dataDir, { recursive: true, force: true }));
   if (!process.connected) return end();
   process.once("disconnect", end);
-  say({ type: "started", nats });
+  send({ type: "started", nats });
 }

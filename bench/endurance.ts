@@ -16,9 +16,9 @@ import { SNAPSHOT_NAME } from "../src/lib/storage/snapshots.ts";
 import { createClientCodec } from "../src/lib/wire/client-codec.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
-import type { Order, ServeOptions, Word } from "./endurance-cluster.ts";
+import type { EnduranceCommand, EnduranceMessage, ServeOptions } from "./endurance-cluster.ts";
 import { distributions } from "./picture.ts";
-import { PROGRAM } from "./program.ts";
+import { BENCH_PROGRAM } from "./program.ts";
 import { summarise } from "./summary.ts";
 
 const MORE = { better: "more" } as const;
@@ -43,13 +43,13 @@ const ENTRY_OVERHEAD_BYTES = 64;
 const SEGMENT_MIB_MAX = 8;
 
 /** What comes with a change of leader, or too much load: nobody listens, or the outcome is not known. */
-const PASSING = ["noResponders", "leaderChanged", "NOT_LEADER", "UNCERTAIN", "OVERLOADED"];
+const TRANSIENT_FAILURES = ["noResponders", "leaderChanged", "NOT_LEADER", "UNCERTAIN", "OVERLOADED"];
 
 export const endurance: Bench = {
   trials: 1,
   nodes: [3],
   nodesMin: 3,
-  isOfManySizes: false,
+  acceptsManySizes: false,
   cases: [],
   sync: "fdatasync of each batch on every node",
   run: benchEndurance,
@@ -65,20 +65,20 @@ async function benchEndurance(bench: BenchRun): Promise<void> {
   const dataDir = mkdtempSync(join(tmpdir(), "graft-bench-"));
   const { snapshotEvery } = bench.options;
   const served: ServeOptions = { nodes: sizeOf(bench.options), snapshotEvery, dataDir };
-  const child = fork(PROGRAM, ["endurance-cluster", JSON.stringify(served)], { detached: true });
+  const child = fork(BENCH_PROGRAM, ["endurance-cluster", JSON.stringify(served)], { detached: true });
   // From now on: it may be killed, for its memory or by hand.
   const exited = once(child, "exit");
   try {
     await run(bench, child, dataDir);
   } finally {
-    if (child.connected) child.send("close" satisfies Order);
+    if (child.connected) child.send("close" satisfies EnduranceCommand);
     await exited;
     rmSync(dataDir, { recursive: true, force: true });
   }
 }
 
 async function run(bench: BenchRun, child: ChildProcess, dataDir: string): Promise<void> {
-  const { nats } = await word(child, "started", bench.signal);
+  const { nats } = await nextMessage(child, "started", bench.signal);
   const link = await connectNats({ servers: nats.split(","), name: "bench" });
   const requester = createRequester({ link, clusterName: "bench" });
   try {
@@ -92,31 +92,34 @@ async function run(bench: BenchRun, child: ChildProcess, dataDir: string): Promi
   }
 }
 
-const isOf = <T extends Word["type"]>(said: Word, type: T): said is Extract<Word, { type: T }> => said.type === type;
+const isOf = <T extends EnduranceMessage["type"]>(
+  message: EnduranceMessage,
+  type: T,
+): message is Extract<EnduranceMessage, { type: T }> => message.type === type;
 
 /**
  * The next word of this type. Listens without a pause: of two messages that arrive together none may be missed.
  * @throws Error where the cluster has failed, or ended, and where `signal` says that nobody waits any more
  */
-function word<T extends Word["type"]>(
+function nextMessage<T extends EnduranceMessage["type"]>(
   child: ChildProcess,
   type: T,
   signal: AbortSignal,
-): Promise<Extract<Word, { type: T }>> {
+): Promise<Extract<EnduranceMessage, { type: T }>> {
   return new Promise((resolve, reject) => {
     const settled = (settle: () => void): void => {
-      child.off("message", hear);
+      child.off("message", onMessage);
       child.off("exit", end);
       signal.removeEventListener("abort", giveUp);
       settle();
     };
     const giveUp = (): void => settled(() => reject(new Error("broken off")));
     const end = (): void => settled(() => reject(new Error("the cluster has ended by itself")));
-    const hear = (said: Word): void => {
-      if (said.type === "failed") settled(() => reject(new Error(said.message)));
-      if (isOf(said, type)) settled(() => resolve(said));
+    const onMessage = (message: EnduranceMessage): void => {
+      if (message.type === "failed") settled(() => reject(new Error(message.message)));
+      if (isOf(message, type)) settled(() => resolve(message));
     };
-    child.on("message", hear);
+    child.on("message", onMessage);
     child.on("exit", end);
     signal.addEventListener("abort", giveUp);
   });
@@ -217,13 +220,13 @@ export async function catchUp(requester: Requester, { record, signal }: BenchRun
   const stopLater = (writers: Writers): void => void setTimeout(() => writers.stop(), QUIET_MS);
   for (let turn = 0; turn < REPLACEMENTS && !signal.aborted; turn += 1) {
     whole.addAll(await measured(stopLater));
-    const lost = word(child, "lost", signal);
-    child.send("lose a follower" satisfies Order);
+    const lost = nextMessage(child, "lost", signal);
+    child.send("lose a follower" satisfies EnduranceCommand);
     await lost;
     without.addAll(await measured(stopLater));
-    const joined = word(child, "nodeStarted", signal);
-    const replaced = word(child, "replaced", signal);
-    child.send("replace it" satisfies Order);
+    const joined = nextMessage(child, "nodeStarted", signal);
+    const replaced = nextMessage(child, "replaced", signal);
+    child.send("replace it" satisfies EnduranceCommand);
     const busy = await measured((writers) => {
       joined.then(
         () => starting.addAll(writers.samples.splice(0)),
@@ -287,7 +290,7 @@ class Writers {
       const decoded = outcome.kind === "reply" ? this.#codec.decodeResponse(outcome.bytes) : null;
       if (decoded?.ok === true && decoded.response.type === "ok") return;
       const failure = decoded?.ok === true && decoded.response.type === "error" ? decoded.response.code : outcome.kind;
-      if (!PASSING.includes(failure)) throw new Error(`write ${this.count} failed: ${failure}`);
+      if (!TRANSIENT_FAILURES.includes(failure)) throw new Error(`write ${this.count} failed: ${failure}`);
       this.again += 1;
       await new Promise((resolve) => setTimeout(resolve, 20));
     }

@@ -5,14 +5,14 @@
  * run for a while is what is asked after. A trial that fails ends the benchmark: what was left out would be the worst.
  */
 import { findNatsServer } from "../src/lab/broker/nats-server.ts";
-import { type Broker, sizeOf } from "./arguments.ts";
+import { type BenchBroker, sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
-import { type Electorate, type Harm, pause, runTrial } from "./harness.ts";
+import { pause, runTrial, type TrialCluster, type TrialFault } from "./harness.ts";
 import { contestElections } from "./peers/election-contest.ts";
 import { distributionOf } from "./picture.ts";
-import { ProcessElectorate } from "./process-electorate.ts";
-import { WorkerElectorate, type WorkerElectorateOptions } from "./worker-electorate.ts";
-import { Writer } from "./writer.ts";
+import { ProcessCluster } from "./process-electorate.ts";
+import { WorkerCluster, type WorkerClusterOptions } from "./worker-electorate.ts";
+import { WritingClient } from "./writer.ts";
 
 /** Longer than any of the timeouts below, so that none of it ends by itself. */
 const LASTING_MS = 30_000;
@@ -21,14 +21,14 @@ const BROKER_DOWN_MS = 100;
 const SETTLING_MS = 1_500;
 const NO_HINTS = { connectionEnds: false, noResponders: false };
 
-interface Staged {
-  readonly electorate: Electorate;
-  readonly harm: Harm;
+interface Setup {
+  readonly trialCluster: TrialCluster;
+  readonly fault: TrialFault;
 }
 
 interface FailoverCase {
   readonly title: string;
-  stage(nodes: number, broker: Broker): Promise<Staged>;
+  setUp(nodes: number, broker: BenchBroker): Promise<Setup>;
 }
 
 const timing = (electionTimeoutMinMs: number, electionTimeoutMaxMs: number, heartbeatMs: number) => ({
@@ -37,29 +37,29 @@ const timing = (electionTimeoutMinMs: number, electionTimeoutMaxMs: number, hear
   heartbeatMs,
 });
 
-type HarmOf = (electorate: WorkerElectorate) => Harm;
+type FaultOf = (trialCluster: WorkerCluster) => TrialFault;
 
-const crashAtOnce: HarmOf = ({ cluster }) => ({
+const crashAtOnce: FaultOf = ({ cluster }) => ({
   do: (leader) => cluster.node(leader).crash(),
-  mend: (leader) => cluster.node(leader).restart(),
+  heal: (leader) => cluster.node(leader).restart(),
 });
 
-const crash: HarmOf = (electorate) => settling(crashAtOnce(electorate));
+const crash: FaultOf = (trialCluster) => settling(crashAtOnce(trialCluster));
 
 /** A thread that was just started compiles and rehearses beside the others, and is no calm cluster for a while. */
-const settling = (harm: Harm): Harm => ({
-  ...harm,
-  async mend(leader) {
-    await harm.mend(leader);
+const settling = (fault: TrialFault): TrialFault => ({
+  ...fault,
+  async heal(leader) {
+    await fault.heal(leader);
     await pause(SETTLING_MS);
   },
 });
 
-const crashIdle: HarmOf = (electorate) => ({ ...crash(electorate), isIdle: true });
+const crashIdle: FaultOf = (trialCluster) => ({ ...crash(trialCluster), isIdle: true });
 
 const healed =
-  (harm: (electorate: WorkerElectorate, leader: string) => Promise<void>): HarmOf =>
-  (electorate) => ({ do: (leader) => harm(electorate, leader), mend: () => electorate.cluster.heal() });
+  (fault: (trialCluster: WorkerCluster, leader: string) => Promise<void>): FaultOf =>
+  (trialCluster) => ({ do: (leader) => fault(trialCluster, leader), heal: () => trialCluster.cluster.heal() });
 
 const lasting = { forMs: LASTING_MS, force: true };
 
@@ -71,13 +71,13 @@ const brokerRestarted = healed(({ cluster }) => cluster.broker.restart(BROKER_DO
 
 const workers = (
   title: string,
-  harmOf: HarmOf,
-  own: Omit<Partial<WorkerElectorateOptions>, "nodes"> = {},
+  faultOf: FaultOf,
+  own: Omit<Partial<WorkerClusterOptions>, "nodes"> = {},
 ): FailoverCase => ({
   title,
-  async stage(nodes, broker) {
-    const electorate = await WorkerElectorate.open({ nodes, broker, ...own });
-    return { electorate, harm: harmOf(electorate) };
+  async setUp(nodes, broker) {
+    const trialCluster = await WorkerCluster.open({ nodes, broker, ...own });
+    return { trialCluster, fault: faultOf(trialCluster) };
   },
 });
 
@@ -92,11 +92,14 @@ const CASES: Readonly<Record<string, FailoverCase>> = {
   crash: workers("crash of the leader's worker", crash),
   kill: {
     title: "kill -9 of the leader's process",
-    async stage(nodes, broker) {
-      const electorate = await ProcessElectorate.open(nodes, broker);
+    async setUp(nodes, broker) {
+      const trialCluster = await ProcessCluster.open(nodes, broker);
       return {
-        electorate,
-        harm: settling({ do: (leader) => electorate.kill(leader), mend: async (leader) => electorate.start(leader) }),
+        trialCluster,
+        fault: settling({
+          do: (leader) => trialCluster.kill(leader),
+          heal: async (leader) => trialCluster.start(leader),
+        }),
       };
     },
   },
@@ -117,7 +120,7 @@ export const failover: Bench = {
   trials: 4,
   nodes: [3],
   nodesMin: 3,
-  isOfManySizes: false,
+  acceptsManySizes: false,
   cases: Object.keys(CASES),
   sync: "fdatasync of each batch on every node",
   run: benchFailover,
@@ -143,7 +146,7 @@ async function benchFailover(run: BenchRun): Promise<void> {
     const one = CASES[name];
     if (one === undefined || signal.aborted) return;
     if (name.startsWith("crash-503") && (await findNatsServer()) === null)
-      run.tell(`${name}: no nats-server on PATH, left out`);
+      run.note(`${name}: no nats-server on PATH, left out`);
     else await runCase(run, one, () => run.progress(++done, options.cases.length * options.trials));
   }
 }
@@ -152,16 +155,16 @@ async function runCase({ options, record, signal }: BenchRun, one: FailoverCase,
   const { broker, trials } = options;
   const nodes = sizeOf(options);
   const title = `${one.title}, ${nodes} nodes${one.title.includes("nats-server") ? "" : `, ${broker}`}`;
-  const { electorate, harm } = await one.stage(nodes, broker);
-  const writer = await Writer.open(electorate.servers);
+  const { trialCluster, fault } = await one.setUp(nodes, broker);
+  const writer = await WritingClient.open(trialCluster.servers);
   const led = record.spread(`${title}${TO_LEADER}`, "ms");
   const leased = record.spread(`${title}: to its lease`, "ms");
   const wrote = record.spread(`${title}: to the first acknowledged write`, "ms");
   let split = 0;
   try {
-    await runTrial(electorate, writer, harm, signal);
+    await runTrial(trialCluster, writer, fault, signal);
     for (let trial = 1; trial <= trials && !signal.aborted; trial += 1) {
-      const { ledMs, leasedMs, writes, lostTerms } = await runTrial(electorate, writer, harm, signal);
+      const { ledMs, leasedMs, writes, lostTerms } = await runTrial(trialCluster, writer, fault, signal);
       led.add(ledMs);
       leased.add(leasedMs);
       if (writes !== null) wrote.add(writes.wroteMs);
@@ -171,6 +174,6 @@ async function runCase({ options, record, signal }: BenchRun, one: FailoverCase,
     }
   } finally {
     await writer.close();
-    await electorate.close();
+    await trialCluster.close();
   }
 }

@@ -16,10 +16,10 @@ import type { Cluster } from "../src/lab/cluster/cluster.ts";
 import { connectKv } from "../src/lib/client/connect.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
-import { CLUSTER, type Leader, patient, pause } from "./harness.ts";
+import { CLUSTER, type KnownLeader, pause, withDeadline } from "./harness.ts";
 import { distributionOf, type Mark } from "./picture.ts";
 import type { Samples } from "./samples.ts";
-import { WorkerElectorate } from "./worker-electorate.ts";
+import { WorkerCluster } from "./worker-electorate.ts";
 
 /** Of a message; there and back it is what the paper calls the broadcast time. */
 const DELAY_MS = [7, 8] as const;
@@ -58,7 +58,7 @@ export const figure16: Bench = {
   trials: 5,
   nodes: [5],
   nodesMin: 3,
-  isOfManySizes: false,
+  acceptsManySizes: false,
   cases: Object.keys(CURVES),
   sync: "fdatasync of each batch on every node",
   run: benchFigure16,
@@ -98,25 +98,25 @@ async function runCurve(
 ): Promise<void> {
   const timing = { electionTimeoutMinMs: min, electionTimeoutMaxMs: max, heartbeatMs: min / 3 };
   // No lease is asked after, and the shortest would be over before its first answer.
-  const electorate = await WorkerElectorate.open({
+  const trialCluster = await WorkerCluster.open({
     nodes: sizeOf(options),
     broker: "embedded",
     timing,
     hints: NO_HINTS,
     leaseMs: 0,
   });
-  const { client, close } = await connectKv({ servers: [...electorate.servers], name: "bench", cluster: CLUSTER });
+  const { client, close } = await connectKv({ servers: [...trialCluster.servers], name: "bench", cluster: CLUSTER });
   try {
     const write = async (): Promise<void> => void (await client.put("key", new Uint8Array(64)));
     for (let trial = 1; trial <= options.trials && !signal.aborted; trial += 1) {
       const delayMs = min < SHORT_BELOW_MS ? SHORT_DELAY_MS : DELAY_MS;
-      const { ledMs, lostTerms } = await trialOf(electorate, write, delayMs, signal);
+      const { ledMs, lostTerms } = await trialOf(trialCluster, write, delayMs, signal);
       downtime.add(ledMs);
       onTrial(lostTerms);
     }
   } finally {
     await close();
-    await electorate.close();
+    await trialCluster.close();
   }
 }
 
@@ -127,20 +127,20 @@ interface Downtime {
 
 /** Until the leader has not changed by itself before it was crashed. */
 async function trialOf(
-  electorate: WorkerElectorate,
+  trialCluster: WorkerCluster,
   write: () => Promise<void>,
   delayMs: readonly [number, number],
   signal: AbortSignal,
 ): Promise<Downtime> {
-  const { cluster } = electorate;
+  const { cluster } = trialCluster;
   for (;;) {
     await cluster.link(null, null).delay(...delayMs, LASTING);
-    const leader = await patient("the cluster to be whole", electorate.whole(), signal);
+    const leader = await withDeadline("the cluster to be whole", trialCluster.healthy(), signal);
     try {
       await leaveBehind(cluster, leader.node, write);
       // So long that a heartbeat has set everybody's timer anew, and at a random moment of the interval.
-      await pause((1 + Math.random()) * electorate.heartbeatMs + delayMs[1]);
-      if (electorate.leadsStill(leader)) return await crash(electorate, leader, signal);
+      await pause((1 + Math.random()) * trialCluster.heartbeatMs + delayMs[1]);
+      if (trialCluster.isStillLeader(leader)) return await crash(trialCluster, leader, signal);
     } finally {
       await cluster.heal();
       await cluster.node(leader.node).restart();
@@ -155,12 +155,12 @@ async function leaveBehind(cluster: Cluster, leader: string, write: () => Promis
   for (let count = 0; count < ENTRIES_MISSED; count += 1) await write().catch(() => undefined);
 }
 
-async function crash(electorate: WorkerElectorate, leader: Leader, signal: AbortSignal): Promise<Downtime> {
-  const next = electorate.next(leader);
+async function crash(trialCluster: WorkerCluster, leader: KnownLeader, signal: AbortSignal): Promise<Downtime> {
+  const next = trialCluster.next(leader);
   try {
     const startedMs = performance.now();
-    const crashed = electorate.cluster.node(leader.node).crash();
-    const led = await patient("a new leader", next.led, signal);
+    const crashed = trialCluster.cluster.node(leader.node).crash();
+    const led = await withDeadline("a new leader", next.led, signal);
     await crashed;
     return { ledMs: led.atMs - startedMs, lostTerms: led.term - leader.term - 1 };
   } finally {

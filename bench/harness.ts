@@ -6,20 +6,20 @@
  * lease), at a random moment of the heartbeat interval; its time runs from right before the harm. All moments are of one clock,
  * this process' `performance.now`, and none is taken before this process could know of it.
  */
-import type { Writer } from "./writer.ts";
+import type { WritingClient } from "./writer.ts";
 
 export const CLUSTER = "bench";
 
-export interface Leader {
+export interface KnownLeader {
   readonly node: string;
   readonly term: number;
 }
 
-export interface Moment extends Leader {
+export interface Moment extends KnownLeader {
   readonly atMs: number;
 }
 
-export interface NextLead {
+export interface NextLeader {
   readonly led: Promise<Moment>;
   /** Of the lease; rejects where there are none. */
   readonly leased: Promise<Moment>;
@@ -28,16 +28,16 @@ export interface NextLead {
 }
 
 /** Nodes that elect a leader, wherever they run. */
-export interface Electorate {
+export interface TrialCluster {
   /** Addresses of NATS. */
   readonly servers: readonly string[];
   readonly heartbeatMs: number;
   /** Resolves to the leader, once all is whole. */
-  whole(): Promise<Leader>;
+  healthy(): Promise<KnownLeader>;
   /** As far as is known here, nobody has led since. */
-  leadsStill(leader: Leader): boolean;
+  isStillLeader(leader: KnownLeader): boolean;
   /** Who leads next in a later term than `leader`'s. Listens from now on. */
-  next(leader: Leader): NextLead;
+  next(leader: KnownLeader): NextLeader;
   close(): Promise<void>;
 }
 
@@ -58,42 +58,42 @@ export interface TrialWrites {
   readonly usualGapMs: number;
 }
 
-export interface Harm {
+export interface TrialFault {
   /** Nobody writes when it is done: the last that was heard of the leader was a heartbeat. */
   readonly isIdle?: boolean;
   /** Does it; the new leader is not waited for here. A trial whose harm fails before there is one fails with it. */
   do(leader: string): Promise<unknown>;
   /** Makes the cluster whole again. */
-  mend(leader: string): Promise<unknown>;
+  heal(leader: string): Promise<unknown>;
 }
 
 /** Nothing of what was waited for has come for so long: the trial has failed. */
-const PATIENCE_MS = 60_000;
+const DEADLINE_MS = 60_000;
 /** In which the client is seen to write as usual. */
 const WRITES_BEFORE_MS = 30;
 
 /** `signal` gives it up. */
 export async function runTrial(
-  electorate: Electorate,
-  writer: Writer,
-  harm: Harm,
+  trialCluster: TrialCluster,
+  writer: WritingClient,
+  fault: TrialFault,
   signal: AbortSignal,
 ): Promise<Trial> {
-  const leader = await wholeAtAnyMoment(electorate, writer, signal, harm.isIdle === true);
-  const next = electorate.next(leader);
+  const leader = await healthyAtRandomMoment(trialCluster, writer, signal, fault.isIdle === true);
+  const next = trialCluster.next(leader);
   try {
     const startedMs = performance.now();
-    const done = harm.do(leader.node);
+    const done = fault.do(leader.node);
     // Where it is not done, nobody need ever lead next.
     const failed = done.then(() => new Promise<never>(() => undefined));
-    const led = await patient("a new leader", Promise.race([next.led, failed]), signal);
-    const leased = await patient("its lease", next.leased, signal);
+    const led = await withDeadline("a new leader", Promise.race([next.led, failed]), signal);
+    const leased = await withDeadline("its lease", next.leased, signal);
     const gap =
-      harm.isIdle === true
+      fault.isIdle === true
         ? null
-        : await patient("a write under the new leader", writer.gapAfter(startedMs, led.atMs), signal);
+        : await withDeadline("a write under the new leader", writer.gapAfter(startedMs, led.atMs), signal);
     await done;
-    await harm.mend(leader.node);
+    await fault.heal(leader.node);
     return {
       ledMs: led.atMs - startedMs,
       leasedMs: leased.atMs - startedMs,
@@ -109,34 +109,34 @@ export async function runTrial(
     };
   } finally {
     next.close();
-    writer.goOn();
+    writer.resume();
   }
 }
 
 /** Timeouts that are shorter than what a busy machine takes change the leader by themselves: then it is waited for anew. */
-async function wholeAtAnyMoment(
-  electorate: Electorate,
-  writer: Writer,
+async function healthyAtRandomMoment(
+  trialCluster: TrialCluster,
+  writer: WritingClient,
   signal: AbortSignal,
   isIdle: boolean,
-): Promise<Leader> {
+): Promise<KnownLeader> {
   for (;;) {
-    const leader = await patient("the cluster to be whole", electorate.whole(), signal);
-    await patient("a write", writer.next(), signal);
-    if (isIdle) await patient("the last write", writer.rest(), signal);
-    await pause((isIdle ? electorate.heartbeatMs : WRITES_BEFORE_MS) + Math.random() * electorate.heartbeatMs);
-    if (electorate.leadsStill(leader)) return leader;
-    writer.goOn();
+    const leader = await withDeadline("the cluster to be whole", trialCluster.healthy(), signal);
+    await withDeadline("a write", writer.next(), signal);
+    if (isIdle) await withDeadline("the last write", writer.rest(), signal);
+    await pause((isIdle ? trialCluster.heartbeatMs : WRITES_BEFORE_MS) + Math.random() * trialCluster.heartbeatMs);
+    if (trialCluster.isStillLeader(leader)) return leader;
+    writer.resume();
   }
 }
 
 export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** @throws Error where it takes too long, or where `signal` says that nobody waits any more */
-export async function patient<T>(what: string, promise: Promise<T>, signal: AbortSignal): Promise<T> {
+export async function withDeadline<T>(what: string, promise: Promise<T>, signal: AbortSignal): Promise<T> {
   let forget = (): void => undefined;
   const givenUp = new Promise<never>((_, reject) => {
-    const timer = setTimeout(() => reject(new Error(`waited ${PATIENCE_MS} ms for ${what}`)), PATIENCE_MS);
+    const timer = setTimeout(() => reject(new Error(`waited ${DEADLINE_MS} ms for ${what}`)), DEADLINE_MS);
     const stop = (): void => reject(signal.reason);
     forget = () => {
       clearTimeout(timer);

@@ -32,7 +32,7 @@ export const heartbeat: Bench = {
   trials: 15,
   nodes: [3],
   nodesMin: 1,
-  isOfManySizes: false,
+  acceptsManySizes: false,
   cases: CASES,
   sync: "nothing is written",
   run: benchHeartbeat,

@@ -11,7 +11,7 @@ import { VERSION } from "../src/cli/version.ts";
 import { environmentLanguage } from "../src/i18n/language.ts";
 import { tuneGarbageCollection } from "../src/lab/cluster/memory.ts";
 import { reasonOf } from "../src/lib/errors.ts";
-import { plainArguments, type Wanted } from "./arguments.ts";
+import { type BenchRequest, normalizeBenchArguments } from "./arguments.ts";
 import { runBenchCommand } from "./command.ts";
 import { profilesIn, topOfProfiles } from "./profiles.ts";
 import { BENCH_PROCESSES, BENCHES } from "./registry.ts";
@@ -19,9 +19,9 @@ import { BENCH_PROCESSES, BENCHES } from "./registry.ts";
 const TOP = 15;
 
 /** The same once more, in a process that profiles its threads. */
-function profile({ cpuProf }: Wanted): number {
+function profile({ cpuProf }: BenchRequest): number {
   const folder = cpuProf ?? "";
-  const argv = plainArguments(process.argv.slice(2), Object.keys(BENCHES));
+  const argv = normalizeBenchArguments(process.argv.slice(2), Object.keys(BENCHES));
   const at = argv.findIndex((argument) => /^--cpu-prof(=|$)/.test(argument));
   const rest = argv[at] === "--cpu-prof" ? argv.toSpliced(at, 2) : argv.toSpliced(at, 1);
   const flags = ["--cpu-prof", `--cpu-prof-dir=${folder}`];
@@ -36,8 +36,8 @@ function profile({ cpuProf }: Wanted): number {
 process.stdout.on("error", () => process.exit(1)); // whoever read it has seen enough
 
 const [first = "", ...rest] = process.argv.slice(2);
-const part = Object.hasOwn(BENCH_PROCESSES, first) ? BENCH_PROCESSES[first] : undefined;
-if (part !== undefined) await part(rest);
+const subprocess = Object.hasOwn(BENCH_PROCESSES, first) ? BENCH_PROCESSES[first] : undefined;
+if (subprocess !== undefined) await subprocess(rest);
 else if (first === "--version" || isShortVersionOption(first)) process.stdout.write(`${VERSION}\n`);
 else {
   const exitCode = await runBenchCommand({

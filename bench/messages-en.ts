@@ -1,5 +1,5 @@
 /** What the benchmark command says, in English. */
-export const EN = {
+export const BENCH_EN = {
   help: `npm run bench -- NAME [options]
 
   election    from the start of the process to the first leader

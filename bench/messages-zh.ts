@@ -1,7 +1,7 @@
 /** 基准测试命令的中文说明。 */
-import type { EN } from "./messages-en.ts";
+import type { BENCH_EN } from "./messages-en.ts";
 
-export const ZH: Readonly<Record<keyof typeof EN, string>> = {
+export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   help: `npm run bench -- 名称 [选项]
 
   election    从进程启动到选出第一个领导者

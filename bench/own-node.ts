@@ -22,7 +22,7 @@ export interface OwnNodeReport {
   readonly holdsLease: boolean;
 }
 
-export type OwnNodeWord =
+export type OwnNodeMessage =
   | { readonly type: "started" }
   | { readonly type: "leads" | "leased"; readonly term: number; readonly sharedMs: number }
   | { readonly type: "report"; readonly report: OwnNodeReport };
@@ -31,12 +31,12 @@ export type OwnNodeWord =
 export const sharedMs = (): number => Number(process.hrtime.bigint()) / 1e6;
 
 export async function runOwnNode({ id, dataDir, servers, nodes }: OwnNodeOptions): Promise<void> {
-  const say = (word: OwnNodeWord): void => void process.send?.(word, () => undefined);
+  const send = (message: OwnNodeMessage): void => void process.send?.(message, () => undefined);
   process.on("disconnect", () => process.exit(0));
   for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(name, () => undefined); // the parent decides
   const cluster = { name: CLUSTER, size: nodes };
   const node = await startNode({ cluster, nats: { servers }, dataDir, id, logLevel: "silent" });
-  const leads = (term: number): void => say({ type: "leads", term, sharedMs: sharedMs() });
+  const leads = (term: number): void => send({ type: "leads", term, sharedMs: sharedMs() });
   node.on("stateChange", ({ to, term }) => {
     if (to === "leader") leads(term);
   });
@@ -44,13 +44,13 @@ export async function runOwnNode({ id, dataDir, servers, nodes }: OwnNodeOptions
   process.on("message", async () => {
     const { role, term, leader, connected, lastIndex, appliedIndex } = await node.report();
     const holdsLease = node.isLeader();
-    say({ type: "report", report: { role, term, leader, connected, lastIndex, appliedIndex, holdsLease } });
+    send({ type: "report", report: { role, term, leader, connected, lastIndex, appliedIndex, holdsLease } });
   });
-  say({ type: "started" });
+  send({ type: "started" });
   if (node.state === "leader") leads(node.term);
   for (;;)
     await node.lead(({ signal, fencingToken: term }) => {
-      say({ type: "leased", term, sharedMs: sharedMs() });
+      send({ type: "leased", term, sharedMs: sharedMs() });
       return new Promise<void>((resolve) => signal.addEventListener("abort", () => resolve(), { once: true }));
     });
 }

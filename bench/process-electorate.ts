@@ -9,33 +9,33 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type BrokerHandle, openBroker } from "../src/lab/cluster/broker-handle.ts";
 import { DEFAULT_TIMING } from "../src/lib/core/types.ts";
-import { type Electorate, type Leader, type Moment, type NextLead, pause } from "./harness.ts";
-import { type OwnNodeOptions, type OwnNodeReport, type OwnNodeWord, sharedMs } from "./own-node.ts";
-import { PROGRAM } from "./program.ts";
+import { type KnownLeader, type Moment, type NextLeader, pause, type TrialCluster } from "./harness.ts";
+import { type OwnNodeMessage, type OwnNodeOptions, type OwnNodeReport, sharedMs } from "./own-node.ts";
+import { BENCH_PROGRAM } from "./program.ts";
 
-const LOOK_AGAIN_MS = 20;
+const POLL_MS = 20;
 /** The client writes on while the nodes are asked, one after the other. */
 const SLACK_ENTRIES = 50;
 
-type Said = { readonly node: string; readonly word: OwnNodeWord };
+type NodeMessage = { readonly node: string; readonly message: OwnNodeMessage };
 
-export class ProcessElectorate implements Electorate {
+export class ProcessCluster implements TrialCluster {
   readonly servers: readonly string[];
   readonly heartbeatMs = DEFAULT_TIMING.heartbeatMs;
   readonly #broker: BrokerHandle;
   readonly #folder = mkdtempSync(join(tmpdir(), "graft-bench-"));
   readonly #ids: readonly string[];
   readonly #children = new Map<string, ChildProcess>();
-  readonly #listeners = new Set<(said: Said) => void>();
+  readonly #listeners = new Set<(received: NodeMessage) => void>();
   /** Of those in which somebody has led. */
   #newestTerm = 0;
   #failure: Error | null = null;
   #isClosed = false;
 
-  static async open(nodes: number, broker: "embedded" | "nats-server"): Promise<ProcessElectorate> {
-    const electorate = new ProcessElectorate(nodes, await openBroker([], broker));
-    for (const id of electorate.#ids) electorate.start(id);
-    return electorate;
+  static async open(nodes: number, broker: "embedded" | "nats-server"): Promise<ProcessCluster> {
+    const trialCluster = new ProcessCluster(nodes, await openBroker([], broker));
+    for (const id of trialCluster.#ids) trialCluster.start(id);
+    return trialCluster;
   }
 
   private constructor(nodes: number, broker: BrokerHandle) {
@@ -47,11 +47,11 @@ export class ProcessElectorate implements Electorate {
   start(id: string): void {
     const dataDir = join(this.#folder, id);
     const options: OwnNodeOptions = { id, dataDir, servers: this.servers, nodes: this.#ids.length };
-    const child = fork(PROGRAM, ["own-node", JSON.stringify(options)], { detached: true });
+    const child = fork(BENCH_PROGRAM, ["own-node", JSON.stringify(options)], { detached: true });
     this.#children.set(id, child);
-    child.on("message", (word: OwnNodeWord) => {
-      if (word.type === "leads") this.#newestTerm = Math.max(this.#newestTerm, word.term);
-      for (const listener of this.#listeners) listener({ node: id, word });
+    child.on("message", (message: OwnNodeMessage) => {
+      if (message.type === "leads") this.#newestTerm = Math.max(this.#newestTerm, message.term);
+      for (const listener of this.#listeners) listener({ node: id, message });
     });
     child.on("exit", (code) => {
       if (this.#children.get(id) === child) this.#failure = new Error(`${id} ended by itself, with ${code}`);
@@ -69,22 +69,22 @@ export class ProcessElectorate implements Electorate {
     await gone;
   }
 
-  async whole(): Promise<Leader> {
+  async healthy(): Promise<KnownLeader> {
     while (!this.#isClosed) {
       if (this.#failure !== null) throw this.#failure;
       const reports = await Promise.all(this.#ids.map((id) => this.#report(id)));
-      const leader = wholeUnder(this.#ids, reports);
+      const leader = healthyUnder(this.#ids, reports);
       if (leader !== null) return leader;
-      await pause(LOOK_AGAIN_MS);
+      await pause(POLL_MS);
     }
     throw new Error("closed before all was whole");
   }
 
-  leadsStill({ term }: Leader): boolean {
+  isStillLeader({ term }: KnownLeader): boolean {
     return this.#newestTerm <= term;
   }
 
-  next({ term }: Leader): NextLead {
+  next({ term }: KnownLeader): NextLeader {
     const [led, leased] = [this.#next("leads", term), this.#next("leased", term)];
     return {
       led: led.moment,
@@ -104,11 +104,11 @@ export class ProcessElectorate implements Electorate {
   }
 
   #next(type: "leads" | "leased", after: number): { readonly moment: Promise<Moment>; close(): void } {
-    let listener: (said: Said) => void = () => undefined;
+    let listener: (received: NodeMessage) => void = () => undefined;
     const moment = new Promise<Moment>((resolve) => {
-      listener = ({ node, word }) => {
-        if (word.type === type && word.term > after)
-          resolve({ node, term: word.term, atMs: performance.now() - (sharedMs() - word.sharedMs) });
+      listener = ({ node, message }) => {
+        if (message.type === type && message.term > after)
+          resolve({ node, term: message.term, atMs: performance.now() - (sharedMs() - message.sharedMs) });
       };
     });
     this.#listeners.add(listener);
@@ -125,8 +125,8 @@ export class ProcessElectorate implements Electorate {
         clearTimeout(late);
         resolve(report);
       };
-      const listener = ({ node, word }: Said): void => {
-        if (node === id && word.type === "report") finish(word.report);
+      const listener = ({ node, message }: NodeMessage): void => {
+        if (node === id && message.type === "report") finish(message.report);
       };
       const late = setTimeout(finish, 1_000, null);
       this.#listeners.add(listener);
@@ -136,16 +136,16 @@ export class ProcessElectorate implements Electorate {
 }
 
 /** null: it is not whole yet. */
-function wholeUnder(ids: readonly string[], reports: readonly (OwnNodeReport | null)[]): Leader | null {
+function healthyUnder(ids: readonly string[], reports: readonly (OwnNodeReport | null)[]): KnownLeader | null {
   const place = reports.findIndex((report) => report?.role === "leader");
   const [node, leader] = [ids[place], reports[place]];
   if (node === undefined || leader === undefined || leader === null || !leader.holdsLease) return null;
-  const isWhole = reports.every(
+  const isHealthy = reports.every(
     (report) =>
       report?.connected === true &&
       report.leader === node &&
       (report.role === "leader" || report.role === "follower") &&
       report.appliedIndex >= leader.appliedIndex - SLACK_ENTRIES,
   );
-  return isWhole ? { node, term: leader.term } : null;
+  return isHealthy ? { node, term: leader.term } : null;
 }

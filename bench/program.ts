@@ -2,6 +2,6 @@
 import { fileURLToPath } from "node:url";
 
 /** Where the sources run, in tests, the built one. */
-export const PROGRAM = fileURLToPath(
+export const BENCH_PROGRAM = fileURLToPath(
   import.meta.url.endsWith(".ts") ? new URL("../dist/bench.js", import.meta.url) : import.meta.url,
 );

@@ -7,7 +7,7 @@ export interface ProgressStream {
 
 const GAP_MS = 100;
 
-export class Progress {
+export class ProgressLine {
   readonly #stream: ProgressStream;
   readonly #nowMs: () => number;
   #shownAtMs = Number.NEGATIVE_INFINITY;

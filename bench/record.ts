@@ -3,25 +3,25 @@
  * case of which nothing was measured is none.
  */
 import { Samples } from "./samples.ts";
-import { type Better, type Case, type Place, rateOf, summarise } from "./summary.ts";
+import { type Better, type Case, type LinePosition, rateOf, summarise } from "./summary.ts";
 
 /** A case with what is behind it, as it is written to a file. */
 export type Recorded = Case & {
   readonly better: Better;
   /** Of a spread: all samples, or the reservoir of them (`samples.ts`). */
   readonly samples?: readonly number[];
-  readonly place?: Place;
+  readonly place?: LinePosition;
 };
 
 export interface SpreadOptions {
   /** Default "less". */
   readonly better?: Better;
-  readonly place?: Place;
+  readonly place?: LinePosition;
 }
 
 export interface RateOptions {
   readonly better: Better;
-  readonly place?: Place;
+  readonly place?: LinePosition;
 }
 
 interface OpenSpread extends SpreadOptions {

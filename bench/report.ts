@@ -5,76 +5,87 @@ import { codeOf, reasonOf } from "../src/lib/errors.ts";
 import { RESULT_FILE_BYTES_MAX, readTextFile, unreadableReason } from "../src/lib/input/text-file.ts";
 import type { Bench } from "./bench.ts";
 import { draw } from "./chart.ts";
-import { type Change, type Comparison, compare } from "./compare.ts";
-import type { Say } from "./messages.ts";
+import { type Comparison, compare, type FigureChange } from "./compare.ts";
+import type { BenchTranslate } from "./messages.ts";
 import { plainCase } from "./record.ts";
 import { type EarlierResult, parseResult, type ResultFile, resultText } from "./result-file.ts";
-import { lineOf, type Summary } from "./summary.ts";
+import { type BenchSummary, lineOf } from "./summary.ts";
 
-export interface Told {
+export interface BenchOutput {
   readonly out: { write(text: string): unknown };
   readonly err: { write(text: string): unknown };
-  readonly say: Say;
+  readonly translate: BenchTranslate;
 }
 
-export const summaryOf = ({ format: _format, date: _date, options: _options, ...result }: ResultFile): Summary => ({
+export const benchSummaryOf = ({
+  format: _format,
+  date: _date,
+  options: _options,
+  ...result
+}: ResultFile): BenchSummary => ({
   ...result,
   cases: result.cases.map(plainCase),
 });
 
-export function print({ out, say }: Told, result: ResultFile): void {
-  if (result.interrupted) out.write(`${say("interrupted")}\n`);
-  if (result.cases.length === 0) out.write(`${say("nothing")}\n`);
+export function print({ out, translate }: BenchOutput, result: ResultFile): void {
+  if (result.interrupted) out.write(`${translate("interrupted")}\n`);
+  if (result.cases.length === 0) out.write(`${translate("nothing")}\n`);
   for (const one of result.cases) out.write(`${lineOf(plainCase(one))}\n`);
   const { loadBefore, load, cores, cpu, node, sync } = result;
   const values = { loadBefore: loadBefore.toFixed(2), load: load.toFixed(2), cores, cpu, node, sync };
-  out.write(`${say("circumstances", values)}\n`);
+  out.write(`${translate("circumstances", values)}\n`);
 }
 
 /** null: it cannot be read, or is of another benchmark; the reason was told. Read before the run, so that a slip costs none. */
-export function readEarlier({ err, say }: Told, file: string, bench: string): EarlierResult | null {
+export function readEarlier({ err, translate }: BenchOutput, file: string, bench: string): EarlierResult | null {
   try {
     const earlier = parseResult(readTextFile("--against", file, RESULT_FILE_BYTES_MAX));
     if (earlier.bench === bench) return earlier;
-    err.write(`${say("against.otherBench", { file, found: earlier.bench, bench })}\n`);
+    err.write(`${translate("against.otherBench", { file, found: earlier.bench, bench })}\n`);
   } catch (error) {
-    err.write(`${say("against.unreadable", { file, reason: unreadableReason(error) })}\n`);
+    err.write(`${translate("against.unreadable", { file, reason: unreadableReason(error) })}\n`);
   }
   return null;
 }
 
-export function printComparison(told: Told, file: string, result: ResultFile, earlier: EarlierResult): void {
-  const { out, say } = told;
-  out.write(`${say("against.head", { file, date: earlier.date })}\n`);
+export function printComparison(output: BenchOutput, file: string, result: ResultFile, earlier: EarlierResult): void {
+  const { out, translate } = output;
+  out.write(`${translate("against.head", { file, date: earlier.date })}\n`);
   const [before, now] = [machine(earlier), machine(result)];
-  if (before !== now) out.write(`${say("against.otherMachine", { before, now })}\n`);
-  const others = WEIGHTY.filter(
+  if (before !== now) out.write(`${translate("against.otherMachine", { before, now })}\n`);
+  const others = SIGNIFICANT_OPTIONS.filter(
     (name) => name in earlier.options && `${earlier.options[name]}` !== `${result.options[name]}`,
   );
   const of = ({ options }: EarlierResult): string => others.map((name) => `${name} ${options[name]}`).join(", ");
-  if (others.length > 0) out.write(`${say("against.otherOptions", { before: of(earlier), now: of(result) })}\n`);
-  for (const one of compare(result.cases, earlier.cases)) out.write(`${comparisonLine(say, one)}\n`);
+  if (others.length > 0) out.write(`${translate("against.otherOptions", { before: of(earlier), now: of(result) })}\n`);
+  for (const one of compare(result.cases, earlier.cases)) out.write(`${comparisonLine(translate, one)}\n`);
 }
 
 /** Figures depend on them, and not every case names them. */
-const WEIGHTY = ["nodes", "broker", "valueBytes", "commits", "snapshotEvery"] as const;
+const SIGNIFICANT_OPTIONS = ["nodes", "broker", "valueBytes", "commits", "snapshotEvery"] as const;
 
-const machine = ({ cpu, node }: Pick<Summary, "cpu" | "node">): string => `${cpu}, node ${node}`;
+const machine = ({ cpu, node }: Pick<BenchSummary, "cpu" | "node">): string => `${cpu}, node ${node}`;
 
-function comparisonLine(say: Say, one: Comparison): string {
+function comparisonLine(translate: BenchTranslate, one: Comparison): string {
   const { name } = one;
-  const ratio = (change: Change): string => change.ratio.toFixed(2);
-  const verdict = (change: Change): string => say(`verdict.${change.verdict}`);
-  if (one.type === "missing") return say("against.missing", { name });
-  if (one.type === "rate") return say("against.rate", { name, ratio: ratio(one.rate), verdict: verdict(one.rate) });
+  const ratio = (change: FigureChange): string => change.ratio.toFixed(2);
+  const verdict = (change: FigureChange): string => translate(`verdict.${change.verdict}`);
+  if (one.type === "missing") return translate("against.missing", { name });
+  if (one.type === "rate")
+    return translate("against.rate", { name, ratio: ratio(one.rate), verdict: verdict(one.rate) });
   const { p50, p99 } = one;
   const verdicts = { p50Verdict: verdict(p50), p99Verdict: verdict(p99) };
-  return say("against.spread", { name, p50: ratio(p50), p99: ratio(p99), ...verdicts });
+  return translate("against.spread", { name, p50: ratio(p50), p99: ratio(p99), ...verdicts });
 }
 
 /** The JSON first: it is what took so long. */
-export async function writeFiles(told: Told, folder: string, result: ResultFile, bench: Bench): Promise<boolean> {
-  const { err, say } = told;
+export async function writeFiles(
+  output: BenchOutput,
+  folder: string,
+  result: ResultFile,
+  bench: Bench,
+): Promise<boolean> {
+  const { err, translate } = output;
   const written: string[] = [];
   const write = (ending: string, bytes: string | Uint8Array): void => {
     const file = join(folder, `${result.bench}.${ending}`);
@@ -87,26 +98,27 @@ export async function writeFiles(told: Told, folder: string, result: ResultFile,
     mkdirSync(folder, { recursive: true });
     write("json", resultText(result));
     const picture = bench.picture(result.cases);
-    const drawn = picture === null ? say("noPicture.nothing") : await drawnOrReason(say, () => draw(picture));
+    const drawn =
+      picture === null ? translate("noPicture.nothing") : await drawnOrReason(translate, () => draw(picture));
     if (typeof drawn === "string") err.write(`${drawn}\n`);
     else {
       write("svg", drawn.svg);
       write("png", drawn.png);
     }
-    err.write(`${say("written", { files: written.join(", ") })}\n`);
+    err.write(`${translate("written", { files: written.join(", ") })}\n`);
     return true;
   } catch (error) {
-    err.write(`${say("out.failed", { folder, reason: reasonOf(error) })}\n`);
+    err.write(`${translate("out.failed", { folder, reason: reasonOf(error) })}\n`);
     return false;
   }
 }
 
-async function drawnOrReason<T>(say: Say, make: () => Promise<T>): Promise<T | string> {
+async function drawnOrReason<T>(translate: BenchTranslate, make: () => Promise<T>): Promise<T | string> {
   try {
     return await make();
   } catch (error) {
     if (!isMissing(error)) throw error;
-    return say("noPicture.packages", { reason: reasonOf(error).split("\n")[0] ?? "" });
+    return translate("noPicture.packages", { reason: reasonOf(error).split("\n")[0] ?? "" });
   }
 }
 

@@ -10,11 +10,11 @@
  */
 import type { BenchOptions } from "./arguments.ts";
 import type { Recorded } from "./record.ts";
-import type { Better, Place, Summary } from "./summary.ts";
+import type { BenchSummary, Better, LinePosition } from "./summary.ts";
 
 export const FORMAT = 1;
 
-export interface ResultFile extends Omit<Summary, "cases"> {
+export interface ResultFile extends Omit<BenchSummary, "cases"> {
   readonly format: typeof FORMAT;
   readonly date: string;
   readonly options: BenchOptions;
@@ -74,7 +74,7 @@ function parseCase(one: unknown): Recorded {
   };
 }
 
-function placeOf(value: unknown): Place {
+function placeOf(value: unknown): LinePosition {
   const place = plainObject(value, "a place");
   return { line: string(place, "line"), x: number(place, "x") };
 }

@@ -9,7 +9,7 @@ import { tuneGarbageCollection } from "../src/lab/cluster/memory.ts";
 import { pause } from "./harness.ts";
 import { warmUp } from "./peers/contest.ts";
 import { drive } from "./peers/load.ts";
-import { type Ours, PATIENTLY, startOurs } from "./peers/ours.ts";
+import { LONG_WAIT, type Ours, startOurs } from "./peers/ours.ts";
 
 export const SCALE_CLUSTER = "scale-cluster";
 
@@ -53,7 +53,7 @@ const IDLE_MS = 3_000;
 const OUTSTANDING = 1024;
 const VALUE_BYTES = 256;
 const NEVER = 1_000_000_000;
-const LOOK_AGAIN_MS = 2;
+const POLL_MS = 2;
 const NO_SIGNAL = new AbortController().signal;
 
 /** Runs the job, tells its result, and closes. */
@@ -94,14 +94,14 @@ const resident = (): number =>
   Number(/VmRSS:\s+(\d+) kB/.exec(readFileSync("/proc/self/status", "utf8"))?.[1] ?? 0) / 1024;
 
 async function failOver(cluster: Cluster): Promise<number> {
-  const leader = await cluster.waitForLeader(PATIENTLY);
+  const leader = await cluster.waitForLeader(LONG_WAIT);
   const ledMs = momentOfNext(cluster, leader);
   const startedMs = performance.now();
   const crashed = cluster.node(leader).crash();
   const tookMs = (await ledMs) - startedMs;
   await crashed;
   await cluster.node(leader).restart();
-  await inStep(cluster, leader);
+  await waitUntilCaughtUp(cluster, leader);
   return tookMs;
 }
 
@@ -116,9 +116,9 @@ const momentOfNext = (cluster: Cluster, leader: string): Promise<number> =>
   });
 
 /** The node has applied what the leader had committed when it was asked. */
-async function inStep(cluster: Cluster, node: string): Promise<void> {
-  const { commitIndex } = await cluster.node(await cluster.waitForLeader(PATIENTLY)).report();
-  while ((await cluster.node(node).report()).appliedIndex < commitIndex) await pause(LOOK_AGAIN_MS);
+async function waitUntilCaughtUp(cluster: Cluster, node: string): Promise<void> {
+  const { commitIndex } = await cluster.node(await cluster.waitForLeader(LONG_WAIT)).report();
+  while ((await cluster.node(node).report()).appliedIndex < commitIndex) await pause(POLL_MS);
 }
 
 async function commitRate(peer: Ours, count: number): Promise<Pick<NodesResult, "commitsPerSecond" | "commitCpuUs">> {
@@ -149,11 +149,11 @@ async function logJob(job: Extract<ScaleJob, { type: "log" }>): Promise<LogResul
 }
 
 async function restartAFollower(cluster: Cluster): Promise<number> {
-  const leader = await cluster.waitForLeader(PATIENTLY);
+  const leader = await cluster.waitForLeader(LONG_WAIT);
   const follower = cluster.nodeIds.find((id) => id !== leader) ?? leader;
   await cluster.node(follower).crash();
   const startedMs = performance.now();
   await cluster.node(follower).restart();
-  await inStep(cluster, follower);
+  await waitUntilCaughtUp(cluster, follower);
   return performance.now() - startedMs;
 }

@@ -9,7 +9,7 @@ import { fork } from "node:child_process";
 import { once } from "node:events";
 import type { Bench, BenchRun } from "./bench.ts";
 import { linesOf } from "./picture.ts";
-import { PROGRAM } from "./program.ts";
+import { BENCH_PROGRAM } from "./program.ts";
 import { type LogResult, type NodesResult, SCALE_CLUSTER, type ScaleJob, type ScaleResult } from "./scale-cluster.ts";
 
 /** Larger clusters are for reads and for show: a commit there waits for too many on too few cores. */
@@ -22,7 +22,7 @@ export const scale: Bench = {
   trials: 5,
   nodes: [3, 5, 7, 9, 15, 25, 51],
   nodesMin: 3,
-  isOfManySizes: true,
+  acceptsManySizes: true,
   cases: ["nodes", "log"],
   sync: "fdatasync of each batch on every node",
   run: benchScale,
@@ -52,8 +52,8 @@ async function benchScale(run: BenchRun): Promise<void> {
     if (run.signal.aborted) return;
     const result = await resultOf(job, run.signal);
     if (result === null) return;
-    if (result.type === "nodes" && job.type === "nodes") tellNodes(run, job.nodes, result);
-    if (result.type === "log" && job.type === "log") tellLog(run, job, result);
+    if (result.type === "nodes" && job.type === "nodes") recordNodes(run, job.nodes, result);
+    if (result.type === "log" && job.type === "log") recordLog(run, job, result);
     run.progress(done + 1, jobs.length);
   }
 }
@@ -61,15 +61,15 @@ async function benchScale(run: BenchRun): Promise<void> {
 /** null: it was broken off. */
 async function resultOf(job: ScaleJob, signal: AbortSignal): Promise<ScaleResult | null> {
   // A Ctrl-C is for the benchmark. Whatever becomes of it, the child ends when its channel does.
-  const child = fork(PROGRAM, [SCALE_CLUSTER, JSON.stringify(job)], { detached: true });
+  const child = fork(BENCH_PROGRAM, [SCALE_CLUSTER, JSON.stringify(job)], { detached: true });
   const exited = once(child, "exit");
   const stop = (): void => child.disconnect();
   signal.addEventListener("abort", stop);
   try {
-    const said = (await Promise.race([once(child, "message"), exited.then(() => null)])) as [ScaleResult] | null;
-    if (said === null && !signal.aborted)
+    const messages = (await Promise.race([once(child, "message"), exited.then(() => null)])) as [ScaleResult] | null;
+    if (messages === null && !signal.aborted)
       throw new Error(`a cluster of the scale benchmark ended: ${JSON.stringify(job)}`);
-    return said?.[0] ?? null;
+    return messages?.[0] ?? null;
   } finally {
     signal.removeEventListener("abort", stop);
     if (child.connected) child.disconnect();
@@ -77,7 +77,7 @@ async function resultOf(job: ScaleJob, signal: AbortSignal): Promise<ScaleResult
   }
 }
 
-function tellNodes({ record }: BenchRun, nodes: number, result: NodesResult): void {
+function recordNodes({ record }: BenchRun, nodes: number, result: NodesResult): void {
   const { startMs, idlePercent, residentMib, failoverMs, commitsPerSecond, commitCpuUs } = result;
   const rate = (title: string, unit: string, value: number, better: "less" | "more" = "less"): void =>
     record.rate(`${title}, ${nodes} nodes`, unit, value, { better, place: { line: `${title}, ${unit}`, x: nodes } });
@@ -91,7 +91,7 @@ function tellNodes({ record }: BenchRun, nodes: number, result: NodesResult): vo
   rate("CPU of a commit", "us", commitCpuUs);
 }
 
-function tellLog(
+function recordLog(
   { record }: BenchRun,
   { entries, snapshotEvery }: Extract<ScaleJob, { type: "log" }>,
   { restartMs, residentMibBefore, residentMib }: LogResult,

@@ -27,12 +27,12 @@ export interface Rate {
 export type Case = Spread | Rate;
 
 /** Where a case stands in a picture of lines: on which line, and how far to the right. */
-export interface Place {
+export interface LinePosition {
   readonly line: string;
   readonly x: number;
 }
 
-export interface Summary {
+export interface BenchSummary {
   readonly bench: string;
   readonly cases: readonly Case[];
   /** One-minute load averages of the machine, before and at the end. */
@@ -77,7 +77,7 @@ function samplesOf(values: ArrayLike<number>): Samples {
 export const rateOf = (name: string, unit: string, rate: number): Rate => ({ name, rate: rounded(rate), unit });
 
 /** Of this process and machine. */
-export const circumstances = (): Pick<Summary, "node" | "cpu" | "cores"> => ({
+export const machineInfo = (): Pick<BenchSummary, "node" | "cpu" | "cores"> => ({
   node: process.version,
   cpu: `${cpus().length} x ${cpus()[0]?.model ?? "unknown"}`,
   cores: availableParallelism(),

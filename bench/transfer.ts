@@ -9,14 +9,14 @@ import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { runTrial } from "./harness.ts";
 import { distributions } from "./picture.ts";
-import { WorkerElectorate } from "./worker-electorate.ts";
-import { Writer } from "./writer.ts";
+import { WorkerCluster } from "./worker-electorate.ts";
+import { WritingClient } from "./writer.ts";
 
 export const transfer: Bench = {
   trials: 100,
   nodes: [3],
   nodesMin: 2,
-  isOfManySizes: false,
+  acceptsManySizes: false,
   cases: [],
   sync: "fdatasync of each batch on every node",
   run: benchTransfer,
@@ -30,12 +30,12 @@ export const transfer: Bench = {
 
 async function benchTransfer({ options, record, signal, progress }: BenchRun): Promise<void> {
   const nodes = sizeOf(options);
-  const electorate = await WorkerElectorate.open({ nodes, broker: options.broker });
-  const writer = await Writer.open(electorate.servers);
-  const { cluster } = electorate;
+  const trialCluster = await WorkerCluster.open({ nodes, broker: options.broker });
+  const writer = await WritingClient.open(trialCluster.servers);
+  const { cluster } = trialCluster;
   const handOver = {
     do: (leader: string) => untilTaken(() => cluster.node(leader).transferLeadership(), signal),
-    mend: async () => undefined,
+    heal: async () => undefined,
   };
   const which = `${nodes} nodes, ${options.broker}`;
   const led = record.spread(`hand-over to the new leader, ${which}`, "ms");
@@ -43,9 +43,9 @@ async function benchTransfer({ options, record, signal, progress }: BenchRun): P
   const usual = record.spread("its usual wait", "ms");
   const added = record.spread("the longest less the usual", "ms");
   try {
-    await runTrial(electorate, writer, handOver, signal);
+    await runTrial(trialCluster, writer, handOver, signal);
     for (let trial = 1; trial <= options.trials && !signal.aborted; trial += 1) {
-      const { ledMs, writes } = await runTrial(electorate, writer, handOver, signal);
+      const { ledMs, writes } = await runTrial(trialCluster, writer, handOver, signal);
       led.add(ledMs);
       if (writes === null) continue;
       gap.add(writes.gapMs);
@@ -55,7 +55,7 @@ async function benchTransfer({ options, record, signal, progress }: BenchRun): P
     }
   } finally {
     await writer.close();
-    await electorate.close();
+    await trialCluster.close();
   }
 }
 

@@ -8,20 +8,20 @@ import type { ClusterEvent } from "../src/lab/cluster/events.ts";
 import type { Timing } from "../src/lib/core/types.ts";
 import { checkOptions } from "../src/lib/node/options.ts";
 import type { HintSources } from "../src/lib/ports/transport.ts";
-import { CLUSTER, type Electorate, type Leader, type Moment, type NextLead, pause } from "./harness.ts";
+import { CLUSTER, type KnownLeader, type Moment, type NextLeader, pause, type TrialCluster } from "./harness.ts";
 
-const LOOK_AGAIN_MS = 20;
+const POLL_MS = 20;
 
 /** Of several moments that it is told, the first counts. */
-function newMoment(): { readonly promise: Promise<Moment>; readonly tell: (moment: Moment) => void } {
-  let tell: (moment: Moment) => void = () => undefined;
+function newMoment(): { readonly promise: Promise<Moment>; readonly settle: (moment: Moment) => void } {
+  let settle: (moment: Moment) => void = () => undefined;
   const promise = new Promise<Moment>((resolve) => {
-    tell = resolve;
+    settle = resolve;
   });
-  return { promise, tell };
+  return { promise, settle };
 }
 
-export interface WorkerElectorateOptions {
+export interface WorkerClusterOptions {
   readonly nodes: number;
   /** "plain": a nats-server that tells of no connection that ends. */
   readonly broker: "embedded" | "nats-server" | "plain";
@@ -31,7 +31,7 @@ export interface WorkerElectorateOptions {
   readonly leaseMs?: number;
 }
 
-export class WorkerElectorate implements Electorate {
+export class WorkerCluster implements TrialCluster {
   readonly cluster: Cluster;
   readonly servers: readonly string[];
   readonly heartbeatMs: number;
@@ -41,13 +41,7 @@ export class WorkerElectorate implements Electorate {
   #newestTerm = 0;
   #isClosed = false;
 
-  static async open({
-    nodes,
-    broker,
-    timing = {},
-    hints,
-    leaseMs,
-  }: WorkerElectorateOptions): Promise<WorkerElectorate> {
+  static async open({ nodes, broker, timing = {}, hints, leaseMs }: WorkerClusterOptions): Promise<WorkerCluster> {
     const server = broker === "plain" ? await startNatsServer({ configuration: "" }) : null;
     let nats = "";
     const checked = checkOptions({
@@ -66,54 +60,54 @@ export class WorkerElectorate implements Electorate {
     try {
       const cluster = await startChecked({ ...checked, ...(hints === undefined ? {} : { hints }) });
       const { heartbeatMs } = checked.fullTiming;
-      return new WorkerElectorate({ cluster, servers: nats.split(","), heartbeatMs, leaseMs: checked.leaseMs, server });
+      return new WorkerCluster({ cluster, servers: nats.split(","), heartbeatMs, leaseMs: checked.leaseMs, server });
     } catch (error) {
       await server?.close();
       throw error;
     }
   }
 
-  private constructor(parts: {
+  private constructor(deps: {
     readonly cluster: Cluster;
     readonly servers: readonly string[];
     readonly heartbeatMs: number;
     readonly leaseMs: number;
     readonly server: NatsServer | null;
   }) {
-    this.cluster = parts.cluster;
-    this.servers = parts.servers;
-    this.heartbeatMs = parts.heartbeatMs;
-    this.leaseMs = parts.leaseMs;
-    this.#server = parts.server;
+    this.cluster = deps.cluster;
+    this.servers = deps.servers;
+    this.heartbeatMs = deps.heartbeatMs;
+    this.leaseMs = deps.leaseMs;
+    this.#server = deps.server;
     this.cluster.observe((event) => {
       if (event.type === "leaderChange") this.#newestTerm = Math.max(this.#newestTerm, event.term);
     });
   }
 
-  async whole(): Promise<Leader> {
+  async healthy(): Promise<KnownLeader> {
     while (!this.#isClosed) {
       const node = this.cluster.leader;
-      const leader = node === null ? null : await this.#wholeUnder(node);
+      const leader = node === null ? null : await this.#healthyUnder(node);
       if (leader !== null) return leader;
-      await pause(LOOK_AGAIN_MS);
+      await pause(POLL_MS);
     }
     throw new Error("closed before all was whole");
   }
 
   /** One that has lost the lead and won it again does not: its terms would count as lost ones. */
-  leadsStill({ node, term }: Leader): boolean {
+  isStillLeader({ node, term }: KnownLeader): boolean {
     return this.cluster.leader === node && this.#newestTerm <= term;
   }
 
-  next({ term }: Leader): NextLead {
+  next({ term }: KnownLeader): NextLeader {
     const led = newMoment();
     const leased = newMoment();
     const controller = new AbortController();
     // Who leads first may be replaced before it holds its lease.
     const stop = this.cluster.observe((event: ClusterEvent) => {
       if (event.type !== "leaderChange" || event.term <= term) return;
-      led.tell({ node: event.node, term: event.term, atMs: performance.now() });
-      this.#lease(event.node, controller.signal).then(leased.tell, () => undefined);
+      led.settle({ node: event.node, term: event.term, atMs: performance.now() });
+      this.#lease(event.node, controller.signal).then(leased.settle, () => undefined);
     });
     return {
       led: led.promise,
@@ -140,21 +134,21 @@ export class WorkerElectorate implements Electorate {
     return this.cluster.node(node).lead(begun, { signal });
   }
 
-  async #wholeUnder(node: string): Promise<Leader | null> {
+  async #healthyUnder(node: string): Promise<KnownLeader | null> {
     const { cluster } = this;
     try {
       const leader = await cluster.node(node).report();
       const all = await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).report()));
-      const isWhole = all.every(
-        ({ connected, role, leader: heard, appliedIndex, lastIndex }) =>
+      const isHealthy = all.every(
+        ({ connected, role, leader: knownLeader, appliedIndex, lastIndex }) =>
           connected &&
-          heard === node &&
+          knownLeader === node &&
           (role === "leader" || role === "follower") &&
           appliedIndex >= leader.commitIndex &&
           lastIndex >= leader.lastIndex,
       );
       const holdsLease = this.leaseMs === 0 || cluster.node(node).isLeader();
-      return isWhole && holdsLease ? { node, term: leader.term } : null;
+      return isHealthy && holdsLease ? { node, term: leader.term } : null;
     } catch {
       return null; // somebody is down, or not up yet
     }

@@ -34,7 +34,7 @@ export function longestGap(answersMs: readonly number[], fromMs: number, untilMs
   return longest;
 }
 
-export class Writer {
+export class WritingClient {
   readonly #client: KvClient;
   readonly #close: () => Promise<void>;
   readonly #running: Promise<void>;
@@ -44,9 +44,9 @@ export class Writer {
   /** Between two writes; null: it writes. */
   #rest: { readonly begun: () => void; readonly over: Promise<void>; readonly end: () => void } | null = null;
 
-  static async open(servers: readonly string[]): Promise<Writer> {
+  static async open(servers: readonly string[]): Promise<WritingClient> {
     const { client, close } = await connectKv({ servers: [...servers], name: "bench", cluster: CLUSTER });
-    return new Writer(client, close);
+    return new WritingClient(client, close);
   }
 
   private constructor(client: KvClient, close: () => Promise<void>) {
@@ -62,10 +62,10 @@ export class Writer {
   }
 
   /** The longest wait of the client that ended behind `harmedMs` and began before `ledMs`, once it has had some answers behind that. */
-  async gapAfter(harmedMs: number, ledMs: number): Promise<Gap> {
+  async gapAfter(faultAtMs: number, ledMs: number): Promise<Gap> {
     for (;;) {
       const under = this.#answersMs.filter((atMs) => atMs >= ledMs).length;
-      const gap = longestGap(this.#answersMs, harmedMs, ledMs);
+      const gap = longestGap(this.#answersMs, faultAtMs, ledMs);
       if (under >= ANSWERS_AFTER && gap !== null) return gap;
       await this.#answered();
     }
@@ -82,7 +82,7 @@ export class Writer {
     });
   }
 
-  goOn(): void {
+  resume(): void {
     this.#rest?.end();
     this.#rest = null;
   }
@@ -99,7 +99,7 @@ export class Writer {
 
   async close(): Promise<void> {
     this.#isStopped = true;
-    this.goOn();
+    this.resume();
     // One that waits for a leader gets no answer any more.
     await this.#close();
     await this.#running;

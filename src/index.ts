@@ -3,11 +3,21 @@
 export type { ChaosReport, ChaosViolation, TimelineEntry } from "./lab/chaos/report.ts";
 export { type ChaosLevel, type ChaosOptions, runChaos } from "./lab/chaos/run-chaos.ts";
 export { type Cluster, type ClusterOptions, startCluster } from "./lab/cluster/cluster.ts";
-export type { ClockTrouble, ClusterNode, DiskTrouble } from "./lab/cluster/cluster-node.ts";
+export type {
+  ClockFaultOptions as ClockTrouble,
+  ClusterNode,
+  DiskFaultKind as DiskTrouble,
+} from "./lab/cluster/cluster-node.ts";
 export type { ClusterEvent } from "./lab/cluster/events.ts";
 export type { ActiveFault, InjectOptions } from "./lab/cluster/faults/active-fault.ts";
 export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./lab/cluster/faults/fault-api.ts";
-export type { DiskFault, Fault, Filter, Link, LinkWeather } from "./lab/scenario/language/syntax.ts";
+export type {
+  DiskFault,
+  Fault,
+  FaultLink as Link,
+  Filter,
+  LinkCondition as LinkWeather,
+} from "./lab/scenario/language/syntax.ts";
 export {
   type ClientConnection,
   type ClientConnectionOptions,

@@ -6,24 +6,24 @@ import { type MessagePort, parentPort, workerData } from "node:worker_threads";
 import type { BrokerMessage, BrokerRequest, BrokerWorkerData } from "../src/lab/broker/protocol.ts";
 import { startBroker } from "../src/lab/broker/server.ts";
 import { GraftError, isGraftError } from "../src/lib/errors.ts";
-import { FreezeWord } from "../src/lib/node/worker/freeze-cell.ts";
+import { FreezeCell } from "../src/lib/node/worker/freeze-cell.ts";
 
 async function run(port: MessagePort, { options, freeze }: BrokerWorkerData): Promise<void> {
-  const tell = (message: BrokerMessage): void => port.postMessage(message);
+  const emit = (message: BrokerMessage): void => port.postMessage(message);
   try {
     const broker = await startBroker(options);
-    const freezeWord = freeze === undefined ? null : new FreezeWord(freeze);
+    const freezeCell = freeze === undefined ? null : new FreezeCell(freeze);
     // Registered before "ready" leaves; with the port closed, nothing keeps the worker running.
     port.on("message", async ({ type }: BrokerRequest) => {
-      if (type === "freeze") return freezeWord?.freeze(() => tell({ type: "freezing" }));
+      if (type === "freeze") return freezeCell?.freeze(() => emit({ type: "freezing" }));
       await broker.close();
       port.close();
     });
-    tell({ type: "ready", url: broker.url, port: broker.port });
+    emit({ type: "ready", url: broker.url, port: broker.port });
   } catch (error) {
     if (!isGraftError(error)) throw error;
     const { code, message, values } = error;
-    tell({ type: "failed", error: { code, message, values } });
+    emit({ type: "failed", error: { code, message, values } });
     port.close();
   }
 }

@@ -11,13 +11,13 @@ import { FaultPorts } from "../src/lab/faults/fault-ports.ts";
 import type { Lease } from "../src/lib/core/effect.ts";
 import type { Driver } from "../src/lib/driver/driver.ts";
 import { GraftError } from "../src/lib/errors.ts";
-import { type NodeOptions, realWorld } from "../src/lib/node/environment.ts";
-import { LeaseWord } from "../src/lib/node/lease-cell.ts";
+import { type NodeOptions, realEnvironment } from "../src/lib/node/environment.ts";
+import { LeaseCell } from "../src/lib/node/lease-cell.ts";
 import { type OpenNode, openNode } from "../src/lib/node/open-node.ts";
 import { Rehearsal } from "../src/lib/node/rehearsal.ts";
-import { loadMachine, openWithItsMachine } from "../src/lib/node/state-machine-module.ts";
+import { loadMachine, openWithMachineCheck } from "../src/lib/node/state-machine-module.ts";
 import { installErrorTransfer, plainError } from "../src/lib/node/worker/error-transfer.ts";
-import { FreezeWord } from "../src/lib/node/worker/freeze-cell.ts";
+import { FreezeCell } from "../src/lib/node/worker/freeze-cell.ts";
 import { ownThreadId } from "../src/lib/node/worker/os-thread.ts";
 import type { NodeApi, NodeEvent, NodeWorkerData } from "../src/lib/node/worker/protocol.ts";
 
@@ -30,7 +30,7 @@ const { security, clusterKeyFile, sizes = {}, hints, faulty = false } = given;
 if (parentPort === null) throw new Error("this file runs as a worker of the supervisor");
 
 const faults = faulty ? new FaultPorts({ clusterName, nodeId, onTorn: fallen }) : null;
-const world = faults?.over(realWorld) ?? realWorld;
+const world = faults?.over(realEnvironment) ?? realEnvironment;
 
 const tell = (event: NodeEvent): void => events.postMessage(event);
 
@@ -41,8 +41,8 @@ const log = pino(
   { write: (line: string) => tell({ type: "log", line: line.trimEnd() }) },
 );
 
-const freezeWord = new FreezeWord(freeze);
-const leaseWord = new LeaseWord(lease);
+const freezeWord = new FreezeCell(freeze);
+const leaseWord = new LeaseCell(lease);
 
 /** The word first: who is told of it looks there. */
 function setLease(held: Lease | null): void {
@@ -138,12 +138,12 @@ const api: NodeApi = {
             tell({ type: "announce", announcement });
             void rehearsal.heard(announcement.to);
           }),
-        onTestimony: (testimony) => tell({ type: "testimony", testimony }),
-        onWhy: (why) => tell({ type: "why", told: why }),
+        onObservation: (testimony) => tell({ type: "testimony", observation: testimony }),
+        onWhy: (why) => tell({ type: "why", update: why }),
         onStopped: stopped,
       },
     };
-    node = await openWithItsMachine(folder, stateMachine !== null, () => openNode(options, world));
+    node = await openWithMachineCheck(folder, stateMachine !== null, () => openNode(options, world));
     if (isClosing) await letGo();
     const { identity, formation, latest } = opened(node);
     return { incarnation: identity.incarnation, formation, latest };
@@ -161,7 +161,7 @@ const api: NodeApi = {
     return starting;
   },
   report: () => opened(driver).report(),
-  ask: (request) => new Promise((resolve) => opened(driver).ask(request, resolve)),
+  request: (request) => new Promise((resolve) => opened(driver).request(request, resolve)),
   takeSnapshot: () => opened(driver).takeSnapshot(),
   transferLeadership: (to, by) => opened(driver).transferLeadership(to, by),
   changeMembers: (change, timeoutMs) => opened(driver).changeMembers(change, timeoutMs),

@@ -12,7 +12,7 @@ import type { Recorder } from "../record.ts";
 import { summarise } from "../summary.ts";
 import { etcd } from "./etcd.ts";
 import { jetStream } from "./jetstream.ts";
-import { drive, driveSteadily, type Operation } from "./load.ts";
+import { type BenchOperation, drive, driveSteadily } from "./load.ts";
 import { model } from "./model.ts";
 import { ours } from "./ours.ts";
 import { KEYS, type Peer, type PeerKind, READ_NOTHING } from "./peer.ts";
@@ -36,7 +36,7 @@ export interface Pressure {
 }
 
 export interface Measure extends Pressure {
-  readonly operation: Operation;
+  readonly operation: BenchOperation;
 }
 
 export const pressures = ({ outstanding, connections }: BenchOptions): Pressure[] =>
@@ -98,23 +98,23 @@ export async function contest(run: BenchRun, measures: readonly Measure[]): Prom
     const [own, ...others] = contenders;
     const { nodes, valueBytes } = clusterOf(run.options);
     const which = `${nodes} nodes, ${valueBytes} B`;
-    if (own !== undefined) for (const measure of measures) tell(run.record, which, measure, own, others);
+    if (own !== undefined) for (const measure of measures) recordResults(run.record, which, measure, own, others);
   }
 }
 
 /** All of them are alike. */
 const clusterOf = (options: BenchOptions) => ({ nodes: sizeOf(options), valueBytes: options.valueBytes[0] ?? 256 });
 
-async function present({ options, tell: say }: BenchRun, measures: readonly Measure[]): Promise<Contender[]> {
+async function present({ options, note }: BenchRun, measures: readonly Measure[]): Promise<Contender[]> {
   const { peers, broker } = options;
   const kinds: PeerKind[] = [ours({ broker, consistency: "linearizable" }), model(broker)];
   if (peers.includes("etcd")) kinds.push(etcd);
   if (peers.includes("jetstream")) kinds.push(jetStream({ syncAlways: false }), jetStream({ syncAlways: true }));
-  if (peers.includes("graft")) say("Go graft: skipped, it elects and replicates nothing");
+  if (peers.includes("graft")) note("Go graft: skipped, it elects and replicates nothing");
   const contenders: Contender[] = [];
   for (const kind of kinds) {
     const reason = await kind.absent();
-    if (reason !== null) say(`${kind.name}: skipped, ${reason}`);
+    if (reason !== null) note(`${kind.name}: skipped, ${reason}`);
     else contenders.push({ kind, pools: new Map(measures.map((measure) => [measure, newPool()])) });
   }
   return contenders;
@@ -147,20 +147,26 @@ const can = (peer: Peer, { operation }: Measure): boolean => operation === "put"
 
 const perSecond = ({ tookMs, elapsedMs }: Pool): number => (1000 * tookMs.length) / elapsedMs;
 
-function tell(record: Recorder, which: string, measure: Measure, own: Contender, others: readonly Contender[]): void {
+function recordResults(
+  record: Recorder,
+  which: string,
+  measure: Measure,
+  own: Contender,
+  others: readonly Contender[],
+): void {
   const title = `${measure.operation}, ${which}, ${titleOf(measure)}`;
   const ownPool = own.pools.get(measure) ?? newPool();
   if (ownPool.tookMs.length === 0) return;
-  tellPool(record, own, title, measure, ownPool);
+  recordPool(record, own, title, measure, ownPool);
   for (const other of others) {
     const pool = other.pools.get(measure) ?? newPool();
     if (pool.tookMs.length === 0) continue;
-    tellPool(record, other, title, measure, pool);
-    tellRatios(record, [own.kind.name, ownPool], [other.kind.name, pool], title);
+    recordPool(record, other, title, measure, pool);
+    recordRatios(record, [own.kind.name, ownPool], [other.kind.name, pool], title);
   }
 }
 
-function tellPool(record: Recorder, { kind }: Contender, title: string, measure: Measure, pool: Pool): void {
+function recordPool(record: Recorder, { kind }: Contender, title: string, measure: Measure, pool: Pool): void {
   const { operation, outstanding, connections } = measure;
   const line = `${kind.name}, ${operation}, ${connections} connection${connections === 1 ? "" : "s"}`;
   const place = { line, x: outstanding };
@@ -175,7 +181,7 @@ function tellPool(record: Recorder, { kind }: Contender, title: string, measure:
 type Named = readonly [name: string, pool: Pool];
 
 /** Above 1: ours is faster. */
-function tellRatios(record: Recorder, [own, ownPool]: Named, [other, pool]: Named, title: string): void {
+function recordRatios(record: Recorder, [own, ownPool]: Named, [other, pool]: Named, title: string): void {
   const [ownTook, took] = [summarise("", "ms", ownPool.tookMs), summarise("", "ms", pool.tookMs)];
   const ratio = (name: string, value: number): void => record.rate(name, "times", value, { better: "more" });
   ratio(`${own} to ${other}: rate of ${title}`, perSecond(ownPool) / perSecond(pool));

@@ -3,7 +3,7 @@
  * threads that `cluster.js` starts, over `--broker`. In alternating blocks, at the same timeouts, which are once the library's
  * constants and our defaults, and once short ones.
  */
-import { type BenchOptions, type Broker, sizeOf } from "../arguments.ts";
+import { type BenchBroker, type BenchOptions, sizeOf } from "../arguments.ts";
 import type { BenchRun } from "../bench.ts";
 import { summarise } from "../summary.ts";
 import {
@@ -23,8 +23,8 @@ const IDLE_MS = 5_000;
 interface Contender {
   readonly name: string;
   /** What is done to the leader. */
-  readonly harm: string;
-  start(timeouts: Timeouts, nodes: number, broker: Broker): Promise<ContestedCluster>;
+  readonly fault: string;
+  start(timeouts: Timeouts, nodes: number, broker: BenchBroker): Promise<ContestedCluster>;
 }
 
 interface ContestedCluster {
@@ -36,13 +36,13 @@ interface ContestedCluster {
 
 const processesOf = (kind: ElectionKind): Contender => ({
   name: kind.name,
-  harm: "kill -9 of the leader's process",
+  fault: "kill -9 of the leader's process",
   start: (timeouts, nodes) => ElectionCluster.start(kind, timeouts, nodes),
 });
 
 const THREADS: Contender = {
   name: `${graftTs.name} in threads`,
-  harm: "crash of the leader's worker",
+  fault: "crash of the leader's worker",
   start: (timeouts, nodes, broker) => ThreadCluster.start(timeouts, nodes, broker),
 };
 
@@ -59,10 +59,10 @@ interface Side {
 export async function contestElections(run: BenchRun): Promise<void> {
   const { options, signal } = run;
   for (const peer of options.peers)
-    if (peer !== "graft") run.tell(`${peer}: skipped, its failover is not measured here; \`commit --peers\` has it`);
+    if (peer !== "graft") run.note(`${peer}: skipped, its failover is not measured here; \`commit --peers\` has it`);
   if (!options.peers.includes("graft")) return;
   const reason = goGraft.absent();
-  if (reason !== null) return run.tell(`${goGraft.name}: skipped, ${reason}`);
+  if (reason !== null) return run.note(`${goGraft.name}: skipped, ${reason}`);
   const contests = [DEFAULT_TIMEOUTS, SHORT_TIMEOUTS].map((timeouts) => ({
     timeouts,
     sides: [...OURS, PEER].map((by): Side => ({ by, tookMs: [], idlePercents: [] })),
@@ -76,7 +76,7 @@ export async function contestElections(run: BenchRun): Promise<void> {
       run.progress(done + 1, blocks.length);
     }
   } finally {
-    for (const { timeouts, sides } of contests) tell(run, timeouts, sides);
+    for (const { timeouts, sides } of contests) recordResults(run, timeouts, sides);
   }
 }
 
@@ -91,10 +91,10 @@ async function block(side: Side, timeouts: Timeouts, options: BenchOptions, sign
   }
 }
 
-function tell({ record }: BenchRun, { minMs, maxMs, heartbeatMs }: Timeouts, sides: readonly Side[]): void {
+function recordResults({ record }: BenchRun, { minMs, maxMs, heartbeatMs }: Timeouts, sides: readonly Side[]): void {
   const title = `${minMs}-${maxMs}/${heartbeatMs} ms`;
   for (const { by, tookMs, idlePercents } of sides) {
-    record.spread(`${by.name}: ${by.harm} to a new leader, ${title}`, "ms").addAll(tookMs);
+    record.spread(`${by.name}: ${by.fault} to a new leader, ${title}`, "ms").addAll(tookMs);
     if (idlePercents.length > 0)
       record.rate(`${by.name}: CPU of the idle nodes, ${title}`, "% of a core", mean(idlePercents), {
         better: "less",

@@ -50,9 +50,9 @@ async function startEtcd(options: PeerOptions): Promise<Peer> {
     const leader = await until("etcd's election", START_MS_MAX, () => leaderAmong(members.map(({ client }) => client)));
     return new Etcd(leader, options, servers, close);
   } catch (cause) {
-    const said = servers.map(({ output }) => output).join("\n");
+    const logs = servers.map(({ output }) => output).join("\n");
     await close();
-    throw new Error(`etcd did not start: ${said}`, { cause });
+    throw new Error(`etcd did not start: ${logs}`, { cause });
   }
 }
 

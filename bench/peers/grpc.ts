@@ -26,16 +26,16 @@ const FIRST_WINDOW_BYTES = 65_535;
 const WINDOW_BYTES = 64 * 1024 * 1024;
 const NOTHING: Buffer = Buffer.alloc(0);
 
-export type Reply = (error: Error | null, message: Buffer) => void;
+export type GrpcReply = (error: Error | null, message: Buffer) => void;
 
 interface Held {
   readonly path: string;
   readonly framed: Buffer;
-  readonly reply: Reply;
+  readonly reply: GrpcReply;
 }
 
 interface Call {
-  readonly reply: Reply;
+  readonly reply: GrpcReply;
   received: Buffer;
 }
 
@@ -72,7 +72,7 @@ export class GrpcConnection {
   }
 
   /** `framed`: as `framed` makes it. */
-  call(path: string, framed: Buffer, reply: Reply): void {
+  call(path: string, framed: Buffer, reply: GrpcReply): void {
     if (this.#socket.destroyed) return reply(new Error("gRPC: the connection has ended"), NOTHING);
     if (framed.length > FIRST_WINDOW_BYTES)
       return reply(new Error(`gRPC: ${framed.length} bytes are too many`), NOTHING);

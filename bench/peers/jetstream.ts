@@ -103,7 +103,7 @@ async function bucketOn(servers: readonly NatsServer[], replicas: number): Promi
   };
   try {
     const leader = await until("JetStream's election", START_MS_MAX, async () => {
-      const answer = await asked(link, `$JS.API.STREAM.CREATE.${STREAM}`, stream);
+      const answer = await requestApi(link, `$JS.API.STREAM.CREATE.${STREAM}`, stream);
       if (answer?.error !== undefined) return null; // no leader yet, or fewer servers than replicas
       return answer?.cluster?.leader ?? null;
     });
@@ -121,7 +121,7 @@ interface ApiAnswer {
 }
 
 /** null: nobody has answered. */
-function asked(link: NatsLink, subject: string, request: object): Promise<ApiAnswer | null> {
+function requestApi(link: NatsLink, subject: string, request: object): Promise<ApiAnswer | null> {
   return new Promise((resolve) => {
     const inbox = link.newInbox();
     const timer = setTimeout(() => resolve(null), API_MS_MAX);
@@ -164,8 +164,8 @@ class JetStream implements Peer {
     this.connections = links.map((link) => {
       const inbox = new Inbox(link);
       return {
-        put: (key, done) => inbox.ask(subjects(key), value, '"seq":', done),
-        get: (key, done) => inbox.ask(`$JS.API.STREAM.MSG.GET.${STREAM}`, gets(key), '"data":', done),
+        put: (key, done) => inbox.request(subjects(key), value, '"seq":', done),
+        get: (key, done) => inbox.request(`$JS.API.STREAM.MSG.GET.${STREAM}`, gets(key), '"data":', done),
       };
     });
   }
@@ -198,7 +198,7 @@ class Inbox {
   }
 
   /** `sign`: stands in a good answer, and in no other. */
-  ask(subject: string, bytes: Uint8Array, sign: string, done: Done): void {
+  request(subject: string, bytes: Uint8Array, sign: string, done: Done): void {
     this.#tokens += 1;
     const token = this.#tokens.toString(36);
     this.#waiting.set(token, { sign, done });

@@ -7,10 +7,10 @@
 import { performance } from "node:perf_hooks";
 import { type Done, KEYS, type Peer, type PeerConnection } from "./peer.ts";
 
-export type Operation = "put" | "get";
+export type BenchOperation = "put" | "get";
 
-export interface Load {
-  readonly operation: Operation;
+export interface BenchLoad {
+  readonly operation: BenchOperation;
   readonly outstanding: number;
   /** Of the peer's, how many are used. */
   readonly connections: number;
@@ -31,7 +31,7 @@ export interface Driven {
 const SILENCE_MS_MAX = 15_000;
 
 /** Until all is done, or `signal` is aborted. */
-export async function drive(peer: Peer, load: Load, signal: AbortSignal): Promise<Driven> {
+export async function drive(peer: Peer, load: BenchLoad, signal: AbortSignal): Promise<Driven> {
   const cpuBeforeUs = peer.cpuUs();
   const ownBefore = process.cpuUsage();
   const startedMs = performance.now();
@@ -50,7 +50,7 @@ const STEADY_MS = 3_000;
  */
 export async function driveSteadily(
   peer: Peer,
-  load: Load,
+  load: BenchLoad,
   signal: AbortSignal,
   countMax = Number.POSITIVE_INFINITY,
 ): Promise<Driven> {
@@ -63,16 +63,16 @@ export async function driveSteadily(
 
 class Run {
   readonly done: Promise<Float64Array>;
-  readonly #load: Load;
+  readonly #load: BenchLoad;
   readonly #tookMs: Float64Array;
   readonly #signal: AbortSignal;
-  #asked = 0;
+  #started = 0;
   #answered = 0;
-  #answeredAtLastLook = 0;
+  #answeredAtLastCheck = 0;
   #isOver = false;
   #end: (error: Error | null) => void = () => {};
 
-  constructor(peer: Peer, load: Load, signal: AbortSignal) {
+  constructor(peer: Peer, load: BenchLoad, signal: AbortSignal) {
     this.#signal = signal;
     this.#load = load;
     this.#tookMs = new Float64Array(load.count);
@@ -80,7 +80,7 @@ class Run {
   }
 
   async #run(peer: Peer): Promise<Float64Array> {
-    const watch = setInterval(() => this.#look(peer), SILENCE_MS_MAX);
+    const watch = setInterval(() => this.#checkProgress(peer), SILENCE_MS_MAX);
     const stop = (): void => this.#end(null);
     this.#signal.addEventListener("abort", stop);
     try {
@@ -101,9 +101,9 @@ class Run {
   }
 
   #next(connection: PeerConnection): void {
-    if (this.#asked === this.#load.count) return;
-    const key = this.#asked % KEYS;
-    this.#asked += 1;
+    if (this.#started === this.#load.count) return;
+    const key = this.#started % KEYS;
+    this.#started += 1;
     const startedMs = performance.now();
     const done: Done = (error) => {
       if (this.#isOver) return;
@@ -117,9 +117,9 @@ class Run {
     else connection.get(key, done);
   }
 
-  #look(peer: Peer): void {
-    if (this.#answered === this.#answeredAtLastLook)
+  #checkProgress(peer: Peer): void {
+    if (this.#answered === this.#answeredAtLastCheck)
       this.#end(new Error(`${peer.name} has not answered for ${SILENCE_MS_MAX / 1000} s`));
-    this.#answeredAtLastLook = this.#answered;
+    this.#answeredAtLastCheck = this.#answered;
   }
 }

@@ -8,7 +8,7 @@ import { fdatasync, openSync, write, writeSync } from "node:fs";
 import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import { connectNats } from "../../src/lib/nats/connection.ts";
-import { AnswerSheet } from "../../src/lib/server/response-batch.ts";
+import { ResponseBatch } from "../../src/lib/server/response-batch.ts";
 import type { LinkFrame, NatsLink } from "../../src/lib/transport/link-transport.ts";
 import { batchFrom, encodeBatch } from "../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
@@ -92,7 +92,7 @@ function follow(link: NatsLink, disk: Disk, place: number): void {
 }
 
 interface Waiting {
-  readonly sheet: AnswerSheet | null;
+  readonly responses: ResponseBatch | null;
   readonly position: number;
   readonly reply: string;
 }
@@ -104,7 +104,7 @@ class Leader {
   readonly #codec = createClientCodec();
   #gathered: Uint8Array[] = [];
   #waiting: Waiting[] = [];
-  #isAsked = false;
+  #isScheduled = false;
   /** Whose batches are under way, from the number of the first. */
   #underWay: (readonly Waiting[])[] = [];
   #answered = 0;
@@ -122,23 +122,23 @@ class Leader {
 
   #receive({ bytes, reply }: LinkFrame): void {
     const batch = batchFrom(bytes);
-    if (batch === null) this.#take(bytes, { sheet: null, position: 0, reply });
+    if (batch === null) this.#take(bytes, { responses: null, position: 0, reply });
     else {
-      const sheet = new AnswerSheet(ANSWERS_BYTES_MAX, (answers) => this.#link.publish(reply, answers));
-      for (const [position, each] of batch.entries()) this.#take(each, { sheet, position, reply });
+      const responses = new ResponseBatch(ANSWERS_BYTES_MAX, (answers) => this.#link.publish(reply, answers));
+      for (const [position, each] of batch.entries()) this.#take(each, { responses, position, reply });
     }
   }
 
   #take(request: Uint8Array, waiting: Waiting): void {
     this.#gathered.push(request);
     this.#waiting.push(waiting);
-    if (this.#isAsked) return;
-    this.#isAsked = true;
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
     setImmediate(() => this.#fanOut());
   }
 
   #fanOut(): void {
-    this.#isAsked = false;
+    this.#isScheduled = false;
     const [gathered, waiting] = [this.#gathered, this.#waiting];
     this.#gathered = [];
     this.#waiting = [];
@@ -160,10 +160,10 @@ class Leader {
       for (const waiting of this.#underWay.shift() ?? []) this.#reply(waiting);
   }
 
-  #reply({ sheet, position, reply }: Waiting): void {
+  #reply({ responses, position, reply }: Waiting): void {
     const answer = this.#codec.encodeResponse({ type: "ok", index: this.#answered + 1, result: RESULT });
-    if (sheet === null) this.#link.publish(reply, answer);
-    else sheet.add(position, answer);
+    if (responses === null) this.#link.publish(reply, answer);
+    else responses.add(position, answer);
   }
 }
 

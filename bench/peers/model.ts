@@ -10,16 +10,16 @@ import { WORKER_LIMITS } from "../../src/lab/cluster/memory.ts";
 import { createRequester, type Requester } from "../../src/lib/client/requester.ts";
 import type { NatsLink } from "../../src/lib/transport/link-transport.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
-import type { Broker } from "../arguments.ts";
-import { PROGRAM } from "../program.ts";
+import type { BenchBroker } from "../arguments.ts";
+import { BENCH_PROGRAM } from "../program.ts";
 import { MODEL_NODE, type ModelNodeData, PROPOSE } from "./model-node.ts";
 import { openLinks, preparedPuts } from "./over-nats.ts";
 import { type Peer, type PeerConnection, type PeerKind, type PeerOptions, READ_NOTHING } from "./peer.ts";
 import { cpuUsOf, Scratch } from "./scratch.ts";
 
-const ASK_MS_MAX = 10_000;
+const REQUEST_MS_MAX = 10_000;
 
-export const model = (broker: Broker): PeerKind => ({
+export const model = (broker: BenchBroker): PeerKind => ({
   name: "floor",
   absent: async () => null,
   start: (options) => startModel(options, broker),
@@ -32,7 +32,7 @@ interface CountedBroker {
   close(): Promise<void>;
 }
 
-async function openCountedBroker(kind: Broker): Promise<CountedBroker> {
+async function openCountedBroker(kind: BenchBroker): Promise<CountedBroker> {
   if (kind === "nats-server") {
     const server = await startNatsServer();
     return { servers: [server.url], pids: [server.pid], close: () => server.close() };
@@ -41,12 +41,12 @@ async function openCountedBroker(kind: Broker): Promise<CountedBroker> {
   return { servers: broker.servers, pids: [], close: () => broker.close() };
 }
 
-async function startModel(options: PeerOptions, kind: Broker): Promise<Peer> {
+async function startModel(options: PeerOptions, kind: BenchBroker): Promise<Peer> {
   const scratch = new Scratch();
   const broker = await openCountedBroker(kind);
   const workers = Array.from({ length: options.nodes }, (_, place) => {
     const workerData: ModelNodeData = { place, nodes: options.nodes, servers: broker.servers, folder: scratch.path };
-    return new Worker(PROGRAM, { argv: [MODEL_NODE], workerData, resourceLimits: WORKER_LIMITS });
+    return new Worker(BENCH_PROGRAM, { argv: [MODEL_NODE], workerData, resourceLimits: WORKER_LIMITS });
   });
   await Promise.all(workers.map((worker) => new Promise((resolve) => worker.once("message", resolve))));
   const links = await openLinks(broker.servers, options.connections);
@@ -80,7 +80,7 @@ class Model implements Peer {
     this.#requesters = links.map((link) => createRequester({ link, clusterName: "model" }));
     this.connections = this.#requesters.map((requester) => ({
       put: (key, done) =>
-        requester.ask(PROPOSE, puts(key), ASK_MS_MAX, (outcome) =>
+        requester.submit(PROPOSE, puts(key), REQUEST_MS_MAX, (outcome) =>
           done(
             outcome.kind === "reply" && codec.decodeResponse(outcome.bytes).ok
               ? null

@@ -24,11 +24,11 @@ import {
 import { cpuUsOf, Scratch } from "./scratch.ts";
 
 const CLUSTER = "bench";
-const ASK_MS_MAX = 10_000;
+const REQUEST_MS_MAX = 10_000;
 const OVERLOADED_WAIT_MS = 10;
 
 /** Dozens of nodes on a few cores take seconds over an election. */
-export const PATIENTLY = { timeoutMs: 60_000 };
+export const LONG_WAIT = { timeoutMs: 60_000 };
 
 export interface OursOptions {
   readonly broker: "embedded" | "nats-server";
@@ -71,11 +71,11 @@ async function startedCluster(
       if (event.type === "clusterStarted") nats = event.nats;
     },
   });
-  await cluster.waitForLeader(PATIENTLY);
+  await cluster.waitForLeader(LONG_WAIT);
   return { cluster, nats };
 }
 
-interface OursParts {
+interface OursDeps {
   readonly cluster: Cluster;
   readonly links: readonly NatsLink[];
   readonly server: NatsServer | null;
@@ -88,36 +88,36 @@ export class Ours implements Peer {
   readonly reads: string;
   readonly cluster: Cluster;
   readonly connections: readonly PeerConnection[];
-  readonly #parts: OursParts;
+  readonly #deps: OursDeps;
   readonly #requesters: readonly Requester[];
 
-  constructor(parts: OursParts, { valueBytes, consistency = "linearizable" }: StartOptions) {
+  constructor(deps: OursDeps, { valueBytes, consistency = "linearizable" }: StartOptions) {
     this.reads = consistency === "stale" ? "stale: from what the leader has applied" : "linearizable";
-    this.cluster = parts.cluster;
-    this.#parts = parts;
+    this.cluster = deps.cluster;
+    this.#deps = deps;
     const codec = createClientCodec();
     const puts = preparedPuts(valueBytes);
     const gets = prepared((key) => {
       const query = encodeQuery({ type: "get", key: keyName(key) });
       return codec.encodeRequest({ type: "read", consistency, query });
     });
-    this.#requesters = parts.links.map((link) => createRequester({ link, clusterName: CLUSTER }));
+    this.#requesters = deps.links.map((link) => createRequester({ link, clusterName: CLUSTER }));
     this.connections = this.#requesters.map((requester) => {
-      const ask = asking(requester);
+      const send = senderFor(requester);
       return {
-        put: (key, done) => ask(proposals(CLUSTER), puts(key), WRITTEN, done),
-        get: (key, done) => ask(reads(CLUSTER), gets(key), FOUND, done),
+        put: (key, done) => send(proposals(CLUSTER), puts(key), WRITTEN, done),
+        get: (key, done) => send(reads(CLUSTER), gets(key), FOUND, done),
       };
     });
   }
 
   cpuUs(): number {
-    const { server } = this.#parts;
+    const { server } = this.#deps;
     return cpuUsOf(server === null ? [] : [server.pid]);
   }
 
   async close(): Promise<void> {
-    const { cluster, links, server, scratch } = this.#parts;
+    const { cluster, links, server, scratch } = this.#deps;
     for (const requester of this.#requesters) requester.close();
     await Promise.all(links.map((link) => link.close()));
     await cluster.close();
@@ -131,19 +131,19 @@ const WRITTEN = 1;
 const FOUND = 4;
 
 /** Sends a request until there is an answer to it, and looks whether that is of the expected kind. */
-function asking(requester: Requester): (subject: string, request: Uint8Array, expected: number, done: Done) => void {
+function senderFor(requester: Requester): (subject: string, request: Uint8Array, expected: number, done: Done) => void {
   const codec = createClientCodec();
-  const ask = (subject: string, request: Uint8Array, expected: number, done: Done): void =>
-    requester.ask(subject, request, ASK_MS_MAX, (outcome) => {
+  const send = (subject: string, request: Uint8Array, expected: number, done: Done): void =>
+    requester.submit(subject, request, REQUEST_MS_MAX, (outcome) => {
       // The first leader may tell of itself after the first was sent.
-      if (outcome.kind === "leaderChanged") return ask(subject, request, expected, done);
+      if (outcome.kind === "leaderChanged") return send(subject, request, expected, done);
       if (outcome.kind !== "reply") return done(new Error(`graft-ts: ${outcome.kind}`));
       const decoded = codec.decodeResponse(outcome.bytes);
       // As any client does; the wait is part of the operation's time.
       if (decoded.ok && decoded.response.type === "error" && decoded.response.code === "OVERLOADED")
-        return void setTimeout(ask, OVERLOADED_WAIT_MS, subject, request, expected, done);
+        return void setTimeout(send, OVERLOADED_WAIT_MS, subject, request, expected, done);
       const isExpected = decoded.ok && decoded.response.type === "ok" && decoded.response.result[1] === expected;
       done(isExpected ? null : new Error(`graft-ts: ${JSON.stringify(decoded)}`));
     });
-  return ask;
+  return send;
 }

@@ -123,18 +123,18 @@ export function cpuUsOf(pids: readonly number[]): number {
 export function cpuUsOfOther(pid: number): number {
   try {
     // The name, which may hold blanks, stands in brackets; times are the 12th and 13th word behind it.
-    const words = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ").at(-1)?.split(" ") ?? [];
-    return (Number(words[11]) + Number(words[12])) * TICK_US;
+    const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ").at(-1)?.split(" ") ?? [];
+    return (Number(fields[11]) + Number(fields[12])) * TICK_US;
   } catch {
     return 0;
   }
 }
 
 /** Calls until it gives something else than null; how long it may take in all. */
-export async function until<T>(what: string, timeoutMs: number, look: () => Promise<T | null>): Promise<T> {
+export async function until<T>(what: string, timeoutMs: number, poll: () => Promise<T | null>): Promise<T> {
   const deadlineMs = performance.now() + timeoutMs;
   for (;;) {
-    const found = await look();
+    const found = await poll();
     if (found !== null) return found;
     if (performance.now() > deadlineMs) throw new Error(`${what} took more than ${timeoutMs / 1000} s`);
     await new Promise((resolve) => setTimeout(resolve, 50));

@@ -3,22 +3,26 @@
  *
  * Law: measured as those are: from the harm to the word that another leads, then the crashed one comes back, and all settle.
  */
-import type { Broker } from "../arguments.ts";
-import { patient } from "../harness.ts";
-import { WorkerElectorate } from "../worker-electorate.ts";
+import type { BenchBroker } from "../arguments.ts";
+import { withDeadline } from "../harness.ts";
+import { WorkerCluster } from "../worker-electorate.ts";
 import { settled, type Timeouts } from "./elections.ts";
 
 export class ThreadCluster {
-  readonly #electorate: WorkerElectorate;
+  readonly #trialCluster: WorkerCluster;
   readonly #closed = new AbortController();
 
-  private constructor(electorate: WorkerElectorate) {
-    this.#electorate = electorate;
+  private constructor(trialCluster: WorkerCluster) {
+    this.#trialCluster = trialCluster;
   }
 
-  static async start({ minMs, maxMs, heartbeatMs }: Timeouts, nodes: number, broker: Broker): Promise<ThreadCluster> {
+  static async start(
+    { minMs, maxMs, heartbeatMs }: Timeouts,
+    nodes: number,
+    broker: BenchBroker,
+  ): Promise<ThreadCluster> {
     const timing = { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs };
-    const cluster = new ThreadCluster(await WorkerElectorate.open({ nodes, broker, timing }));
+    const cluster = new ThreadCluster(await WorkerCluster.open({ nodes, broker, timing }));
     await settled();
     return cluster;
   }
@@ -26,12 +30,12 @@ export class ThreadCluster {
   /** From the crash of the leader to another's word that it leads, in ms. */
   async failOver(): Promise<number> {
     const { signal } = this.#closed;
-    const leader = await patient("the cluster to be whole", this.#electorate.whole(), signal);
-    const node = this.#electorate.cluster.node(leader.node);
-    const next = this.#electorate.next(leader);
+    const leader = await withDeadline("the cluster to be whole", this.#trialCluster.healthy(), signal);
+    const node = this.#trialCluster.cluster.node(leader.node);
+    const next = this.#trialCluster.next(leader);
     try {
       const startedMs = performance.now();
-      const [{ atMs }] = await patient("a new leader", Promise.all([next.led, node.crash()]), signal);
+      const [{ atMs }] = await withDeadline("a new leader", Promise.all([next.led, node.crash()]), signal);
       await node.restart();
       await settled();
       return atMs - startedMs;
@@ -42,6 +46,6 @@ export class ThreadCluster {
 
   async close(): Promise<void> {
     this.#closed.abort(new Error("closed"));
-    await this.#electorate.close();
+    await this.#trialCluster.close();
   }
 }

@@ -3,7 +3,7 @@
  * itself, so that a test can be all of them.
  */
 
-import type { Environment } from "../i18n/language.ts";
+import type { EnvVars } from "../i18n/language.ts";
 import type { ChaosReport } from "../lab/chaos/report.ts";
 import type { ChaosOptions } from "../lab/chaos/run-chaos.ts";
 import type { ClusterOptions } from "../lab/cluster/cluster.ts";
@@ -35,20 +35,20 @@ export type InputStream = NodeJS.ReadableStream & {
 };
 
 /** `SIGTSTP` and `SIGCONT`: Ctrl-Z and back again. */
-export type Signal = "SIGINT" | "SIGTERM" | "SIGHUP" | "SIGTSTP" | "SIGCONT";
+export type ProcessSignal = "SIGINT" | "SIGTERM" | "SIGHUP" | "SIGTSTP" | "SIGCONT";
 
-export interface Timers {
+export interface CancellableTimers {
   /** Calls back after `afterMs`, once, unless cancelled by the function that it returns. */
   after(afterMs: number, callback: () => void): () => void;
   every(periodMs: number, callback: () => void): () => void;
 }
 
 /** Of a command that runs for as long as a service does: its lines are laid beside those of other machines. */
-export interface WallClock {
+export interface WallClockSource {
   readonly wallMs: () => number;
 }
 
-export interface RunningNode {
+export interface RunningClusterNode {
   readonly running: boolean;
   report(): Promise<NodeReport>;
   /** null: to whom it likes. */
@@ -66,7 +66,7 @@ export interface RunningCluster {
   readonly faults: readonly ActiveFault[];
   /** Why the lead has passed on; latest first. */
   readonly whys: readonly Why[];
-  node(id: string): RunningNode;
+  node(id: string): RunningClusterNode;
   inject(fault: Fault<string>, options: InjectOptions): Promise<void>;
   heal(): Promise<void>;
   add(): Promise<string>;
@@ -83,7 +83,7 @@ export interface RunningCluster {
 }
 
 /** What a page of the cluster is given, and gives back. Messages are plain values; one of type "line" stays. */
-export interface PageOptions {
+export interface DashboardPageOptions {
   readonly port: number;
   readonly language: string;
   readonly words: Readonly<Record<string, string>>;
@@ -91,29 +91,29 @@ export interface PageOptions {
   readonly onCommand: (line: string) => void;
 }
 
-export interface Page {
+export interface DashboardPage {
   readonly url: string;
-  tell(message: { readonly type: string }): void;
+  broadcast(message: { readonly type: string }): void;
   close(): Promise<void>;
 }
 
-export interface World {
+export interface ClusterCommandEnvironment {
   /** Without the program's own name. */
   readonly args: readonly string[];
-  readonly env: Environment;
+  readonly env: EnvVars;
   readonly stdin: InputStream;
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;
-  readonly timers: Timers;
+  readonly timers: CancellableTimers;
   /** Since the process started. */
   readonly nowMs: () => number;
   /** From now on `listener` decides what the signal does; the function returned gives it back. */
-  readonly onSignal: (signal: Signal, listener: () => void) => () => void;
+  readonly onSignal: (signal: ProcessSignal, listener: () => void) => () => void;
   /** Stops this process as Ctrl-Z does by default. */
   readonly suspend: () => void;
   /** Calls `callback` at the very end of the process, however it ends short of SIGKILL; synchronous work only. */
   readonly onExit: (callback: () => void) => void;
   /** @throws GraftError INVALID_OPTION where the port cannot be had */
-  readonly openPage: (options: PageOptions) => Promise<Page>;
+  readonly openPage: (options: DashboardPageOptions) => Promise<DashboardPage>;
   readonly startCluster: (options: ClusterOptions) => Promise<RunningCluster>;
 }

@@ -5,10 +5,10 @@
  * taken all that was written: after a second Ctrl-C there may be workers that would keep it alive.
  */
 
-import type { Signal, Timers } from "./environment.ts";
+import type { CancellableTimers, ProcessSignal } from "./environment.ts";
 import { StopSignals } from "./terminal/stop-signals.ts";
 
-const timers: Timers = {
+const timers: CancellableTimers = {
   after(afterMs, callback) {
     const timer = setTimeout(callback, afterMs);
     return () => clearTimeout(timer);
@@ -27,7 +27,7 @@ export const thisProcess = {
   timers,
   nowMs: (): number => performance.now(),
   wallMs: (): number => Date.now(),
-  onSignal(signal: Signal, listener: () => void): () => void {
+  onSignal(signal: ProcessSignal, listener: () => void): () => void {
     process.on(signal, listener);
     return () => process.off(signal, listener);
   },

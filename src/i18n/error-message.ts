@@ -4,7 +4,7 @@
  */
 import { type ErrorCode, type ErrorValues, isGraftError, reasonOf } from "../lib/errors.ts";
 import type { Language } from "./language.ts";
-import { CATALOGUES, fill, type MessageKey, sayIn } from "./messages.ts";
+import { CATALOGS, fill, type MessageKey, translatorFor } from "./messages.ts";
 import { clipText, printable } from "./text-width.ts";
 
 export interface OperatingError {
@@ -15,15 +15,15 @@ export interface OperatingError {
 
 /** The code's sentence; where `values` do not fill it, or a later version has sent a code of its own, the error's English message. */
 export function operatingErrorMessage(language: Language, { code, message, values }: OperatingError): string {
-  const told = { ...owners(language, values), ...values, ...typedOption(code, values) };
-  const printed = Object.fromEntries(Object.entries(told).map(([key, value]) => [key, printable(String(value))]));
-  const catalogue = CATALOGUES[language];
+  const allValues = { ...owners(language, values), ...values, ...optionAsFlag(code, values) };
+  const printed = Object.fromEntries(Object.entries(allValues).map(([key, value]) => [key, printable(String(value))]));
+  const catalog = CATALOGS[language];
   const key = keyOf(code, values);
-  return (Object.hasOwn(catalogue, key) ? fill(catalogue[key], printed) : null) ?? firstLine(message);
+  return (Object.hasOwn(catalog, key) ? fill(catalog[key], printed) : null) ?? firstLine(message);
 }
 
 /** As a person has typed it, where a program names it otherwise. */
-const TYPED: Readonly<Record<string, string>> = {
+const FLAG_OF_OPTION: Readonly<Record<string, string>> = {
   dashboard: "--dashboard",
   size: "--size",
   id: "--id",
@@ -42,9 +42,9 @@ const TYPED: Readonly<Record<string, string>> = {
 /** A value may be a whole file, given by mistake. */
 const VALUE_COLUMNS_MAX = 200;
 
-function typedOption(code: ErrorCode, { option, value }: ErrorValues): ErrorValues {
+function optionAsFlag(code: ErrorCode, { option, value }: ErrorValues): ErrorValues {
   if (code !== "INVALID_OPTION" || option === undefined || value === undefined) return {};
-  const typed = Object.hasOwn(TYPED, option) ? TYPED[option] : undefined;
+  const typed = Object.hasOwn(FLAG_OF_OPTION, option) ? FLAG_OF_OPTION[option] : undefined;
   return { option: typed ?? option, value: clipText(String(value), VALUE_COLUMNS_MAX) };
 }
 
@@ -52,7 +52,7 @@ function typedOption(code: ErrorCode, { option, value }: ErrorValues): ErrorValu
 function owners(language: Language, values: ErrorValues): ErrorValues {
   const { expectedNodeId, expectedClusterName, foundNodeId, foundClusterName } = values;
   const owner = (node: string | number = "", cluster: string | number = "") =>
-    sayIn(language)("error.owner", { node, cluster });
+    translatorFor(language)("error.owner", { node, cluster });
   if (expectedNodeId === undefined || foundNodeId === undefined) return {};
   return { expected: owner(expectedNodeId, expectedClusterName), found: owner(foundNodeId, foundClusterName) };
 }
@@ -83,14 +83,16 @@ const firstLine = (text: string): string => printable(text.split("\n", 1)[0] ?? 
 
 export function failureMessage(language: Language, error: unknown): string {
   if (isGraftError(error)) return operatingErrorMessage(language, error);
-  const say = sayIn(language);
+  const translate = translatorFor(language);
   const message = firstLine(reasonOf(error));
-  const place = error instanceof Error ? placeOf(error) : null;
-  return place === null ? say("error.unexpected", { message }) : say("error.unexpectedAt", { message, place });
+  const place = error instanceof Error ? sourceLocationOf(error) : null;
+  return place === null
+    ? translate("error.unexpected", { message })
+    : translate("error.unexpectedAt", { message, place });
 }
 
 /** `kv.code.cjs:12:34`: where our code was, without its folder; the stack repeats the message first, which may look like a place. */
-function placeOf({ message, stack = "" }: Error): string | null {
+function sourceLocationOf({ message, stack = "" }: Error): string | null {
   const frames = stack
     .slice(stack.indexOf(message) + message.length)
     .split("\n")

@@ -1,6 +1,6 @@
 /** Which language a person reads. Law: what was asked for on the command line wins; otherwise POSIX's order of variables. */
 
-import type { NatsEnvironment } from "../cli/args/nats-flags.ts";
+import type { NatsEnvVars } from "../cli/args/nats-flags.ts";
 import { parseLanguageTag } from "./language-tag.ts";
 
 export type Language = "en" | "zh";
@@ -8,7 +8,7 @@ export type Language = "en" | "zh";
 export const LANGUAGES: readonly Language[] = ["en", "zh"];
 
 /** The variables that are asked for; `process.env` is one. */
-export interface Environment extends NatsEnvironment {
+export interface EnvVars extends NatsEnvVars {
   readonly NATS_URL?: string | undefined;
   readonly LC_ALL?: string | undefined;
   readonly LC_MESSAGES?: string | undefined;
@@ -18,7 +18,7 @@ export interface Environment extends NatsEnvironment {
 }
 
 /** LC_ALL, then LC_MESSAGES, then LANG: the first that is set and not empty decides (POSIX 8.2). */
-export function environmentLanguage(env: Environment): Language {
+export function environmentLanguage(env: EnvVars): Language {
   const locale = [env.LC_ALL, env.LC_MESSAGES, env.LANG].find((value) => value !== undefined && value !== "");
   return parseLanguageTag(locale ?? "") ?? "en";
 }

@@ -21,11 +21,13 @@ export type PlainKey = {
 }[MessageKey];
 
 /** No values for a message without placeholders. */
-type Filling<Key extends MessageKey> = [Placeholders<(typeof EN)[Key]>] extends [never] ? [] : [MessageValues<Key>];
+type ValuesArgument<Key extends MessageKey> = [Placeholders<(typeof EN)[Key]>] extends [never]
+  ? []
+  : [MessageValues<Key>];
 
-export type Say = <Key extends MessageKey>(key: Key, ...values: Filling<Key>) => string;
+export type Translate = <Key extends MessageKey>(key: Key, ...values: ValuesArgument<Key>) => string;
 
-export const CATALOGUES: Readonly<Record<Language, Readonly<Record<MessageKey, string>>>> = { en: EN, zh: ZH };
+export const CATALOGS: Readonly<Record<Language, Readonly<Record<MessageKey, string>>>> = { en: EN, zh: ZH };
 
 export const placeholdersOf = (template: string): string[] =>
   [...template.matchAll(/\{([A-Za-z]+)\}/g)].map(([, name]) => name ?? "");
@@ -36,7 +38,7 @@ export function fill(template: string, values: Readonly<Record<string, string | 
   return template.replace(/\{([A-Za-z]+)\}/g, (_, name: string) => String(values[name]));
 }
 
-export function sayIn(language: Language): Say {
-  const catalogue = CATALOGUES[language];
-  return (key, ...[values]) => fill(catalogue[key], values ?? {}) ?? catalogue[key];
+export function translatorFor(language: Language): Translate {
+  const catalog = CATALOGS[language];
+  return (key, ...[values]) => fill(catalog[key], values ?? {}) ?? catalog[key];
 }

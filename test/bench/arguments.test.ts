@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
-import { OWNERS, parse, UsageProblem } from "../../bench/arguments.ts";
-import { CATALOGUES, sayIn } from "../../bench/messages.ts";
+import { BenchUsageError, OWNERS, parse } from "../../bench/arguments.ts";
+import { BENCH_CATALOGS, benchTranslatorFor } from "../../bench/messages.ts";
 import { BENCHES } from "../../bench/registry.ts";
 
 function problem(...args: string[]): string {
   try {
     parse(args, BENCHES, "en");
   } catch (error) {
-    if (error instanceof UsageProblem) return sayIn("en")(error.key, error.values);
+    if (error instanceof BenchUsageError) return benchTranslatorFor("en")(error.key, error.values);
     throw error;
   }
   return "none";
@@ -90,20 +90,20 @@ describe("what the command says", () => {
     [...text.matchAll(/\{([A-Za-z0-9]+)\}/g)].map(([, name]) => name ?? "").sort();
 
   test("stands in both languages, with the same placeholders", () => {
-    expect(Object.keys(CATALOGUES.zh)).toEqual(Object.keys(CATALOGUES.en));
-    for (const [key, text] of Object.entries(CATALOGUES.en))
-      expect([key, placeholders(Object.entries(CATALOGUES.zh).find(([other]) => other === key)?.[1] ?? "")]).toEqual([
+    expect(Object.keys(BENCH_CATALOGS.zh)).toEqual(Object.keys(BENCH_CATALOGS.en));
+    for (const [key, text] of Object.entries(BENCH_CATALOGS.en))
+      expect([
         key,
-        placeholders(text),
-      ]);
+        placeholders(Object.entries(BENCH_CATALOGS.zh).find(([other]) => other === key)?.[1] ?? ""),
+      ]).toEqual([key, placeholders(text)]);
   });
 
   test("has the same options in the help of both, and every benchmark", () => {
     const named = (text: string): string[] => text.match(/--[a-z-]+/g) ?? [];
-    expect(named(CATALOGUES.zh.help)).toEqual(named(CATALOGUES.en.help));
+    expect(named(BENCH_CATALOGS.zh.help)).toEqual(named(BENCH_CATALOGS.en.help));
     for (const name of Object.keys(BENCHES)) {
-      expect(CATALOGUES.en.help).toContain(`\n  ${name} `);
-      expect(CATALOGUES.zh.help).toContain(`\n  ${name} `);
+      expect(BENCH_CATALOGS.en.help).toContain(`\n  ${name} `);
+      expect(BENCH_CATALOGS.zh.help).toContain(`\n  ${name} `);
     }
   });
 });

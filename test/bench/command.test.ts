@@ -18,7 +18,7 @@ const counting = (also: (run: BenchRun, trial: number) => void = () => undefined
   trials: 4,
   nodes: [3],
   nodesMin: 1,
-  isOfManySizes: false,
+  acceptsManySizes: false,
   cases: [],
   sync: "none",
   async run(run) {

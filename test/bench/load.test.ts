@@ -1,6 +1,6 @@
 import { performance } from "node:perf_hooks";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { drive, driveSteadily, type Load } from "../../bench/peers/load.ts";
+import { type BenchLoad, drive, driveSteadily } from "../../bench/peers/load.ts";
 import type { Done, Peer, PeerConnection } from "../../bench/peers/peer.ts";
 
 const NEVER = new AbortController().signal;
@@ -41,7 +41,13 @@ class FakePeer implements Peer {
   }
 }
 
-const load = (more: Partial<Load>): Load => ({ operation: "put", outstanding: 4, connections: 2, count: 20, ...more });
+const load = (more: Partial<BenchLoad>): BenchLoad => ({
+  operation: "put",
+  outstanding: 4,
+  connections: 2,
+  count: 20,
+  ...more,
+});
 
 describe("the load that all peers get", () => {
   test("keeps so many under way, no more and no fewer, until all are asked", async () => {

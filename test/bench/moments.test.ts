@@ -1,10 +1,10 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { type Electorate, patient, runTrial } from "../../bench/harness.ts";
+import { runTrial, type TrialCluster, withDeadline } from "../../bench/harness.ts";
 import { gapsOf } from "../../bench/heartbeat.ts";
-import { ProcessElectorate } from "../../bench/process-electorate.ts";
+import { ProcessCluster } from "../../bench/process-electorate.ts";
 import { untilTaken } from "../../bench/transfer.ts";
-import { WorkerElectorate } from "../../bench/worker-electorate.ts";
-import { longestGap, type Writer } from "../../bench/writer.ts";
+import { WorkerCluster } from "../../bench/worker-electorate.ts";
+import { longestGap, type WritingClient } from "../../bench/writer.ts";
 import type { Message } from "../../src/lib/core/message.ts";
 import type { RecordedStep } from "../../src/lib/diagnostics/recorder/recording.ts";
 import { type ErrorCode, GraftError } from "../../src/lib/errors.ts";
@@ -30,15 +30,15 @@ describe("what a trial waits for", () => {
 
   test("is given up when the run is told to stop, also where that was before", async () => {
     const stop = new AbortController();
-    const waiting = patient("nothing", never, stop.signal);
+    const waiting = withDeadline("nothing", never, stop.signal);
     stop.abort(new Error("stopped"));
     await expect(waiting).rejects.toThrow("stopped");
-    await expect(patient("nothing", never, stop.signal)).rejects.toThrow("stopped");
+    await expect(withDeadline("nothing", never, stop.signal)).rejects.toThrow("stopped");
   });
 
   test("is given up after a minute, and named", async () => {
     vi.useFakeTimers();
-    const waiting = patient("a new leader", never, new AbortController().signal);
+    const waiting = withDeadline("a new leader", never, new AbortController().signal);
     const refused = expect(waiting).rejects.toThrow("waited 60000 ms for a new leader");
     await vi.advanceTimersByTimeAsync(60_000);
     await refused;
@@ -51,13 +51,13 @@ describe("a trial", () => {
 
   test("fails with its harm, where nobody is to lead next", async () => {
     const leader = { node: "n1", term: 1 };
-    const electorate: Electorate = {
-      ...{ servers: [], heartbeatMs: 0, whole: async () => leader, leadsStill: () => true },
+    const electorate: TrialCluster = {
+      ...{ servers: [], heartbeatMs: 0, healthy: async () => leader, isStillLeader: () => true },
       next: () => ({ led: never, leased: never, close: () => undefined }),
       close: async () => undefined,
     };
-    const writer = { next: async () => undefined, goOn: () => undefined } as unknown as Writer;
-    const harm = { do: () => Promise.reject(new Error("refused")), mend: async () => undefined };
+    const writer = { next: async () => undefined, goOn: () => undefined } as unknown as WritingClient;
+    const harm = { do: () => Promise.reject(new Error("refused")), heal: async () => undefined };
     await expect(runTrial(electorate, writer, harm, new AbortController().signal)).rejects.toThrow("refused");
   });
 });
@@ -67,20 +67,20 @@ describe("a cluster to be measured", () => {
     const { execPath } = process;
     process.execPath = "/bin/false";
     onTestFinished(() => void Object.assign(process, { execPath }));
-    const electorate = await ProcessElectorate.open(1, "embedded");
-    await expect(electorate.whole()).rejects.toThrow("n1 ended by itself, with 1");
+    const electorate = await ProcessCluster.open(1, "embedded");
+    await expect(electorate.healthy()).rejects.toThrow("n1 ended by itself, with 1");
     await electorate.close();
   });
 
   test("is not led still by who has lost the lead and won it again: a term was not without a leader", async () => {
-    const electorate = await WorkerElectorate.open({ nodes: 1, broker: "embedded" });
+    const electorate = await WorkerCluster.open({ nodes: 1, broker: "embedded" });
     onTestFinished(() => electorate.close());
-    const leader = await electorate.whole();
-    expect(electorate.leadsStill(leader)).toBe(true);
+    const leader = await electorate.healthy();
+    expect(electorate.isStillLeader(leader)).toBe(true);
     await electorate.cluster.node(leader.node).crash();
     await electorate.cluster.node(leader.node).restart();
-    expect((await electorate.whole()).node).toBe(leader.node);
-    expect(electorate.leadsStill(leader)).toBe(false);
+    expect((await electorate.healthy()).node).toBe(leader.node);
+    expect(electorate.isStillLeader(leader)).toBe(false);
   });
 });
 

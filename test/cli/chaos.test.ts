@@ -1,7 +1,7 @@
 /** `--chaos`: what is asked of the cluster, what is shown, and the exit code. */
 import { describe, expect, test } from "vitest";
 import { parseArguments } from "../../src/cli/args/arguments.ts";
-import { runCommand } from "../../src/cli/commands/cluster.ts";
+import { runClusterCommand } from "../../src/cli/commands/cluster.ts";
 import type { ChaosReport } from "../../src/lab/chaos/report.ts";
 import type { ChaosOptions } from "../../src/lab/chaos/run-chaos.ts";
 import { GraftError } from "../../src/lib/errors.ts";
@@ -25,7 +25,7 @@ async function started(report: ChaosReport, options: FakeWorldOptions) {
       one.signal?.addEventListener("abort", end);
     });
   };
-  const ended = runCommand(fake.world);
+  const ended = runClusterCommand(fake.world);
   await fake.settle();
   return { fake, asked, ended, end: () => end() };
 }
@@ -110,7 +110,7 @@ describe("--chaos", () => {
       allowed: "a file",
     });
     fake.cluster.chaos = () => Promise.reject(refused);
-    expect(await runCommand(fake.world)).toBe(2);
+    expect(await runClusterCommand(fake.world)).toBe(2);
     expect(fake.cluster.calls).toEqual(["close"]);
     expect(fake.stderr.text).toContain("/nowhere/h");
   });

@@ -1,8 +1,14 @@
 /** A process, a terminal and a cluster for tests: time passes, signals come and nodes change only when the test says so. */
 import { EventEmitter } from "node:events";
 import { PassThrough } from "node:stream";
-import type { OutputStream, RunningCluster, RunningNode, Signal, World } from "../../src/cli/environment.ts";
-import type { Environment } from "../../src/i18n/language.ts";
+import type {
+  ClusterCommandEnvironment,
+  OutputStream,
+  ProcessSignal,
+  RunningCluster,
+  RunningClusterNode,
+} from "../../src/cli/environment.ts";
+import type { EnvVars } from "../../src/i18n/language.ts";
 import type { ChaosReport } from "../../src/lab/chaos/report.ts";
 import type { ClusterOptions } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
@@ -119,7 +125,7 @@ export const CHAOS_REPORT: ChaosReport = {
   timeline: [],
 };
 
-export class FakeNode implements RunningNode {
+export class FakeNode implements RunningClusterNode {
   running = true;
   transferLeadership = (): Promise<void> => Promise.resolve();
   report: () => Promise<NodeReport>;
@@ -171,7 +177,7 @@ interface Timer {
 
 export interface FakeWorldOptions {
   readonly args?: readonly string[];
-  readonly env?: Environment;
+  readonly env?: EnvVars;
   readonly terminal?: { columns: number; rows: number } | null;
   /** Somebody can type. Default false. */
   readonly keyboard?: boolean;
@@ -186,7 +192,7 @@ export class FakeWorld {
   readonly cluster = new FakeCluster();
   readonly signals = new EventEmitter();
   readonly exits = new EventEmitter();
-  readonly world: World;
+  readonly world: ClusterCommandEnvironment;
   startOptions: ClusterOptions | null = null;
   /** What a start comes to; by default, the cluster with its first two events. */
   start: () => Promise<RunningCluster> = () => {
@@ -194,7 +200,7 @@ export class FakeWorld {
     for (const node of ["n1", "n2", "n3"]) this.tell({ type: "nodeStarted", node });
     return Promise.resolve(this.cluster);
   };
-  openPage: World["openPage"] = () => Promise.reject(new Error("no page was expected"));
+  openPage: ClusterCommandEnvironment["openPage"] = () => Promise.reject(new Error("no page was expected"));
   readonly #timers = new Set<Timer>();
 
   constructor({ args = [], env = {}, terminal = null, keyboard = false }: FakeWorldOptions = {}) {
@@ -232,7 +238,7 @@ export class FakeWorld {
     this.startOptions?.onEvent?.(event);
   }
 
-  signal(signal: Signal): void {
+  signal(signal: ProcessSignal): void {
     this.signals.emit(signal);
   }
 

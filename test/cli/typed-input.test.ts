@@ -6,10 +6,10 @@ import { parseMembersArguments } from "../../src/cli/args/members-arguments.ts";
 import { parseNatsUrls } from "../../src/cli/args/nats-url.ts";
 import { parseNodeArguments } from "../../src/cli/args/node-arguments.ts";
 import { usageMessage } from "../../src/cli/args/usage.ts";
-import { durationMs, languageOf, plainSimulateArguments } from "../../src/cli/commands/simulate/values.ts";
-import { sayIn } from "../../src/i18n/messages.ts";
+import { durationOption, languageOf, plainSimulateArguments } from "../../src/cli/commands/simulate/values.ts";
+import { translatorFor } from "../../src/i18n/messages.ts";
 import { durationOf, LinkFaults, signedDurationOf } from "../../src/lab/cluster/faults/fault-api.ts";
-import { understand } from "../../src/lab/console/prompt-grammar.ts";
+import { parsePromptLine } from "../../src/lab/console/prompt-grammar.ts";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 
 const IDS = ["n1", "n2", "n3"];
@@ -29,10 +29,10 @@ describe("a duration", () => {
       settings: { durationMs: ms, timing: { heartbeatMs: ms } },
     });
     expect(kv("get", "k", "--timeout", text)).toMatchObject({ settings: { timeoutMs: ms } });
-    expect(understand(`pause n1 ${text}`, IDS)).toMatchObject({ command: { fault: { forMs: ms } } });
+    expect(parsePromptLine(`pause n1 ${text}`, IDS)).toMatchObject({ command: { fault: { forMs: ms } } });
     expect(statementOf(`wait ${text}`)).toEqual({ type: "pass", forMs: ms });
     expect(durationOf("forMs", text)).toBe(ms);
-    expect(durationMs("minutes", text, "m", 1, 100)).toBe(ms);
+    expect(durationOption("minutes", text, "m", 1, 100)).toBe(ms);
   });
 
   test.each(["150ms-300ms", "150ms..300ms", "150-300ms", "0.15s-0.3s", "１５０ms～３００ms"])(
@@ -43,7 +43,7 @@ describe("a duration", () => {
       });
       const weather = { minMs: 150, maxMs: 300 };
       expect(statementOf(`link n1>n2 delay ${text}`)).toMatchObject({ weather });
-      expect(understand(`link n1>n2 delay ${text} 5s`, IDS)).toMatchObject({
+      expect(parsePromptLine(`link n1>n2 delay ${text} 5s`, IDS)).toMatchObject({
         command: { fault: { weather }, forMs: 5000 },
       });
     },
@@ -57,10 +57,12 @@ describe("a duration", () => {
   });
 
   test("without a unit keeps the meaning of its place, and is not guessed elsewhere", () => {
-    expect([durationMs("minutes", "2", "m", 1, 100), durationMs("fault-ms", "2", "ms", 0, 100)]).toEqual([120_000, 2]);
+    expect([durationOption("minutes", "2", "m", 1, 100), durationOption("fault-ms", "2", "ms", 0, 100)]).toEqual([
+      120_000, 2,
+    ]);
     for (const line of ["--duration 10", "--election-timeout 1-2s"]) expect(cluster(line).type).toBe("misused");
     for (const line of ["pause n1 10", "pause n1 30s1m", "link n1>n2 delay 1-2s"])
-      expect(understand(line, IDS).type).toBe("problem");
+      expect(parsePromptLine(line, IDS).type).toBe("problem");
     expect(statementOf("clock n1 jump -1m30s")).toMatchObject({ ms: -90_000 });
   });
 });
@@ -110,12 +112,12 @@ describe("the prompt and scenarios", () => {
     ["link n１＞n2 drop ３０％", "link n1>n2 drop 30%"],
     ["cut n1《》n2", "cut n1<>n2"],
   ])("read %s as %s", (typed, plain) => {
-    expect(understand(typed, IDS)).toEqual(understand(plain, IDS));
+    expect(parsePromptLine(typed, IDS)).toEqual(parsePromptLine(plain, IDS));
     expect(statementOf(typed)).toEqual(statementOf(plain));
   });
 
   test("keep keys and values as they are", () => {
-    expect(understand("put　键，１　值＝５０％　！", IDS)).toMatchObject({
+    expect(parsePromptLine("put　键，１　值＝５０％　！", IDS)).toMatchObject({
       command: { key: "键，１", value: "值＝５０％　！" },
     });
     expect(statementOf('write　ａ１＝"５，＂　＃"')).toMatchObject({ operation: { key: "ａ１", value: "５，＂　＃" } });
@@ -144,7 +146,7 @@ describe("NATS_URL", () => {
 
   test("is named, without its password, when it is wrong", () => {
     const invocation = parseKvArguments(["list"], { NATS_URL: "http://u:secret@a" });
-    const message = invocation.type === "misused" ? usageMessage(sayIn("en"), invocation.problem) : "";
+    const message = invocation.type === "misused" ? usageMessage(translatorFor("en"), invocation.problem) : "";
     expect(message).toContain('NATS_URL cannot be "http://a"');
   });
 });

@@ -6,15 +6,15 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { openBroker } from "../../src/lab/cluster/broker-handle.ts";
 import { newFormation } from "../../src/lab/cluster/formation.ts";
-import type { Standing } from "../../src/lib/core/effect.ts";
+import type { RoleStatus } from "../../src/lib/core/effect.ts";
 import { DEFAULT_TIMING, type NodeId, type Timing } from "../../src/lib/core/types.ts";
 import type { Driver } from "../../src/lib/driver/driver.ts";
 import type { Announcement } from "../../src/lib/driver/driver-deps.ts";
 import { type OpenNode, openNode } from "../../src/lib/node/open-node.ts";
-import { NodeLife } from "../../src/lib/node/worker/node-worker.ts";
+import { NodeWorker } from "../../src/lib/node/worker/node-worker.ts";
 import type { OpenedNode } from "../../src/lib/node/worker/protocol.ts";
-import type { Log } from "../../src/lib/ports/log.ts";
-import { lifeOptions, testFolder } from "../support/live-cluster.ts";
+import type { Logger } from "../../src/lib/ports/log.ts";
+import { testFolder, workerOptions } from "../support/live-cluster.ts";
 
 const PAUSES = 10;
 const HEARTBEAT_MS = 20;
@@ -26,7 +26,7 @@ const SHORT: Timing = {
 };
 /** A busy machine must not make those who are not frozen campaign. */
 const LONG: Timing = { ...SHORT, electionTimeoutMinMs: 1_500, electionTimeoutMaxMs: 3_000 };
-const QUIET: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
+const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
 /** The thread stands still, with its sockets open. */
 function freeze(forMs: number): void {
@@ -38,7 +38,7 @@ const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve)
 /** n1 and n2 in workers, n3 here; told of every announcement. */
 class Three {
   readonly ofN3: Announcement[] = [];
-  readonly #standings = new Map<NodeId, Standing>();
+  readonly #standings = new Map<NodeId, RoleStatus>();
   readonly #looks = new Set<() => void>();
 
   async start(): Promise<Driver> {
@@ -57,9 +57,9 @@ class Three {
     return driver;
   }
 
-  #spawn(id: NodeId, folder: string): { readonly id: NodeId; readonly life: NodeLife } {
-    const options = lifeOptions(folder, { nodeId: id, clusterName: "pause", timing: LONG });
-    const life = new NodeLife(options, (event) => {
+  #spawn(id: NodeId, folder: string): { readonly id: NodeId; readonly life: NodeWorker } {
+    const options = workerOptions(folder, { nodeId: id, clusterName: "pause", timing: LONG });
+    const life = new NodeWorker(options, (event) => {
       if (event.type === "announce") this.#hear(id, event.announcement);
     });
     onTestFinished(() => life.terminate());
@@ -91,7 +91,7 @@ class Three {
   }
 
   /** Resolves once all three follow the same leader, of whom `fits` approves. */
-  agreedOn(fits: (leader: NodeId) => boolean): Promise<Standing> {
+  agreedOn(fits: (leader: NodeId) => boolean): Promise<RoleStatus> {
     return new Promise((resolve) => {
       const look = (): void => {
         const n3 = this.#standings.get("n3");

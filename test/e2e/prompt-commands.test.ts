@@ -4,15 +4,15 @@ import type { ChaosNote } from "../../src/cli/commands/chaos-text.ts";
 import type { RunningCluster } from "../../src/cli/environment.ts";
 import { thisProcess } from "../../src/cli/this-process.ts";
 import type { Language } from "../../src/i18n/language.ts";
-import { sayIn } from "../../src/i18n/messages.ts";
+import { translatorFor } from "../../src/i18n/messages.ts";
 import { type ChaosOptions, runChaos } from "../../src/lab/chaos/run-chaos.ts";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { FaultWatch } from "../../src/lab/console/fault-watch.ts";
-import { ChaosDesk } from "../../src/lab/console/prompt-chaos.ts";
+import { ChaosControl } from "../../src/lab/console/prompt-chaos.ts";
 import type { PromptCommand } from "../../src/lab/console/prompt-command.ts";
-import { type Answer, PromptExecutor } from "../../src/lab/console/prompt-executor.ts";
-import { understand } from "../../src/lab/console/prompt-grammar.ts";
+import { type PromptAnswer, PromptExecutor } from "../../src/lab/console/prompt-executor.ts";
+import { parsePromptLine } from "../../src/lab/console/prompt-grammar.ts";
 import { connectKv } from "../../src/lib/client/connect.ts";
 
 /** Of a put or get: shorter than a person waits. */
@@ -20,7 +20,7 @@ const CALL_MS = 1_500;
 
 let cluster: Cluster;
 let executor: PromptExecutor;
-let chaos: ChaosDesk;
+let chaos: ChaosControl;
 const faults = new FaultWatch();
 const notes: ChaosNote[] = [];
 let quits = 0;
@@ -44,7 +44,13 @@ beforeAll(async () => {
     throw error;
   };
   const tell = (note: ChaosNote): void => void notes.push(note);
-  chaos = new ChaosDesk({ cluster: running, say: sayIn("en"), nowMs: () => performance.now(), tell, fail });
+  chaos = new ChaosControl({
+    cluster: running,
+    translate: translatorFor("en"),
+    nowMs: () => performance.now(),
+    emit: tell,
+    fail,
+  });
   executor = executorIn("en", running);
   cluster.observe((event) => executor.observe(event));
 });
@@ -73,12 +79,12 @@ afterAll(async () => {
 });
 
 function commandOf(line: string): PromptCommand {
-  const understood = understand(line, cluster.nodeIds);
+  const understood = parsePromptLine(line, cluster.nodeIds);
   if (understood.type !== "command") throw new Error(`${line}: ${JSON.stringify(understood)}`);
   return understood.command;
 }
 
-const answer = (line: string): Promise<Answer> => executor.execute(commandOf(line));
+const answer = (line: string): Promise<PromptAnswer> => executor.execute(commandOf(line));
 
 /** What a command that worked has said. */
 async function did(line: string): Promise<string> {

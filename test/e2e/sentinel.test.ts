@@ -8,7 +8,7 @@ import { connect } from "nats";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { runSentinelCommand } from "../../src/cli/commands/sentinel.ts";
 import { thisProcess } from "../../src/cli/this-process.ts";
-import type { Breach } from "../../src/lab/checkers/sentinel/invariants.ts";
+import type { SentinelViolation } from "../../src/lab/checkers/sentinel/invariants.ts";
 import { type WatchOptions, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
 import { type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
@@ -28,7 +28,7 @@ async function clusterWith(options: ClusterOptions = {}) {
 }
 
 async function watching(server: string, options: Partial<WatchOptions> = {}) {
-  const breaches: Breach[] = [];
+  const breaches: SentinelViolation[] = [];
   const base = { servers: [server], name: "test", cluster: "graft", protocol: "raft" } as const;
   const watch = await watchCluster({ ...base, ...options }, (breach) => breaches.push(breach));
   onTestFinished(() => watch.close());

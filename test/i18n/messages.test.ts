@@ -5,7 +5,7 @@ import { helpText } from "../../src/cli/args/help.ts";
 import { EN } from "../../src/i18n/en/commands.ts";
 import { failureMessage, operatingErrorMessage } from "../../src/i18n/error-message.ts";
 import { environmentLanguage, LANGUAGES } from "../../src/i18n/language.ts";
-import { CATALOGUES, fill, placeholdersOf, sayIn } from "../../src/i18n/messages.ts";
+import { CATALOGS, fill, placeholdersOf, translatorFor } from "../../src/i18n/messages.ts";
 import { ZH } from "../../src/i18n/zh/commands.ts";
 import type { Cause, RoleName } from "../../src/lib/core/effect.ts";
 import { type ErrorCode, type ErrorValues, GraftError } from "../../src/lib/errors.ts";
@@ -220,7 +220,7 @@ test("a sentence with a placeholder that has no value is not filled", () => {
 test("values are put in as they are, whatever they contain", () => {
   fc.assert(
     fc.property(fc.string(), (node) => {
-      expect(sayIn("en")("line.nodeStarted", { node })).toBe(`${node} started`);
+      expect(translatorFor("en")("line.nodeStarted", { node })).toBe(`${node} started`);
     }),
   );
 });
@@ -242,13 +242,13 @@ describe("the language", () => {
 
 describe("the help", () => {
   test.each(LANGUAGES)("lists every option and its default in %s", (language) => {
-    const help = helpText(sayIn(language));
+    const help = helpText(translatorFor(language));
     for (const flag of FLAGS) {
       const line = help.split("\n").find((text) => new RegExp(`--${flag.name}(?![a-z-])`).test(text.slice(0, 40)));
       expect(line, flag.name).toBeDefined();
       if (flag.default !== null) expect(line).toContain(flag.default);
     }
-    expect(Object.keys(CATALOGUES[language]).filter((key) => help.includes(key))).toEqual([]);
+    expect(Object.keys(CATALOGS[language]).filter((key) => help.includes(key))).toEqual([]);
     expect(help).not.toMatch(/\{|\n\n\n/);
     expect(help.endsWith("\n")).toBe(true);
   });

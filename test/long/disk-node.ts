@@ -9,10 +9,10 @@ import { initialState } from "../../src/lib/core/state.ts";
 import { configurationOfVoters } from "../../src/lib/core/types.ts";
 import { Sessions } from "../../src/lib/driver/apply/sessions.ts";
 import { Driver } from "../../src/lib/driver/driver.ts";
-import { realWorld } from "../../src/lib/node/environment.ts";
+import { realEnvironment } from "../../src/lib/node/environment.ts";
 import { realClock } from "../../src/lib/platform/real-clock.ts";
-import type { ClientDoor } from "../../src/lib/ports/client-listener.ts";
-import type { Log } from "../../src/lib/ports/log.ts";
+import type { ClientListener } from "../../src/lib/ports/client-listener.ts";
+import type { Logger } from "../../src/lib/ports/log.ts";
 import type { Transport } from "../../src/lib/ports/transport.ts";
 import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { openStorage } from "../../src/lib/storage/open-storage.ts";
@@ -20,7 +20,7 @@ import { noTraffic } from "../lib/driver/fake-transport.ts";
 import { JournalMachine } from "../lib/driver/journal-machine.ts";
 
 const say = (line: object): void => void process.stdout.write(`${JSON.stringify(line)}\n`);
-const quiet: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
+const quiet: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const nobody: Transport = {
   start: async (_, { onConnected }) => onConnected(""),
   send: () => undefined,
@@ -29,7 +29,7 @@ const nobody: Transport = {
   counters: noTraffic(),
   close: async () => undefined,
 };
-const door: ClientDoor = { open: () => undefined, shut: () => undefined };
+const door: ClientListener = { open: () => undefined, close: () => undefined };
 
 const folder = process.argv[2] ?? "";
 const storage = await openStorage({
@@ -55,9 +55,9 @@ const driver = new Driver({
   }),
   identity: { clusterName: "c", clusterId: "c-id", nodeId: "n1", incarnation: self.incarnation },
   storage,
-  door,
-  machine: new Sessions(machine),
-  randomHex: realWorld.randomHex,
+  listener: door,
+  stateMachine: new Sessions(machine),
+  randomHex: realEnvironment.randomHex,
   snapshotEvery: Number.POSITIVE_INFINITY,
   transport: nobody,
   clock: realClock,
@@ -81,7 +81,7 @@ function propose(count: number, bytes: number): void {
   for (let i = 0; i < count; i++) {
     const text = `${run}-${i}`.padEnd(bytes, ".");
     const command = new TextEncoder().encode(text);
-    driver.ask({ type: "propose", clientId: 0, sequence: 0, command }, (response) => {
+    driver.request({ type: "propose", clientId: 0, sequence: 0, command }, (response) => {
       if (response.type === "ok") say({ type: "acknowledged", text: text.replaceAll(".", "") });
       else if (response.type === "error")
         say({ type: "refused", code: response.code, mayHaveExecuted: response.mayHaveExecuted });

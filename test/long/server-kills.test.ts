@@ -9,9 +9,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
-import { type Call, History, type Operation, operationText } from "../../src/lab/checkers/history.ts";
+import { type Call, History, type KvOperation, operationText } from "../../src/lab/checkers/history.ts";
 import { linearizabilityViolation } from "../../src/lab/checkers/linearizability.ts";
-import { ask } from "../../src/lab/scenario/client-call.ts";
+import { callKv } from "../../src/lab/scenario/client-call.ts";
 import { connectKv } from "../../src/lib/client/connect.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
 import type { KvClient } from "../../src/lib/kv/client.ts";
@@ -103,7 +103,7 @@ class Client {
   async call(key: string, call: Call = this.#anyCall(key)): Promise<boolean> {
     const id = this.#history.begin(this.#name, key, call, performance.now());
     try {
-      const outcome = await ask(this.#kv, key, call);
+      const outcome = await callKv(this.#kv, key, call);
       this.#history.end(id, outcome, performance.now());
       this.#seen.delete(key);
       if (outcome.type === "read") this.#seen.set(key, outcome.value);
@@ -144,7 +144,7 @@ async function allEqual(nodes: OwnNodes): Promise<boolean> {
   return same && states.every((state) => state?.appliedIndex === end);
 }
 
-function tally(operations: readonly Operation[]): Record<string, number> {
+function tally(operations: readonly KvOperation[]): Record<string, number> {
   const counts: Record<string, number> = {};
   for (const { outcome } of operations) {
     const name = outcome.type === "refused" ? `refused ${outcome.code}` : outcome.type;
@@ -153,14 +153,14 @@ function tally(operations: readonly Operation[]): Record<string, number> {
   return counts;
 }
 
-function longestOutageMs(operations: readonly Operation[]): number {
+function longestOutageMs(operations: readonly KvOperation[]): number {
   const doneMs = operations.flatMap(({ outcome, endMs }) => (outcome.type === "done" ? [endMs] : []));
   doneMs.sort((a, b) => a - b);
   return doneMs.reduce((longest, atMs, i) => Math.max(longest, atMs - (doneMs[i - 1] ?? atMs)), 0);
 }
 
 /** With the whole history of the key that has no order. */
-function judged(operations: readonly Operation[]): string | null {
+function judged(operations: readonly KvOperation[]): string | null {
   for (const key of new Set(operations.map((operation) => operation.key))) {
     const ofKey = operations.filter((operation) => operation.key === key);
     const violation = linearizabilityViolation(ofKey);

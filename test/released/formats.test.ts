@@ -125,9 +125,9 @@ test("released formation messages are read", () => {
   const types = manifest.formation.map((hex) => {
     const decoded = formation.decode(fromHex(hex));
     if (!decoded.ok) return decoded.problem;
-    expect(voters).toContainEqual(decoded.word.from);
-    expect(decoded.word).toMatchObject({ size: 3, leaseMs: 300 });
-    return decoded.word.body.type;
+    expect(voters).toContainEqual(decoded.message.from);
+    expect(decoded.message).toMatchObject({ size: 3, leaseMs: 300 });
+    return decoded.message.body.type;
   });
   expect(new Set(types)).toEqual(new Set(["free", "proposing", "bound", "formed"]));
 });

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
 import type { Timing } from "../../src/lib/core/types.ts";
-import type { NodeLifeOptions } from "../../src/lib/node/worker/node-worker.ts";
+import type { NodeWorkerOptions } from "../../src/lib/node/worker/node-worker.ts";
 
 export const QUICK: Timing = {
   electionTimeoutMinMs: 150,
@@ -68,7 +68,7 @@ export async function nobodysAddress(): Promise<string> {
 }
 
 /** Of a worker that nobody has wishes about. */
-export const lifeOptions = (folder: string, given: Partial<NodeLifeOptions> = {}): NodeLifeOptions => ({
+export const workerOptions = (folder: string, given: Partial<NodeWorkerOptions> = {}): NodeWorkerOptions => ({
   nodeId: "n1",
   clusterName: "c",
   folder,

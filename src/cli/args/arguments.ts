@@ -6,7 +6,7 @@
  * `--help` and then `--version` win over every mistake; of an option given twice the last counts.
  */
 import { parseArgs } from "node:util";
-import { type Environment, environmentLanguage, type Language } from "../../i18n/language.ts";
+import { type EnvVars, environmentLanguage, type Language } from "../../i18n/language.ts";
 import { parseLanguageTag } from "../../i18n/language-tag.ts";
 import { CHAOS_LEVELS, type ChaosLevel } from "../../lab/chaos/plan.ts";
 import { DEFAULT_TIMING, FEATURE_LEVEL_MAX, type Timing, timingProblem } from "../../lib/core/types.ts";
@@ -17,12 +17,12 @@ import { isShortVersionOption, normalizeArguments } from "./command-line.ts";
 import { parseDuration, parseTimeoutRange, parseWaitMs, parseWholeNumber } from "./duration.ts";
 import {
   BROKERS,
+  CLUSTER_SIZE_MAX,
   FLAGS,
   type Flag,
-  kindOf,
   LOG_LEVELS,
+  optionKindOf,
   SEED_MAX,
-  SIZE_MAX,
   SNAPSHOT_EVERY_MAX,
   SNAPSHOT_EVERY_MIN,
   type SwitchFlag,
@@ -35,16 +35,16 @@ import { UsageError, type UsageProblem } from "./usage.ts";
 
 const PORT_MAX = 65_535;
 
-export type Broker = (typeof BROKERS)[number];
+export type BrokerOption = (typeof BROKERS)[number];
 
 /** Where a cluster finds its NATS. */
-export interface Place {
+export interface NatsSource {
   /** null: start `broker`. */
   readonly nats: NatsAccess | null;
-  readonly broker: Broker;
+  readonly broker: BrokerOption;
 }
 
-export interface Settings extends Place {
+export interface ClusterCommandSettings extends NatsSource {
   /** null: not given; as many as the data folder holds, or the default. */
   readonly size: number | null;
   readonly name: string;
@@ -59,7 +59,7 @@ export interface Settings extends Place {
   /** Keep each node's last events. */
   readonly record: boolean;
   /** null: nothing is broken on purpose. */
-  readonly chaos: ChaosSettings | null;
+  readonly chaos: ChaosFlags | null;
   /** Serve a page of the cluster there; 0: at a free port. null: none. */
   readonly dashboardPort: number | null;
   /** null: until told to stop. */
@@ -69,14 +69,14 @@ export interface Settings extends Place {
   readonly prompt: boolean;
 }
 
-export interface ChaosSettings {
+export interface ChaosFlags {
   readonly level: ChaosLevel;
   /** null: a random one. */
   readonly seed: number | null;
   readonly historyFile: string | null;
 }
 
-export type Invocation<S = Settings> =
+export type Invocation<S = ClusterCommandSettings> =
   | {
       readonly type: "run";
       readonly language: Language;
@@ -93,29 +93,29 @@ export type Invocation<S = Settings> =
     };
 
 /** `args` without the program's own name. */
-export const parseArguments = (args: readonly string[], env: Environment): Invocation =>
-  parseWords(args, env, FLAGS, settingsOf);
+export const parseArguments = (args: readonly string[], env: EnvVars): Invocation =>
+  parseCommandLine(args, env, FLAGS, settingsOf);
 
 /**
  * The same for any table of options; `settingsOf`, and `takeWord` of a word that is no option, throw a UsageError. `every`: all that was
  * given for an option, in order. `commands`: what the first word that is no option may be.
  */
-export function parseWords<S>(
+export function parseCommandLine<S>(
   typed: readonly string[],
-  env: Environment,
+  env: EnvVars,
   flags: readonly Flag[],
-  settingsOf: (given: GivenValues, env: Environment, every: (option: ValueFlag) => readonly string[]) => S,
-  takeWord: (word: string) => void = refuseWord,
+  settingsOf: (given: GivenValues, env: EnvVars, every: (option: ValueFlag) => readonly string[]) => S,
+  onPositional: (positional: string) => void = rejectPositional,
   commands: readonly string[] = [],
 ): Invocation<S> {
   const args = plainArguments(typed, flags, commands);
   const tokens = tokenize(args, flags);
   const language = languageOf(tokens, env);
-  if (isGiven(tokens, "help") || asksShortly(tokens, args)) return { type: "help", language };
-  if (isGiven(tokens, "version") || asksVersionShortly(tokens, args)) return { type: "version" };
+  if (isGiven(tokens, "help") || hasShortHelpOption(tokens, args)) return { type: "help", language };
+  if (isGiven(tokens, "version") || hasShortVersionOption(tokens, args)) return { type: "version" };
   const json = isGiven(tokens, "json");
   try {
-    const given = givenValues(tokens, args, flags, takeWord);
+    const given = givenValues(tokens, args, flags, onPositional);
     optional(given, "lang", parseLanguageTag);
     return { type: "run", language, json, settings: settingsOf(given, env, (option) => valuesOf(tokens, option)) };
   } catch (error) {
@@ -129,7 +129,8 @@ export const plainArguments = (
   args: readonly string[],
   flags: readonly Flag[],
   commands: readonly string[] = [],
-): string[] => normalizeArguments(args, { options: new Map(flags.map((flag) => [flag.name, kindOf(flag)])), commands });
+): string[] =>
+  normalizeArguments(args, { options: new Map(flags.map((flag) => [flag.name, optionKindOf(flag)])), commands });
 
 const parserOptions = (flags: readonly Flag[]) =>
   Object.fromEntries(
@@ -151,25 +152,25 @@ const isGiven = (tokens: readonly Token[], name: SwitchFlag): boolean =>
   tokens.some((token) => token.kind === "option" && (token.name === name || swallowedOption(token) === `--${name}`));
 
 /** `-h`, the whole word: the parser cuts `-1h` into `-1` and `-h`. */
-const asksShortly = (tokens: readonly Token[], args: readonly string[]): boolean =>
+const hasShortHelpOption = (tokens: readonly Token[], args: readonly string[]): boolean =>
   tokens.some(({ kind, index }) => kind === "option" && args[index] === "-h");
 
 /** Next to a command, `-v` may be meant as a value, as in `put flag -v`. Printing the version would hide that nothing was written. */
-const asksVersionShortly = (tokens: readonly Token[], args: readonly string[]): boolean =>
+const hasShortVersionOption = (tokens: readonly Token[], args: readonly string[]): boolean =>
   tokens.every(({ kind }) => kind === "option") && tokens.some(({ index }) => isShortVersionOption(args[index]));
 
 const valuesOf = (tokens: readonly Token[], option: ValueFlag): string[] =>
   tokens.flatMap((token) => (token.kind === "option" && token.name === option ? [token.value ?? ""] : []));
 
 /** Errors, one about `--lang` itself too, are told in the last language that could be understood. */
-const languageOf = (tokens: readonly Token[], env: Environment): Language =>
+const languageOf = (tokens: readonly Token[], env: EnvVars): Language =>
   valuesOf(tokens, "lang")
     .map(parseLanguageTag)
     .findLast((language) => language !== null) ?? environmentLanguage(env);
 
 export type GivenValues = ReadonlyMap<string, string>;
 
-function refuseWord(value: string): never {
+function rejectPositional(value: string): never {
   throw new UsageError({ type: "unexpectedArgument", value });
 }
 
@@ -177,11 +178,11 @@ function givenValues(
   tokens: readonly Token[],
   args: readonly string[],
   flags: readonly Flag[],
-  takeWord: (word: string) => void,
+  onPositional: (positional: string) => void,
 ): GivenValues {
   const given = new Map<string, string>();
   for (const token of tokens) {
-    if (token.kind === "positional") takeWord(token.value);
+    if (token.kind === "positional") onPositional(token.value);
     if (token.kind === "option") {
       const [name, value] = checkedOption(token, args[token.index] ?? token.rawName, flags);
       given.set(name, value);
@@ -234,11 +235,11 @@ export function required<T>(
 export const optional = <T>(given: GivenValues, option: ValueFlag, parse: (text: string) => T | null): T | null =>
   given.has(option) ? required(given, option, parse) : null;
 
-function settingsOf(given: GivenValues, env: Environment): Settings {
+function settingsOf(given: GivenValues, env: EnvVars): ClusterCommandSettings {
   return {
-    ...placeOf(given, env),
-    size: optional(given, "size", wholeNumber(1, SIZE_MAX)),
-    name: required(given, "name", isNameWord),
+    ...natsSourceOf(given, env),
+    size: optional(given, "size", wholeNumber(1, CLUSTER_SIZE_MAX)),
+    name: required(given, "name", parseName),
     clusterKeyFile: optional(given, "cluster-key-file", fileName),
     dataDir: optional(given, "data", fileName),
     timing: timingOf(given),
@@ -253,13 +254,13 @@ function settingsOf(given: GivenValues, env: Environment): Settings {
   };
 }
 
-export function placeOf(given: GivenValues, env: Environment): Place {
-  const place = { nats: accessOf(given, env), broker: required(given, "broker", oneOf(BROKERS)) };
+export function natsSourceOf(given: GivenValues, env: EnvVars): NatsSource {
+  const source = { nats: accessOf(given, env), broker: required(given, "broker", oneOf(BROKERS)) };
   if (given.has("nats") && given.has("broker")) throw new UsageError({ type: "natsAndBroker" });
-  return place;
+  return source;
 }
 
-function chaosOf(given: GivenValues): ChaosSettings | null {
+function chaosOf(given: GivenValues): ChaosFlags | null {
   const level = optional(given, "chaos", oneOf(CHAOS_LEVELS));
   const seed = optional(given, "seed", wholeNumber(0, SEED_MAX));
   const historyFile = optional(given, "history", fileName);
@@ -271,7 +272,7 @@ function chaosOf(given: GivenValues): ChaosSettings | null {
 
 export const fileName = (text: string): string | null => (text.includes("\0") ? null : text);
 
-function accessOf(given: GivenValues, env: Environment): NatsAccess | null {
+function accessOf(given: GivenValues, env: EnvVars): NatsAccess | null {
   const servers = optional(given, "nats", parseNatsUrls);
   if (servers !== null) return { servers, ...natsSecurityOf(given, servers, env) };
   for (const option of given.keys()) if (isNatsFlag(option)) throw new UsageError({ type: "needsNats", option });
@@ -279,7 +280,7 @@ function accessOf(given: GivenValues, env: Environment): NatsAccess | null {
 }
 
 /** The servers of a program that always connects to some: `--nats`, or else NATS_URL, or else the default in `flags`. */
-export function serversOf(given: GivenValues, env: Environment, flags: readonly Flag[]): readonly string[] {
+export function serversOf(given: GivenValues, env: EnvVars, flags: readonly Flag[]): readonly string[] {
   const variable = env.NATS_URL?.trim() ?? "";
   if (given.has("nats") || variable === "") return required(given, "nats", parseNatsUrls, flags);
   const servers = parseNatsUrls(variable);
@@ -299,7 +300,7 @@ export const oneOf =
   (text: string): T | null =>
     allowed.find((value) => value === text.toLowerCase()) ?? null;
 
-export const isNameWord = (text: string): string | null => (/^[A-Za-z0-9_-]{1,64}$/.test(text) ? text : null);
+export const parseName = (text: string): string | null => (/^[A-Za-z0-9_-]{1,64}$/.test(text) ? text : null);
 
 const GO_CLUSTER = /^(?=.{1,255}$)[^\s\p{Cc}.*>]+(\.[^\s\p{Cc}.*>]+)*$/u;
 
@@ -307,7 +308,7 @@ const GO_CLUSTER = /^(?=.{1,255}$)[^\s\p{Cc}.*>]+(\.[^\s\p{Cc}.*>]+)*$/u;
 export const clusterNameOf =
   (protocol: "raft" | "graft") =>
   (text: string): string | null =>
-    protocol === "graft" && GO_CLUSTER.test(text) ? text : isNameWord(text);
+    protocol === "graft" && GO_CLUSTER.test(text) ? text : parseName(text);
 
 export function timingOf(given: GivenValues): Timing {
   const { minMs, maxMs } = required(given, "election-timeout", parseTimeoutRange);

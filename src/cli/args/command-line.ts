@@ -26,29 +26,29 @@ export function normalizeArguments(args: readonly string[], { options, commands 
   const pending = [...args];
   const result: string[] = [];
   /** Returns the first word of `text`, and queues the others as arguments of their own. */
-  const takeFirstWord = (text: string): string => {
-    const [first = "", ...others] = wordsOf(text);
+  const takeFirstToken = (text: string): string => {
+    const [first = "", ...others] = tokensOf(text);
     pending.unshift(...others);
     return first;
   };
   const plainValue = (kind: OptionKind, text: string): string =>
-    kind === "syntax" ? toHalfWidth(takeFirstWord(text.replace(SPACE_AFTER_COMMA, "$1"))) : text;
+    kind === "syntax" ? toHalfWidth(takeFirstToken(text.replace(SPACE_AFTER_COMMA, "$1"))) : text;
 
   let expectsCommand = true;
   for (let arg = pending.shift(); arg !== undefined; arg = pending.shift()) {
     if (arg === "--") return [...result, arg, ...pending];
-    const head = toHalfWidth(wordsOf(arg)[0] ?? "");
+    const head = toHalfWidth(tokensOf(arg)[0] ?? "");
     const [, name = "", equals = ""] = /^--([a-z-]+)(=|$)/.exec(head) ?? [];
     // After the command, a word that begins with full-width dashes may be a key or a value.
     const kind = expectsCommand || arg.startsWith("--") ? options.get(name) : undefined;
     if (kind === undefined) {
       const isSyntax = expectsCommand && (commands.includes(head) || SHORT_OPTION.test(head));
-      result.push(isSyntax ? toHalfWidth(takeFirstWord(arg)) : arg);
+      result.push(isSyntax ? toHalfWidth(takeFirstToken(arg)) : arg);
       expectsCommand &&= head.startsWith("-");
     } else if (equals !== "") {
       result.push(`--${name}=${plainValue(kind, arg.slice(toHalfWidth(arg).indexOf("=") + 1))}`);
     } else {
-      result.push(toHalfWidth(takeFirstWord(arg)));
+      result.push(toHalfWidth(takeFirstToken(arg)));
       const value = kind === "switch" ? undefined : pending.shift();
       if (value !== undefined) result.push(plainValue(kind, value));
     }
@@ -59,7 +59,7 @@ export function normalizeArguments(args: readonly string[], { options, commands 
 const SHORT_OPTION = /^-[a-z]$/i;
 const SPACE_AFTER_COMMA = /([,，、])\u3000+/g;
 
-const wordsOf = (text: string): string[] => text.split(FULL_WIDTH_SPACE).filter((word) => word !== "");
+const tokensOf = (text: string): string[] => text.split(FULL_WIDTH_SPACE).filter((token) => token !== "");
 
 /** Reports whether normalized arguments have the option, as `--name` or as `--name=value`. */
 export const hasOption = (args: readonly string[], name: string): boolean =>

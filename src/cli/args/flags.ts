@@ -5,7 +5,7 @@
 
 import { CHAOS_LEVELS } from "../../lab/chaos/plan.ts";
 import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../lib/core/types.ts";
-import { BROKERS, SIZE_MAX } from "../../lib/node/options.ts";
+import { BROKERS, CLUSTER_SIZE_MAX } from "../../lib/node/options.ts";
 import { LOG_LEVELS } from "../../lib/node/worker/protocol.ts";
 import type { OptionKind } from "./command-line.ts";
 import { NATS_FLAGS, type NatsSwitchName, type NatsValueName } from "./nats-flags.ts";
@@ -57,7 +57,7 @@ export type Flag =
     }
   | { readonly name: SwitchFlag; readonly value: null; readonly default: null };
 
-export { BROKERS, LOG_LEVELS, SIZE_MAX };
+export { BROKERS, CLUSTER_SIZE_MAX, LOG_LEVELS };
 
 export const PROGRAM = "graft-cluster";
 export const SEED_MAX = 999_999_999;
@@ -119,7 +119,7 @@ const SYNTAX_VALUED: readonly FlagName[] = [
   "lang",
 ];
 
-export function kindOf({ name, value }: Flag): OptionKind {
+export function optionKindOf({ name, value }: Flag): OptionKind {
   if (value === null) return "switch";
   return SYNTAX_VALUED.includes(name) ? "syntax" : "text";
 }

@@ -1,6 +1,6 @@
 /** The help text. Law: made from the table of options, so that it lists all of them and their true defaults. */
 
-import type { PlainKey, Say } from "../../i18n/messages.ts";
+import type { PlainKey, Translate } from "../../i18n/messages.ts";
 import { padEndTo, textWidth } from "../../i18n/text-width.ts";
 import { FLAGS, type Flag, type FlagName, PROGRAM } from "./flags.ts";
 
@@ -11,14 +11,17 @@ const signature = ({ name, value }: Flag): string =>
 
 /** `own`: of options that mean something else to this program. */
 export const optionLines = (
-  say: Say,
+  translate: Translate,
   flags: readonly Flag[],
   own: Readonly<Partial<Record<FlagName, PlainKey>>> = {},
 ): string[] =>
   columns(
     flags.map((flag) => {
-      const text = say(own[flag.name] ?? `help.${flag.name}`);
-      return [signature(flag), flag.default === null ? text : text + say("help.default", { value: flag.default })];
+      const text = translate(own[flag.name] ?? `help.${flag.name}`);
+      return [
+        signature(flag),
+        flag.default === null ? text : text + translate("help.default", { value: flag.default }),
+      ];
     }),
   );
 
@@ -34,18 +37,18 @@ export function columns(rows: readonly (readonly [string, string])[]): string[] 
   return rows.map(([first, second]) => `  ${padEndTo(first, firstWidth)}  ${second}`);
 }
 
-export const helpText = (say: Say): string =>
+export const helpText = (translate: Translate): string =>
   [
-    say("help.intro"),
+    translate("help.intro"),
     "",
-    say("help.usage", { program: PROGRAM }),
+    translate("help.usage", { program: PROGRAM }),
     "",
-    say("help.options"),
-    ...optionLines(say, FLAGS),
+    translate("help.options"),
+    ...optionLines(translate, FLAGS),
     "",
-    say("help.examples"),
-    ...columns(EXAMPLES.map(([example, key]) => [`${PROGRAM} ${example}`, say(key)])),
+    translate("help.examples"),
+    ...columns(EXAMPLES.map(([example, key]) => [`${PROGRAM} ${example}`, translate(key)])),
     "",
-    say("help.exit"),
+    translate("help.exit"),
     "",
   ].join("\n");

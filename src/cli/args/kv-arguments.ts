@@ -1,13 +1,13 @@
 /** The command line of `graft-kv`. Law: as in `client-words`. */
 
-import type { Environment } from "../../i18n/language.ts";
+import type { EnvVars } from "../../i18n/language.ts";
 import { type GivenValues, type Invocation, oneOf, optional, required } from "./arguments.ts";
 import { valueFlag } from "./flags.ts";
 import {
   type ClientTable,
   type ClusterTarget,
   clientFlags,
-  parseClientWords,
+  parseClientArguments,
   type TypedCommand,
 } from "./positionals.ts";
 import { UsageError } from "./usage.ts";
@@ -18,7 +18,7 @@ export type KvConsistency = (typeof CONSISTENCIES)[number];
 /** A value as typed, or the file that holds it. */
 export type ValueSource = { readonly text: string } | { readonly file: string };
 
-export type KvRequest =
+export type KvCommandRequest =
   | { readonly type: "put"; readonly key: string; readonly value: ValueSource }
   | { readonly type: "get"; readonly key: string }
   /** `revision` null: whatever it is. */
@@ -27,12 +27,12 @@ export type KvRequest =
   | { readonly type: "cas"; readonly key: string; readonly revision: number | null; readonly value: ValueSource }
   | { readonly type: "list"; readonly prefix: string };
 
-interface KvAsked {
-  readonly request: KvRequest;
+interface KvOperation {
+  readonly request: KvCommandRequest;
   readonly consistency: KvConsistency;
 }
 
-export type KvSettings = ClusterTarget & KvAsked;
+export type KvSettings = ClusterTarget & KvOperation;
 
 export const KV_TABLE: ClientTable = {
   program: "graft-kv",
@@ -60,15 +60,15 @@ export const KV_TABLE: ClientTable = {
 };
 
 /** `args` without the program's own name. */
-export const parseKvArguments = (args: readonly string[], env: Environment): Invocation<KvSettings> =>
-  parseClientWords(KV_TABLE, args, env, (typed) => ({
+export const parseKvArguments = (args: readonly string[], env: EnvVars): Invocation<KvSettings> =>
+  parseClientArguments(KV_TABLE, args, env, (typed) => ({
     consistency: required(typed.given, "consistency", oneOf(CONSISTENCIES), KV_TABLE.flags),
     request: requestOf(typed),
   }));
 
-function requestOf({ command, words, given }: TypedCommand): KvRequest {
+function requestOf({ command, operands, given }: TypedCommand): KvCommandRequest {
   const bad = new UsageError({ type: "badArguments", command });
-  const [first, ...rest] = words;
+  const [first, ...rest] = operands;
   if (command === "list") {
     if (rest.length > 0) throw bad;
     return { type: "list", prefix: first ?? "" };
@@ -85,13 +85,13 @@ function requestOf({ command, words, given }: TypedCommand): KvRequest {
 }
 
 /** null: there are none, or several. */
-function valueFrom(words: readonly string[], file: string | undefined): ValueSource | null {
-  const [text] = words;
-  if (file !== undefined) return words.length === 0 ? { file } : null;
-  return text !== undefined && words.length === 1 ? { text } : null;
+function valueFrom(operands: readonly string[], file: string | undefined): ValueSource | null {
+  const [text] = operands;
+  if (file !== undefined) return operands.length === 0 ? { file } : null;
+  return text !== undefined && operands.length === 1 ? { text } : null;
 }
 
-function casOf(key: string, value: ValueSource, given: GivenValues, bad: UsageError): KvRequest {
+function casOf(key: string, value: ValueSource, given: GivenValues, bad: UsageError): KvCommandRequest {
   if (given.has("absent") === given.has("expect")) throw bad;
   return { type: "cas", key, revision: optional(given, "expect", parseRevision), value };
 }

@@ -1,13 +1,13 @@
 /** The command line of `graft-members`. Law: as in `client-words`. */
 
-import type { Environment } from "../../i18n/language.ts";
+import type { EnvVars } from "../../i18n/language.ts";
 import type { MembersRequest } from "../../lib/driver/members-report.ts";
-import { type Invocation, isNameWord } from "./arguments.ts";
+import { type Invocation, parseName } from "./arguments.ts";
 import {
   type ClientTable,
   type ClusterTarget,
   clientFlags,
-  parseClientWords,
+  parseClientArguments,
   type TypedCommand,
 } from "./positionals.ts";
 import { UsageError } from "./usage.ts";
@@ -28,14 +28,14 @@ export const MEMBERS_TABLE: ClientTable = {
 };
 
 /** `args` without the program's own name. */
-export const parseMembersArguments = (args: readonly string[], env: Environment): Invocation<MembersSettings> =>
-  parseClientWords(MEMBERS_TABLE, args, env, (typed) => ({ request: requestOf(typed) }));
+export const parseMembersArguments = (args: readonly string[], env: EnvVars): Invocation<MembersSettings> =>
+  parseClientArguments(MEMBERS_TABLE, args, env, (typed) => ({ request: requestOf(typed) }));
 
-function requestOf({ command, words }: TypedCommand): MembersRequest {
-  const [word, ...more] = words;
-  const id = word === undefined ? null : isNameWord(word);
-  const isGood = more.length === 0 && (word === undefined || id !== null);
-  if (command === "list" && words.length === 0) return { type: "list" };
+function requestOf({ command, operands }: TypedCommand): MembersRequest {
+  const [operand, ...more] = operands;
+  const id = operand === undefined ? null : parseName(operand);
+  const isGood = more.length === 0 && (operand === undefined || id !== null);
+  if (command === "list" && operands.length === 0) return { type: "list" };
   if (command === "remove" && isGood && id !== null) return { type: "remove", id };
   if (command === "lead" && isGood) return { type: "lead", id };
   throw new UsageError({ type: "badArguments", command });

@@ -5,7 +5,7 @@
  * that what is in the environment for another purpose does not get in the way. No secret is repeated in a message.
  */
 
-import type { Environment } from "../../i18n/language.ts";
+import type { EnvVars } from "../../i18n/language.ts";
 import type { NatsSecurity } from "../../lib/node/options.ts";
 
 export const NATS_FLAGS = [
@@ -28,7 +28,7 @@ export type NatsValueName = Exclude<NatsFlagName, NatsSwitchName>;
 type NameWithVariable = Exclude<NatsValueName, "inbox-prefix">;
 
 /** Read where the options are; set and empty is as not set. */
-export interface NatsEnvironment {
+export interface NatsEnvVars {
   readonly NATS_USER?: string | undefined;
   readonly NATS_PASSWORD?: string | undefined;
   readonly NATS_TOKEN?: string | undefined;
@@ -39,7 +39,7 @@ export interface NatsEnvironment {
   readonly NATS_KEY?: string | undefined;
 }
 
-const VARIABLES: Readonly<Record<NameWithVariable, keyof NatsEnvironment>> = {
+const VARIABLES: Readonly<Record<NameWithVariable, keyof NatsEnvVars>> = {
   user: "NATS_USER",
   password: "NATS_PASSWORD",
   token: "NATS_TOKEN",
@@ -59,7 +59,7 @@ export const isNatsFlag = (name: string): name is NatsFlagName => NATS_FLAGS.som
 export function natsSecurityOf(
   given: ReadonlyMap<string, string>,
   urls: readonly string[],
-  env: Environment,
+  env: EnvVars,
 ): NatsSecurity {
   const anyOf = (names: readonly NatsValueName[]): boolean => names.some((name) => given.has(name));
   const named = anyOf(IDENTITY) || urls.some((url) => url.includes("@"));

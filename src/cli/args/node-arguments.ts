@@ -1,6 +1,6 @@
 /** The command line of `graft-node`. Law: as in `arguments`; what leaves here is valid and complete. */
 
-import type { Environment } from "../../i18n/language.ts";
+import type { EnvVars } from "../../i18n/language.ts";
 import { FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
 import type { NatsAccess } from "../../lib/node/options.ts";
 import type { LogLevel } from "../../lib/node/worker/protocol.ts";
@@ -9,10 +9,10 @@ import {
   fileName,
   type GivenValues,
   type Invocation,
-  isNameWord,
   oneOf,
   optional,
-  parseWords,
+  parseCommandLine,
+  parseName,
   required,
   serversOf,
   timingOf,
@@ -20,9 +20,9 @@ import {
 } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
 import {
+  CLUSTER_SIZE_MAX,
   type Flag,
   LOG_LEVELS,
-  SIZE_MAX,
   SNAPSHOT_EVERY_MAX,
   SNAPSHOT_EVERY_MIN,
   sharedFlags,
@@ -81,10 +81,10 @@ export const NODE_FLAGS: readonly Flag[] = [
 ];
 
 /** `args` without the program's own name. */
-export const parseNodeArguments = (args: readonly string[], env: Environment): NodeInvocation =>
-  parseWords(args, env, NODE_FLAGS, settingsOf);
+export const parseNodeArguments = (args: readonly string[], env: EnvVars): NodeInvocation =>
+  parseCommandLine(args, env, NODE_FLAGS, settingsOf);
 
-function settingsOf(given: GivenValues, env: Environment): NodeSettings {
+function settingsOf(given: GivenValues, env: EnvVars): NodeSettings {
   const of = <T>(option: ValueFlag, parse: (text: string) => T | null): T => required(given, option, parse, NODE_FLAGS);
   if (!given.has("data")) throw new UsageError({ type: "missingValue", option: "data" });
   const servers = serversOf(given, env, NODE_FLAGS);
@@ -92,11 +92,11 @@ function settingsOf(given: GivenValues, env: Environment): NodeSettings {
   return {
     raft: protocol === "raft" ? raftSettingsOf(given) : noneOfRaft(given),
     name: of("name", clusterNameOf(protocol)),
-    size: of("size", wholeNumber(1, SIZE_MAX)),
+    size: of("size", wholeNumber(1, CLUSTER_SIZE_MAX)),
     isSizeGiven: given.has("size"),
     nats: { servers, ...natsSecurityOf(given, servers, env) },
     dataDir: of("data", fileName),
-    id: optional(given, "id", isNameWord),
+    id: optional(given, "id", parseName),
     timing: timingOf(given),
     durationMs: optional(given, "duration", parseDuration),
   };

@@ -3,10 +3,10 @@
  * and options, from words to settings. Law: as in `arguments`; behind `--` every word is an argument.
  */
 
-import type { Environment } from "../../i18n/language.ts";
+import type { EnvVars } from "../../i18n/language.ts";
 import type { PlainKey } from "../../i18n/messages.ts";
 import type { NatsSecurity } from "../../lib/node/options.ts";
-import { type GivenValues, type Invocation, isNameWord, parseWords, required, serversOf } from "./arguments.ts";
+import { type GivenValues, type Invocation, parseCommandLine, parseName, required, serversOf } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
 import { type Flag, sharedFlags, valueFlag } from "./flags.ts";
 import { NATS_FLAGS, natsSecurityOf } from "./nats-flags.ts";
@@ -44,43 +44,43 @@ export interface ClusterTarget {
 /** A command with what was typed behind it. `words`: its arguments. */
 export interface TypedCommand {
   readonly command: string;
-  readonly words: readonly string[];
+  readonly operands: readonly string[];
   readonly given: GivenValues;
 }
 
 /** `args` without the program's own name; `requestOf` throws a UsageError where it does not understand. */
-export function parseClientWords<Request>(
+export function parseClientArguments<Request>(
   table: ClientTable,
   args: readonly string[],
-  env: Environment,
+  env: EnvVars,
   requestOf: (typed: TypedCommand) => Request,
 ): Invocation<ClusterTarget & Request> {
   const typed: string[] = [];
   const settingsOf = (given: GivenValues): ClusterTarget & Request => {
-    const [word, ...words] = typed;
-    const command = commandOf(table, word);
+    const [token, ...operands] = typed;
+    const command = commandOf(table, token);
     for (const option of given.keys())
       if (table.takenBy[option]?.includes(command) === false)
         throw new UsageError({ type: "notOfCommand", option, command });
-    return { ...targetOf(table, given, env), ...requestOf({ command, words, given }) };
+    return { ...targetOf(table, given, env), ...requestOf({ command, operands, given }) };
   };
   const commands = table.commands.map(({ name }) => name);
-  return parseWords(args, env, table.flags, settingsOf, (word) => typed.push(word), commands);
+  return parseCommandLine(args, env, table.flags, settingsOf, (token) => typed.push(token), commands);
 }
 
-function commandOf({ commands }: ClientTable, word: string | undefined): string {
-  if (word === undefined) throw new UsageError({ type: "noCommand" });
+function commandOf({ commands }: ClientTable, token: string | undefined): string {
+  if (token === undefined) throw new UsageError({ type: "noCommand" });
   const names = commands.map(({ name }) => name);
-  if (names.includes(word)) return word;
-  throw new UsageError({ type: "unknownCommand", value: word, suggestion: suggest(word, names) });
+  if (names.includes(token)) return token;
+  throw new UsageError({ type: "unknownCommand", value: token, suggestion: suggest(token, names) });
 }
 
-function targetOf({ flags }: ClientTable, given: GivenValues, env: Environment): ClusterTarget {
+function targetOf({ flags }: ClientTable, given: GivenValues, env: EnvVars): ClusterTarget {
   const nats = serversOf(given, env, flags);
   return {
     nats,
     security: natsSecurityOf(given, nats, env),
-    name: required(given, "name", isNameWord, flags),
+    name: required(given, "name", parseName, flags),
     timeoutMs: required(given, "timeout", parseDuration, flags),
   };
 }

@@ -23,14 +23,14 @@ export function editDistance(a: string, b: string): number {
 const at = (row: readonly number[], index: number): number => row[index] ?? Number.POSITIVE_INFINITY;
 
 export function suggest(typed: string, known: readonly string[]): string | null {
-  const completed = known.filter((word) => typed.length >= 2 && word.startsWith(typed));
+  const completed = known.filter((candidate) => typed.length >= 2 && candidate.startsWith(typed));
   if (completed.length === 1 && completed[0] !== undefined) return completed[0];
   let best: string | null = null;
   let bestDistance = Math.min(2, Math.floor((typed.length - 1) / 2)) + 1;
-  for (const word of known) {
-    const distance = editDistance(typed, word);
-    if (distance < bestDistance && distance * 3 <= Math.max(word.length, typed.length) + 2) {
-      best = word;
+  for (const candidate of known) {
+    const distance = editDistance(typed, candidate);
+    if (distance < bestDistance && distance * 3 <= Math.max(candidate.length, typed.length) + 2) {
+      best = candidate;
       bestDistance = distance;
     }
   }

@@ -3,7 +3,7 @@
  * values; it becomes a sentence only when the language is known.
  */
 
-import type { Say } from "../../i18n/messages.ts";
+import type { Translate } from "../../i18n/messages.ts";
 import { clipText, printable } from "../../i18n/text-width.ts";
 import { type FlagName, PROGRAM, type ValueFlag } from "./flags.ts";
 import type { NatsFlagName } from "./nats-flags.ts";
@@ -74,84 +74,84 @@ export class UsageError extends Error {
 const typed = (text: string): string => clipText(printable(text), 200);
 
 /** What a value of this option may be. */
-export const allowedText = (say: Say, option: ValueFlag): string =>
-  say(`allowed.${option === "timeout" ? "duration" : option}`);
+export const allowedText = (translate: Translate, option: ValueFlag): string =>
+  translate(`allowed.${option === "timeout" ? "duration" : option}`);
 
-function problemSentence(say: Say, problem: UsageProblem, forms: readonly CommandForm[]): string {
+function problemSentence(translate: Translate, problem: UsageProblem, forms: readonly CommandForm[]): string {
   const commands = forms.map(({ name }) => name).join(", ");
   switch (problem.type) {
     case "noCommand":
-      return say("command.noCommand", { commands });
+      return translate("command.noCommand", { commands });
     case "unknownCommand":
       return problem.suggestion === null
-        ? say("command.unknownCommand", { value: typed(problem.value), commands })
-        : say("command.unknownCommandSuggest", { value: typed(problem.value), suggestion: problem.suggestion });
+        ? translate("command.unknownCommand", { value: typed(problem.value), commands })
+        : translate("command.unknownCommandSuggest", { value: typed(problem.value), suggestion: problem.suggestion });
     case "notOfCommand":
-      return say("command.notOfCommand", { option: `--${problem.option}`, command: problem.command });
+      return translate("command.notOfCommand", { option: `--${problem.option}`, command: problem.command });
     case "badArguments": {
       const form = forms.find(({ name }) => name === problem.command);
-      return say("command.badArguments", { synopsis: form?.synopsis ?? problem.command });
+      return translate("command.badArguments", { synopsis: form?.synopsis ?? problem.command });
     }
     case "unknownOption":
       // It may be meant for an argument.
       if (forms.length > 0 && /^-[.\d]/.test(problem.option))
-        return say("command.dashedValue", { option: typed(problem.option) });
-      return unknownOptionSentence(say, problem.option, problem.suggestion);
+        return translate("command.dashedValue", { option: typed(problem.option) });
+      return unknownOptionSentence(translate, problem.option, problem.suggestion);
     case "unexpectedArgument":
-      return say("usage.unexpectedArgument", {
+      return translate("usage.unexpectedArgument", {
         value: typed(problem.value),
       });
     case "missingValue":
-      return say("usage.missingValue", {
+      return translate("usage.missingValue", {
         option: `--${problem.option}`,
-        allowed: allowedText(say, problem.option),
+        allowed: allowedText(translate, problem.option),
       });
     case "unexpectedValue":
-      return say("usage.unexpectedValue", {
+      return translate("usage.unexpectedValue", {
         option: `--${problem.option}`,
         value: typed(problem.value),
       });
     case "badValue":
-      return say("usage.badValue", {
+      return translate("usage.badValue", {
         option: problem.variable ?? `--${problem.option}`,
         value: typed(problem.value),
-        allowed: allowedText(say, problem.option),
+        allowed: allowedText(translate, problem.option),
       });
     case "timeoutsReversed":
-      return say("usage.timeoutsReversed", { value: problem.value });
+      return translate("usage.timeoutsReversed", { value: problem.value });
     case "heartbeatTooSlow":
-      return say("usage.heartbeatTooSlow", {
+      return translate("usage.heartbeatTooSlow", {
         value: problem.heartbeatMs,
         minMs: problem.minMs,
         limitMs: problem.limitMs,
       });
     case "natsAndBroker":
-      return say("usage.natsAndBroker");
+      return translate("usage.natsAndBroker");
     case "needsNats":
-      return say("usage.needsNats", { option: `--${problem.option}` });
+      return translate("usage.needsNats", { option: `--${problem.option}` });
     case "needsChaos":
-      return say("usage.needsChaos", { option: `--${problem.option}` });
+      return translate("usage.needsChaos", { option: `--${problem.option}` });
     case "traceOfMany":
-      return say("usage.traceOfMany");
+      return translate("usage.traceOfMany");
     case "missingOption":
-      return say("usage.missingOption", { option: `--${problem.option}` });
+      return translate("usage.missingOption", { option: `--${problem.option}` });
     case "needsRaft":
-      return say("usage.needsRaft", { option: `--${problem.option}` });
+      return translate("usage.needsRaft", { option: `--${problem.option}` });
   }
 }
 
-const unknownOptionSentence = (say: Say, option: string, suggestion: string | null): string =>
+const unknownOptionSentence = (translate: Translate, option: string, suggestion: string | null): string =>
   suggestion === null
-    ? say("usage.unknownOption", { option: typed(option) })
-    : say("usage.unknownOptionSuggest", {
+    ? translate("usage.unknownOption", { option: typed(option) })
+    : translate("usage.unknownOptionSuggest", {
         option: typed(option),
         suggestion,
       });
 
 /** One line: what is wrong, and where to read more. `commands`: that the program knows. */
 export const usageMessage = (
-  say: Say,
+  translate: Translate,
   problem: UsageProblem,
   program = PROGRAM,
   commands: readonly CommandForm[] = [],
-): string => problemSentence(say, problem, commands) + say("usage.hint", { program });
+): string => problemSentence(translate, problem, commands) + translate("usage.hint", { program });

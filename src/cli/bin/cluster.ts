@@ -11,7 +11,7 @@ import { SIZE_DEFAULT } from "../../lib/node/options.ts";
 import { plainArguments } from "../args/arguments.ts";
 import { hasOption } from "../args/command-line.ts";
 import { FLAGS } from "../args/flags.ts";
-import { runCommand } from "../commands/cluster.ts";
+import { runClusterCommand } from "../commands/cluster.ts";
 import { GuardedOutput } from "../terminal/guarded-output.ts";
 import { exitWith, thisProcess } from "../this-process.ts";
 
@@ -27,7 +27,7 @@ function suspendGroup(): void {
 }
 
 const runCluster = (): Promise<number> =>
-  runCommand({
+  runClusterCommand({
     ...thisProcess,
     stdin: process.stdin,
     suspend: suspendGroup,
@@ -40,9 +40,9 @@ const runCluster = (): Promise<number> =>
       tuneGarbageCollection(options.size ?? SIZE_DEFAULT);
       const cluster = await startCluster(options);
       return Object.assign(cluster, {
-        async chaos(asked: ChaosOptions) {
+        async chaos(chaosOptions: ChaosOptions) {
           const { runChaos } = await import("../../lab/chaos/run-chaos.ts");
-          return runChaos(cluster, asked);
+          return runChaos(cluster, chaosOptions);
         },
         async keyValue(callTimeoutMs: number) {
           const { connectKv } = await import("../../lib/client/connect.ts");
@@ -62,7 +62,7 @@ async function playScenarios(): Promise<number> {
     ...thisProcess,
     stdout: new GuardedOutput(process.stdout),
     stderr: new GuardedOutput(process.stderr),
-    stage: "live",
+    backend: "live",
     readFile: async (path) => readTextFile("--scenario", path),
     writeFile: (path, text) => writeFile(path, text),
     play: playLive,

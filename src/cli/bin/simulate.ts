@@ -54,7 +54,7 @@ else if (hasOption(args, "scenario"))
     stderr,
     readFile: async (path) => readTextFile("--scenario", path),
     writeFile: (path, text) => writeFile(path, text),
-    stage: "simulator",
+    backend: "simulator",
     play: simulateScenario,
   });
 else {

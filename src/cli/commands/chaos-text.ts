@@ -1,7 +1,7 @@
 /** Chaos for a person and for programs. Law: the summary holds what DESIGN 11 promises, under those names. */
 
 import { formatSpan } from "../../i18n/format.ts";
-import type { Say } from "../../i18n/messages.ts";
+import type { Translate } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
 import type { ChaosLevel } from "../../lab/chaos/plan.ts";
 import type { ChaosReport } from "../../lab/chaos/report.ts";
@@ -16,43 +16,43 @@ export type ChaosNote =
   | { readonly type: "chaosViolation"; readonly checker: string; readonly what: string }
   | { readonly type: "chaosEnded"; readonly report: ChaosReport };
 
-export function chaosLines(say: Say, note: ChaosNote, atMs: number): Span[][] {
+export function chaosLines(translate: Translate, note: ChaosNote, atMs: number): Span[][] {
   switch (note.type) {
     case "chaosBegins":
-      return [noteLine(say("chaos.begins", { level: note.level, seed: note.seed }), atMs)];
+      return [noteLine(translate("chaos.begins", { level: note.level, seed: note.seed }), atMs)];
     case "chaosCalm":
-      return [noteLine(say("chaos.calm"), atMs)];
+      return [noteLine(translate("chaos.calm"), atMs)];
     case "chaosViolation":
-      return violationLines(say, note.checker, note.what, atMs);
+      return violationLines(translate, note.checker, note.what, atMs);
     case "chaosEnded":
-      return endLines(say, note.report, atMs);
+      return endLines(translate, note.report, atMs);
   }
 }
 
 /** What a checker says may have several lines. */
-function violationLines(say: Say, checker: string, what: string, atMs: number): Span[][] {
+function violationLines(translate: Translate, checker: string, what: string, atMs: number): Span[][] {
   const [first = "", ...rest] = what.split("\n").map(printable);
   const [moment] = noteLine("", atMs);
-  const head = span(say("chaos.violation", { checker, what: first }), "red");
+  const head = span(translate("chaos.violation", { checker, what: first }), "red");
   return [moment === undefined ? [head] : [moment, head], ...rest.map((line) => [span(`    ${line}`)])];
 }
 
-function endLines(say: Say, report: ChaosReport, atMs: number): Span[][] {
+function endLines(translate: Translate, report: ChaosReport, atMs: number): Span[][] {
   const { violations, level, seed, operations, unknown, faults, leaderChanges, durationMs, longestOutageMs } = report;
   const count = Object.values(faults).reduce((sum, one) => sum + one, 0);
   const values = { level, seed, operations, unknown, leaderChanges, faults: count };
-  const summary = say("chaos.summary", {
+  const summary = translate("chaos.summary", {
     ...values,
     duration: formatSpan(durationMs),
     outage: formatSpan(longestOutageMs),
   });
   const verdict =
     violations.length === 0
-      ? span(say("chaos.ok"), "green")
-      : span(say("chaos.violated", { count: violations.length }), "red");
-  const again = violations.length === 0 ? [] : [[span(say("chaos.again", { level, seed }))]];
+      ? span(translate("chaos.ok"), "green")
+      : span(translate("chaos.violated", { count: violations.length }), "red");
+  const again = violations.length === 0 ? [] : [[span(translate("chaos.again", { level, seed }))]];
   const { historyFailure: reason } = report;
-  const cut = reason === null ? [] : [[span(say("chaos.historyCut", { reason: printable(reason) }), "yellow")]];
+  const cut = reason === null ? [] : [[span(translate("chaos.historyCut", { reason: printable(reason) }), "yellow")]];
   return [noteLine(summary, atMs), [verdict], ...cut, ...again];
 }
 

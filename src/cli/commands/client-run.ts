@@ -6,8 +6,8 @@
  */
 
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
-import type { Environment } from "../../i18n/language.ts";
-import { type Say, sayIn } from "../../i18n/messages.ts";
+import type { EnvVars } from "../../i18n/language.ts";
+import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import type { Invocation } from "../args/arguments.ts";
 import { columns, optionLines } from "../args/help.ts";
 import type { ClientTable } from "../args/positionals.ts";
@@ -20,10 +20,10 @@ import { VERSION } from "../version.ts";
 /** 3: the cluster has answered, and the answer is no. */
 export type ClientExitCode = 0 | 1 | 2 | 3;
 
-export interface ClientWorld {
+export interface ClientCommandEnvironment {
   /** Without the program's own name. */
   readonly args: readonly string[];
-  readonly env: Environment;
+  readonly env: EnvVars;
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;
   /** Since the process started. */
@@ -35,16 +35,16 @@ type Misused = Extract<Invocation<unknown>, { type: "misused" }>;
 export class ClientRun {
   readonly stdout: GuardedOutput;
   readonly #stderr: GuardedOutput;
-  readonly #world: ClientWorld;
+  readonly #environment: ClientCommandEnvironment;
   readonly #table: ClientTable;
-  say: Say = sayIn("en");
+  translate: Translate = translatorFor("en");
   json = false;
 
-  constructor(world: ClientWorld, table: ClientTable) {
-    this.#world = world;
+  constructor(environment: ClientCommandEnvironment, table: ClientTable) {
+    this.#environment = environment;
     this.#table = table;
-    this.stdout = new GuardedOutput(world.stdout);
-    this.#stderr = new GuardedOutput(world.stderr);
+    this.stdout = new GuardedOutput(environment.stdout);
+    this.#stderr = new GuardedOutput(environment.stderr);
   }
 
   /** Resolves when all is done; what was written may still be on its way. */
@@ -54,7 +54,7 @@ export class ClientRun {
   ): Promise<ClientExitCode> {
     switch (invocation.type) {
       case "help":
-        this.stdout.write(helpText(sayIn(invocation.language), this.#table));
+        this.stdout.write(helpText(translatorFor(invocation.language), this.#table));
         return 0;
       case "version":
         this.stdout.write(`${VERSION}\n`);
@@ -67,18 +67,18 @@ export class ClientRun {
   }
 
   /** For programs: `at` and `type` first, as in every command's JSON. */
-  tell(type: string, fields: object): void {
-    if (this.json) this.stdout.write(objectLine(this.#world.nowMs(), type, fields));
+  emitJson(type: string, fields: object): void {
+    if (this.json) this.stdout.write(objectLine(this.#environment.nowMs(), type, fields));
   }
 
-  complain(text: string): void {
+  printError(text: string): void {
     this.#stderr.write(`${this.#table.program}: ${text}\n`);
   }
 
   #misused({ json, language, problem }: Misused): ClientExitCode {
     const { program, commands } = this.#table;
-    if (json) this.stdout.write(misuseJson(problem, this.#world.nowMs(), program, commands));
-    this.complain(usageMessage(sayIn(language), problem, program, commands));
+    if (json) this.stdout.write(misuseJson(problem, this.#environment.nowMs(), program, commands));
+    this.printError(usageMessage(translatorFor(language), problem, program, commands));
     return 2;
   }
 
@@ -87,32 +87,32 @@ export class ClientRun {
     perform: (settings: Settings) => Promise<ClientExitCode>,
   ): Promise<ClientExitCode> {
     this.json = json;
-    this.say = sayIn(language);
+    this.translate = translatorFor(language);
     try {
       const exitCode = await perform(settings);
       const { failure } = this.stdout;
       if (failure === null) return exitCode;
-      this.complain(this.say("error.output", { message: failure.message }));
+      this.printError(this.translate("error.output", { message: failure.message }));
       return 1;
     } catch (error) {
-      if (json) this.stdout.write(failureJson(error, this.#world.nowMs()));
-      this.complain(failureMessage(language, error));
+      if (json) this.stdout.write(failureJson(error, this.#environment.nowMs()));
+      this.printError(failureMessage(language, error));
       return failureExitCode(error);
     }
   }
 }
 
-const helpText = (say: Say, { program, commands, flags, intro, exit }: ClientTable): string =>
+const helpText = (translate: Translate, { program, commands, flags, intro, exit }: ClientTable): string =>
   [
-    say(intro),
+    translate(intro),
     "",
-    say("command.help.usage", { program }),
+    translate("command.help.usage", { program }),
     "",
-    ...columns(commands.map(({ synopsis, help }) => [synopsis, say(help)])),
+    ...columns(commands.map(({ synopsis, help }) => [synopsis, translate(help)])),
     "",
-    say("help.options"),
-    ...optionLines(say, flags, { nats: "command.help.nats", json: "command.help.json" }),
+    translate("help.options"),
+    ...optionLines(translate, flags, { nats: "command.help.nats", json: "command.help.json" }),
     "",
-    say(exit),
+    translate(exit),
     "",
   ].join("\n");

@@ -12,13 +12,13 @@ import type { Language } from "../../i18n/language.ts";
 import type { ChaosReport } from "../../lab/chaos/report.ts";
 import type { ClusterOptions } from "../../lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../lab/cluster/events.ts";
-import { endChaos, toldChaos } from "../../lab/console/prompt-chaos.ts";
+import { endChaos, runReportedChaos } from "../../lab/console/prompt-chaos.ts";
 import { EMPTY_TALLY, tallied } from "../../lab/console/tally.ts";
-import type { View, WatchedEvent } from "../../lab/console/view.ts";
+import type { ClusterView, WatchedEvent } from "../../lab/console/view.ts";
 import type { LogLevel } from "../../lib/node/worker/protocol.ts";
-import type { ChaosSettings, Settings } from "../args/arguments.ts";
+import type { ChaosFlags, ClusterCommandSettings } from "../args/arguments.ts";
 import { SEED_MAX } from "../args/flags.ts";
-import type { RunningCluster, World } from "../environment.ts";
+import type { ClusterCommandEnvironment, RunningCluster } from "../environment.ts";
 import { Prompt } from "../terminal/prompt.ts";
 import { StopSignals } from "../terminal/stop-signals.ts";
 
@@ -27,10 +27,10 @@ export type ExitCode = 0 | 1 | 2 | 130;
 
 const SHOWS_STACKS: readonly LogLevel[] = ["trace", "debug"];
 
-export class Run {
-  readonly #world: World;
-  readonly #view: View;
-  readonly #settings: Settings;
+export class ClusterRun {
+  readonly #environment: ClusterCommandEnvironment;
+  readonly #view: ClusterView;
+  readonly #settings: ClusterCommandSettings;
   readonly #language: Language;
   readonly #stops: StopSignals;
   #tally = EMPTY_TALLY;
@@ -40,12 +40,17 @@ export class Run {
   #prompt: Prompt | null = null;
   #state: "starting" | "running" | "over" = "starting";
 
-  constructor(world: World, view: View, settings: Settings, language: Language) {
-    this.#world = world;
+  constructor(
+    environment: ClusterCommandEnvironment,
+    view: ClusterView,
+    settings: ClusterCommandSettings,
+    language: Language,
+  ) {
+    this.#environment = environment;
     this.#view = view;
     this.#settings = settings;
     this.#language = language;
-    this.#stops = new StopSignals(world, () => this.#stopping());
+    this.#stops = new StopSignals(environment, () => this.#stopping());
   }
 
   /** Nobody reads the output any more. */
@@ -57,7 +62,7 @@ export class Run {
     try {
       return await this.#runToTheEnd();
     } catch (error) {
-      this.#view.failure(error, this.#world.nowMs());
+      this.#view.failure(error, this.#environment.nowMs());
       if (SHOWS_STACKS.includes(this.#settings.logLevel)) this.#view.log(inspect(error));
       return failureExitCode(error);
     } finally {
@@ -69,7 +74,7 @@ export class Run {
   }
 
   async #runToTheEnd(): Promise<ExitCode> {
-    const starting = this.#world.startCluster(this.#clusterOptions());
+    const starting = this.#environment.startCluster(this.#clusterOptions());
     const cluster = await Promise.race([starting, this.#stops.kill]);
     if (cluster === undefined) return this.#killed(null);
     const verdict = await this.#whileRunning(cluster).catch(async (error: unknown) => {
@@ -77,12 +82,12 @@ export class Run {
       throw error;
     });
     if (verdict === "killed" || !(await this.#isClosed(cluster))) return this.#killed(cluster);
-    this.#view.summary(this.#tally, this.#world.nowMs(), false);
-    if (verdict !== null) this.#view.chaos({ type: "chaosEnded", report: verdict }, this.#world.nowMs());
+    this.#view.summary(this.#tally, this.#environment.nowMs(), false);
+    if (verdict !== null) this.#view.chaos({ type: "chaosEnded", report: verdict }, this.#environment.nowMs());
     // Who can type has seen, or done, whatever failed.
-    const isWell = this.#takesCommands || this.#tally.failedNodes.length === 0;
+    const succeeded = this.#takesCommands || this.#tally.failedNodes.length === 0;
     if (verdict !== null) return verdict.verdict === "ok" ? 0 : 1;
-    return isWell ? 0 : 1;
+    return succeeded ? 0 : 1;
   }
 
   /** In good order; false: there was no time for that. */
@@ -111,18 +116,18 @@ export class Run {
 
   #openPrompt(cluster: RunningCluster): void {
     const { promptArea: area } = this.#view;
-    if (!this.#settings.prompt || area === null || this.#world.stdin.isTTY !== true) return;
-    const [world, view, language] = [this.#world, this.#view, this.#language];
-    this.#prompt = new Prompt({ world, view, area, cluster, language, onQuit: () => this.#stops.interrupt() });
+    if (!this.#settings.prompt || area === null || this.#environment.stdin.isTTY !== true) return;
+    const [environment, view, language] = [this.#environment, this.#view, this.#language];
+    this.#prompt = new Prompt({ environment, view, area, cluster, language, onQuit: () => this.#stops.interrupt() });
   }
 
   #stopping(): void {
     this.#prompt?.leave();
-    this.#view.stopping(this.#world.nowMs());
+    this.#view.stopping(this.#environment.nowMs());
   }
 
   /** The first request to stop ends the faults; what was seen so far is judged. */
-  async #chaos(cluster: RunningCluster, { level, seed, historyFile }: ChaosSettings): Promise<ChaosReport | "killed"> {
+  async #chaos(cluster: RunningCluster, { level, seed, historyFile }: ChaosFlags): Promise<ChaosReport | "killed"> {
     const { durationMs } = this.#settings;
     const ended = new AbortController();
     void this.#stops.stop.then(() => ended.abort());
@@ -133,21 +138,21 @@ export class Run {
       ...(durationMs === null ? {} : { durationMs }),
       ...(historyFile === null ? {} : { historyFile }),
     };
-    const running = toldChaos(cluster, options, (note) => this.#view.chaos(note, this.#world.nowMs()));
+    const running = runReportedChaos(cluster, options, (note) => this.#view.chaos(note, this.#environment.nowMs()));
     return Promise.race([running, this.#stops.kill.then(() => "killed" as const)]);
   }
 
   async #untilStopped(): Promise<void> {
     const { durationMs } = this.#settings;
     const cancel =
-      durationMs === null ? () => {} : this.#world.timers.after(durationMs, () => this.#stops.requestStop());
+      durationMs === null ? () => {} : this.#environment.timers.after(durationMs, () => this.#stops.requestStop());
     await this.#stops.stop;
     cancel();
   }
 
   #killed(cluster: RunningCluster | null): ExitCode {
     cluster?.kill();
-    if (this.#tally.startedAtMs !== null) this.#view.summary(this.#tally, this.#world.nowMs(), true);
+    if (this.#tally.startedAtMs !== null) this.#view.summary(this.#tally, this.#environment.nowMs(), true);
     return 130;
   }
 
@@ -173,7 +178,7 @@ export class Run {
 
   #observe(event: ClusterEvent): void {
     if (this.#state === "over") return;
-    const atMs = this.#world.nowMs();
+    const atMs = this.#environment.nowMs();
     this.#tally = tallied(this.#tally, event, atMs);
     if (event.type === "clusterStopped") return;
     if (event.type === "nodeStarted") this.#releaseHeld();

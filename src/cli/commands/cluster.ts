@@ -1,14 +1,14 @@
 /** The command, from its words to its exit code. Law: nothing is started for a command line that is not understood. */
 
 import { failureExitCode } from "../../i18n/error-message.ts";
-import type { Environment } from "../../i18n/language.ts";
-import { sayIn } from "../../i18n/messages.ts";
-import type { View } from "../../lab/console/view.ts";
+import type { EnvVars } from "../../i18n/language.ts";
+import { translatorFor } from "../../i18n/messages.ts";
+import type { ClusterView } from "../../lab/console/view.ts";
 import { type Invocation, parseArguments } from "../args/arguments.ts";
 import { PROGRAM } from "../args/flags.ts";
 import { helpText } from "../args/help.ts";
 import { usageMessage } from "../args/usage.ts";
-import type { World } from "../environment.ts";
+import type { ClusterCommandEnvironment } from "../environment.ts";
 import { bothViews } from "../terminal/both-views.ts";
 import { misuseJson } from "../terminal/event-json.ts";
 import { GuardedOutput } from "../terminal/guarded-output.ts";
@@ -16,7 +16,7 @@ import { jsonView } from "../terminal/json-view.ts";
 import { lineView } from "../terminal/line-view.ts";
 import { liveView } from "../terminal/live-view.ts";
 import { VERSION } from "../version.ts";
-import { type ExitCode, Run } from "./cluster-run.ts";
+import { ClusterRun, type ExitCode } from "./cluster-run.ts";
 
 interface Streams {
   readonly stdout: GuardedOutput;
@@ -24,20 +24,20 @@ interface Streams {
 }
 
 /** Resolves when all is done and nothing of the cluster is left; what was written may still be on its way. */
-export async function runCommand(world: World): Promise<ExitCode> {
-  const streams = { stdout: new GuardedOutput(world.stdout), stderr: new GuardedOutput(world.stderr) };
-  const invocation = parseArguments(world.args, world.env);
+export async function runClusterCommand(environment: ClusterCommandEnvironment): Promise<ExitCode> {
+  const streams = { stdout: new GuardedOutput(environment.stdout), stderr: new GuardedOutput(environment.stderr) };
+  const invocation = parseArguments(environment.args, environment.env);
   switch (invocation.type) {
     case "help":
-      streams.stdout.write(helpText(sayIn(invocation.language)));
+      streams.stdout.write(helpText(translatorFor(invocation.language)));
       return 0;
     case "version":
       streams.stdout.write(`${VERSION}\n`);
       return 0;
     case "misused":
-      return misused(invocation, streams, world.nowMs());
+      return misused(invocation, streams, environment.nowMs());
     case "run":
-      return run(invocation, streams, world);
+      return run(invocation, streams, environment);
   }
 }
 
@@ -47,63 +47,72 @@ function misused(
   nowMs: number,
 ): ExitCode {
   if (json) stdout.write(misuseJson(problem, nowMs));
-  stderr.write(`${PROGRAM}: ${usageMessage(sayIn(language), problem)}\n`);
+  stderr.write(`${PROGRAM}: ${usageMessage(translatorFor(language), problem)}\n`);
   return 2;
 }
 
 type RunInvocation = Extract<Invocation, { type: "run" }>;
 
-async function run(invocation: RunInvocation, streams: Streams, world: World): Promise<ExitCode> {
+async function run(
+  invocation: RunInvocation,
+  streams: Streams,
+  environment: ClusterCommandEnvironment,
+): Promise<ExitCode> {
   const { stdout, stderr } = streams;
   const { settings, language } = invocation;
-  const own = viewFor(invocation, streams, world);
+  const own = viewFor(invocation, streams, environment);
   const requests: { stop: () => void } = { stop: () => undefined };
   // A signal may come at once: where there is nothing to wait for, the run listens in this turn.
-  const view = settings.dashboardPort === null ? own : await withPage(own, invocation, world, () => requests.stop());
+  const view =
+    settings.dashboardPort === null ? own : await withPage(own, invocation, environment, () => requests.stop());
   if (typeof view === "number") return view;
-  const run = new Run(world, view, settings, language);
+  const run = new ClusterRun(environment, view, settings, language);
   requests.stop = () => run.requestStop();
   stdout.whenBroken(() => run.requestStop());
   const exitCode = await run.exitCode();
   if (stdout.failure === null) return exitCode;
   const message = stdout.failure.message;
-  stderr.write(`${PROGRAM}: ${sayIn(invocation.language)("error.output", { message })}\n`);
+  stderr.write(`${PROGRAM}: ${translatorFor(invocation.language)("error.output", { message })}\n`);
   return 1;
 }
 
 /** Opened before anything else is begun, since the port may be taken: then it is the exit code. */
 async function withPage(
-  own: View,
+  own: ClusterView,
   { language, settings }: RunInvocation,
-  world: World,
+  environment: ClusterCommandEnvironment,
   onQuit: () => void,
-): Promise<View | ExitCode> {
+): Promise<ClusterView | ExitCode> {
   const { dashboardPort: port, chaos } = settings;
   try {
     const { openPageView } = await import("../../lab/console/page-view.ts");
-    const { view, url } = await openPageView(world, {
+    const { view, url } = await openPageView(environment, {
       language,
       port: port ?? 0,
       takesCommands: chaos === null,
       onQuit,
-      onChaos: (note) => own.chaos(note, world.nowMs()),
+      onChaos: (note) => own.chaos(note, environment.nowMs()),
     });
-    own.page(url, world.nowMs());
+    own.page(url, environment.nowMs());
     return bothViews(own, view);
   } catch (error) {
-    own.failure(error, world.nowMs());
+    own.failure(error, environment.nowMs());
     own.close();
     return failureExitCode(error);
   }
 }
 
-function viewFor({ json, language, settings }: RunInvocation, { stdout, stderr }: Streams, world: World): View {
+function viewFor(
+  { json, language, settings }: RunInvocation,
+  { stdout, stderr }: Streams,
+  environment: ClusterCommandEnvironment,
+): ClusterView {
   if (json) return jsonView(stdout, stderr, language);
-  if (!canMoveCursor(stdout, world.env)) return lineView(stdout, stderr, language, settings.chaos !== null);
-  return liveView(world, stdout, stderr, { language, colours: wantsColours(world.env) });
+  if (!canMoveCursor(stdout, environment.env)) return lineView(stdout, stderr, language, settings.chaos !== null);
+  return liveView(environment, stdout, stderr, { language, colours: wantsColours(environment.env) });
 }
 
-const canMoveCursor = ({ isTTY }: GuardedOutput, { TERM }: Environment): boolean => isTTY && TERM !== "dumb";
+const canMoveCursor = ({ isTTY }: GuardedOutput, { TERM }: EnvVars): boolean => isTTY && TERM !== "dumb";
 
 /** https://no-color.org: set and not empty, to whatever value. */
-const wantsColours = ({ NO_COLOR }: Environment): boolean => NO_COLOR === undefined || NO_COLOR === "";
+const wantsColours = ({ NO_COLOR }: EnvVars): boolean => NO_COLOR === undefined || NO_COLOR === "";

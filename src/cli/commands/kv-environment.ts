@@ -5,9 +5,9 @@
 import type { NatsSecurity } from "../../lib/node/options.ts";
 import type { KvConsistency } from "../args/kv-arguments.ts";
 import type { OutputStream } from "../environment.ts";
-import type { ClientWorld } from "./client-run.ts";
+import type { ClientCommandEnvironment } from "./client-run.ts";
 
-export interface KvItem {
+export interface KvStoreItem {
   readonly key: string;
   readonly revision: number;
   readonly value: Uint8Array;
@@ -19,7 +19,7 @@ type CasOutcome =
   | { readonly done: true; readonly revision: number }
   | { readonly done: false; readonly revision: number | null };
 
-export interface PageOptions {
+export interface KvPageOptions {
   readonly prefix: string;
   readonly after: string;
   readonly consistency: KvConsistency;
@@ -36,9 +36,9 @@ export interface KvStore {
   delete(key: string): Promise<number | null>;
   compareAndSet(key: string, expectation: Expectation, value: Uint8Array): Promise<CasOutcome>;
   compareAndDelete(key: string, expectation: Extract<Expectation, { type: "revision" }>): Promise<CasOutcome>;
-  get(key: string, consistency: KvConsistency): Promise<KvItem | null>;
-  list(options: PageOptions): Promise<Page<KvItem>>;
-  listKeys(options: PageOptions): Promise<Page<Omit<KvItem, "value">>>;
+  get(key: string, consistency: KvConsistency): Promise<KvStoreItem | null>;
+  list(options: KvPageOptions): Promise<Page<KvStoreItem>>;
+  listKeys(options: KvPageOptions): Promise<Page<Omit<KvStoreItem, "value">>>;
 }
 
 export interface KvTarget extends NatsSecurity {
@@ -48,7 +48,7 @@ export interface KvTarget extends NatsSecurity {
   readonly callTimeoutMs: number;
 }
 
-export interface KvWorld extends ClientWorld {
+export interface KvCommandEnvironment extends ClientCommandEnvironment {
   readonly stdout: OutputStream & { write(chunk: string | Uint8Array): unknown };
   readonly readFile: (path: string) => Promise<Uint8Array>;
   readonly connect: (target: KvTarget) => Promise<{ readonly client: KvStore; close(): Promise<void> }>;

@@ -6,26 +6,32 @@
  * terminal.
  */
 import { isUtf8 } from "node:buffer";
-import { sayIn } from "../../i18n/messages.ts";
+import { translatorFor } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
 import { reasonOf } from "../../lib/errors.ts";
-import { KV_TABLE, type KvRequest, type KvSettings, parseKvArguments, type ValueSource } from "../args/kv-arguments.ts";
+import {
+  KV_TABLE,
+  type KvCommandRequest,
+  type KvSettings,
+  parseKvArguments,
+  type ValueSource,
+} from "../args/kv-arguments.ts";
 import { type ClientExitCode, ClientRun } from "./client-run.ts";
-import type { KvItem, KvStore, KvWorld, PageOptions } from "./kv-environment.ts";
+import type { KvCommandEnvironment, KvPageOptions, KvStore, KvStoreItem } from "./kv-environment.ts";
 
 /** Resolves when all is done and the connection is closed; what was written may still be on its way. */
-export function runKvCommand(world: KvWorld): Promise<ClientExitCode> {
-  const run = new ClientRun(world, KV_TABLE);
-  const task = new KvTask(world, run);
-  return run.run(parseKvArguments(world.args, world.env), (settings) => task.connected(settings));
+export function runKvCommand(environment: KvCommandEnvironment): Promise<ClientExitCode> {
+  const run = new ClientRun(environment, KV_TABLE);
+  const task = new KvTask(environment, run);
+  return run.run(parseKvArguments(environment.args, environment.env), (settings) => task.connected(settings));
 }
 
 class KvTask {
-  readonly #world: KvWorld;
+  readonly #environment: KvCommandEnvironment;
   readonly #run: ClientRun;
 
-  constructor(world: KvWorld, run: ClientRun) {
-    this.#world = world;
+  constructor(environment: KvCommandEnvironment, run: ClientRun) {
+    this.#environment = environment;
     this.#run = run;
   }
 
@@ -33,7 +39,7 @@ class KvTask {
     const { nats: servers, security, name: cluster, timeoutMs: callTimeoutMs, request } = settings;
     const value = "value" in request ? await this.#valueOf(request.value) : new Uint8Array();
     if (value === null) return 1;
-    const connection = await this.#world.connect({ ...security, servers, cluster, callTimeoutMs });
+    const connection = await this.#environment.connect({ ...security, servers, cluster, callTimeoutMs });
     try {
       return await this.#perform(connection.client, settings, value);
     } finally {
@@ -44,11 +50,15 @@ class KvTask {
   async #valueOf(source: ValueSource): Promise<Uint8Array | null> {
     if ("text" in source) return new TextEncoder().encode(source.text);
     try {
-      return await this.#world.readFile(source.file);
+      return await this.#environment.readFile(source.file);
     } catch (error) {
       const values = { file: printable(source.file), reason: reasonOf(error) };
-      this.#run.tell("error", { code: "FILE_UNREADABLE", message: sayIn("en")("kv.fileUnreadable", values), values });
-      this.#run.complain(this.#run.say("kv.fileUnreadable", values));
+      this.#run.emitJson("error", {
+        code: "FILE_UNREADABLE",
+        message: translatorFor("en")("kv.fileUnreadable", values),
+        values,
+      });
+      this.#run.printError(this.#run.translate("kv.fileUnreadable", values));
       return null;
     }
   }
@@ -73,7 +83,11 @@ class KvTask {
     return this.#written("put", key, await store.put(key, value));
   }
 
-  async #cas(store: KvStore, request: Extract<KvRequest, { type: "cas" }>, value: Uint8Array): Promise<ClientExitCode> {
+  async #cas(
+    store: KvStore,
+    request: Extract<KvCommandRequest, { type: "cas" }>,
+    value: Uint8Array,
+  ): Promise<ClientExitCode> {
     const { key, revision } = request;
     const expectation = revision === null ? ({ type: "absent" } as const) : ({ type: "revision", revision } as const);
     const outcome = await store.compareAndSet(key, expectation, value);
@@ -82,7 +96,7 @@ class KvTask {
 
   async #delete(
     store: KvStore,
-    { key, revision: expected }: Extract<KvRequest, { type: "delete" }>,
+    { key, revision: expected }: Extract<KvCommandRequest, { type: "delete" }>,
   ): Promise<ClientExitCode> {
     const outcome =
       expected === null
@@ -91,24 +105,24 @@ class KvTask {
     const { done, revision } = outcome;
     if (!done) return this.#conflict(key, revision);
     if (revision === null) return this.#notFound(key);
-    this.#run.tell("delete", { key, revision });
+    this.#run.emitJson("delete", { key, revision });
     return 0;
   }
 
   /** `found`: the revision that is there; null: there is no such key. */
   #conflict(key: string, found: number | null): ClientExitCode {
-    this.#run.tell("conflict", { key, revision: found });
+    this.#run.emitJson("conflict", { key, revision: found });
     const text =
-      found === null ? this.#notFoundText(key) : this.#run.say("kv.conflict", { key: printable(key), found });
-    this.#run.complain(text);
+      found === null ? this.#notFoundText(key) : this.#run.translate("kv.conflict", { key: printable(key), found });
+    this.#run.printError(text);
     return 3;
   }
 
   async #get(store: KvStore, key: string, { consistency }: KvSettings): Promise<ClientExitCode> {
     const item = await store.get(key, consistency);
     if (item === null) return this.#notFound(key);
-    if (this.#run.json) this.#run.tell("get", jsonItem(item));
-    else this.#world.stdout.write(item.value);
+    if (this.#run.json) this.#run.emitJson("get", jsonItem(item));
+    else this.#environment.stdout.write(item.value);
     // A shell's prompt would stand right behind the value.
     if (!this.#run.json && this.#run.stdout.isTTY) this.#run.stdout.write("\n");
     return 0;
@@ -123,15 +137,15 @@ class KvTask {
       count += lines.length;
       after = next;
     }
-    this.#run.tell("list", { prefix, count });
+    this.#run.emitJson("list", { prefix, count });
     return 0;
   }
 
   /** Without `--json` the values are not asked for. */
-  async #page(store: KvStore, page: PageOptions): Promise<{ lines: (() => void)[]; next: string | null }> {
+  async #page(store: KvStore, page: KvPageOptions): Promise<{ lines: (() => void)[]; next: string | null }> {
     if (this.#run.json) {
       const { items, next } = await store.list(page);
-      return { lines: items.map((item) => () => this.#run.tell("item", jsonItem(item))), next };
+      return { lines: items.map((item) => () => this.#run.emitJson("item", jsonItem(item))), next };
     }
     const { items, next } = await store.listKeys(page);
     return {
@@ -145,24 +159,24 @@ class KvTask {
   }
 
   #written(type: "put" | "cas", key: string, revision: number): ClientExitCode {
-    this.#run.tell(type, { key, revision });
-    if (!this.#run.json) this.#run.stdout.write(`${this.#run.say("kv.revision", { revision })}\n`);
+    this.#run.emitJson(type, { key, revision });
+    if (!this.#run.json) this.#run.stdout.write(`${this.#run.translate("kv.revision", { revision })}\n`);
     return 0;
   }
 
   #notFound(key: string): ClientExitCode {
-    this.#run.tell("notFound", { key });
-    this.#run.complain(this.#notFoundText(key));
+    this.#run.emitJson("notFound", { key });
+    this.#run.printError(this.#notFoundText(key));
     return 3;
   }
 
   #notFoundText(key: string): string {
-    return this.#run.say("kv.notFound", { key: printable(key) });
+    return this.#run.translate("kv.notFound", { key: printable(key) });
   }
 }
 
 /** Text as `value`, anything else as `valueBase64`. */
-function jsonItem({ key, revision, value }: KvItem): object {
+function jsonItem({ key, revision, value }: KvStoreItem): object {
   const bytes = Buffer.from(value);
   return isUtf8(bytes)
     ? { key, revision, value: bytes.toString("utf8") }

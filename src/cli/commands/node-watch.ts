@@ -10,7 +10,7 @@ import type { RunningCluster } from "../environment.ts";
 interface WatchedNode {
   row: NodeRow;
   /** The question that is open; null: none. An answer to another one is late and ignored. */
-  question: object | null;
+  request: object | null;
 }
 
 type Node = ReturnType<RunningCluster["node"]>;
@@ -34,14 +34,14 @@ export class NodeWatch {
 
   /** Asks every node that runs and has answered; call it periodically. */
   poll(cluster: RunningCluster): void {
-    for (const [id, watched] of this.#nodes) this.#ask(watched, cluster.node(id));
+    for (const [id, watched] of this.#nodes) this.#pollNode(watched, cluster.node(id));
   }
 
-  #ask(watched: WatchedNode, node: Node): void {
+  #pollNode(watched: WatchedNode, node: Node): void {
     if (!node.running) {
       this.#replace({ ...watched.row, status: "down" });
-    } else if (watched.question === null) {
-      this.#listen(watched, node);
+    } else if (watched.request === null) {
+      this.#requestReport(watched, node);
     } else {
       watched.row = { ...watched.row, status: watched.row.status === "hung" ? "hung" : "noAnswer" };
     }
@@ -53,18 +53,18 @@ export class NodeWatch {
     if (watched !== undefined) watched.row = { ...watched.row, status: "hung" };
   }
 
-  #listen(watched: WatchedNode, node: Node): void {
-    const question = {};
-    watched.question = question;
+  #requestReport(watched: WatchedNode, node: Node): void {
+    const request = {};
+    watched.request = request;
     node.report().then(
       (report) => {
-        if (watched.question !== question) return;
-        watched.question = null;
+        if (watched.request !== request) return;
+        watched.request = null;
         watched.row = { ...watched.row, status: "answering", report };
       },
       () => {
-        if (watched.question !== question) return;
-        watched.question = null;
+        if (watched.request !== request) return;
+        watched.request = null;
         watched.row = { ...watched.row, status: node.running ? "noAnswer" : "down" };
       },
     );
@@ -78,7 +78,7 @@ export class NodeWatch {
 
   #replace(row: NodeRow): void {
     const watched = this.#nodes.get(row.id);
-    if (watched === undefined) this.#nodes.set(row.id, { row, question: null });
-    else Object.assign(watched, { row, question: null });
+    if (watched === undefined) this.#nodes.set(row.id, { row, request: null });
+    else Object.assign(watched, { row, request: null });
   }
 }

@@ -9,9 +9,9 @@
 
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
 import { formatTime } from "../../i18n/format.ts";
-import type { Environment, Language } from "../../i18n/language.ts";
-import { type Say, sayIn } from "../../i18n/messages.ts";
-import { WhyLines, whySentence } from "../../lab/console/why-sentence.ts";
+import type { EnvVars, Language } from "../../i18n/language.ts";
+import { type Translate, translatorFor } from "../../i18n/messages.ts";
+import { WhyLineFilter, whySentence } from "../../lab/console/why-sentence.ts";
 import type { Cause, RoleName } from "../../lib/core/effect.ts";
 import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
 import type { GraftError } from "../../lib/errors.ts";
@@ -25,7 +25,7 @@ import {
   parseNodeArguments,
 } from "../args/node-arguments.ts";
 import { usageMessage } from "../args/usage.ts";
-import type { OutputStream, WallClock, World } from "../environment.ts";
+import type { ClusterCommandEnvironment, OutputStream, WallClockSource } from "../environment.ts";
 import { failureFields, misuseJson, objectLine } from "../terminal/event-json.ts";
 import { GuardedOutput } from "../terminal/guarded-output.ts";
 import { StopSignals } from "../terminal/stop-signals.ts";
@@ -52,8 +52,10 @@ export interface RunningNode {
   close(): Promise<void>;
 }
 
-export interface NodeWorld extends Pick<World, "args" | "timers" | "nowMs" | "onSignal">, WallClock {
-  readonly env: Environment;
+export interface NodeCommandEnvironment
+  extends Pick<ClusterCommandEnvironment, "args" | "timers" | "nowMs" | "onSignal">,
+    WallClockSource {
+  readonly env: EnvVars;
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;
   readonly startNode: (settings: NodeSettings, start: NodeStart) => Promise<RunningNode>;
@@ -65,7 +67,7 @@ export interface NodeStart {
   readonly signal: AbortSignal;
   onWait(on: FormationWait): void;
   /** Why the lead has passed on. */
-  onWhy(told: { readonly why: Why; readonly refined: boolean }): void;
+  onWhy(event: { readonly why: Why; readonly refined: boolean }): void;
 }
 
 export type NodeExitCode = 0 | 1 | 2 | 130;
@@ -73,44 +75,46 @@ export type NodeExitCode = 0 | 1 | 2 | 130;
 type RunInvocation = Extract<NodeInvocation, { type: "run" }>;
 
 /** Resolves when all is done and the node is closed; what was written may still be on its way. */
-export async function runNodeCommand(world: NodeWorld): Promise<NodeExitCode> {
-  const stdout = new GuardedOutput(world.stdout);
-  const stderr = new GuardedOutput(world.stderr);
-  const invocation = parseNodeArguments(world.args, world.env);
+export async function runNodeCommand(environment: NodeCommandEnvironment): Promise<NodeExitCode> {
+  const stdout = new GuardedOutput(environment.stdout);
+  const stderr = new GuardedOutput(environment.stderr);
+  const invocation = parseNodeArguments(environment.args, environment.env);
   switch (invocation.type) {
     case "help":
-      stdout.write(nodeHelpText(sayIn(invocation.language)));
+      stdout.write(nodeHelpText(translatorFor(invocation.language)));
       return 0;
     case "version":
       stdout.write(`${VERSION}\n`);
       return 0;
     case "misused":
-      if (invocation.json) stdout.write(misuseJson(invocation.problem, world.nowMs(), NODE_PROGRAM));
-      stderr.write(`${NODE_PROGRAM}: ${usageMessage(sayIn(invocation.language), invocation.problem, NODE_PROGRAM)}\n`);
+      if (invocation.json) stdout.write(misuseJson(invocation.problem, environment.nowMs(), NODE_PROGRAM));
+      stderr.write(
+        `${NODE_PROGRAM}: ${usageMessage(translatorFor(invocation.language), invocation.problem, NODE_PROGRAM)}\n`,
+      );
       return 2;
     case "run":
-      return new NodeRun(world, invocation, stdout, stderr).exitCode();
+      return new NodeRun(environment, invocation, stdout, stderr).exitCode();
   }
 }
 
 class NodeRun {
-  readonly #world: NodeWorld;
+  readonly #environment: NodeCommandEnvironment;
   readonly #settings: NodeSettings;
   readonly #language: Language;
   readonly #json: boolean;
   readonly #stdout: GuardedOutput;
   readonly #stderr: GuardedOutput;
-  #hasComplained = false;
+  #hasWarnedOfOutput = false;
   #hasWarnedOfVoters = false;
   #node: RunningNode | null = null;
 
   constructor(
-    world: NodeWorld,
+    environment: NodeCommandEnvironment,
     { settings, language, json }: RunInvocation,
     stdout: GuardedOutput,
     stderr: GuardedOutput,
   ) {
-    this.#world = world;
+    this.#environment = environment;
     this.#settings = settings;
     this.#language = language;
     this.#json = json;
@@ -119,16 +123,16 @@ class NodeRun {
   }
 
   async exitCode(): Promise<NodeExitCode> {
-    const stops = new StopSignals(this.#world, () => undefined);
+    const stops = new StopSignals(this.#environment, () => undefined);
     this.#stdout.whenBroken(() => this.#outputBroke(stops));
     try {
-      const isWell = await Promise.race([this.#run(stops), stops.kill]);
-      if (isWell === undefined) return this.#killed();
-      if (stops.isUnheard) this.#complain(sayIn(this.#language)("node.unheard"));
-      return isWell && !stops.isUnheard ? 0 : 1;
+      const succeeded = await Promise.race([this.#run(stops), stops.kill]);
+      if (succeeded === undefined) return this.#killed();
+      if (stops.stoppedForLackOfReader) this.#printError(translatorFor(this.#language)("node.unheard"));
+      return succeeded && !stops.stoppedForLackOfReader ? 0 : 1;
     } catch (error) {
       if (this.#json) this.#object("error", failureFields(error));
-      this.#complain(failureMessage(this.#language, error));
+      this.#printError(failureMessage(this.#language, error));
       return failureExitCode(error);
     } finally {
       stops.close();
@@ -138,7 +142,9 @@ class NodeRun {
   /** What it had written stays: a node may be killed at any time. */
   #killed(): NodeExitCode {
     const { id, term } = this.#node ?? { id: this.#settings.id, term: 0 };
-    this.#tell("nodeStopped", { node: id, term, failed: false, killed: true }, (say) => say("line.nodeKilled"));
+    this.#report("nodeStopped", { node: id, term, failed: false, killed: true }, (translate) =>
+      translate("line.nodeKilled"),
+    );
     return 130;
   }
 
@@ -146,23 +152,26 @@ class NodeRun {
     const { failure } = this.#stdout;
     if (failure === null) return stops.readerLeft();
     this.#stdout.tryAgain();
-    if (this.#hasComplained) return;
-    this.#hasComplained = true;
-    this.#complain(sayIn(this.#language)("node.outputCut", { message: failure.message }));
+    if (this.#hasWarnedOfOutput) return;
+    this.#hasWarnedOfOutput = true;
+    this.#printError(translatorFor(this.#language)("node.outputCut", { message: failure.message }));
   }
 
-  #complain(text: string): void {
+  #printError(text: string): void {
     this.#stderr.write(`${NODE_PROGRAM}: ${text}\n`);
   }
 
   /** False where the node has stopped by itself. */
   async #run(stops: StopSignals): Promise<boolean> {
     const { durationMs } = this.#settings;
-    const cancel = durationMs === null ? () => {} : this.#world.timers.after(durationMs, () => stops.requestStop());
+    const cancel =
+      durationMs === null ? () => {} : this.#environment.timers.after(durationMs, () => stops.requestStop());
     const node = await this.#start(stops);
     if (node === null) {
       cancel();
-      this.#tell("nodeStopped", { node: this.#settings.id, term: 0, failed: false }, (say) => say("line.startGivenUp"));
+      this.#report("nodeStopped", { node: this.#settings.id, term: 0, failed: false }, (translate) =>
+        translate("line.startGivenUp"),
+      );
       return true;
     }
     this.#node = node;
@@ -173,8 +182,8 @@ class NodeRun {
     cancel();
     await node.close();
     const error = await stopped;
-    this.#tell("nodeStopped", { node: node.id, term: node.term, failed: error !== null }, (say) =>
-      say("line.nodeStopped", { node: node.id }),
+    this.#report("nodeStopped", { node: node.id, term: node.term, failed: error !== null }, (translate) =>
+      translate("line.nodeStopped", { node: node.id }),
     );
     return error === null;
   }
@@ -185,106 +194,112 @@ class NodeRun {
     const givenUp = new Error("given up");
     void stops.stop.then(() => controller.abort(givenUp));
     try {
-      const onWait = (on: FormationWait): void => this.#tellWait(on);
-      const whys = new WhyLines(sayIn(this.#language));
-      const onWhy: NodeStart["onWhy"] = (told) => {
-        const { why, refined } = told;
-        if (this.#json || whys.isWorthOne(told))
-          this.#tell("why", { why, refined }, (say) => whySentence(say, why, refined));
+      const onWait = (on: FormationWait): void => this.#reportWait(on);
+      const whys = new WhyLineFilter(translatorFor(this.#language));
+      const onWhy: NodeStart["onWhy"] = (event) => {
+        const { why, refined } = event;
+        if (this.#json || whys.shouldPrint(event))
+          this.#report("why", { why, refined }, (translate) => whySentence(translate, why, refined));
       };
-      return await this.#world.startNode(this.#settings, { signal: controller.signal, onWait, onWhy });
+      return await this.#environment.startNode(this.#settings, { signal: controller.signal, onWait, onWhy });
     } catch (error) {
       if (error === givenUp) return null;
       throw error;
     }
   }
 
-  #tellWait(on: FormationWait): void {
+  #reportWait(on: FormationWait): void {
     const { type, ...values } = on;
-    this.#tell("waiting", { for: type, ...values }, (say) => waitSentence(say, on));
+    this.#report("waiting", { for: type, ...values }, (translate) => waitSentence(translate, on));
     if (on.type !== "admission" || on.tooManyVoters === undefined || this.#hasWarnedOfVoters) return;
     this.#hasWarnedOfVoters = true;
-    this.#complain(sayIn(this.#language)("node.tooManyVoters", { voters: on.tooManyVoters }));
+    this.#printError(translatorFor(this.#language)("node.tooManyVoters", { voters: on.tooManyVoters }));
   }
 
   #watch(node: RunningNode): void {
     const { id } = node;
     const { name, size, raft } = this.#settings;
     const protocol = raft === null ? "graft" : "raft";
-    this.#tell("nodeStarted", { node: id, name, size, protocol }, (say) => say("line.nodeStarted", { node: id }));
+    this.#report("nodeStarted", { node: id, name, size, protocol }, (translate) =>
+      translate("line.nodeStarted", { node: id }),
+    );
     node.on("stateChange", ({ from, to, term, cause }) =>
-      this.#tell("stateChange", { node: id, from, to, term, cause }, (say) =>
-        say("line.stateChange", {
+      this.#report("stateChange", { node: id, from, to, term, cause }, (translate) =>
+        translate("line.stateChange", {
           node: id,
-          from: say(`role.${from}`),
-          to: say(`role.${to}`),
+          from: translate(`role.${from}`),
+          to: translate(`role.${to}`),
           term,
-          cause: say(`cause.${cause}`),
+          cause: translate(`cause.${cause}`),
         }),
       ),
     );
     const follows = ({ leader, term }: Pick<RunningNode, "leader" | "term">): void => {
       if (leader === null) return;
-      this.#tell("leaderChange", { node: leader, term }, (say) => say("line.followsLeader", { leader, term }));
+      this.#report("leaderChange", { node: leader, term }, (translate) =>
+        translate("line.followsLeader", { leader, term }),
+      );
     };
     follows(node);
     node.on("leaderChange", follows);
     node.on("error", (error) => {
       if (this.#json) this.#object("error", failureFields(error));
       else
-        this.#line(sayIn(this.#language)("line.nodeError", { node: id, error: failureMessage(this.#language, error) }));
+        this.#line(
+          translatorFor(this.#language)("line.nodeError", { node: id, error: failureMessage(this.#language, error) }),
+        );
     });
   }
 
-  #tell(type: string, fields: object, sentence: (say: Say) => string): void {
+  #report(type: string, fields: object, sentence: (translate: Translate) => string): void {
     if (this.#json) this.#object(type, fields);
-    else this.#line(sentence(sayIn(this.#language)));
+    else this.#line(sentence(translatorFor(this.#language)));
   }
 
   #object(type: string, fields: object): void {
-    const time = new Date(this.#world.wallMs()).toISOString();
-    this.#stdout.write(objectLine(this.#world.nowMs(), type, { time, ...fields }));
+    const time = new Date(this.#environment.wallMs()).toISOString();
+    this.#stdout.write(objectLine(this.#environment.nowMs(), type, { time, ...fields }));
   }
 
   #line(text: string): void {
-    this.#stdout.write(`${formatTime(this.#world.wallMs())}  ${text}\n`);
+    this.#stdout.write(`${formatTime(this.#environment.wallMs())}  ${text}\n`);
   }
 }
 
 const proposerLine = ({ bound, heard }: Extract<FormationWait, { type: "proposer" }>) =>
   heard ? (bound ? "line.waitsBound" : "line.waitsProposer") : "line.waitsLostProposer";
 
-function waitSentence(say: Say, on: FormationWait): string {
+function waitSentence(translate: Translate, on: FormationWait): string {
   switch (on.type) {
     case "members":
-      return say("line.waitsMembers", { count: on.known.length, size: on.size, known: on.known.join(", ") });
+      return translate("line.waitsMembers", { count: on.known.length, size: on.size, known: on.known.join(", ") });
     case "unlike":
-      return say("line.waitsUnlike", { other: on.node, size: on.size, leaseMs: on.leaseMs });
+      return translate("line.waitsUnlike", { other: on.node, size: on.size, leaseMs: on.leaseMs });
     case "proposer":
-      return say(proposerLine(on), { proposer: on.proposer });
+      return translate(proposerLine(on), { proposer: on.proposer });
     case "answers":
-      return say("line.waitsAnswers", { from: on.from.join(", ") });
+      return translate("line.waitsAnswers", { from: on.from.join(", ") });
     case "admission":
-      if (on.members.length === 0) return say("line.waitsCluster");
-      return say("line.waitsAdmission", { members: on.members.join(", ") });
+      if (on.members.length === 0) return translate("line.waitsCluster");
+      return translate("line.waitsAdmission", { members: on.members.join(", ") });
     case "catchUp":
-      return say("line.waitsCatchUp");
+      return translate("line.waitsCatchUp");
     case "replay":
-      return say("line.waitsReplay", { applied: on.appliedIndex, committed: on.commitIndex });
+      return translate("line.waitsReplay", { applied: on.appliedIndex, committed: on.commitIndex });
   }
 }
 
 const OWN_HELP = { size: "node.help.size", nats: "node.help.nats", data: "node.help.data" } as const;
 
-const nodeHelpText = (say: Say): string =>
+const nodeHelpText = (translate: Translate): string =>
   [
-    say("node.help.intro"),
+    translate("node.help.intro"),
     "",
-    say("help.usage", { program: NODE_PROGRAM }),
+    translate("help.usage", { program: NODE_PROGRAM }),
     "",
-    say("help.options"),
-    ...optionLines(say, NODE_FLAGS, OWN_HELP),
+    translate("help.options"),
+    ...optionLines(translate, NODE_FLAGS, OWN_HELP),
     "",
-    say("node.help.exit"),
+    translate("node.help.exit"),
     "",
   ].join("\n");

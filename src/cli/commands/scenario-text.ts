@@ -1,11 +1,11 @@
 /** A scenario's mistakes and its end, as a person reads them. Law: the line that it is about comes first, then what was expected there. */
 
-import type { Say } from "../../i18n/messages.ts";
+import type { Translate } from "../../i18n/messages.ts";
 import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
-import type { Answer, NodeView } from "../../lab/scenario/backend.ts";
-import type { Expected, ParseProblem } from "../../lab/scenario/language/cursor.ts";
+import type { NodeView, ScenarioAnswer } from "../../lab/scenario/backend.ts";
+import type { ExpectedToken, SyntaxProblem } from "../../lab/scenario/language/cursor.ts";
 import { MESSAGE_KINDS } from "../../lab/scenario/language/kinds.ts";
-import { STATEMENT_WORDS } from "../../lab/scenario/language/parse.ts";
+import { STATEMENT_KEYWORDS } from "../../lab/scenario/language/parse.ts";
 import type { Failure } from "../../lab/scenario/play.ts";
 import { suggest } from "../args/suggest.ts";
 
@@ -15,119 +15,123 @@ const quoted = (text: string): string => `"${shown(text)}"`;
 const seconds = (ms: number): string => (ms / 1_000).toFixed(3);
 
 /** The sentence, the line itself, and a mark under the place. */
-export function parseProblemText(say: Say, file: string, problem: ParseProblem): string {
+export function parseProblemText(translate: Translate, file: string, problem: SyntaxProblem): string {
   const { line, column, text, found } = problem;
-  const expected = expectedText(say, problem.expected);
+  const expected = expectedText(translate, problem.expected);
   const where = { file, line, column, expected };
   const there = { ...where, found: quoted(found) };
-  const sentence = found === "" ? say("scenario.parseEnd", where) : say("scenario.parse", there);
+  const sentence = found === "" ? translate("scenario.parseEnd", where) : translate("scenario.parse", there);
   const lines = text === "" ? [] : [`  ${shown(text)}`, `  ${markAt(text, column)}`];
-  return [sentence + suggestionText(say, problem), ...lines].join("\n");
+  return [sentence + suggestionText(translate, problem), ...lines].join("\n");
 }
 
 /** Stands under that column of the text, whatever its characters take. */
 export const markAt = (text: string, column: number): string =>
   `${" ".repeat(textWidth(printable(text.slice(0, column - 1))))}^`;
 
-export function suggestionText(say: Say, { found, expected }: ParseProblem): string {
+export function suggestionText(translate: Translate, { found, expected }: SyntaxProblem): string {
   const isStatement = expected.some((one) => one.type === "kind" && one.kind === "statement");
   const literals = expected.flatMap((one) => (one.type === "literal" ? [one.text] : []));
   const isMessage = expected.some((one) => one.type === "kind" && one.kind === "messageKind");
   const known = [
     ...literals,
-    ...(isStatement ? STATEMENT_WORDS : []),
+    ...(isStatement ? STATEMENT_KEYWORDS : []),
     ...(isMessage ? Object.keys(MESSAGE_KINDS) : []),
   ];
   const suggestion = suggest(found, known);
-  return suggestion === null ? "" : ` ${say("scenario.suggest", { suggestion })}`;
+  return suggestion === null ? "" : ` ${translate("scenario.suggest", { suggestion })}`;
 }
 
 export function expectedText(
-  say: Say,
-  expected: readonly Expected[],
-  textOf: (say: Say, one: Expected) => string = oneExpected,
+  translate: Translate,
+  expected: readonly ExpectedToken[],
+  textOf: (translate: Translate, one: ExpectedToken) => string = oneExpected,
 ): string {
   const kinds = expected.filter((one) => one.type === "kind");
   const literals = expected.filter((one) => one.type === "literal");
-  const all = [...kinds, ...literals].slice(0, EXPECTED_MAX).map((one) => textOf(say, one));
+  const all = [...kinds, ...literals].slice(0, EXPECTED_MAX).map((one) => textOf(translate, one));
   const last = all.pop() ?? "";
-  return all.length === 0 ? last : `${all.join(", ")}${say("scenario.or")}${last}`;
+  return all.length === 0 ? last : `${all.join(", ")}${translate("scenario.or")}${last}`;
 }
 
-export function oneExpected(say: Say, one: Expected): string {
+export function oneExpected(translate: Translate, one: ExpectedToken): string {
   if (one.type === "literal") return quoted(one.text);
-  if (one.kind !== "messageKind") return say(`scenario.expected.${one.kind}`);
-  return say("scenario.expected.messageKind", { kinds: Object.keys(MESSAGE_KINDS).join(", ") });
+  if (one.kind !== "messageKind") return translate(`scenario.expected.${one.kind}`);
+  return translate("scenario.expected.messageKind", { kinds: Object.keys(MESSAGE_KINDS).join(", ") });
 }
 
-export function failureText(say: Say, file: string, failure: Failure): string {
+export function failureText(translate: Translate, file: string, failure: Failure): string {
   const { line, text, atMs } = failure;
-  const head = say("scenario.failed", { file, line, seconds: seconds(atMs), text: shown(text) });
-  return [head, ...reasonLines(say, failure).map((one) => `  ${one}`)].join("\n");
+  const head = translate("scenario.failed", { file, line, seconds: seconds(atMs), text: shown(text) });
+  return [head, ...reasonLines(translate, failure).map((one) => `  ${one}`)].join("\n");
 }
 
-function reasonLines(say: Say, failure: Failure): string[] {
+function reasonLines(translate: Translate, failure: Failure): string[] {
   switch (failure.type) {
     case "notTrue":
-      return [say("scenario.failed.notTrue"), ...nodeLines(say, failure.nodes)];
+      return [translate("scenario.failed.notTrue"), ...nodeLines(translate, failure.nodes)];
     case "notInTime": {
-      const late = say("scenario.failed.notInTime", { seconds: seconds(failure.withinMs) });
-      return [late, ...nodeLines(say, failure.nodes)];
+      const late = translate("scenario.failed.notInTime", { seconds: seconds(failure.withinMs) });
+      return [late, ...nodeLines(translate, failure.nodes)];
     }
     case "answer":
-      return [answerLine(say, failure)];
+      return [answerLine(translate, failure)];
     case "noFailure":
-      return [noFailureLine(say, failure)];
+      return [noFailureLine(translate, failure)];
     case "value": {
-      const expected = failure.expected.map((value) => valueText(say, value)).join(say("scenario.or"));
-      return [say("scenario.failed.value", { key: failure.key, expected, value: valueText(say, failure.value) })];
+      const expected = failure.expected.map((value) => valueText(translate, value)).join(translate("scenario.or"));
+      return [
+        translate("scenario.failed.value", { key: failure.key, expected, value: valueText(translate, failure.value) }),
+      ];
     }
     case "found":
-      return [say("scenario.failed.found", { checker: failure.checker, what: shown(failure.what) })];
+      return [translate("scenario.failed.found", { checker: failure.checker, what: shown(failure.what) })];
     case "nobody":
-      return [say("scenario.failed.nobody", { node: failure.node })];
+      return [translate("scenario.failed.nobody", { node: failure.node })];
     case "refused":
-      return [say("scenario.failed.refused", { reason: failure.reason })];
+      return [translate("scenario.failed.refused", { reason: failure.reason })];
     case "onlySimulated":
-      return [say("scenario.failed.onlySimulated")];
+      return [translate("scenario.failed.onlySimulated")];
   }
 }
 
-function answerLine(say: Say, { answer, withinMs }: Extract<Failure, { type: "answer" }>): string {
-  if (answer === null) return say("scenario.failed.noAnswer", { seconds: seconds(withinMs) });
-  return say("scenario.failed.answer", { answer: answerText(say, answer) });
+function answerLine(translate: Translate, { answer, withinMs }: Extract<Failure, { type: "answer" }>): string {
+  if (answer === null) return translate("scenario.failed.noAnswer", { seconds: seconds(withinMs) });
+  return translate("scenario.failed.answer", { answer: answerText(translate, answer) });
 }
 
-function noFailureLine(say: Say, { answer, code }: Extract<Failure, { type: "noFailure" }>): string {
-  const there = answerText(say, answer);
-  if (code === null) return say("scenario.failed.noFailure", { answer: there });
-  return say("scenario.failed.otherFailure", { code, answer: there });
+function noFailureLine(translate: Translate, { answer, code }: Extract<Failure, { type: "noFailure" }>): string {
+  const there = answerText(translate, answer);
+  if (code === null) return translate("scenario.failed.noFailure", { answer: there });
+  return translate("scenario.failed.otherFailure", { code, answer: there });
 }
 
-function answerText(say: Say, answer: Answer): string {
-  if (answer.type === "done") return say("scenario.answer.done");
-  return say(answer.type === "refused" ? "scenario.answer.refused" : "scenario.answer.unknown", { code: answer.code });
+function answerText(translate: Translate, answer: ScenarioAnswer): string {
+  if (answer.type === "done") return translate("scenario.answer.done");
+  return translate(answer.type === "refused" ? "scenario.answer.refused" : "scenario.answer.unknown", {
+    code: answer.code,
+  });
 }
 
-const valueText = (say: Say, value: string | null): string =>
-  value === null ? say("scenario.nothing") : quoted(value);
+const valueText = (translate: Translate, value: string | null): string =>
+  value === null ? translate("scenario.nothing") : quoted(value);
 
-const nodeLines = (say: Say, nodes: readonly NodeView[]): string[] => [
-  say("scenario.there"),
-  ...nodes.map((node) => `  ${nodeLine(say, node)}`),
+const nodeLines = (translate: Translate, nodes: readonly NodeView[]): string[] => [
+  translate("scenario.there"),
+  ...nodes.map((node) => `  ${nodeLine(translate, node)}`),
 ];
 
-function nodeLine(say: Say, { id: node, role, stopCode, ...rest }: NodeView): string {
+function nodeLine(translate: Translate, { id: node, role, stopCode, ...rest }: NodeView): string {
   if (role === null)
     return stopCode === null
-      ? say("scenario.nodeDown", { node })
-      : say("scenario.nodeStopped", { node, code: stopCode });
-  return say("scenario.node", {
+      ? translate("scenario.nodeDown", { node })
+      : translate("scenario.nodeStopped", { node, code: stopCode });
+  return translate("scenario.node", {
     node,
-    role: say(`role.${role}`),
+    role: translate(`role.${role}`),
     term: rest.term,
     commit: rest.commitIndex,
     applied: rest.appliedIndex,
-    lease: rest.hasLease ? say("scenario.lease") : "",
+    lease: rest.hasLease ? translate("scenario.lease") : "",
   });
 }

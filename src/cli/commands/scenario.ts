@@ -7,8 +7,8 @@
  */
 
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
-import type { Environment } from "../../i18n/language.ts";
-import { type Say, sayIn } from "../../i18n/messages.ts";
+import type { EnvVars } from "../../i18n/language.ts";
+import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { clipText, printable } from "../../i18n/text-width.ts";
 import { ParseError } from "../../lab/scenario/language/cursor.ts";
 import { parseScenario } from "../../lab/scenario/language/parse.ts";
@@ -20,10 +20,10 @@ import {
   fileName,
   type GivenValues,
   type Invocation,
+  type NatsSource,
+  natsSourceOf,
   optional,
-  type Place,
-  parseWords,
-  placeOf,
+  parseCommandLine,
   wholeNumber,
 } from "../args/arguments.ts";
 import { type Flag, PROGRAM, SEED_MAX, sharedFlags, type ValueFlag, valueFlag } from "../args/flags.ts";
@@ -38,18 +38,18 @@ export type ScenarioVerdict = {
   readonly failure: Failure | null;
 } & ({ readonly simulatedMs: number; readonly traceHash: string } | { readonly elapsedMs: number });
 
-export interface ScenarioWorld {
+export interface ScenarioCommandEnvironment {
   readonly args: readonly string[];
-  readonly env: Environment;
+  readonly env: EnvVars;
   readonly stdout: { write(text: string): unknown };
   readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };
   readonly readFile: (path: string) => Promise<string>;
   readonly writeFile: (path: string, text: string) => Promise<void>;
   /** On which the scenarios are played. */
-  readonly stage: "simulator" | "live";
+  readonly backend: "simulator" | "live";
   readonly play: (
     scenario: Scenario,
-    options: Place & {
+    options: NatsSource & {
       readonly seed: number;
       readonly onLine?: (line: string) => void;
       readonly onStatement?: (statement: Statement, atMs: number) => void;
@@ -57,140 +57,170 @@ export interface ScenarioWorld {
   ) => Promise<ScenarioVerdict>;
 }
 
-interface Wanted extends Place {
+interface ScenarioSettings extends NatsSource {
   readonly files: readonly string[];
   readonly seed: number;
   readonly trace: string | null;
 }
 
-type Run = Extract<Invocation<Wanted>, { type: "run" }>;
+type Run = Extract<Invocation<ScenarioSettings>, { type: "run" }>;
 
-interface Story {
+interface ScenarioFile {
   readonly file: string;
   readonly scenario: Scenario;
 }
 
 /** A file cannot be used as it is; `message` is for the user. */
-class Unusable extends Error {}
+class UnusableFileError extends Error {}
 
-const flagsOf = (stage: ScenarioWorld["stage"]): readonly Flag[] => [
+const flagsOf = (backend: ScenarioCommandEnvironment["backend"]): readonly Flag[] => [
   ...sharedFlags("scenario"),
   valueFlag("seed", "N", "1"),
-  ...(stage === "live" ? [...sharedFlags("nats", "broker"), ...NATS_FLAGS] : [valueFlag("trace", "FILE")]),
+  ...(backend === "live" ? [...sharedFlags("nats", "broker"), ...NATS_FLAGS] : [valueFlag("trace", "FILE")]),
   ...sharedFlags("json", "lang", "help", "version"),
 ];
 
 /** As they are called to explain themselves. */
 const PROGRAMS = { live: `${PROGRAM} --scenario`, simulator: "npm run simulate -- --scenario" } as const;
 
-export async function runScenarioCommand(world: ScenarioWorld): Promise<0 | 1 | 2> {
-  const { args, env, stage, stdout } = world;
-  const invocation = parseWords(args, env, flagsOf(stage), wantedOf);
+export async function runScenarioCommand(environment: ScenarioCommandEnvironment): Promise<0 | 1 | 2> {
+  const { args, env, backend, stdout } = environment;
+  const invocation = parseCommandLine(args, env, flagsOf(backend), settingsOf);
   switch (invocation.type) {
     case "help":
-      stdout.write(helpText(sayIn(invocation.language), stage));
+      stdout.write(helpText(translatorFor(invocation.language), backend));
       return 0;
     case "version":
       stdout.write(`${VERSION}\n`);
       return 0;
     case "misused": {
       const { language, problem, json } = invocation;
-      complain(world, json, "INVALID_OPTION", usageMessage(sayIn(language), problem, PROGRAMS[stage]));
+      printError(
+        environment,
+        json,
+        "INVALID_OPTION",
+        usageMessage(translatorFor(language), problem, PROGRAMS[backend]),
+      );
       return 2;
     }
     case "run":
-      return playStories(world, invocation);
+      return readAndPlay(environment, invocation);
   }
 }
 
-function helpText(say: Say, stage: ScenarioWorld["stage"]): string {
-  const isLive = stage === "live";
+function helpText(translate: Translate, backend: ScenarioCommandEnvironment["backend"]): string {
+  const isLive = backend === "live";
   const own = {
     scenario: "scenario.file",
     seed: isLive ? "scenario.seedLive" : "scenario.seed",
     json: "scenario.json",
   } as const;
   return [
-    say(isLive ? "scenario.introLive" : "scenario.intro"),
+    translate(isLive ? "scenario.introLive" : "scenario.intro"),
     "",
-    say("scenario.usage", { program: PROGRAMS[stage] }),
+    translate("scenario.usage", { program: PROGRAMS[backend] }),
     "",
-    say("help.options"),
-    ...optionLines(say, flagsOf(stage), own),
+    translate("help.options"),
+    ...optionLines(translate, flagsOf(backend), own),
     "",
-    say(isLive ? "scenario.exitLive" : "scenario.exit"),
+    translate(isLive ? "scenario.exitLive" : "scenario.exit"),
     "",
   ].join("\n");
 }
 
-function wantedOf(given: GivenValues, env: Environment, every: (option: ValueFlag) => readonly string[]): Wanted {
+function settingsOf(
+  given: GivenValues,
+  env: EnvVars,
+  every: (option: ValueFlag) => readonly string[],
+): ScenarioSettings {
   const files = every("scenario");
   const trace = optional(given, "trace", fileName);
   if (trace !== null && files.length > 1) throw new UsageError({ type: "traceOfMany" });
   const seed = optional(given, "seed", wholeNumber(0, SEED_MAX)) ?? 1;
-  return { ...placeOf(given, env), files, seed, trace };
+  return { ...natsSourceOf(given, env), files, seed, trace };
 }
 
-function complain({ stdout, stderr }: ScenarioWorld, json: boolean, code: ErrorCode, message: string): void {
+function printError(
+  { stdout, stderr }: ScenarioCommandEnvironment,
+  json: boolean,
+  code: ErrorCode,
+  message: string,
+): void {
   if (json) stdout.write(`${JSON.stringify({ error: { code, message } })}\n`);
   stderr.write(`${message}\n`);
 }
 
-async function playStories(world: ScenarioWorld, run: Run): Promise<0 | 1 | 2> {
+async function readAndPlay(environment: ScenarioCommandEnvironment, run: Run): Promise<0 | 1 | 2> {
   const { language, json, settings } = run;
   try {
-    const stories: Story[] = [];
-    for (const file of settings.files) stories.push({ file, scenario: await storyOf(world, sayIn(language), file) });
-    return await playAll(world, run, stories);
+    const scenarioFiles: ScenarioFile[] = [];
+    for (const file of settings.files)
+      scenarioFiles.push({ file, scenario: await readScenario(environment, translatorFor(language), file) });
+    return await playAll(environment, run, scenarioFiles);
   } catch (error) {
-    if (error instanceof Unusable) {
-      complain(world, json, "INVALID_OPTION", error.message);
+    if (error instanceof UnusableFileError) {
+      printError(environment, json, "INVALID_OPTION", error.message);
       return 2;
     }
     // No broker, no room: there is no cluster to play on.
     if (!isGraftError(error)) throw error;
-    complain(world, json, error.code, failureMessage(language, error));
+    printError(environment, json, error.code, failureMessage(language, error));
     return failureExitCode(error);
   }
 }
 
-async function storyOf({ readFile, stage }: ScenarioWorld, say: Say, file: string): Promise<Scenario> {
+async function readScenario(
+  { readFile, backend }: ScenarioCommandEnvironment,
+  translate: Translate,
+  file: string,
+): Promise<Scenario> {
   const text = await readFile(file).catch((error: unknown) => {
-    throw new Unusable(say("scenario.unreadable", { file: printable(file), reason: shownReasonOf(error) }));
+    throw new UnusableFileError(
+      translate("scenario.unreadable", { file: printable(file), reason: shownReasonOf(error) }),
+    );
   });
   try {
     const scenario = parseScenario(text);
-    const unfit = unfitFor(stage, scenario);
+    const unfit = unfitFor(backend, scenario);
     if (unfit === null) return scenario;
     const where = { file: printable(file), line: unfit.line, text: clipText(printable(unfit.text), 300) };
-    throw new Unusable(say("scenario.unfit", where));
+    throw new UnusableFileError(translate("scenario.unfit", where));
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
-    throw new Unusable(parseProblemText(say, printable(file), error.problem));
+    throw new UnusableFileError(parseProblemText(translate, printable(file), error.problem));
   }
 }
 
 const shownReasonOf = (error: unknown): string => printable(unreadableReason(error));
 
-async function playAll(world: ScenarioWorld, run: Run, stories: readonly Story[]): Promise<0 | 1> {
+async function playAll(
+  environment: ScenarioCommandEnvironment,
+  run: Run,
+  scenarioFiles: readonly ScenarioFile[],
+): Promise<0 | 1> {
   const { json, settings } = run;
   let failures = 0;
-  for (const story of stories) if (!(await playOne(world, run, story))) failures += 1;
-  if (json) world.stdout.write(`${JSON.stringify({ scenarios: stories.length, failures, seed: settings.seed })}\n`);
+  for (const scenarioFile of scenarioFiles) if (!(await playOne(environment, run, scenarioFile))) failures += 1;
+  if (json)
+    environment.stdout.write(`${JSON.stringify({ scenarios: scenarioFiles.length, failures, seed: settings.seed })}\n`);
   return failures === 0 ? 0 : 1;
 }
 
-async function playOne(world: ScenarioWorld, run: Run, { file, scenario }: Story): Promise<boolean> {
-  const { stdout, stderr, writeFile, stage } = world;
+async function playOne(
+  environment: ScenarioCommandEnvironment,
+  run: Run,
+  { file, scenario }: ScenarioFile,
+): Promise<boolean> {
+  const { stdout, stderr, writeFile, backend } = environment;
   const { language, json, settings } = run;
   const { seed, trace, nats, broker } = settings;
-  const say = sayIn(language);
+  const translate = translatorFor(language);
   const lines: string[] = [];
   const onStatement = ({ line, text }: Statement, atMs: number): void => {
     if (stderr.isTTY === true && !json) stderr.write(`  ${(atMs / 1_000).toFixed(3)} s  ${line}: ${text}\n`);
   };
   const onLine = (line: string): void => void lines.push(line);
-  const verdict = await world.play(scenario, {
+  const verdict = await environment.play(scenario, {
     nats,
     broker,
     seed,
@@ -199,22 +229,24 @@ async function playOne(world: ScenarioWorld, run: Run, { file, scenario }: Story
   });
   if (trace !== null)
     await writeFile(trace, `${lines.join("\n")}\n`).catch((error: unknown) => {
-      throw new Unusable(say("scenario.unwritable", { file: printable(trace), reason: shownReasonOf(error) }));
+      throw new UnusableFileError(
+        translate("scenario.unwritable", { file: printable(trace), reason: shownReasonOf(error) }),
+      );
     });
   const { failure, seed: _, ...measured } = verdict;
   const statements = scenario.statements.length;
   if (json) stdout.write(`${JSON.stringify({ scenario: file, seed, failure, statements, ...measured })}\n`);
-  else if (failure === null) stdout.write(`${passedText(say, file, statements, verdict)}\n`);
-  const replay = trace === null && stage === "simulator" ? replayText(say, seed, file) : "";
-  if (failure !== null) stderr.write(`${failureText(say, file, failure)}\n${replay}`);
+  else if (failure === null) stdout.write(`${passedText(translate, file, statements, verdict)}\n`);
+  const replay = trace === null && backend === "simulator" ? replayText(translate, seed, file) : "";
+  if (failure !== null) stderr.write(`${failureText(translate, file, failure)}\n${replay}`);
   return failure === null;
 }
 
-function passedText(say: Say, file: string, statements: number, verdict: ScenarioVerdict): string {
+function passedText(translate: Translate, file: string, statements: number, verdict: ScenarioVerdict): string {
   if ("elapsedMs" in verdict)
-    return say("scenario.passedLive", { file, statements, seconds: (verdict.elapsedMs / 1_000).toFixed(1) });
-  return say("scenario.passed", { file, statements, seconds: (verdict.simulatedMs / 1_000).toFixed(1) });
+    return translate("scenario.passedLive", { file, statements, seconds: (verdict.elapsedMs / 1_000).toFixed(1) });
+  return translate("scenario.passed", { file, statements, seconds: (verdict.simulatedMs / 1_000).toFixed(1) });
 }
 
-const replayText = (say: Say, seed: number, file: string): string =>
-  `  ${say("scenario.replay", { command: `${PROGRAMS.simulator} ${file} --seed ${seed} --trace trace.txt` })}\n`;
+const replayText = (translate: Translate, seed: number, file: string): string =>
+  `  ${translate("scenario.replay", { command: `${PROGRAMS.simulator} ${file} --seed ${seed} --trace trace.txt` })}\n`;

@@ -5,10 +5,10 @@
 
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
 import { formatTime } from "../../i18n/format.ts";
-import type { Environment } from "../../i18n/language.ts";
-import { type Say, sayIn } from "../../i18n/messages.ts";
-import type { Breach } from "../../lab/checkers/sentinel/invariants.ts";
-import { type Watch, type Watched, type WatchOptions, watchCluster } from "../../lab/checkers/sentinel/watch.ts";
+import type { EnvVars } from "../../i18n/language.ts";
+import { type Translate, translatorFor } from "../../i18n/messages.ts";
+import type { SentinelViolation } from "../../lab/checkers/sentinel/invariants.ts";
+import { type Watch, type WatchOptions, type WatchStats, watchCluster } from "../../lab/checkers/sentinel/watch.ts";
 import { withoutCredentials } from "../../lib/errors.ts";
 import {
   clusterNameOf,
@@ -17,7 +17,7 @@ import {
   type Invocation,
   oneOf,
   optional,
-  parseWords,
+  parseCommandLine,
   required,
 } from "../args/arguments.ts";
 import { parseDuration } from "../args/duration.ts";
@@ -26,7 +26,7 @@ import { optionLines } from "../args/help.ts";
 import { NATS_FLAGS, natsSecurityOf } from "../args/nats-flags.ts";
 import { parseNatsUrls } from "../args/nats-url.ts";
 import { UsageError, usageMessage } from "../args/usage.ts";
-import type { WallClock, World } from "../environment.ts";
+import type { ClusterCommandEnvironment, WallClockSource } from "../environment.ts";
 import { failureJson, misuseJson, objectLine } from "../terminal/event-json.ts";
 import { GuardedOutput } from "../terminal/guarded-output.ts";
 import { StopSignals } from "../terminal/stop-signals.ts";
@@ -45,29 +45,32 @@ interface SentinelSettings {
   readonly durationMs: number | null;
 }
 
-export type SentinelWorld = Pick<World, "args" | "env" | "stdout" | "stderr" | "timers" | "nowMs" | "onSignal"> &
-  WallClock;
+export type SentinelCommandEnvironment = Pick<
+  ClusterCommandEnvironment,
+  "args" | "env" | "stdout" | "stderr" | "timers" | "nowMs" | "onSignal"
+> &
+  WallClockSource;
 
-export async function runSentinelCommand(world: SentinelWorld): Promise<0 | 1 | 2> {
-  const [stdout, stderr] = [new GuardedOutput(world.stdout), new GuardedOutput(world.stderr)];
-  const invocation = parseWords(world.args, world.env, SENTINEL_FLAGS, settingsOf);
+export async function runSentinelCommand(environment: SentinelCommandEnvironment): Promise<0 | 1 | 2> {
+  const [stdout, stderr] = [new GuardedOutput(environment.stdout), new GuardedOutput(environment.stderr)];
+  const invocation = parseCommandLine(environment.args, environment.env, SENTINEL_FLAGS, settingsOf);
   switch (invocation.type) {
     case "help":
-      stdout.write(helpText(sayIn(invocation.language)));
+      stdout.write(helpText(translatorFor(invocation.language)));
       return 0;
     case "version":
       stdout.write(`${VERSION}\n`);
       return 0;
     case "misused":
-      if (invocation.json) stdout.write(misuseJson(invocation.problem, world.nowMs()));
-      stderr.write(`${PROGRAM}: ${usageMessage(sayIn(invocation.language), invocation.problem)}\n`);
+      if (invocation.json) stdout.write(misuseJson(invocation.problem, environment.nowMs()));
+      stderr.write(`${PROGRAM}: ${usageMessage(translatorFor(invocation.language), invocation.problem)}\n`);
       return 2;
     case "run":
-      return listen(invocation, world, stdout, stderr);
+      return listen(invocation, environment, stdout, stderr);
   }
 }
 
-function settingsOf(given: GivenValues, env: Environment): SentinelSettings {
+function settingsOf(given: GivenValues, env: EnvVars): SentinelSettings {
   const servers = optional(given, "nats", parseNatsUrls);
   if (servers === null) throw new UsageError({ type: "missingOption", option: "nats" });
   const clusterKeyFile = optional(given, "cluster-key-file", fileName);
@@ -87,16 +90,16 @@ function settingsOf(given: GivenValues, env: Environment): SentinelSettings {
   };
 }
 
-const helpText = (say: Say): string =>
+const helpText = (translate: Translate): string =>
   [
-    say("sentinel.intro"),
+    translate("sentinel.intro"),
     "",
-    say("sentinel.usage", { program: PROGRAM }),
+    translate("sentinel.usage", { program: PROGRAM }),
     "",
-    say("help.options"),
-    ...optionLines(say, SENTINEL_FLAGS, { protocol: "sentinel.protocol" }),
+    translate("help.options"),
+    ...optionLines(translate, SENTINEL_FLAGS, { protocol: "sentinel.protocol" }),
     "",
-    say("sentinel.exit"),
+    translate("sentinel.exit"),
     "",
   ].join("\n");
 
@@ -104,39 +107,39 @@ type Run = Extract<Invocation<SentinelSettings>, { type: "run" }>;
 
 async function listen(
   { json, language, settings }: Run,
-  world: SentinelWorld,
+  environment: SentinelCommandEnvironment,
   stdout: GuardedOutput,
   stderr: GuardedOutput,
 ): Promise<0 | 1 | 2> {
-  const say = sayIn(language);
-  const stops = new StopSignals(world, () => {});
+  const translate = translatorFor(language);
+  const stops = new StopSignals(environment, () => {});
   stdout.whenBroken(() => stops.readerLeft());
   let breaches = 0;
-  const onBreach = (breach: Breach): void => {
+  const onBreach = (breach: SentinelViolation): void => {
     breaches += 1;
-    const wallMs = world.wallMs();
+    const wallMs = environment.wallMs();
     stdout.write(
       json
-        ? objectLine(world.nowMs(), "lawBroken", { time: new Date(wallMs).toISOString(), ...breach })
-        : `${formatTime(wallMs)}  ${say("sentinel.breach", { ...breach })}\n`,
+        ? objectLine(environment.nowMs(), "lawBroken", { time: new Date(wallMs).toISOString(), ...breach })
+        : `${formatTime(wallMs)}  ${translate("sentinel.breach", { ...breach })}\n`,
     );
   };
   try {
     const watch = await watchCluster(settings.watch, onBreach);
-    tellListening(settings.watch, json, say, world, stdout);
-    await untilStopped(settings, stops, world);
+    printListening(settings.watch, json, translate, environment, stdout);
+    await untilStopped(settings, stops, environment);
     const { sighted } = watch;
     await closed(watch);
     stdout.write(
       json
-        ? objectLine(world.nowMs(), "sentinelEnded", { breaches, ...sighted })
-        : `${summary(say, breaches, sighted)}\n`,
+        ? objectLine(environment.nowMs(), "sentinelEnded", { breaches, ...sighted })
+        : `${summary(translate, breaches, sighted)}\n`,
     );
-    const problem = untold(say, stdout, stops);
+    const problem = outputProblem(translate, stdout, stops);
     if (problem !== null) stderr.write(`${PROGRAM}: ${problem}\n`);
     return breaches === 0 && problem === null ? 0 : 1;
   } catch (error) {
-    if (json) stdout.write(failureJson(error, world.nowMs()));
+    if (json) stdout.write(failureJson(error, environment.nowMs()));
     stderr.write(`${PROGRAM}: ${failureMessage(language, error)}\n`);
     return failureExitCode(error);
   } finally {
@@ -145,28 +148,36 @@ async function listen(
 }
 
 /** Why it could not tell all that it has heard; null: it could. */
-function untold(say: Say, { failure }: GuardedOutput, { isUnheard }: StopSignals): string | null {
-  if (failure !== null) return say("error.output", { message: failure.message });
-  return isUnheard ? say("sentinel.unheard") : null;
+function outputProblem(
+  translate: Translate,
+  { failure }: GuardedOutput,
+  { stoppedForLackOfReader: isUnheard }: StopSignals,
+): string | null {
+  if (failure !== null) return translate("error.output", { message: failure.message });
+  return isUnheard ? translate("sentinel.unheard") : null;
 }
 
-function tellListening(
+function printListening(
   { cluster, servers }: WatchOptions,
   json: boolean,
-  say: Say,
-  { nowMs }: SentinelWorld,
+  translate: Translate,
+  { nowMs }: SentinelCommandEnvironment,
   stdout: GuardedOutput,
 ): void {
   const nats = [servers].flat().map(withoutCredentials).join(",");
   stdout.write(
     json
       ? objectLine(nowMs(), "listening", { name: cluster, nats })
-      : `${say("sentinel.listens", { name: cluster, nats })}\n`,
+      : `${translate("sentinel.listens", { name: cluster, nats })}\n`,
   );
 }
 
-async function untilStopped({ durationMs }: SentinelSettings, stops: StopSignals, world: SentinelWorld): Promise<void> {
-  const cancel = durationMs === null ? () => {} : world.timers.after(durationMs, () => stops.requestStop());
+async function untilStopped(
+  { durationMs }: SentinelSettings,
+  stops: StopSignals,
+  environment: SentinelCommandEnvironment,
+): Promise<void> {
+  const cancel = durationMs === null ? () => {} : environment.timers.after(durationMs, () => stops.requestStop());
   await stops.stop;
   cancel();
 }
@@ -174,8 +185,8 @@ async function untilStopped({ durationMs }: SentinelSettings, stops: StopSignals
 /** A server that does not answer any more has nothing more to say either. */
 const closed = (watch: Watch): Promise<void> => watch.close().catch(() => undefined);
 
-function summary(say: Say, breaches: number, sighted: Watched): string {
+function summary(translate: Translate, breaches: number, sighted: WatchStats): string {
   const { frames, leaders, term, committedIndex: index, comparisons, unreadable, gaps } = sighted;
-  const line = say("sentinel.summary", { breaches, frames, leaders, term, index, comparisons, unreadable, gaps });
-  return frames === 0 ? `${line}\n${say("sentinel.nothing")}` : line;
+  const line = translate("sentinel.summary", { breaches, frames, leaders, term, index, comparisons, unreadable, gaps });
+  return frames === 0 ? `${line}\n${translate("sentinel.nothing")}` : line;
 }

@@ -1,12 +1,12 @@
 /** Two views of one run. Law: both are told all; what only one of them can be is the first. */
-import type { View } from "../../lab/console/view.ts";
+import type { ClusterView } from "../../lab/console/view.ts";
 
-export const bothViews = (first: View, second: View): View => ({
+export const bothViews = (first: ClusterView, second: ClusterView): ClusterView => ({
   get promptArea() {
     return first.promptArea;
   },
-  event(event, atMs, isTold) {
-    first.event(event, atMs, isTold);
+  event(event, atMs, isAlreadyShown) {
+    first.event(event, atMs, isAlreadyShown);
     second.event(event, atMs);
   },
   chaos(note, atMs) {

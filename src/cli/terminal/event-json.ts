@@ -4,9 +4,9 @@
  */
 
 import { failureMessage } from "../../i18n/error-message.ts";
-import { sayIn } from "../../i18n/messages.ts";
+import { translatorFor } from "../../i18n/messages.ts";
 import type { ClusterEvent } from "../../lab/cluster/events.ts";
-import { durationMs, type Tally } from "../../lab/console/tally.ts";
+import { type RunTally, runDurationMs } from "../../lab/console/tally.ts";
 import { isGraftError } from "../../lib/errors.ts";
 import { type CommandForm, type UsageProblem, usageMessage } from "../args/usage.ts";
 
@@ -22,10 +22,10 @@ export function eventJson(event: Exclude<ClusterEvent, { type: "clusterStopped" 
 }
 
 /** The last line of every run that started. `killed`: it did not end in good order. */
-export const summaryJson = (tally: Tally, atMs: number, killed: boolean): string =>
+export const summaryJson = (tally: RunTally, atMs: number, killed: boolean): string =>
   objectLine(atMs, "clusterStopped", {
     size: tally.size,
-    durationMs: roundMs(durationMs(tally, atMs)),
+    durationMs: roundMs(runDurationMs(tally, atMs)),
     leaderChanges: tally.leaderChanges,
     stateChanges: tally.stateChanges,
     term: tally.term,
@@ -52,7 +52,7 @@ export function misuseJson(
   const values = { problem: type, ...fields };
   return objectLine(atMs, "error", {
     code: "INVALID_OPTION",
-    message: usageMessage(sayIn("en"), problem, program, commands),
+    message: usageMessage(translatorFor("en"), problem, program, commands),
     values,
   });
 }

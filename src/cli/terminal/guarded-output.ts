@@ -12,7 +12,7 @@ export class GuardedOutput implements Output {
   #error: NodeJS.ErrnoException | null = null;
   #onBroken = () => {};
   /** Stands before what is written next. */
-  #lead = "";
+  #prefix = "";
 
   constructor(stream: OutputStream) {
     this.#stream = stream;
@@ -50,15 +50,15 @@ export class GuardedOutput implements Output {
 
   write(text: string): void {
     if (this.#error !== null) return;
-    const lead = this.#lead;
-    this.#lead = "";
-    this.#stream.write(lead + text);
+    const prefix = this.#prefix;
+    this.#prefix = "";
+    this.#stream.write(prefix + text);
   }
 
   /** For the next line: a disk may have room by then. What it had no room for may have left half a line. */
   tryAgain(): void {
     this.#error = null;
-    this.#lead = "\n";
+    this.#prefix = "\n";
   }
 
   onResize(listener: () => void): void {

@@ -2,13 +2,13 @@
 
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
-import type { View } from "../../lab/console/view.ts";
+import type { ClusterView } from "../../lab/console/view.ts";
 import { PROGRAM } from "../args/flags.ts";
 import { chaosJson } from "../commands/chaos-text.ts";
 import type { Output } from "../environment.ts";
 import { eventJson, failureJson, objectLine, summaryJson } from "./event-json.ts";
 
-export const jsonView = (stdout: Output, stderr: Output, language: Language): View => ({
+export const jsonView = (stdout: Output, stderr: Output, language: Language): ClusterView => ({
   promptArea: null,
   event: (event, atMs) => stdout.write(eventJson(event, atMs)),
   chaos: (note, atMs) => stdout.write(chaosJson(note, atMs)),

@@ -8,20 +8,20 @@
 
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
-import { sayIn } from "../../i18n/messages.ts";
+import { translatorFor } from "../../i18n/messages.ts";
 import { eventLine, noteLine, summaryLine } from "../../lab/console/event-line.ts";
 import { FaultWatch, faultsLine } from "../../lab/console/fault-watch.ts";
 import { tableLines } from "../../lab/console/node-table.ts";
 import { clipSpans, type Span, span } from "../../lab/console/span.ts";
-import type { View } from "../../lab/console/view.ts";
-import { WhyLines } from "../../lab/console/why-sentence.ts";
+import type { ClusterView } from "../../lab/console/view.ts";
+import { WhyLineFilter } from "../../lab/console/why-sentence.ts";
 import { PROGRAM } from "../args/flags.ts";
 import { chaosLines } from "../commands/chaos-text.ts";
 import { NodeWatch } from "../commands/node-watch.ts";
-import type { Output, World } from "../environment.ts";
+import type { ClusterCommandEnvironment, Output } from "../environment.ts";
 import type { GuardedOutput } from "./guarded-output.ts";
-import { footOf, type TypedLine } from "./prompt-line.ts";
-import { type Foot, Screen, terminalSize } from "./screen.ts";
+import { inputLineOf, type TypedLine } from "./prompt-line.ts";
+import { type InputLine, Screen, terminalSize } from "./screen.ts";
 
 export const POLL_PERIOD_MS = 200;
 
@@ -31,25 +31,25 @@ export interface LiveViewOptions {
 }
 
 export function liveView(
-  world: World,
+  environment: ClusterCommandEnvironment,
   stdout: GuardedOutput,
   stderr: Output,
   { language, colours }: LiveViewOptions,
-): View {
-  const say = sayIn(language);
+): ClusterView {
+  const translate = translatorFor(language);
   const screen = new Screen(stdout, colours);
   const nodes = new NodeWatch();
   const faults = new FaultWatch();
-  const whys = new WhyLines(say);
+  const whys = new WhyLineFilter(translate);
   let typed: { readonly line: TypedLine; readonly hint: string } | null = null;
   let cluster: { readonly name: string; readonly nats: string; readonly startedAtMs: number } | null = null;
   let stopPolling = () => {};
 
   /** Below the nodes: what is broken, and a word about what is being typed. */
   const below = (): Span[][] => {
-    const active = faults.seen(world.nowMs());
+    const active = faults.seen(environment.nowMs());
     const lines = [
-      ...(active.length === 0 ? [] : [faultsLine(say, active)]),
+      ...(active.length === 0 ? [] : [faultsLine(translate, active)]),
       ...(typed === null ? [] : [[span(typed.hint, "dim")]]),
     ];
     const { columns, rows } = terminalSize(stdout);
@@ -58,20 +58,21 @@ export function liveView(
   };
   const table = (): Span[][] => {
     if (cluster === null) return [];
-    const content = { ...cluster, rows: nodes.rows, runningMs: world.nowMs() - cluster.startedAtMs };
+    const content = { ...cluster, rows: nodes.rows, runningMs: environment.nowMs() - cluster.startedAtMs };
     const { columns, rows } = terminalSize(stdout);
     const under = below();
-    return [...tableLines(say, content, { columns, rows: rows - under.length }), ...under];
+    return [...tableLines(translate, content, { columns, rows: rows - under.length }), ...under];
   };
-  const foot = (): Foot | null => (typed === null ? null : footOf(typed.line, terminalSize(stdout).columns));
-  const redraw = () => screen.draw(table(), foot());
+  const inputLine = (): InputLine | null =>
+    typed === null ? null : inputLineOf(typed.line, terminalSize(stdout).columns);
+  const redraw = () => screen.draw(table(), inputLine());
   const suspend = () => {
     screen.erase();
-    world.suspend();
+    environment.suspend();
   };
-  const releases = [world.onSignal("SIGTSTP", suspend), world.onSignal("SIGCONT", redraw)];
+  const releases = [environment.onSignal("SIGTSTP", suspend), environment.onSignal("SIGCONT", redraw)];
   stdout.onResize(redraw);
-  world.onExit(() => screen.erase());
+  environment.onExit(() => screen.erase());
 
   return {
     promptArea: {
@@ -88,19 +89,19 @@ export function liveView(
       },
       suspend,
     },
-    event(event, atMs, isTold = false) {
+    event(event, atMs, isAlreadyShown = false) {
       nodes.observe(event);
       faults.observe(event, atMs);
       if (event.type === "clusterStarted") cluster = { name: event.name, nats: event.nats, startedAtMs: atMs };
-      if (isTold || (event.type === "why" && !whys.isWorthOne(event))) redraw();
+      if (isAlreadyShown || (event.type === "why" && !whys.shouldPrint(event))) redraw();
       else screen.print(eventLine(language, event, atMs), table());
     },
     chaos(note, atMs) {
-      for (const line of chaosLines(say, note, atMs)) screen.print(line, table());
+      for (const line of chaosLines(translate, note, atMs)) screen.print(line, table());
     },
     watch(watched) {
       nodes.poll(watched);
-      stopPolling = world.timers.every(POLL_PERIOD_MS, () => {
+      stopPolling = environment.timers.every(POLL_PERIOD_MS, () => {
         nodes.poll(watched);
         redraw();
       });
@@ -110,11 +111,11 @@ export function liveView(
       if (stderr.isTTY) screen.interrupt(write);
       else write();
     },
-    page: (url, atMs) => screen.print(noteLine(say("line.page", { url }), atMs), table()),
-    stopping: (atMs) => screen.print(noteLine(say("line.stopping"), atMs), table()),
+    page: (url, atMs) => screen.print(noteLine(translate("line.page", { url }), atMs), table()),
+    stopping: (atMs) => screen.print(noteLine(translate("line.stopping"), atMs), table()),
     summary(tally, atMs, killed) {
       cluster = null;
-      screen.print(summaryLine(say, tally, atMs, killed), []);
+      screen.print(summaryLine(translate, tally, atMs, killed), []);
     },
     failure(error) {
       cluster = null;

@@ -30,7 +30,7 @@ export class PromptEditor {
   readonly #handlers: EditorHandlers;
   readonly #interface: Interface;
   #offers: readonly string[] = [];
-  #isTold = false;
+  #isChangeScheduled = false;
   #isClosed = false;
 
   constructor(input: InputStream, handlers: EditorHandlers) {
@@ -95,10 +95,10 @@ export class PromptEditor {
 
   /** Once a turn is enough, when readline has done all that the key asks for. */
   #changed(): void {
-    if (this.#isTold) return;
-    this.#isTold = true;
+    if (this.#isChangeScheduled) return;
+    this.#isChangeScheduled = true;
     setImmediate(() => {
-      this.#isTold = false;
+      this.#isChangeScheduled = false;
       if (!this.#isClosed) this.#handlers.onChange();
     });
   }

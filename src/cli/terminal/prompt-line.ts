@@ -2,7 +2,7 @@
 
 import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
 import { span } from "../../lab/console/span.ts";
-import type { Foot } from "./screen.ts";
+import type { InputLine } from "./screen.ts";
 
 export interface TypedLine {
   readonly text: string;
@@ -15,10 +15,10 @@ export const PROMPT_SIGN = "> ";
 export const ANSWER_INDENT = " ".repeat(10);
 const CUT = "…";
 
-export function footOf({ text, caret }: TypedLine, columns: number): Foot {
-  const room = Math.max(4, columns - 1 - PROMPT_SIGN.length);
-  const before = endOf(printable(text.slice(0, caret)), room - 1);
-  const after = clipText(printable(text.slice(caret)), room - textWidth(before));
+export function inputLineOf({ text, caret }: TypedLine, columns: number): InputLine {
+  const availableColumns = Math.max(4, columns - 1 - PROMPT_SIGN.length);
+  const before = endOf(printable(text.slice(0, caret)), availableColumns - 1);
+  const after = clipText(printable(text.slice(caret)), availableColumns - textWidth(before));
   return {
     line: [span(PROMPT_SIGN, "bold"), span(before + after)],
     caret: PROMPT_SIGN.length + textWidth(before),

@@ -7,27 +7,27 @@
 
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
-import { type Say, sayIn } from "../../i18n/messages.ts";
+import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { printable, textWidth } from "../../i18n/text-width.ts";
 import type { ClusterEvent } from "../../lab/cluster/events.ts";
 import { noteLine } from "../../lab/console/event-line.ts";
 import { FaultWatch } from "../../lab/console/fault-watch.ts";
-import { ChaosDesk } from "../../lab/console/prompt-chaos.ts";
+import { ChaosControl } from "../../lab/console/prompt-chaos.ts";
 import type { PromptCommand } from "../../lab/console/prompt-command.ts";
 import { completionOf } from "../../lab/console/prompt-completion.ts";
 import { PromptExecutor } from "../../lab/console/prompt-executor.ts";
-import { understand } from "../../lab/console/prompt-grammar.ts";
+import { parsePromptLine } from "../../lab/console/prompt-grammar.ts";
 import { columnOf, problemLines } from "../../lab/console/prompt-text.ts";
 import { type Span, type Style, span } from "../../lab/console/span.ts";
-import type { PromptArea, View } from "../../lab/console/view.ts";
+import type { ClusterView, PromptArea } from "../../lab/console/view.ts";
 import { markAt } from "../commands/scenario-text.ts";
-import type { RunningCluster, World } from "../environment.ts";
+import type { ClusterCommandEnvironment, RunningCluster } from "../environment.ts";
 import { PromptEditor } from "./prompt-editor.ts";
 import { ANSWER_INDENT, PROMPT_SIGN } from "./prompt-line.ts";
 
-export interface PromptParts {
-  readonly world: World;
-  readonly view: View;
+export interface PromptDeps {
+  readonly environment: ClusterCommandEnvironment;
+  readonly view: ClusterView;
   readonly area: PromptArea;
   readonly cluster: RunningCluster;
   readonly language: Language;
@@ -40,10 +40,10 @@ const SLOW_MS = 2_000;
 const KEYS_MAX = 100;
 
 export class Prompt {
-  readonly #parts: PromptParts;
-  readonly #say: Say;
+  readonly #deps: PromptDeps;
+  readonly #translate: Translate;
   readonly #faults = new FaultWatch();
-  readonly #chaos: ChaosDesk;
+  readonly #chaos: ChaosControl;
   readonly #executor: PromptExecutor;
   readonly #editor: PromptEditor;
   readonly #releases: (() => void)[];
@@ -51,24 +51,24 @@ export class Prompt {
   #lines = 0;
   #isOver = false;
 
-  constructor(parts: PromptParts) {
-    const { world, view, area, cluster, language, onQuit } = parts;
-    this.#parts = parts;
-    this.#say = sayIn(language);
-    const { nowMs } = world;
-    this.#chaos = new ChaosDesk({
+  constructor(deps: PromptDeps) {
+    const { environment, view, area, cluster, language, onQuit } = deps;
+    this.#deps = deps;
+    this.#translate = translatorFor(language);
+    const { nowMs } = environment;
+    this.#chaos = new ChaosControl({
       cluster,
-      say: this.#say,
+      translate: this.#translate,
       nowMs,
-      tell: (note) => view.chaos(note, nowMs()),
+      emit: (note) => view.chaos(note, nowMs()),
       fail: (error) => this.#print([failureMessage(language, error)], "red"),
     });
     this.#executor = new PromptExecutor({
-      ...{ cluster, language, timers: world.timers, chaos: this.#chaos, quit: onQuit },
+      ...{ cluster, language, timers: environment.timers, chaos: this.#chaos, quit: onQuit },
       faults: () => this.#faults.seen(nowMs()),
       columns: () => area.columns - 1,
     });
-    this.#editor = new PromptEditor(world.stdin, {
+    this.#editor = new PromptEditor(environment.stdin, {
       onChange: () => this.#show(),
       onLine: (line) => void this.#enter(line),
       onInterrupt: onQuit,
@@ -76,7 +76,7 @@ export class Prompt {
       onSuspend: () => this.#suspend(),
       complete: (line) => completionOf(line, { nodeIds: cluster.nodeIds, keys: this.#keys }),
     });
-    this.#releases = [world.onSignal("SIGCONT", () => this.#resume())];
+    this.#releases = [environment.onSignal("SIGCONT", () => this.#resume())];
     this.#show();
   }
 
@@ -91,63 +91,63 @@ export class Prompt {
   leave(): void {
     for (const release of this.#releases.splice(0)) release();
     this.#editor.close();
-    this.#parts.area.show(null, "");
+    this.#deps.area.show(null, "");
   }
 
   /** Resolves once nothing that was begun here goes on. */
   async close(): Promise<void> {
     this.leave();
-    if (this.#chaos.isRunning) this.#print([this.#say("prompt.chaosFirst")], "yellow");
+    if (this.#chaos.isRunning) this.#print([this.#translate("prompt.chaosFirst")], "yellow");
     await Promise.all([this.#chaos.close(), this.#executor.close()]);
     this.#isOver = true;
   }
 
   async #enter(line: string): Promise<void> {
-    const { nodeIds } = this.#parts.cluster;
-    const understood = understand(line, nodeIds);
-    if (understood.type === "nothing") return;
+    const { nodeIds } = this.#deps.cluster;
+    const parsed = parsePromptLine(line, nodeIds);
+    if (parsed.type === "nothing") return;
     this.#lines += 1;
     this.#echo(line);
-    if (understood.type === "command") return this.#do(line, understood.command);
-    const { problem } = understood;
-    this.#parts.area.print([[span(`${ECHO_INDENT}${markAt(line, columnOf(problem))}`, "red")]]);
-    this.#print(problemLines(this.#say, problem, nodeIds), "plain");
+    if (parsed.type === "command") return this.#do(line, parsed.command);
+    const { problem } = parsed;
+    this.#deps.area.print([[span(`${ECHO_INDENT}${markAt(line, columnOf(problem))}`, "red")]]);
+    this.#print(problemLines(this.#translate, problem, nodeIds), "plain");
   }
 
   async #do(line: string, command: PromptCommand): Promise<void> {
     const own = this.#lines;
     if ("key" in command) this.#keys = [...new Set([command.key, ...this.#keys])].slice(0, KEYS_MAX);
-    const cancel = this.#parts.world.timers.after(SLOW_MS, () => {
-      this.#print([this.#say("prompt.slow", { line: printable(line.trim()) })], "dim");
+    const cancel = this.#deps.environment.timers.after(SLOW_MS, () => {
+      this.#print([this.#translate("prompt.slow", { line: printable(line.trim()) })], "dim");
     });
     const { ok, lines } = await this.#executor.execute(command);
     cancel();
     const [first, ...rest] = lines;
     if (first === undefined) return;
     const isLate = own !== this.#lines;
-    const answer = isLate ? this.#say("prompt.answerTo", { line: printable(line.trim()), answer: first }) : first;
+    const answer = isLate ? this.#translate("prompt.answerTo", { line: printable(line.trim()), answer: first }) : first;
     this.#print([answer, ...rest], ok ? "plain" : "red", command.type === "help" ? "" : ANSWER_INDENT);
   }
 
   #echo(line: string): void {
-    const [moment = span("")] = noteLine("", this.#parts.world.nowMs());
-    this.#parts.area.print([[moment, span(`${PROMPT_SIGN}${printable(line)}`, "bold")]]);
+    const [moment = span("")] = noteLine("", this.#deps.environment.nowMs());
+    this.#deps.area.print([[moment, span(`${PROMPT_SIGN}${printable(line)}`, "bold")]]);
   }
 
   /** Below what was typed; a page of help takes all the width that there is. */
   #print(lines: readonly string[], style: Style, indent = ANSWER_INDENT): void {
-    if (!this.#isOver) this.#parts.area.print(lines.map((line): Span[] => [span(`${indent}${line}`, style)]));
+    if (!this.#isOver) this.#deps.area.print(lines.map((line): Span[] => [span(`${indent}${line}`, style)]));
   }
 
   #show(): void {
     const { line, offers } = this.#editor;
     const isUntouched = this.#lines === 0 && line.text === "";
-    this.#parts.area.show(line, isUntouched ? this.#say("line.promptHint") : offers.join("  "));
+    this.#deps.area.show(line, isUntouched ? this.#translate("line.promptHint") : offers.join("  "));
   }
 
   #suspend(): void {
     this.#editor.setRaw(false);
-    this.#parts.area.suspend();
+    this.#deps.area.suspend();
   }
 
   #resume(): void {

@@ -20,7 +20,7 @@ const CLEAR_LINE_REST = "\x1b[K";
 const CLEAR_SCREEN_REST = "\x1b[J";
 
 /** What is being typed. It must fit into one line, with a column to spare for the caret. */
-export interface Foot {
+export interface InputLine {
   readonly line: readonly Span[];
   /** From 0: where the caret stands. */
   readonly caret: number;
@@ -44,8 +44,8 @@ export class Screen {
   readonly #colours: boolean;
   #drawn: Block = [];
   #text = "";
-  #foot: Foot | null = null;
-  #footText = "";
+  #inputLine: InputLine | null = null;
+  #inputText = "";
   #cursorHidden = false;
 
   constructor(output: Output, colours: boolean) {
@@ -54,70 +54,71 @@ export class Screen {
   }
 
   /** Replaces block and foot; writes nothing where they are the same as before. */
-  draw(block: Block, foot: Foot | null = this.#foot): void {
+  draw(block: Block, inputLine: InputLine | null = this.#inputLine): void {
     const text = this.#blockText(block);
-    const footText = this.#textOfFoot(foot);
-    if (text === this.#text && footText === this.#footText) return;
-    if (text === this.#text && foot !== null && this.#foot !== null) return this.#drawFoot(foot, footText);
-    this.#write(`${this.#toTop()}${text}${CLEAR_SCREEN_REST}`, block, text, foot);
+    const inputText = this.#textOfInputLine(inputLine);
+    if (text === this.#text && inputText === this.#inputText) return;
+    if (text === this.#text && inputLine !== null && this.#inputLine !== null)
+      return this.#drawInputLine(inputLine, inputText);
+    this.#write(`${this.#toTop()}${text}${CLEAR_SCREEN_REST}`, block, text, inputLine);
   }
 
   /** A line that stays, above the block. */
   print(line: readonly Span[], block: Block = this.#drawn): void {
     const text = this.#blockText(block);
     const stays = spansText(line, this.#colours);
-    this.#write(`${this.#toTop()}${CLEAR_SCREEN_REST}${stays}\n${text}`, block, text, this.#foot);
+    this.#write(`${this.#toTop()}${CLEAR_SCREEN_REST}${stays}\n${text}`, block, text, this.#inputLine);
   }
 
   /** Lets somebody else write whole lines to the same terminal, above the block. */
   interrupt(write: () => void): void {
-    const [block, foot] = [this.#drawn, this.#foot];
+    const [block, inputLine] = [this.#drawn, this.#inputLine];
     this.erase();
     write();
-    this.draw(block, foot);
+    this.draw(block, inputLine);
   }
 
   /** Takes block and foot away and shows the cursor. */
   erase(): void {
-    if (this.#drawn.length > 0 || this.#foot !== null) this.#output.write(this.#toTop() + CLEAR_SCREEN_REST);
+    if (this.#drawn.length > 0 || this.#inputLine !== null) this.#output.write(this.#toTop() + CLEAR_SCREEN_REST);
     this.#drawn = [];
     this.#text = "";
-    this.#foot = null;
-    this.#footText = "";
+    this.#inputLine = null;
+    this.#inputText = "";
     if (this.#cursorHidden) this.#output.write(SHOW_CURSOR);
     this.#cursorHidden = false;
   }
 
   /** With a foot the cursor is hidden only while all is drawn, so that it is not seen to run about. */
-  #write(sequence: string, block: Block, text: string, foot: Foot | null): void {
-    const footText = this.#textOfFoot(foot);
-    const hide = (block.length > 0 || foot !== null) && !this.#cursorHidden;
-    const show = foot === null ? "" : footText + SHOW_CURSOR;
+  #write(sequence: string, block: Block, text: string, inputLine: InputLine | null): void {
+    const inputText = this.#textOfInputLine(inputLine);
+    const hide = (block.length > 0 || inputLine !== null) && !this.#cursorHidden;
+    const show = inputLine === null ? "" : inputText + SHOW_CURSOR;
     this.#output.write((hide ? HIDE_CURSOR : "") + sequence + show);
-    this.#cursorHidden = foot === null && (this.#cursorHidden || hide);
+    this.#cursorHidden = inputLine === null && (this.#cursorHidden || hide);
     this.#drawn = block;
     this.#text = text;
-    this.#foot = foot;
-    this.#footText = footText;
+    this.#inputLine = inputLine;
+    this.#inputText = inputText;
   }
 
   /** A key was pressed, and nothing else has changed. */
-  #drawFoot(foot: Foot, footText: string): void {
-    this.#output.write(`${up(this.#rowsOfFoot())}${CLEAR_SCREEN_REST}${footText}`);
-    this.#foot = foot;
-    this.#footText = footText;
+  #drawInputLine(inputLine: InputLine, inputText: string): void {
+    this.#output.write(`${up(this.#rowsAboveCaret())}${CLEAR_SCREEN_REST}${inputText}`);
+    this.#inputLine = inputLine;
+    this.#inputText = inputText;
   }
 
   #blockText(block: Block): string {
     return block.map((line) => `${spansText(line, this.#colours)}${CLEAR_LINE_REST}\n`).join("");
   }
 
-  #textOfFoot(foot: Foot | null): string {
-    return foot === null ? "" : `${spansText(foot.line, this.#colours)}${right(foot.caret)}`;
+  #textOfInputLine(inputLine: InputLine | null): string {
+    return inputLine === null ? "" : `${spansText(inputLine.line, this.#colours)}${right(inputLine.caret)}`;
   }
 
   #toTop(): string {
-    return up(this.#height() + this.#rowsOfFoot());
+    return up(this.#height() + this.#rowsAboveCaret());
   }
 
   /** A terminal that became narrower has broken the block's lines: each takes as many rows as it needs now. */
@@ -127,8 +128,8 @@ export class Screen {
   }
 
   /** Above the caret; the same goes for the foot. */
-  #rowsOfFoot(): number {
+  #rowsAboveCaret(): number {
     const { columns } = terminalSize(this.#output);
-    return this.#foot === null ? 0 : Math.floor(this.#foot.caret / columns);
+    return this.#inputLine === null ? 0 : Math.floor(this.#inputLine.caret / columns);
   }
 }

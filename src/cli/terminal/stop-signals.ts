@@ -8,7 +8,7 @@
  * A reader of the output that goes away ends a run as well. Where the run is a service, that is a failure, unless the same Ctrl-C has
  * ended all of a pipe.
  */
-import type { World } from "../environment.ts";
+import type { ClusterCommandEnvironment } from "../environment.ts";
 
 const ECHO_MS = 100;
 
@@ -27,8 +27,8 @@ export class StopSignals {
   readonly kill: Promise<void>;
 
   /** `onSignal` is called for the first signal only. */
-  constructor(world: Pick<World, "nowMs" | "onSignal">, onSignal: () => void) {
-    this.#nowMs = world.nowMs;
+  constructor(environment: Pick<ClusterCommandEnvironment, "nowMs" | "onSignal">, onSignal: () => void) {
+    this.#nowMs = environment.nowMs;
     this.stop = new Promise((resolve) => {
       this.#resolveStop = resolve;
     });
@@ -37,7 +37,7 @@ export class StopSignals {
     });
     this.#onSignal = onSignal;
     const listener = () => this.interrupt();
-    this.#release = (["SIGINT", "SIGTERM", "SIGHUP"] as const).map((signal) => world.onSignal(signal, listener));
+    this.#release = (["SIGINT", "SIGTERM", "SIGHUP"] as const).map((signal) => environment.onSignal(signal, listener));
   }
 
   /** Asked for by something other than a signal: the time is up, nobody reads the output any more. */
@@ -52,7 +52,7 @@ export class StopSignals {
   }
 
   /** It ends for want of a reader, and for nothing else. */
-  get isUnheard(): boolean {
+  get stoppedForLackOfReader(): boolean {
     return this.#isReaderGone && this.#firstAtMs === null;
   }
 

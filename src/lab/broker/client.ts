@@ -6,15 +6,15 @@
  */
 import { isProtected, type Traffic } from "./disconnect-events.ts";
 import { BEFORE_CONNECT, type ConnectOptions, readConnect } from "./info.ts";
-import type { Link } from "./link.ts";
+import type { ClientSocket } from "./link.ts";
 import type { ResolvedOptions } from "./options.ts";
-import { type OperationHandlers, type ParseProblem, Parser, type Publication } from "./parser.ts";
-import type { Receiver, Router, Subscription } from "./router.ts";
+import { type OperationHandlers, Parser, type ProtocolProblem, type Publication } from "./parser.ts";
+import type { BrokerSubscription, Receiver, Router } from "./router.ts";
 import type { BrokerCounters } from "./stats.ts";
 import { isLiteral, isPattern } from "./subject.ts";
-import { type CloseReason, ERROR_WORDS, publishViolation } from "./tokens.ts";
+import { type CloseReason, ERROR_TEXTS, publishViolation } from "./tokens.ts";
 
-const CLOSE_REASONS: Readonly<Record<ParseProblem, CloseReason>> = {
+const CLOSE_REASONS: Readonly<Record<ProtocolProblem, CloseReason>> = {
   unknownOperation: "Protocol Violation",
   parserError: "Protocol Violation",
   controlLineTooLong: "Maximum Control Line Exceeded",
@@ -28,7 +28,7 @@ const TOKENS_PER_SUBSCRIPTION = 8;
 
 const tokensOf = (subject: string): number => subject.split(".").length;
 
-export interface ClientHouse {
+export interface ClientDeps {
   readonly options: ResolvedOptions;
   readonly router: Router;
   readonly counters: BrokerCounters;
@@ -45,28 +45,28 @@ export class Client implements Receiver, OperationHandlers {
   connect: ConnectOptions = BEFORE_CONNECT;
   /** Whether it has said CONNECT. */
   introduced = false;
-  readonly #house: ClientHouse;
-  readonly #link: Link;
+  readonly #deps: ClientDeps;
+  readonly #socket: ClientSocket;
   readonly #parser: Parser;
-  readonly #subscriptions = new Map<string, Subscription>();
+  readonly #subscriptions = new Map<string, BrokerSubscription>();
   #tokens = 0;
   #ended = false;
-  #heard = false;
+  #hasReceived = false;
   #pingsOut = 0;
   readonly #keepAlive: NodeJS.Timeout;
 
-  constructor(id: number, host: string, link: Link, house: ClientHouse) {
+  constructor(id: number, host: string, socket: ClientSocket, deps: ClientDeps) {
     this.id = id;
     this.host = host;
-    this.#link = link;
-    this.#house = house;
-    this.#parser = new Parser(this, house.options);
-    this.#keepAlive = setInterval(() => this.#checkAlive(), house.options.pingIntervalMs);
+    this.#socket = socket;
+    this.#deps = deps;
+    this.#parser = new Parser(this, deps.options);
+    this.#keepAlive = setInterval(() => this.#checkAlive(), deps.options.pingIntervalMs);
   }
 
   /** What it has not read yet. */
   get pendingBytes(): number {
-    return this.#link.pendingBytes;
+    return this.#socket.pendingBytes;
   }
 
   /** Bytes of a message that is not complete yet. */
@@ -75,7 +75,7 @@ export class Client implements Receiver, OperationHandlers {
   }
 
   take(packet: Buffer): void {
-    this.#heard = true;
+    this.#hasReceived = true;
     this.#parser.feed(packet);
   }
 
@@ -83,15 +83,15 @@ export class Client implements Receiver, OperationHandlers {
   drop(reason: CloseReason): void {
     if (this.#ended) return;
     // First, so that its event finds the memory that it held free, and cuts nobody else off.
-    this.#link.destroy();
+    this.#socket.destroy();
     this.#finish(reason);
   }
 
   /** Says why, if there are words for it, lets the client read that, and ends. */
-  end(reason: CloseReason, words: string | null): void {
+  end(reason: CloseReason, text: string | null): void {
     if (this.#ended) return;
-    if (words !== null) this.#error(words);
-    this.#link.end(this.#house.options.lingerMs);
+    if (text !== null) this.#error(text);
+    this.#socket.end(this.#deps.options.lingerMs);
     this.#finish(reason);
   }
 
@@ -101,13 +101,13 @@ export class Client implements Receiver, OperationHandlers {
     this.connect = connect;
     this.introduced = true;
     if (connect.noResponders && !connect.headers) {
-      return this.end("No Responders Requires Headers", ERROR_WORDS.noRespondersNeedsHeaders);
+      return this.end("No Responders Requires Headers", ERROR_TEXTS.noRespondersNeedsHeaders);
     }
     this.#ok();
   }
 
   onPing(): void {
-    this.#link.addText("PONG\r\n");
+    this.#socket.addText("PONG\r\n");
   }
 
   onPong(): void {
@@ -115,15 +115,15 @@ export class Client implements Receiver, OperationHandlers {
   }
 
   onSubscribe(subject: string, queue: string | null, sid: string): void {
-    if (!isPattern(subject)) return this.#error(ERROR_WORDS.invalidSubject);
+    if (!isPattern(subject)) return this.#error(ERROR_TEXTS.invalidSubject);
     const known = this.#subscriptions.has(sid);
-    if (!known && !this.#hasRoomFor(subject)) return this.#error(ERROR_WORDS.tooManySubscriptions);
+    if (!known && !this.#maySubscribe(subject)) return this.#error(ERROR_TEXTS.tooManySubscriptions);
     // A sid in use keeps its first subscription.
     if (!known) {
       const subscription = { receiver: this, subject, queue, sid, delivered: 0, max: 0, active: true };
       this.#subscriptions.set(sid, subscription);
       this.#tokens += tokensOf(subject);
-      this.#house.router.add(subscription);
+      this.#deps.router.add(subscription);
     }
     this.#ok();
   }
@@ -132,32 +132,32 @@ export class Client implements Receiver, OperationHandlers {
     const subscription = this.#subscriptions.get(sid);
     if (subscription !== undefined) {
       if (max !== null && subscription.delivered < max) subscription.max = max;
-      else this.#house.router.remove(subscription);
+      else this.#deps.router.remove(subscription);
     }
     this.#ok();
   }
 
   onPublish(publication: Publication): void {
     if (publication.hasHeaders && !this.connect.headers) {
-      return this.end("Protocol Violation", ERROR_WORDS.headersNotSupported);
+      return this.end("Protocol Violation", ERROR_TEXTS.headersNotSupported);
     }
     this.#countReceived(publication);
-    if (this.connect.pedantic && !isLiteral(publication.subject)) this.#error(ERROR_WORDS.invalidPublishSubject);
+    if (this.connect.pedantic && !isLiteral(publication.subject)) this.#error(ERROR_TEXTS.invalidPublishSubject);
     if (isProtected(publication.subject)) {
-      this.#house.counters.permissionViolations++;
+      this.#deps.counters.permissionViolations++;
       return this.#error(publishViolation(publication.subject));
     }
     this.#ok();
-    const taken = this.#house.router.publish(publication, this);
+    const taken = this.#deps.router.publish(publication, this);
     if (!taken && publication.reply !== "" && this.connect.noResponders) this.#noResponders(publication.reply);
   }
 
-  onProblem(problem: ParseProblem): void {
-    this.#house.counters.protocolErrors++;
-    this.end(CLOSE_REASONS[problem], ERROR_WORDS[problem]);
+  onProblem(problem: ProtocolProblem): void {
+    this.#deps.counters.protocolErrors++;
+    this.end(CLOSE_REASONS[problem], ERROR_TEXTS[problem]);
   }
 
-  deliver(subscription: Subscription, publication: Publication, publisher: Receiver | null): boolean {
+  deliver(subscription: BrokerSubscription, publication: Publication, publisher: Receiver | null): boolean {
     if (this.#ended || (publisher === this && !this.connect.echo)) return false;
     const reply = publication.reply === "" ? "" : `${publication.reply} `;
     const address = `${publication.subject} ${subscription.sid} ${reply}`;
@@ -167,11 +167,11 @@ export class Client implements Receiver, OperationHandlers {
     const size = publication.end - start;
     const line = withHeaders ? `HMSG ${address}${publication.headerBytes} ${size}\r\n` : `MSG ${address}${size}\r\n`;
     this.#countSent(size);
-    this.#link.addMessage(line, publication.bytes, start, publication.end);
+    this.#socket.addMessage(line, publication.bytes, start, publication.end);
     return true;
   }
 
-  unsubscribed(subscription: Subscription): void {
+  unsubscribed(subscription: BrokerSubscription): void {
     this.#subscriptions.delete(subscription.sid);
     this.#tokens -= tokensOf(subscription.subject);
   }
@@ -179,36 +179,36 @@ export class Client implements Receiver, OperationHandlers {
   /** No word: it would come behind all that the client does not read. */
   dropAsSlow(): void {
     if (this.#ended) return;
-    this.#house.counters.slowConsumers++;
+    this.#deps.counters.slowConsumers++;
     this.drop("Slow Consumer (Pending Bytes)");
   }
 
-  #hasRoomFor(subject: string): boolean {
-    const { subscriptionsMax } = this.#house.options;
+  #maySubscribe(subject: string): boolean {
+    const { subscriptionsMax } = this.#deps.options;
     const tokens = this.#tokens + tokensOf(subject);
     return this.#subscriptions.size < subscriptionsMax && tokens <= subscriptionsMax * TOKENS_PER_SUBSCRIPTION;
   }
 
   #noResponders(reply: string): void {
-    const subscription = this.#house.router.find(reply, this);
+    const subscription = this.#deps.router.find(reply, this);
     if (subscription === undefined) return;
     const size = NO_RESPONDERS_HEADERS.length;
-    this.#house.counters.noResponders++;
+    this.#deps.counters.noResponders++;
     // Not counted towards the subscription's maximum, as in nats-server.
-    this.#link.addText(`HMSG ${reply} ${subscription.sid} ${size} ${size}\r\n${NO_RESPONDERS_HEADERS}\r\n`);
+    this.#socket.addText(`HMSG ${reply} ${subscription.sid} ${size} ${size}\r\n${NO_RESPONDERS_HEADERS}\r\n`);
   }
 
   /** Runs once an interval: what came since the last one proves life, as a PONG does. */
   #checkAlive(): void {
-    if (this.#heard) {
-      this.#heard = false;
+    if (this.#hasReceived) {
+      this.#hasReceived = false;
       this.#pingsOut = 0;
-    } else if (this.#pingsOut >= this.#house.options.pingsOutMax) {
-      this.#house.counters.staleConnections++;
-      this.end("Stale Connection", ERROR_WORDS.staleConnection);
+    } else if (this.#pingsOut >= this.#deps.options.pingsOutMax) {
+      this.#deps.counters.staleConnections++;
+      this.end("Stale Connection", ERROR_TEXTS.staleConnection);
     } else {
       this.#pingsOut++;
-      this.#link.addText("PING\r\n");
+      this.#socket.addText("PING\r\n");
     }
   }
 
@@ -218,30 +218,30 @@ export class Client implements Receiver, OperationHandlers {
     this.#ended = true;
     clearInterval(this.#keepAlive);
     this.#parser.stop();
-    for (const subscription of [...this.#subscriptions.values()]) this.#house.router.remove(subscription);
-    this.#house.clientEnded(this, reason);
+    for (const subscription of [...this.#subscriptions.values()]) this.#deps.router.remove(subscription);
+    this.#deps.clientEnded(this, reason);
   }
 
   #countReceived(publication: Publication): void {
     const bytes = publication.end - publication.start;
     this.received.messages++;
     this.received.bytes += bytes;
-    this.#house.counters.messagesIn++;
-    this.#house.counters.bytesIn += bytes;
+    this.#deps.counters.messagesIn++;
+    this.#deps.counters.bytesIn += bytes;
   }
 
   #countSent(bytes: number): void {
     this.sent.messages++;
     this.sent.bytes += bytes;
-    this.#house.counters.messagesOut++;
-    this.#house.counters.bytesOut += bytes;
+    this.#deps.counters.messagesOut++;
+    this.#deps.counters.bytesOut += bytes;
   }
 
   #ok(): void {
-    if (this.connect.verbose) this.#link.addText("+OK\r\n");
+    if (this.connect.verbose) this.#socket.addText("+OK\r\n");
   }
 
-  #error(words: string): void {
-    this.#link.addText(`-ERR '${words}'\r\n`);
+  #error(text: string): void {
+    this.#socket.addText(`-ERR '${text}'\r\n`);
   }
 }

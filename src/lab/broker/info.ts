@@ -78,8 +78,8 @@ export const BEFORE_CONNECT: ConnectOptions = {
 export function readConnect(json: string, before: ConnectOptions): ConnectOptions | null {
   const fields = parseObject(json);
   if (fields === null) return null;
-  const flag = (name: string, standard: boolean) => booleanField(fields[name], standard);
-  const text = (name: string, standard: string) => stringField(fields[name], standard);
+  const flag = (name: string, fallback: boolean) => booleanField(fields[name], fallback);
+  const text = (name: string, fallback: string) => stringField(fields[name], fallback);
   const verbose = flag("verbose", before.verbose);
   const pedantic = flag("pedantic", before.pedantic);
   const echo = flag("echo", before.echo);
@@ -103,10 +103,10 @@ function parseObject(json: string): Readonly<Record<string, unknown>> | null {
   }
 }
 
-const booleanField = (value: unknown, standard: boolean): boolean | null =>
-  typeof value === "boolean" ? value : absent(value, standard);
+const booleanField = (value: unknown, fallback: boolean): boolean | null =>
+  typeof value === "boolean" ? value : absent(value, fallback);
 
-const stringField = (value: unknown, standard: string): string | null =>
-  typeof value === "string" ? value : absent(value, standard);
+const stringField = (value: unknown, fallback: string): string | null =>
+  typeof value === "string" ? value : absent(value, fallback);
 
-const absent = <T>(value: unknown, standard: T): T | null => (value === undefined || value === null ? standard : null);
+const absent = <T>(value: unknown, fallback: T): T | null => (value === undefined || value === null ? fallback : null);

@@ -12,9 +12,9 @@ import type { CloseReason } from "./tokens.ts";
 
 /** Within a turn, this much is handed to the system without waiting for its end. */
 const EARLY_FLUSH_BYTES = 256 * 1024;
-const LAST_WORDS_BYTES_MAX = 1024 * 1024;
+const FINAL_FLUSH_BYTES_MAX = 1024 * 1024;
 
-export interface LinkHandlers {
+export interface ClientSocketHandlers {
   onBytes(packet: Buffer): void;
   /** The other side, or the network, ended the connection. */
   onLost(reason: CloseReason): void;
@@ -22,9 +22,9 @@ export interface LinkHandlers {
   onPending(changeBytes: number): void;
 }
 
-export class Link implements TurnTask {
+export class ClientSocket implements TurnTask {
   readonly #socket: Socket;
-  readonly #handlers: LinkHandlers;
+  readonly #handlers: ClientSocketHandlers;
   readonly #turn: EndOfTurn;
   readonly #outbox = new Outbox();
   #inFlightBytes = 0;
@@ -33,7 +33,7 @@ export class Link implements TurnTask {
   #awaited = false;
   #linger: NodeJS.Timeout | null = null;
 
-  constructor(socket: Socket, turn: EndOfTurn, handlers: LinkHandlers) {
+  constructor(socket: Socket, turn: EndOfTurn, handlers: ClientSocketHandlers) {
     this.#socket = socket;
     this.#turn = turn;
     this.#handlers = handlers;
@@ -79,7 +79,7 @@ export class Link implements TurnTask {
    */
   end(lingerMs: number): void {
     if (this.#ended) return;
-    if (this.pendingBytes > LAST_WORDS_BYTES_MAX) return this.destroy();
+    if (this.pendingBytes > FINAL_FLUSH_BYTES_MAX) return this.destroy();
     this.#ended = true;
     this.#write();
     this.#socket.end();

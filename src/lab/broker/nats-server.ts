@@ -127,22 +127,22 @@ no_auth_user: app
 }
 
 /** A shell that waits for the end of the pipe which this process holds, whatever ends it; then it clears up. */
-function startHeir(pid: number, folder: string): ChildProcess {
+function startReaper(pid: number, folder: string): ChildProcess {
   const script = 'read -r _; kill -9 "$1"; rm -rf "$2"';
-  const heir = spawn("/bin/sh", ["-c", script, "sh", String(pid), folder], {
+  const reaper = spawn("/bin/sh", ["-c", script, "sh", String(pid), folder], {
     ...OWN_GROUP,
     stdio: ["pipe", "ignore", "ignore"],
   });
-  heir.on("error", () => {}); // No shell here: only a process that is killed leaves its server behind then.
-  heir.unref();
-  return heir;
+  reaper.on("error", () => {}); // No shell here: only a process that is killed leaves its server behind then.
+  reaper.unref();
+  return reaper;
 }
 
 class ServerProcess {
   readonly #child: ChildProcess;
   readonly #folder: string;
   /** null: there is no process. */
-  readonly #heir: ChildProcess | null;
+  readonly #reaper: ChildProcess | null;
   readonly ended: Promise<void>;
   readonly #log: string[] = [];
   #closed: Promise<void> | null = null;
@@ -152,14 +152,14 @@ class ServerProcess {
   /** This process exits without having closed it. */
   readonly #leave = (): void => {
     this.#killChild();
-    this.#heir?.kill("SIGKILL");
+    this.#reaper?.kill("SIGKILL");
     rmSync(this.#folder, { recursive: true, force: true });
   };
 
   constructor(child: ChildProcess, folder: string) {
     this.#child = child;
     this.#folder = folder;
-    this.#heir = child.pid === undefined ? null : startHeir(child.pid, folder);
+    this.#reaper = child.pid === undefined ? null : startReaper(child.pid, folder);
     // "error" instead of "exit": it could not even be started.
     this.ended = new Promise((resolve) => {
       child.once("exit", () => resolve());
@@ -198,7 +198,7 @@ class ServerProcess {
     const deadline = setTimeout(this.#killChild, KILL_AFTER_MS);
     this.#child.kill("SIGTERM");
     await this.ended;
-    this.#heir?.kill("SIGKILL");
+    this.#reaper?.kill("SIGKILL");
     clearTimeout(deadline);
     process.removeListener("exit", this.#leave);
     await rm(this.#folder, { recursive: true, force: true });

@@ -90,8 +90,8 @@ export function resolveOptions(options: BrokerOptions): ResolvedOptions {
 }
 
 function inRange(name: NumberName, given: number | undefined): number {
-  const [lowest, standard, highest] = RANGES[name];
-  const value = given ?? standard;
+  const [lowest, fallback, highest] = RANGES[name];
+  const value = given ?? fallback;
   if (Number.isSafeInteger(value) && value >= lowest && value <= highest) return value;
   throw invalid(name, value, `an integer from ${lowest} to ${highest}`);
 }

@@ -24,7 +24,7 @@ export class Outbox {
 
   /** One byte for each char. */
   addText(text: string): void {
-    const page = this.#room(text.length);
+    const page = this.#reserve(text.length);
     page.write(text, this.#filled, "latin1");
     this.#filled += text.length;
     this.#bytes += text.length;
@@ -38,7 +38,7 @@ export class Outbox {
       this.#seal();
       this.#chunks.push(source.subarray(start, end));
     } else {
-      source.copy(this.#room(length), this.#filled, start, end);
+      source.copy(this.#reserve(length), this.#filled, start, end);
       this.#filled += length;
     }
     this.#bytes += length;
@@ -60,7 +60,7 @@ export class Outbox {
   }
 
   /** The page, with room for `length` bytes at `#filled`. */
-  #room(length: number): Buffer {
+  #reserve(length: number): Buffer {
     if (this.#page !== null && this.#page.length - this.#filled >= length) return this.#page;
     this.#seal();
     // Not from Node's shared pool: a page belongs to one client.

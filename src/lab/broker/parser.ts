@@ -12,7 +12,7 @@
  * range of that packet: the receiver copies what it keeps. Only what a packet cuts in two is collected in a buffer of its
  * own, made to measure, so no packet is kept alive for the sake of its tail.
  */
-import { isBlank, Words } from "./control-line.ts";
+import { isBlank, LineArguments } from "./control-line.ts";
 import { FIRST_ROW, nextRow, type Verb, verbAt } from "./verbs.ts";
 
 const CR = 13;
@@ -32,7 +32,7 @@ export interface Publication {
   end: number;
 }
 
-export type ParseProblem = "unknownOperation" | "parserError" | "controlLineTooLong" | "payloadTooLarge";
+export type ProtocolProblem = "unknownOperation" | "parserError" | "controlLineTooLong" | "payloadTooLarge";
 
 export interface OperationHandlers {
   onConnect(json: string): void;
@@ -44,7 +44,7 @@ export interface OperationHandlers {
   /** `max` null: at once; otherwise once that many messages were delivered since it was made. */
   onUnsubscribe(sid: string, max: number | null): void;
   /** Called once; nothing is parsed afterwards. */
-  onProblem(problem: ParseProblem): void;
+  onProblem(problem: ProtocolProblem): void;
 }
 
 export interface ParserLimits {
@@ -76,7 +76,7 @@ export class Parser {
   #body: Buffer = NOTHING;
   #bodyBytes = 0;
   #size = 0;
-  readonly #words = new Words();
+  readonly #args = new LineArguments();
   readonly #publication: Publication = {
     subject: "",
     reply: "",
@@ -115,10 +115,10 @@ export class Parser {
     this.#state = STOPPED;
     this.#line = NOTHING;
     this.#body = NOTHING;
-    this.#words.clear();
+    this.#args.clear();
   }
 
-  #fail(problem: ParseProblem): void {
+  #fail(problem: ProtocolProblem): void {
     this.stop();
     this.#handlers.onProblem(problem);
   }
@@ -178,10 +178,10 @@ export class Parser {
 
   #arguments(packet: Buffer, from: number): number {
     // One more than the limit is a carriage return or too long, two more are too long whatever they are.
-    const lookUntil = Math.min(packet.length, from + this.#limits.controlLineBytesMax + 2 - this.#lineBytes);
+    const scanUntil = Math.min(packet.length, from + this.#limits.controlLineBytesMax + 2 - this.#lineBytes);
     let newline = from;
-    while (newline < lookUntil && packet[newline] !== LF) newline++;
-    const whole = newline < lookUntil;
+    while (newline < scanUntil && packet[newline] !== LF) newline++;
+    const whole = newline < scanUntil;
     if (this.#lineBytes === 0 && whole) {
       this.#finishLine(packet, from, newline);
       return newline + 1;
@@ -206,7 +206,7 @@ export class Parser {
   #finishLine(bytes: Buffer, start: number, end: number): void {
     this.#lineBytes = 0;
     if (this.#lineTooLong(bytes, start, end)) return this.#fail("controlLineTooLong");
-    this.#words.split(bytes, start, end);
+    this.#args.split(bytes, start, end);
     switch (this.#verb) {
       case "PUB":
         return this.#publishLine(false);
@@ -229,16 +229,16 @@ export class Parser {
 
   /** PUB subject [reply] size; HPUB subject [reply] headerSize totalSize. */
   #publishLine(hasHeaders: boolean): void {
-    const words = this.#words;
+    const args = this.#args;
     const publication = this.#publication;
     const fixed = hasHeaders ? 3 : 2;
-    if (words.count !== fixed && words.count !== fixed + 1) return this.#fail("parserError");
-    const size = words.size(words.count - 1);
-    const headerBytes = hasHeaders ? words.size(words.count - 2) : 0;
+    if (args.count !== fixed && args.count !== fixed + 1) return this.#fail("parserError");
+    const size = args.size(args.count - 1);
+    const headerBytes = hasHeaders ? args.size(args.count - 2) : 0;
     if (size < 0 || headerBytes < 0 || headerBytes > size) return this.#fail("parserError");
     if (size > this.#limits.payloadBytesMax) return this.#fail("payloadTooLarge");
-    publication.subject = words.textLike(0, publication.subject);
-    publication.reply = words.count === fixed ? "" : words.text(1);
+    publication.subject = args.textLike(0, publication.subject);
+    publication.reply = args.count === fixed ? "" : args.text(1);
     publication.headerBytes = headerBytes;
     publication.hasHeaders = hasHeaders;
     this.#size = size;
@@ -247,19 +247,19 @@ export class Parser {
   }
 
   #subscribeLine(): void {
-    const words = this.#words;
-    if (words.count !== 2 && words.count !== 3) return this.#fail("parserError");
+    const args = this.#args;
+    if (args.count !== 2 && args.count !== 3) return this.#fail("parserError");
     this.#expectVerb();
-    this.#handlers.onSubscribe(words.text(0), words.count === 3 ? words.text(1) : null, words.text(words.count - 1));
+    this.#handlers.onSubscribe(args.text(0), args.count === 3 ? args.text(1) : null, args.text(args.count - 1));
   }
 
   #unsubscribeLine(): void {
-    const words = this.#words;
-    if (words.count !== 1 && words.count !== 2) return this.#fail("parserError");
+    const args = this.#args;
+    if (args.count !== 1 && args.count !== 2) return this.#fail("parserError");
     this.#expectVerb();
     // Zero and what is no number mean "at once" to nats-server.
-    const max = words.count === 2 ? words.size(1) : 0;
-    this.#handlers.onUnsubscribe(words.text(0), max > 0 ? max : null);
+    const max = args.count === 2 ? args.size(1) : 0;
+    this.#handlers.onUnsubscribe(args.text(0), max > 0 ? max : null);
   }
 
   #payload(packet: Buffer, from: number): number {

@@ -9,12 +9,12 @@ import { type Pattern, SubscriptionTable } from "./subscriptions.ts";
 
 export interface Receiver {
   /** false: not taken, since the client is gone or wants no echo of its own. */
-  deliver(subscription: Subscription, publication: Publication, publisher: Receiver | null): boolean;
+  deliver(subscription: BrokerSubscription, publication: Publication, publisher: Receiver | null): boolean;
   /** The client's own record of the subscription is to go. */
-  unsubscribed(subscription: Subscription): void;
+  unsubscribed(subscription: BrokerSubscription): void;
 }
 
-export interface Subscription extends Pattern {
+export interface BrokerSubscription extends Pattern {
   readonly receiver: Receiver;
   readonly sid: string;
   /** Messages delivered since it was made. */
@@ -25,7 +25,7 @@ export interface Subscription extends Pattern {
 }
 
 export class Router {
-  readonly #table: SubscriptionTable<Subscription>;
+  readonly #table: SubscriptionTable<BrokerSubscription>;
   readonly #chooseMember: (members: number) => number;
 
   constructor(cacheEntriesMax: number, chooseMember: (members: number) => number) {
@@ -41,11 +41,11 @@ export class Router {
     return this.#table.cacheEntries;
   }
 
-  add(subscription: Subscription): void {
+  add(subscription: BrokerSubscription): void {
     this.#table.insert(subscription);
   }
 
-  remove(subscription: Subscription): void {
+  remove(subscription: BrokerSubscription): void {
     if (!subscription.active) return;
     subscription.active = false;
     this.#table.remove(subscription);
@@ -66,11 +66,11 @@ export class Router {
   }
 
   /** The plain subscription of `receiver` that hears `subject`, if any. */
-  find(subject: string, receiver: Receiver): Subscription | undefined {
+  find(subject: string, receiver: Receiver): BrokerSubscription | undefined {
     return this.#table.match(subject).plain.find((each) => each.active && each.receiver === receiver);
   }
 
-  #deliverToOne(members: readonly Subscription[], publication: Publication, publisher: Receiver | null): boolean {
+  #deliverToOne(members: readonly BrokerSubscription[], publication: Publication, publisher: Receiver | null): boolean {
     const first = members.length === 1 ? 0 : this.#chooseMember(members.length);
     for (let i = 0; i < members.length; i++) {
       const member = members[(first + i) % members.length];
@@ -79,7 +79,7 @@ export class Router {
     return false;
   }
 
-  #deliver(subscription: Subscription, publication: Publication, publisher: Receiver | null): boolean {
+  #deliver(subscription: BrokerSubscription, publication: Publication, publisher: Receiver | null): boolean {
     if (!subscription.active || !subscription.receiver.deliver(subscription, publication, publisher)) return false;
     subscription.delivered++;
     if (subscription.max > 0 && subscription.delivered >= subscription.max) this.remove(subscription);

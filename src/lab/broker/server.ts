@@ -9,15 +9,15 @@
  */
 import { createServer, type Server, type Socket } from "node:net";
 import { GraftError } from "../../lib/errors.ts";
-import { Client, type ClientHouse } from "./client.ts";
+import { Client, type ClientDeps } from "./client.ts";
 import { DISCONNECT_SUBJECTS, disconnectEvent } from "./disconnect-events.ts";
 import { EndOfTurn } from "./end-of-turn.ts";
 import { infoLine, newServerId, type ServerInfo } from "./info.ts";
-import { Link } from "./link.ts";
+import { ClientSocket } from "./link.ts";
 import { type BrokerOptions, type ResolvedOptions, resolveOptions } from "./options.ts";
 import { Router } from "./router.ts";
 import { type BrokerStats, newCounters } from "./stats.ts";
-import { type CloseReason, ERROR_WORDS } from "./tokens.ts";
+import { type CloseReason, ERROR_TEXTS } from "./tokens.ts";
 
 const HOST = "127.0.0.1";
 
@@ -56,7 +56,7 @@ function listen(server: Server, port: number): Promise<number> {
   });
 }
 
-class RunningBroker implements Broker, ClientHouse {
+class RunningBroker implements Broker, ClientDeps {
   readonly url: string;
   readonly port: number;
   readonly options: ResolvedOptions;
@@ -117,7 +117,7 @@ class RunningBroker implements Broker, ClientHouse {
   #accept(socket: Socket): void {
     const id = this.#nextClientId++;
     const host = socket.remoteAddress ?? HOST;
-    const link: Link = new Link(socket, this.#turn, {
+    const link: ClientSocket = new ClientSocket(socket, this.#turn, {
       onBytes: (packet) => client.take(packet),
       onLost: (reason) => client.drop(reason),
       onPending: (changeBytes) => this.#pendingChanged(client, changeBytes),
@@ -127,7 +127,7 @@ class RunningBroker implements Broker, ClientHouse {
     this.#clients.add(client);
     link.addText(infoLine(this.#info, id, host));
     if (this.#clients.size > this.options.connectionsMax) {
-      client.end("Maximum Connections Exceeded", ERROR_WORDS.tooManyConnections);
+      client.end("Maximum Connections Exceeded", ERROR_TEXTS.tooManyConnections);
     }
   }
 

@@ -78,13 +78,13 @@ export class SubscriptionTable<S extends Pattern> {
   match(subject: string): Match<S> {
     const known = this.#cache.get(subject);
     if (known !== undefined) return known;
-    const found = this.#lookUp(subject.split("."));
+    const found = this.#search(subject.split("."));
     const match = found.length === 0 ? this.#nobody : grouped(found);
     if (found.length <= REMEMBERED_MAX) this.#cache.set(subject, match);
     return match;
   }
 
-  #lookUp(tokens: readonly string[]): readonly S[] {
+  #search(tokens: readonly string[]): readonly S[] {
     const found: S[] = [];
     if (!tokens.includes("")) collect(this.#root, tokens, 0, found);
     return found;

@@ -4,7 +4,7 @@
  * Law: they are nats-server's own, letter for letter, since clients tell the cases apart by the text. Two that the protocol's
  * documentation lists are said here where nats-server hangs up without a word: `parserError`, `headersNotSupported`.
  */
-export const ERROR_WORDS = {
+export const ERROR_TEXTS = {
   unknownOperation: "Unknown Protocol Operation",
   parserError: "Parser Error",
   controlLineTooLong: "maximum control line exceeded",

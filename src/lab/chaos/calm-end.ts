@@ -6,25 +6,25 @@ import { setTimeout as pause } from "node:timers/promises";
 import { reasonOf } from "../../lib/errors.ts";
 import { withinMs } from "../../lib/platform/within.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import type { Load } from "./load.ts";
-import type { Members } from "./members.ts";
+import type { ChaosLoad } from "./load.ts";
+import type { MembershipChurn } from "./members.ts";
 import type { Findings } from "./report.ts";
 
 const RECOVERY_MS = 60_000;
-const LOOK_EVERY_MS = 100;
+const POLL_MS = 100;
 
-interface CalmParts {
+interface RecoveryDeps {
   readonly cluster: Cluster;
-  readonly load: Load;
+  readonly load: ChaosLoad;
   readonly findings: Findings;
-  readonly members: Members;
+  readonly members: MembershipChurn;
   /** Aborted where somebody closes the cluster: then there is nothing to wait for. */
   readonly closed: AbortSignal;
 }
 
 /** Rejects where the cluster is closed. */
-export async function calmEnd(
-  { cluster, load, findings, members, closed }: CalmParts,
+export async function healAndVerify(
+  { cluster, load, findings, members, closed }: RecoveryDeps,
   underWay: ReadonlySet<Promise<unknown>>,
 ): Promise<void> {
   const deadlineMs = performance.now() + RECOVERY_MS;
@@ -54,7 +54,7 @@ async function untilAllRun(cluster: Cluster, deadlineMs: number, closed: AbortSi
       if (!node.running) problem ??= `${id} did not start`;
     }
     if (problem === null || performance.now() > deadlineMs) return problem;
-    await pause(LOOK_EVERY_MS, undefined, { signal: closed });
+    await pause(POLL_MS, undefined, { signal: closed });
   }
 }
 
@@ -72,7 +72,7 @@ async function untilEqual(cluster: Cluster, deadlineMs: number, closed: AbortSig
       if (performance.now() > deadlineMs)
         return `${states.map((one) => `${one.id} applied ${one.appliedIndex}`).join(", ")} of ${end}`;
     } else if (performance.now() > deadlineMs) return "not all nodes answer";
-    await pause(LOOK_EVERY_MS, undefined, { signal: closed });
+    await pause(POLL_MS, undefined, { signal: closed });
   }
 }
 

@@ -6,14 +6,14 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { ClientConnection } from "../../lib/client/connect.ts";
 import type { KvClient } from "../../lib/kv/client.ts";
 import type { Call } from "../checkers/history.ts";
-import { ask, toldBy } from "../scenario/client-call.ts";
-import type { Dice } from "../scenario/rng.ts";
-import type { Book } from "./operation-history.ts";
+import { callKv, outcomeOfError } from "../scenario/client-call.ts";
+import type { Rng } from "../scenario/rng.ts";
+import type { OperationHistory } from "./operation-history.ts";
 
 export interface ChaosClientOptions {
   readonly name: string;
-  readonly dice: Dice;
-  readonly book: Book;
+  readonly rng: Rng;
+  readonly history: OperationHistory;
   readonly slots: number;
   /** Between an answer and the next call, at most. */
   readonly thinkMs: number;
@@ -34,11 +34,11 @@ export class ChaosClient {
 
   /** Resolves when it was told to end, and has had its last answer. */
   async run(): Promise<void> {
-    const { dice, thinkMs } = this.#options;
+    const { rng, thinkMs } = this.#options;
     while (!this.#isEnding) {
-      if (dice.chance(0.002)) await this.#forgetSession();
+      if (rng.chance(0.002)) await this.#forgetSession();
       await this.#next();
-      await pause(dice.scaled(thinkMs / 20, thinkMs));
+      await pause(rng.scaled(thinkMs / 20, thinkMs));
     }
     await this.#forgetSession();
   }
@@ -55,11 +55,11 @@ export class ChaosClient {
 
   /** Which key a slot has is looked up when the connection is there: it may change whenever somebody else goes on. */
   async #next(): Promise<void> {
-    const { dice, slots, book } = this.#options;
+    const { rng, slots, history } = this.#options;
     const client = await this.#client();
     if (client === null) return;
-    const slot = dice.below(slots);
-    await this.#ask(client, slot, book.key(slot), this.#call(book.key(slot), dice.unit()));
+    const slot = rng.below(slots);
+    await this.#perform(client, slot, history.key(slot), this.#call(history.key(slot), rng.unit()));
   }
 
   #call(key: string, kind: number): Call {
@@ -73,10 +73,10 @@ export class ChaosClient {
     return `${this.#options.name}-${this.#count}`;
   }
 
-  async #ask(client: KvClient, slot: number, key: string, call: Call): Promise<void> {
-    const { book, name, onBug } = this.#options;
-    const end = book.begin(name, slot, call);
-    const outcome = await ask(client, key, call).catch((error: unknown) => toldBy(error, onBug));
+  async #perform(client: KvClient, slot: number, key: string, call: Call): Promise<void> {
+    const { history, name, onBug } = this.#options;
+    const end = history.begin(name, slot, call);
+    const outcome = await callKv(client, key, call).catch((error: unknown) => outcomeOfError(error, onBug));
     end(outcome);
     if (this.#seen.size > 1_000) this.#seen.clear();
     if (outcome.type === "read") this.#seen.set(key, outcome.value);
@@ -91,7 +91,7 @@ export class ChaosClient {
       this.#connection = await this.#options.connect();
       return this.#connection.client;
     } catch (error) {
-      toldBy(error, this.#options.onBug);
+      outcomeOfError(error, this.#options.onBug);
       await pause(50);
       return null;
     }

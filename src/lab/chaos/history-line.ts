@@ -2,9 +2,9 @@
  * An operation as a line of `history.jsonl`, for checkers outside of this house. Law: a field, once published, keeps its name
  * and meaning (`docs/chaos.md`); times are in ms since the run began, and a write of unknown outcome has no end.
  */
-import type { Operation } from "../checkers/history.ts";
+import type { KvOperation } from "../checkers/history.ts";
 
-export function historyLine({ client, key, call, isStale, startMs, endMs, outcome }: Operation): string {
+export function historyLine({ client, key, call, isStale, startMs, endMs, outcome }: KvOperation): string {
   const isRead = outcome.type === "read";
   const fields = {
     client,

@@ -2,7 +2,7 @@
  * What may be read under a key when all is over. Law: a write that was acknowledged is there, unless one that began after that
  * was acknowledged, or may have been executed, wrote over it; one that was refused is not, and one of unknown end may be.
  */
-import type { Call, Operation } from "../checkers/history.ts";
+import type { Call, KvOperation } from "../checkers/history.ts";
 
 /** null: nothing. */
 type Value = string | null;
@@ -12,13 +12,14 @@ const writes = (call: Call): Value | undefined =>
   call.type === "get" ? undefined : call.type === "delete" ? null : call.value;
 
 /** `operations`: of one key. */
-export function lastValues(operations: readonly Operation[]): Set<Value> {
+export function lastValues(operations: readonly KvOperation[]): Set<Value> {
   const all = operations.filter(({ call, outcome }) => writes(call) !== undefined && mayHaveWritten(outcome.type));
   const done = all.filter(({ outcome }) => outcome.type === "done");
-  const isWrittenOver = (one: Operation): boolean =>
+  const isWrittenOver = (one: KvOperation): boolean =>
     one.outcome.type === "done" && done.some((other) => other !== one && other.startMs >= one.endMs);
   const values = new Set(all.filter((one) => !isWrittenOver(one)).map(({ call }) => writes(call) ?? null));
   return done.length === 0 ? values.add(null) : values;
 }
 
-const mayHaveWritten = (outcome: Operation["outcome"]["type"]): boolean => outcome === "done" || outcome === "unknown";
+const mayHaveWritten = (outcome: KvOperation["outcome"]["type"]): boolean =>
+  outcome === "done" || outcome === "unknown";

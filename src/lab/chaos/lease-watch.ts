@@ -9,7 +9,7 @@ export interface LeaseHolder {
 
 export class LeaseWatch {
   readonly #report: (what: string) => void;
-  readonly #told = new Set<string>();
+  readonly #reportedPairs = new Set<string>();
   #samples = 0;
   #held = 0;
 
@@ -26,20 +26,20 @@ export class LeaseWatch {
     return this.#held;
   }
 
-  look(nodes: readonly LeaseHolder[]): void {
+  poll(nodes: readonly LeaseHolder[]): void {
     this.#samples += 1;
     const holders = nodes.filter((node) => node.isLeader());
     if (holders.length > 0) this.#held += 1;
     if (holders.length < 2) return;
     const sure = holders.slice(0, -1).filter((node) => node.isLeader());
     const last = holders.at(-1);
-    for (const { id } of sure) if (last !== undefined) this.#tell(id, last.id);
+    for (const { id } of sure) if (last !== undefined) this.#reportPair(id, last.id);
   }
 
-  #tell(one: string, other: string): void {
+  #reportPair(one: string, other: string): void {
     const pair = [one, other].sort().join(" and ");
-    if (this.#told.has(pair)) return;
-    this.#told.add(pair);
+    if (this.#reportedPairs.has(pair)) return;
+    this.#reportedPairs.add(pair);
     this.#report(`${pair} both hold a lease`);
   }
 }

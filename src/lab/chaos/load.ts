@@ -6,45 +6,45 @@ import { setTimeout as pause } from "node:timers/promises";
 import { type ClientConnection, connectKv } from "../../lib/client/connect.ts";
 import type { KvClient } from "../../lib/kv/client.ts";
 import type { NatsAccess } from "../../lib/ports/nats.ts";
-import type { Operation } from "../checkers/history.ts";
-import { ask } from "../scenario/client-call.ts";
-import type { Dice } from "../scenario/rng.ts";
+import type { KvOperation } from "../checkers/history.ts";
+import { callKv } from "../scenario/client-call.ts";
+import type { Rng } from "../scenario/rng.ts";
 import { ChaosClient } from "./client.ts";
-import { Book } from "./operation-history.ts";
+import { OperationHistory } from "./operation-history.ts";
 
-export interface LoadOptions {
+export interface ChaosLoadOptions {
   /** As that of `Book`. */
   readonly run: string;
   readonly cluster: string;
   readonly nats: NatsAccess;
   readonly clients: number;
-  readonly dice: Dice;
+  readonly rng: Rng;
   readonly nowMs: () => number;
   readonly report: (checker: string, what: string) => void;
-  readonly onOperation: (operation: Operation) => void;
+  readonly onOperation: (operation: KvOperation) => void;
 }
 
 const SLOTS = 6;
 const THINK_MS = 60;
 const CALL_TIMEOUT_MS = 4_000;
 
-export class Load {
-  readonly #options: LoadOptions;
-  readonly book: Book;
+export class ChaosLoad {
+  readonly #options: ChaosLoadOptions;
+  readonly history: OperationHistory;
   readonly #clients: readonly ChaosClient[];
   readonly #running: Promise<unknown>;
 
   /** Begins at once. */
-  constructor(options: LoadOptions) {
+  constructor(options: ChaosLoadOptions) {
     this.#options = options;
-    const { run, dice, nowMs, report, onOperation } = options;
-    this.book = new Book({ run, slots: SLOTS, nowMs, report, onOperation });
+    const { run, rng, nowMs, report, onOperation } = options;
+    this.history = new OperationHistory({ run, slots: SLOTS, nowMs, report, onOperation });
     this.#clients = Array.from({ length: options.clients }, (_, at) => {
       const name = `c${at + 1}`;
       return new ChaosClient({
         name,
-        dice: dice.fork(name),
-        book: this.book,
+        rng: rng.fork(name),
+        history: this.history,
         slots: SLOTS,
         thinkMs: THINK_MS,
         connect: () => this.#connect(name),
@@ -59,7 +59,7 @@ export class Load {
     for (const client of this.#clients) client.end();
     await this.#running;
     await this.#readBack(this.#options.nowMs() + withinMs);
-    this.book.finish();
+    this.history.finish();
   }
 
   async #readBack(deadlineMs: number): Promise<void> {
@@ -71,7 +71,7 @@ export class Load {
 
   /** null: all keys were read. */
   async #firstUnread(client: KvClient, deadlineMs: number): Promise<string | null> {
-    for (const key of this.book.keys) {
+    for (const key of this.history.keys) {
       while (!(await this.#isRead(client, key))) {
         if (this.#options.nowMs() > deadlineMs) return `not even ${key}`;
         await pause(100);
@@ -81,8 +81,8 @@ export class Load {
   }
 
   async #isRead(client: KvClient, key: string): Promise<boolean> {
-    const end = this.book.readBack("reader", key);
-    const outcome = await ask(client, key, { type: "get" }).catch(() => ({ type: "unknown" }) as const);
+    const end = this.history.readBack("reader", key);
+    const outcome = await callKv(client, key, { type: "get" }).catch(() => ({ type: "unknown" }) as const);
     end(outcome);
     return outcome.type === "read";
   }

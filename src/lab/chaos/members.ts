@@ -10,7 +10,7 @@ import { GraftError, isGraftError } from "../../lib/errors.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { changeThroughLeader } from "../cluster/member-change.ts";
 
-export interface MembersParts {
+export interface MembersDeps {
   readonly cluster: Cluster;
   /** Resolves early when chaos ends. */
   readonly wait: (forMs: number) => Promise<void>;
@@ -23,26 +23,26 @@ export interface MembersParts {
 const AGAIN_MS = 500;
 const CHANGE_MS = 20_000;
 
-export class Members {
-  readonly #parts: MembersParts;
-  readonly #sitting: Map<string, NodeId | null>;
+export class MembershipChurn {
+  readonly #deps: MembersDeps;
+  readonly #occupants: Map<string, NodeId | null>;
   /** Whose disk is lost, and not yet made up for. */
   readonly #lost = new Set<NodeId>();
   #last: Promise<void> = Promise.resolve();
 
-  constructor(parts: MembersParts) {
-    this.#parts = parts;
-    this.#sitting = new Map(parts.cluster.nodeIds.map((id) => [id, id]));
+  constructor(deps: MembersDeps) {
+    this.#deps = deps;
+    this.#occupants = new Map(deps.cluster.nodeIds.map((id) => [id, id]));
   }
 
   /** null: the seat is empty. */
   idAt(seat: string): NodeId | null {
-    return this.#sitting.get(seat) ?? null;
+    return this.#occupants.get(seat) ?? null;
   }
 
   /** Another member for so long. */
   async guest(forMs: number): Promise<void> {
-    const { cluster, wait, count } = this.#parts;
+    const { cluster, wait, count } = this.#deps;
     const id = await this.#change("add", () => cluster.add());
     if (id === null) return;
     count("guest");
@@ -52,12 +52,12 @@ export class Members {
 
   /** Its seat is empty for so long; then somebody else has it. A guest goes when its time is over. */
   async leave(id: NodeId, forMs: number): Promise<void> {
-    const { cluster, wait, count } = this.#parts;
-    const [seat] = [...this.#sitting].find(([, sitting]) => sitting === id) ?? [];
+    const { cluster, wait, count } = this.#deps;
+    const [seat] = [...this.#occupants].find(([, occupants]) => occupants === id) ?? [];
     if (seat === undefined) return;
     const isGone = await this.#change(`remove ${id}`, () => cluster.remove(id).then(() => true));
     if (isGone === null) return;
-    this.#sitting.set(seat, null);
+    this.#occupants.set(seat, null);
     count("leave");
     await wait(forMs);
     await this.#fill(seat);
@@ -68,8 +68,8 @@ export class Members {
    * is lost can leave a majority that has to count the lost one, and then nothing is ever decided again.
    */
   wipe(id: NodeId, forMs: number, inject: () => Promise<boolean>): Promise<void> {
-    const { wait, isOver } = this.#parts;
-    return this.#alone(async () => {
+    const { wait, isOver } = this.#deps;
+    return this.#serialized(async () => {
       if (isOver() || !(await inject())) return;
       this.#lost.add(id);
       await wait(forMs);
@@ -81,22 +81,22 @@ export class Members {
   async settle(deadlineMs: number, closed?: AbortSignal): Promise<void> {
     while (performance.now() < deadlineMs) {
       for (const id of [...this.#lost]) await this.#isReplaced(id);
-      for (const [seat, id] of this.#sitting) if (id === null) await this.#fill(seat);
+      for (const [seat, id] of this.#occupants) if (id === null) await this.#fill(seat);
       const isDone = await this.#admitAll().catch(() => false);
-      const isFull = ![...this.#sitting.values()].includes(null);
+      const isFull = ![...this.#occupants.values()].includes(null);
       if (isDone && isFull && this.#lost.size === 0) return;
       await pause(AGAIN_MS, undefined, closed === undefined ? {} : { signal: closed });
     }
   }
 
   async #fill(seat: string): Promise<void> {
-    const id = await this.#change("add", () => this.#parts.cluster.add());
-    if (id !== null) this.#sitting.set(seat, id);
+    const id = await this.#change("add", () => this.#deps.cluster.add());
+    if (id !== null) this.#occupants.set(seat, id);
   }
 
   /** A change of which nobody knows may have come about: whose worker runs is to be a member. */
   async #admitAll(): Promise<boolean> {
-    const { cluster } = this.#parts;
+    const { cluster } = this.#deps;
     const { voters } = await cluster.node(await cluster.waitForLeader()).report();
     for (const id of cluster.nodeIds) {
       if (voters.some((one) => one.id === id) || !cluster.node(id).running) continue;
@@ -108,7 +108,7 @@ export class Members {
 
   /** Or removed meanwhile. */
   async #isReplaced(id: NodeId): Promise<boolean> {
-    const { cluster } = this.#parts;
+    const { cluster } = this.#deps;
     const isThere = !cluster.nodeIds.includes(id) || cluster.node(id).running;
     const isDone =
       isThere ||
@@ -122,9 +122,9 @@ export class Members {
 
   /** null: it could not be done, which is told. */
   async #change<Done>(statement: string, change: () => Promise<Done>): Promise<Done | null> {
-    const { isOver, refuse } = this.#parts;
+    const { isOver, refuse } = this.#deps;
     try {
-      return await this.#alone(() => {
+      return await this.#serialized(() => {
         if (this.#lost.size > 0) throw new GraftError("CHANGE_UNDER_WAY", "a disk is lost, and not yet made up for");
         return change();
       });
@@ -135,7 +135,7 @@ export class Members {
   }
 
   /** When what was begun before is done. */
-  #alone<Done>(work: () => Promise<Done>): Promise<Done> {
+  #serialized<Done>(work: () => Promise<Done>): Promise<Done> {
     const doing = this.#last.then(work);
     this.#last = doing.then(
       () => undefined,

@@ -4,23 +4,23 @@
  *
  * Of a closed key only what may be read there is kept, and it is read once more when all is over.
  */
-import { type Call, History, type Operation, type Outcome } from "../checkers/history.ts";
+import { type Call, History, type KvOperation, type KvOutcome } from "../checkers/history.ts";
 import { linearizabilityViolation } from "../checkers/linearizability.ts";
 import { lastValues } from "./last-values.ts";
 
 /** A history so long is searched at once, whatever it holds. */
 const OPERATIONS_A_KEY = 200;
 
-export interface BookOptions {
+export interface OperationHistoryOptions {
   /** Names this run and no other on the same store: what is judged began with nothing there. */
   readonly run: string;
   readonly nowMs: () => number;
   readonly slots: number;
   readonly report: (checker: "linearizability" | "acknowledged", what: string) => void;
-  readonly onOperation: (operation: Operation) => void;
+  readonly onOperation: (operation: KvOperation) => void;
 }
 
-interface Page {
+interface KeyHistory {
   readonly history: History;
   begun: number;
   isClosed: boolean;
@@ -32,13 +32,13 @@ export interface Outage {
 }
 
 /** What is under way: to be told how it ended. */
-export type End = (outcome: Outcome) => void;
+export type EndOperation = (outcome: KvOutcome) => void;
 
-export class Book {
-  readonly #options: BookOptions;
+export class OperationHistory {
+  readonly #options: OperationHistoryOptions;
   /** By slot: which of its keys is in use. */
   readonly #inUse: number[];
-  readonly #pages = new Map<string, Page>();
+  readonly #histories = new Map<string, KeyHistory>();
   /** Of keys that were judged: what may be there. */
   readonly #expected = new Map<string, ReadonlySet<string | null>>();
   #operations = 0;
@@ -46,7 +46,7 @@ export class Book {
   #lastWriteMs: number;
   #outage: Outage;
 
-  constructor(options: BookOptions) {
+  constructor(options: OperationHistoryOptions) {
     this.#options = options;
     this.#inUse = Array.from({ length: options.slots }, () => 0);
     this.#lastWriteMs = options.nowMs();
@@ -69,7 +69,7 @@ export class Book {
 
   /** All that were ever used. */
   get keys(): readonly string[] {
-    return [...this.#expected.keys(), ...this.#pages.keys()];
+    return [...this.#expected.keys(), ...this.#histories.keys()];
   }
 
   /** The key that is in use in this slot, from 0. */
@@ -77,7 +77,7 @@ export class Book {
     return `chaos-${this.#options.run}-${slot}.${this.#inUse[slot] ?? 0}`;
   }
 
-  begin(client: string, slot: number, call: Call, isStale = false): End {
+  begin(client: string, slot: number, call: Call, isStale = false): EndOperation {
     const key = this.key(slot);
     const page = this.#page(key);
     page.begun += 1;
@@ -87,28 +87,28 @@ export class Book {
   }
 
   /** What is there in the end. */
-  readBack(client: string, key: string): End {
+  readBack(client: string, key: string): EndOperation {
     const page = this.#page(key);
     return this.#begin(page, client, key, { type: "get" }, false);
   }
 
   /** Nothing more will happen: judges what has not been judged. What is under way stays unknown. */
   finish(): void {
-    for (const [key, page] of [...this.#pages]) this.#judge(key, page);
+    for (const [key, page] of [...this.#histories]) this.#checkKey(key, page);
   }
 
-  #page(key: string): Page {
-    const page = this.#pages.get(key) ?? { history: new History(), begun: 0, isClosed: false };
-    this.#pages.set(key, page);
+  #page(key: string): KeyHistory {
+    const page = this.#histories.get(key) ?? { history: new History(), begun: 0, isClosed: false };
+    this.#histories.set(key, page);
     return page;
   }
 
-  #close(slot: number, page: Page): void {
+  #close(slot: number, page: KeyHistory): void {
     page.isClosed = true;
     this.#inUse[slot] = (this.#inUse[slot] ?? 0) + 1;
   }
 
-  #begin(page: Page, client: string, key: string, call: Call, isStale: boolean): End {
+  #begin(page: KeyHistory, client: string, key: string, call: Call, isStale: boolean): EndOperation {
     const { nowMs } = this.#options;
     const startMs = nowMs();
     const id = page.history.begin(client, key, call, startMs, isStale);
@@ -118,11 +118,11 @@ export class Book {
       this.#count(call, outcome, endMs);
       const shownEndMs = outcome.type === "unknown" ? Number.POSITIVE_INFINITY : endMs;
       this.#options.onOperation({ client, key, call, isStale, startMs, endMs: shownEndMs, outcome });
-      if (page.isClosed && page.history.underWay === 0) this.#judge(key, page);
+      if (page.isClosed && page.history.underWay === 0) this.#checkKey(key, page);
     };
   }
 
-  #count(call: Call, outcome: Outcome, endMs: number): void {
+  #count(call: Call, outcome: KvOutcome, endMs: number): void {
     this.#operations += 1;
     if (outcome.type === "unknown") this.#unknown += 1;
     if (call.type === "get" || (outcome.type !== "done" && outcome.type !== "conflict")) return;
@@ -130,8 +130,8 @@ export class Book {
     this.#lastWriteMs = endMs;
   }
 
-  #judge(key: string, page: Page): void {
-    this.#pages.delete(key);
+  #checkKey(key: string, page: KeyHistory): void {
+    this.#histories.delete(key);
     const { report } = this.#options;
     const operations = page.history.operations();
     const expected = this.#expected.get(key);

@@ -6,8 +6,8 @@
  * fault is over and the node has had time to come back, and `leader` as one more, since it cannot know which that is.
  */
 
-import type { Fault, Link } from "../scenario/language/syntax.ts";
-import type { Dice } from "../scenario/rng.ts";
+import type { Fault, FaultLink } from "../scenario/language/syntax.ts";
+import type { Rng } from "../scenario/rng.ts";
 
 export const CHAOS_LEVELS = ["gentle", "rough", "brutal"] as const;
 export type ChaosLevel = (typeof CHAOS_LEVELS)[number];
@@ -27,19 +27,19 @@ export interface PlannedFault extends Due {
 }
 
 /** guest: one more is a member for a while; leave: `seat` is empty for a while, and then another node's. */
-export type Change = { readonly type: "guest" } | { readonly type: "leave"; readonly seat: string };
+export type PlannedChange = { readonly type: "guest" } | { readonly type: "leave"; readonly seat: string };
 
-export type Planned = PlannedFault | (Due & Change);
+export type Planned = PlannedFault | (Due & PlannedChange);
 
 export interface PlanOptions {
   readonly level: ChaosLevel;
-  readonly dice: Dice;
+  readonly rng: Rng;
   readonly nodes: readonly string[];
   /** The longest: by it the faults' times are measured. */
   readonly electionTimeoutMs: number;
 }
 
-interface Manner {
+interface LevelSettings {
   /** Between two faults, in ms. */
   readonly every: readonly [number, number];
   readonly kinds: readonly Kind[];
@@ -90,7 +90,7 @@ const ROUGH: readonly Kind[] = [
   "leave",
 ];
 
-const MANNERS: Readonly<Record<ChaosLevel, Manner>> = {
+const LEVEL_SETTINGS: Readonly<Record<ChaosLevel, LevelSettings>> = {
   gentle: { every: [3_000, 6_000], kinds: GENTLE, force: false, lasts: [0.3, 1.5], isOneAtATime: true },
   rough: { every: [600, 2_500], kinds: ROUGH, force: false, lasts: [0.3, 4], isOneAtATime: false },
   brutal: { every: [150, 1_200], kinds: [...ROUGH, "broker"], force: true, lasts: [0.3, 5], isOneAtATime: false },
@@ -103,30 +103,30 @@ const JUMP_MS_MAX = 3_600_000;
 /** A node that was hurt needs about so many election timeouts to be of use again. */
 const RECOVERY = 2;
 
-interface Hurt {
+interface Impaired {
   readonly node: string;
   readonly untilMs: number;
 }
 
 /** Without end: take as much of it as there is time. */
-export function* chaosPlan({ level, dice, nodes, electionTimeoutMs }: PlanOptions): Generator<Planned, never> {
-  const { every, kinds, force, lasts, isOneAtATime } = MANNERS[level];
-  const sparable = force ? nodes.length : Math.floor((nodes.length - 1) / 2);
-  let hurt: Hurt[] = [];
+export function* chaosPlan({ level, rng, nodes, electionTimeoutMs }: PlanOptions): Generator<Planned, never> {
+  const { every, kinds, force, lasts, isOneAtATime } = LEVEL_SETTINGS[level];
+  const expendable = force ? nodes.length : Math.floor((nodes.length - 1) / 2);
+  let impaired: Impaired[] = [];
   let changingUntilMs = 0;
-  for (let atMs = dice.between(...every); ; atMs += dice.between(...every)) {
-    hurt = hurt.filter(({ untilMs }) => untilMs > atMs);
-    const forMs = Math.round(electionTimeoutMs * dice.scaled(...lasts));
-    const drawing = drawn(dice.pick(kinds), nodes, Math.max(1, sparable), dice);
-    const { hurts } = drawing;
+  for (let atMs = rng.between(...every); ; atMs += rng.between(...every)) {
+    impaired = impaired.filter(({ untilMs }) => untilMs > atMs);
+    const forMs = Math.round(electionTimeoutMs * rng.scaled(...lasts));
+    const drawing = drawn(rng.pick(kinds), nodes, Math.max(1, expendable), rng);
+    const { impairs } = drawing;
     const isChange = "change" in drawing;
     const untilMs = atMs + forMs + RECOVERY * electionTimeoutMs;
-    const after = hurtAsWell(hurt, hurts, untilMs);
-    const isTooMuch = after.length > sparable || (isOneAtATime && hurt.length > 0);
-    if (isTooMuch && hurts.length > 0 && !force) continue;
+    const after = withImpaired(impaired, impairs, untilMs);
+    const isTooMuch = after.length > expendable || (isOneAtATime && impaired.length > 0);
+    if (isTooMuch && impairs.length > 0 && !force) continue;
     // One change of members at a time.
     if (isChange && atMs < changingUntilMs) continue;
-    hurt = after;
+    impaired = after;
     if (isChange) changingUntilMs = untilMs;
     const due = { atMs: Math.round(atMs), forMs };
     if ("change" in drawing) yield { ...due, ...drawing.change };
@@ -135,73 +135,73 @@ export function* chaosPlan({ level, dice, nodes, electionTimeoutMs }: PlanOption
 }
 
 /** Who is hurt again is hurt for as long as the longer one says; but `leader` may be another one by then. */
-function hurtAsWell(hurt: readonly Hurt[], again: readonly string[], untilMs: number): Hurt[] {
-  const isAgain = ({ node }: Hurt): boolean => node !== "leader" && again.includes(node);
+function withImpaired(impaired: readonly Impaired[], again: readonly string[], untilMs: number): Impaired[] {
+  const isAgain = ({ node }: Impaired): boolean => node !== "leader" && again.includes(node);
   const longest = (node: string): number =>
-    Math.max(untilMs, ...hurt.filter((one) => isAgain(one) && one.node === node).map((one) => one.untilMs));
-  return [...hurt.filter((one) => !isAgain(one)), ...again.map((node) => ({ node, untilMs: longest(node) }))];
+    Math.max(untilMs, ...impaired.filter((one) => isAgain(one) && one.node === node).map((one) => one.untilMs));
+  return [...impaired.filter((one) => !isAgain(one)), ...again.map((node) => ({ node, untilMs: longest(node) }))];
 }
 
-type Drawn = ({ readonly fault: Fault<string> } | { readonly change: Change }) & {
+type Drawn = ({ readonly fault: Fault<string> } | { readonly change: PlannedChange }) & {
   /** Who is of no use meanwhile. */
-  readonly hurts: readonly string[];
+  readonly impairs: readonly string[];
 };
 
 /** `sparable`: at least 1. */
-function drawn(kind: Kind, nodes: readonly string[], sparable: number, dice: Dice): Drawn {
-  const victim = dice.chance(0.4) ? "leader" : dice.pick(nodes);
-  const group = dice.shuffled(nodes).slice(0, 1 + dice.below(sparable));
+function drawn(kind: Kind, nodes: readonly string[], expendable: number, rng: Rng): Drawn {
+  const victim = rng.chance(0.4) ? "leader" : rng.pick(nodes);
+  const group = rng.shuffled(nodes).slice(0, 1 + rng.below(expendable));
   const forMs = null;
   switch (kind) {
     case "crash":
-      return { fault: { type: "crash", nodes: [victim] }, hurts: [victim] };
+      return { fault: { type: "crash", nodes: [victim] }, impairs: [victim] };
     case "pause":
     case "clog":
     case "disconnect":
-      return { fault: { type: kind, nodes: [victim], forMs }, hurts: [victim] };
+      return { fault: { type: kind, nodes: [victim], forMs }, impairs: [victim] };
     case "isolate":
-      return { fault: { type: "isolate", nodes: group }, hurts: group };
+      return { fault: { type: "isolate", nodes: group }, impairs: group };
     case "partition":
       return {
         fault: { type: "partition", sides: [group, nodes.filter((node) => !group.includes(node))] },
-        hurts: group,
+        impairs: group,
       };
     case "oneWay": {
-      const link = dice.chance(0.5) ? { from: victim, to: null } : { from: null, to: victim };
-      return { fault: { type: "cut", links: [link] }, hurts: [victim] };
+      const link = rng.chance(0.5) ? { from: victim, to: null } : { from: null, to: victim };
+      return { fault: { type: "cut", links: [link] }, impairs: [victim] };
     }
     case "cutLink": {
-      const [from = "", to = ""] = dice.shuffled(nodes);
+      const [from = "", to = ""] = rng.shuffled(nodes);
       const links = [
         { from, to },
         { from: to, to: from },
       ];
-      return { fault: { type: "cut", links }, hurts: [from] };
+      return { fault: { type: "cut", links }, impairs: [from] };
     }
     case "loss":
     case "delay":
     case "duplicate":
-      return { fault: { type: "link", links: [someLink(nodes, dice)], weather: weatherOf(kind, dice) }, hurts: [] };
+      return { fault: { type: "link", links: [someLink(nodes, rng)], weather: conditionOf(kind, rng) }, impairs: [] };
     case "slowDisk":
-      return { fault: disk([victim], { type: "slow", ms: Math.round(dice.scaled(2, 60)) }), hurts: [] };
+      return { fault: disk([victim], { type: "slow", ms: Math.round(rng.scaled(2, 60)) }), impairs: [] };
     case "fullDisk":
-      return { fault: disk([victim], { type: "full" }), hurts: [victim] };
+      return { fault: disk([victim], { type: "full" }), impairs: [victim] };
     case "failingDisk":
-      return { fault: disk([victim], { type: "failsFsync" }), hurts: [victim] };
+      return { fault: disk([victim], { type: "failsFsync" }), impairs: [victim] };
     case "wipe":
-      return { fault: { type: "wipe", nodes: [victim] }, hurts: [victim] };
+      return { fault: { type: "wipe", nodes: [victim] }, impairs: [victim] };
     case "drift":
-      return { fault: { type: "drift", node: victim, rate: 1 + (dice.chance(0.5) ? 1 : -1) * DRIFT_MAX }, hurts: [] };
+      return { fault: { type: "drift", node: victim, rate: 1 + (rng.chance(0.5) ? 1 : -1) * DRIFT_MAX }, impairs: [] };
     case "jump": {
-      const ms = Math.round(dice.scaled(100, JUMP_MS_MAX)) * (dice.chance(0.5) ? 1 : -1);
-      return { fault: { type: "jump", node: victim, ms }, hurts: [] };
+      const ms = Math.round(rng.scaled(100, JUMP_MS_MAX)) * (rng.chance(0.5) ? 1 : -1);
+      return { fault: { type: "jump", node: victim, ms }, impairs: [] };
     }
     case "guest":
-      return { change: { type: "guest" }, hurts: [] };
+      return { change: { type: "guest" }, impairs: [] };
     case "leave":
-      return { change: { type: "leave", seat: victim }, hurts: [victim] };
+      return { change: { type: "leave", seat: victim }, impairs: [victim] };
     case "broker":
-      return { fault: { type: "broker", downMs: Math.round(dice.scaled(50, 2_000)) }, hurts: nodes };
+      return { fault: { type: "broker", downMs: Math.round(rng.scaled(50, 2_000)) }, impairs: nodes };
   }
 }
 
@@ -211,19 +211,19 @@ const disk = (nodes: readonly string[], how: Disk["how"]): Disk => ({ type: "dis
 
 type LinkFault = Extract<Fault<string>, { type: "link" }>;
 
-function weatherOf(kind: "loss" | "delay" | "duplicate", dice: Dice): LinkFault["weather"] {
-  if (kind === "loss") return { type: "drop", chance: rounded(dice.scaled(0.01, 0.3)) };
-  if (kind === "duplicate") return { type: "duplicate", chance: rounded(dice.scaled(0.05, 0.5)) };
-  const minMs = Math.round(dice.scaled(1, 20));
-  return { type: "delay", minMs, maxMs: minMs + Math.round(dice.scaled(1, 60)) };
+function conditionOf(kind: "loss" | "delay" | "duplicate", rng: Rng): LinkFault["weather"] {
+  if (kind === "loss") return { type: "drop", chance: rounded(rng.scaled(0.01, 0.3)) };
+  if (kind === "duplicate") return { type: "duplicate", chance: rounded(rng.scaled(0.05, 0.5)) };
+  const minMs = Math.round(rng.scaled(1, 20));
+  return { type: "delay", minMs, maxMs: minMs + Math.round(rng.scaled(1, 60)) };
 }
 
 const rounded = (chance: number): number => Math.round(chance * 100) / 100;
 
 /** All links, those of one node, or one. */
-function someLink(nodes: readonly string[], dice: Dice): Link<string> {
-  const [from = "", to = ""] = dice.shuffled(nodes);
-  return dice.pick([
+function someLink(nodes: readonly string[], rng: Rng): FaultLink<string> {
+  const [from = "", to = ""] = rng.shuffled(nodes);
+  return rng.pick([
     { from: null, to: null },
     { from, to: null },
     { from: null, to },

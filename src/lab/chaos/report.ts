@@ -1,6 +1,6 @@
 /** What a run of chaos came to. Law: plain values; a verdict of "ok" says that all checkers were there to the end and found nothing. */
 import type { NodeId } from "../../lib/core/types.ts";
-import type { Watched } from "../checkers/sentinel/watch.ts";
+import type { WatchStats } from "../checkers/sentinel/watch.ts";
 import type { ChaosLevel } from "./plan.ts";
 
 export interface ChaosViolation {
@@ -43,7 +43,7 @@ export interface ChaosReport {
   readonly leaderChanges: number;
   /** How often the leases of all nodes were looked at, and how often one was held. */
   readonly leases: { readonly samples: number; readonly held: number };
-  readonly sighted: Watched;
+  readonly sighted: WatchStats;
   /** Why the history file ends before the run did. null: it is whole, or none was asked for. */
   readonly historyFailure: string | null;
   readonly timeline: readonly TimelineEntry[];

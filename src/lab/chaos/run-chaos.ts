@@ -8,7 +8,7 @@
 import { randomBytes, randomInt } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
 import { GraftError, invalidOption, isGraftError } from "../../lib/errors.ts";
-import { apart } from "../../lib/platform/isolated-callback.ts";
+import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { type Watch, watchCluster } from "../checkers/sentinel/watch.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
@@ -16,13 +16,13 @@ import type { InjectOptions } from "../cluster/faults/active-fault.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
 import { faultText } from "../scenario/language/write-fault.ts";
 import { resolvedFault } from "../scenario/resolve.ts";
-import { Dice } from "../scenario/rng.ts";
-import { calmEnd } from "./calm-end.ts";
+import { Rng } from "../scenario/rng.ts";
+import { healAndVerify } from "./calm-end.ts";
 import { HistoryFile } from "./history-file.ts";
 import { historyLine } from "./history-line.ts";
 import { LeaseWatch } from "./lease-watch.ts";
-import { Load } from "./load.ts";
-import { Members } from "./members.ts";
+import { ChaosLoad } from "./load.ts";
+import { MembershipChurn } from "./members.ts";
 import type { Outage } from "./operation-history.ts";
 import { type ChaosOptions, checkChaosOptions } from "./options.ts";
 import { chaosPlan, type Planned, type PlannedFault } from "./plan.ts";
@@ -33,7 +33,7 @@ export type { ChaosLevel } from "./plan.ts";
 
 const DURATION_DEFAULT_MS = 60_000;
 const CLIENTS_DEFAULT = 8;
-const LOOK_AT_LEASES_MS = 4;
+const LEASE_POLL_MS = 4;
 const SEED_MAX = 999_999_999;
 
 /** Of a stop of which an injected fault may be the reason. */
@@ -52,23 +52,23 @@ export async function runChaos(cluster: Cluster, given: ChaosOptions): Promise<C
   const { nats, clusterKeyFile, timing, stateMachine } = await cluster.access();
   if (stateMachine !== null)
     throw invalidOption("stateMachine", stateMachine, "the key-value store, where chaos is to write");
-  const heard: { tell: (law: string, what: string) => void } = { tell: () => undefined };
+  const sink: { report: (law: string, what: string) => void } = { report: () => undefined };
   const access = { ...nats, ...(clusterKeyFile === null ? {} : { clusterKeyFile }) };
   const watch = await watchCluster(
     { ...access, name: "graft-sentinel", cluster: cluster.name, protocol: "raft" },
-    ({ law, what }) => heard.tell(law, what),
+    ({ law, what }) => sink.report(law, what),
   );
   try {
     const history = options.historyFile === undefined ? null : await HistoryFile.open(options.historyFile);
     const chaos = new Chaos(cluster, options, { watch, history, electionTimeoutMs: timing.electionTimeoutMaxMs });
-    heard.tell = (law, what) => chaos.findings.violated(law, what);
+    sink.report = (law, what) => chaos.findings.violated(law, what);
     return await chaos.run({ cluster: cluster.name, nats });
   } finally {
     await watch.close();
   }
 }
 
-interface Parts {
+interface ChaosDeps {
   readonly watch: Watch;
   readonly history: HistoryFile | null;
   readonly electionTimeoutMs: number;
@@ -77,11 +77,11 @@ interface Parts {
 class Chaos {
   readonly #cluster: Cluster;
   readonly #options: ChaosOptions;
-  readonly #parts: Parts;
+  readonly #deps: ChaosDeps;
   readonly #seed: number;
   readonly #startedAtMs = performance.now();
   readonly #leases: LeaseWatch;
-  readonly #members: Members;
+  readonly #members: MembershipChurn;
   readonly #counts: Record<string, number> = {};
   readonly #underWay = new Set<Promise<void>>();
   readonly findings: Findings;
@@ -90,17 +90,17 @@ class Chaos {
   readonly #calm = new AbortController();
   readonly #closed = new AbortController();
 
-  constructor(cluster: Cluster, options: ChaosOptions, parts: Parts) {
+  constructor(cluster: Cluster, options: ChaosOptions, deps: ChaosDeps) {
     this.#cluster = cluster;
     this.#options = options;
-    this.#parts = parts;
+    this.#deps = deps;
     this.#seed = options.seed ?? randomInt(SEED_MAX);
     this.findings = new Findings(
       () => this.#nowMs(),
-      (entry) => apart(() => options.onTimeline?.(entry)),
+      (entry) => callIsolated(() => options.onTimeline?.(entry)),
     );
     this.#leases = new LeaseWatch((what) => this.findings.violated("lease", what));
-    this.#members = new Members({
+    this.#members = new MembershipChurn({
       cluster,
       wait: (forMs) => until(forMs, this.#calm.signal),
       isOver: () => this.#calm.signal.aborted,
@@ -109,23 +109,23 @@ class Chaos {
     });
   }
 
-  async run(asked: Pick<ConstructorParameters<typeof Load>[0], "cluster" | "nats">): Promise<ChaosReport> {
-    const { history } = this.#parts;
-    const dice = new Dice(`chaos ${this.#seed}`);
-    const forget = this.#cluster.observe((event) => this.#hear(event));
-    const looking = setInterval(() => this.#lookAtLeases(), LOOK_AT_LEASES_MS);
-    const load = new Load({
+  async run(asked: Pick<ConstructorParameters<typeof ChaosLoad>[0], "cluster" | "nats">): Promise<ChaosReport> {
+    const { history } = this.#deps;
+    const rng = new Rng(`chaos ${this.#seed}`);
+    const forget = this.#cluster.observe((event) => this.#handle(event));
+    const polling = setInterval(() => this.#pollLeases(), LEASE_POLL_MS);
+    const load = new ChaosLoad({
       ...asked,
       // Not of the seed: a cluster may see the same one again.
       run: randomBytes(6).toString("hex"),
       clients: this.#options.clients ?? CLIENTS_DEFAULT,
-      dice: dice.fork("clients"),
+      rng: rng.fork("clients"),
       nowMs: () => this.#nowMs(),
       report: (checker, what) => this.findings.violated(checker, what),
       onOperation: (operation) => void history?.write(historyLine(operation)),
     });
-    const { durationMs, outage } = await this.#toTheEnd(load, dice.fork("faults")).finally(() => {
-      clearInterval(looking);
+    const { durationMs, outage } = await this.#toTheEnd(load, rng.fork("faults")).finally(() => {
+      clearInterval(polling);
       forget();
       return history?.close();
     });
@@ -133,16 +133,16 @@ class Chaos {
   }
 
   /** How long it was disturbed, and what came of that until then. */
-  async #toTheEnd(load: Load, dice: Dice): Promise<{ readonly durationMs: number; readonly outage: Outage }> {
+  async #toTheEnd(load: ChaosLoad, rng: Rng): Promise<{ readonly durationMs: number; readonly outage: Outage }> {
     const closed = this.#closed.signal;
     try {
-      await this.#disturb(dice);
+      await this.#disturb(rng);
       closed.throwIfAborted();
-      const disturbed = { durationMs: this.#nowMs(), outage: load.book.longestOutage };
+      const disturbed = { durationMs: this.#nowMs(), outage: load.history.longestOutage };
       this.#calm.abort();
       this.findings.note({ type: "calm" });
-      const parts = { cluster: this.#cluster, load, findings: this.findings, members: this.#members, closed };
-      await calmEnd(parts, this.#underWay);
+      const deps = { cluster: this.#cluster, load, findings: this.findings, members: this.#members, closed };
+      await healAndVerify(deps, this.#underWay);
       return disturbed;
     } catch (error) {
       this.#calm.abort();
@@ -152,11 +152,11 @@ class Chaos {
   }
 
   /** The plan, until time is up or it is told to end. */
-  async #disturb(dice: Dice): Promise<void> {
+  async #disturb(rng: Rng): Promise<void> {
     const { level, signal: asked, durationMs = asked === undefined ? DURATION_DEFAULT_MS : Infinity } = this.#options;
     const signal = AbortSignal.any([this.#closed.signal, ...(asked === undefined ? [] : [asked])]);
-    const { electionTimeoutMs } = this.#parts;
-    for (const planned of chaosPlan({ level, dice, nodes: this.#cluster.nodeIds, electionTimeoutMs })) {
+    const { electionTimeoutMs } = this.#deps;
+    for (const planned of chaosPlan({ level, rng, nodes: this.#cluster.nodeIds, electionTimeoutMs })) {
       await until(Math.min(planned.atMs, durationMs) - this.#nowMs(), signal);
       if (signal.aborted || planned.atMs >= durationMs) return;
       const doing = this.#perform(planned).finally(() => this.#underWay.delete(doing));
@@ -215,7 +215,7 @@ class Chaos {
     if (!isGraftError(error)) this.findings.violated("fault", `${statement}: ${String(error)}`);
   }
 
-  #hear(event: ClusterEvent): void {
+  #handle(event: ClusterEvent): void {
     switch (event.type) {
       case "faultBegan":
       case "faultEnded":
@@ -250,15 +250,15 @@ class Chaos {
     this.#underWay.add(restarting);
   }
 
-  #lookAtLeases(): void {
-    this.#leases.look(this.#cluster.nodeIds.map((id) => this.#cluster.node(id)));
+  #pollLeases(): void {
+    this.#leases.poll(this.#cluster.nodeIds.map((id) => this.#cluster.node(id)));
   }
 
   #nowMs(): number {
     return performance.now() - this.#startedAtMs;
   }
 
-  #report({ book }: Load, durationMs: number, outage: Outage): ChaosReport {
+  #report({ history }: ChaosLoad, durationMs: number, outage: Outage): ChaosReport {
     const { violations, timeline } = this.findings;
     const { samples, held } = this.#leases;
     return {
@@ -269,14 +269,14 @@ class Chaos {
       durationMs,
       longestOutageMs: outage.forMs,
       longestOutageFromMs: outage.fromMs,
-      operations: book.operations,
-      unknown: book.unknown,
+      operations: history.operations,
+      unknown: history.unknown,
       faults: this.#counts,
       refused: this.#refused,
       leaderChanges: this.#leaderChanges,
       leases: { samples, held },
-      sighted: this.#parts.watch.sighted,
-      historyFailure: this.#parts.history?.failure ?? null,
+      sighted: this.#deps.watch.sighted,
+      historyFailure: this.#deps.history?.failure ?? null,
       timeline,
     };
   }

@@ -4,7 +4,7 @@
  */
 import type { Index, Term } from "../../lib/core/types.ts";
 import type { Ledger } from "./ledger.ts";
-import { entryAt, entryText, type Report, type ServerView, sameEntry, termAt } from "./server-view.ts";
+import { entryText, findEntry, findTerm, type ReportViolation, type ServerView, sameEntry } from "./server-view.ts";
 
 interface Seen {
   commitIndex: Index;
@@ -14,47 +14,49 @@ interface Seen {
 }
 
 export class Commitment {
-  readonly #report: Report;
+  readonly #report: ReportViolation;
   readonly #ledger: Ledger;
   readonly #seen = new Map<string, Seen>();
 
-  constructor(report: Report, ledger: Ledger) {
+  constructor(report: ReportViolation, ledger: Ledger) {
     this.#report = report;
     this.#ledger = ledger;
   }
 
-  look(view: ServerView): void {
-    const { life, state } = view;
-    const seen = this.#seen.get(life) ?? { commitIndex: 0, term: 0, leads: false };
+  check(view: ServerView): void {
+    const { instance, state } = view;
+    const seen = this.#seen.get(instance) ?? { commitIndex: 0, term: 0, leads: false };
     const leads = state.role.name === "leader";
-    if (state.term < seen.term) this.#report(`the term of ${life} goes back from ${seen.term} to ${state.term}`);
+    if (state.term < seen.term) this.#report(`the term of ${instance} goes back from ${seen.term} to ${state.term}`);
     if (state.commitIndex < seen.commitIndex)
-      this.#report(`the commitIndex of ${life} goes back from ${seen.commitIndex} to ${state.commitIndex}`);
+      this.#report(`the commitIndex of ${instance} goes back from ${seen.commitIndex} to ${state.commitIndex}`);
     if (state.commitIndex > seen.commitIndex) this.#compare(view, seen.commitIndex);
     if (state.commitIndex > seen.commitIndex && leads && seen.leads && seen.term === state.term) this.#ownTerm(view);
     seen.commitIndex = state.commitIndex;
     seen.term = state.term;
     seen.leads = leads;
-    this.#seen.set(life, seen);
+    this.#seen.set(instance, seen);
   }
 
-  #ownTerm({ life, state: { log, commitIndex, term } }: ServerView): void {
-    const committed = termAt(log, commitIndex);
+  #ownTerm({ instance, state: { log, commitIndex, term } }: ServerView): void {
+    const committed = findTerm(log, commitIndex);
     if (committed !== null && committed !== term)
-      this.#report(`${life} leads term ${term} and commits ${commitIndex}, an entry of term ${committed}`);
+      this.#report(`${instance} leads term ${term} and commits ${commitIndex}, an entry of term ${committed}`);
   }
 
   /** What a snapshot stands for cannot be compared; the machines are (`same-machines`). */
-  #compare({ life, state }: ServerView, before: Index): void {
+  #compare({ instance, state }: ServerView, before: Index): void {
     const from = Math.max(before, state.log.base.index) + 1;
     for (let index = from; index <= state.commitIndex; index++) {
-      const entry = entryAt(state.log, index);
+      const entry = findEntry(state.log, index);
       const known = this.#ledger.at(index);
-      if (entry === undefined) this.#report(`${life} commits ${index}, which its log does not hold`);
+      if (entry === undefined) this.#report(`${instance} commits ${index}, which its log does not hold`);
       else if (known !== undefined && !sameEntry(known.entry, entry))
-        this.#report(`${life} commits ${entryText(entry)}, and ${known.by} committed ${entryText(known.entry)}`);
-      else if (known === undefined && index === this.#ledger.lastIndex + 1) this.#ledger.add(entry, state.term, life);
-      else if (known === undefined) this.#report(`${life} commits ${index} before anybody has committed ${index - 1}`);
+        this.#report(`${instance} commits ${entryText(entry)}, and ${known.by} committed ${entryText(known.entry)}`);
+      else if (known === undefined && index === this.#ledger.lastIndex + 1)
+        this.#ledger.add(entry, state.term, instance);
+      else if (known === undefined)
+        this.#report(`${instance} commits ${index} before anybody has committed ${index - 1}`);
     }
   }
 }

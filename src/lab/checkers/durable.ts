@@ -30,7 +30,7 @@ const ORIGIN: LogPosition = { index: 0, term: 0 };
 
 const NEW: HardState = { term: 0, votedFor: null };
 
-export class Durable {
+export class DurableState {
   readonly #disks = new ByMember<Disk>();
   /** Every vote that was ever confirmed: member and term, and whom it was given to. */
   readonly #votes = new ByMember<Map<Term, NodeId>>();
@@ -99,7 +99,7 @@ export class Durable {
    * A vote and a later term that go to the disk in one write leave only the term there. The vote is none the less durable: in a
    * term that is over it can be given to nobody else.
    */
-  said({ from, to, term, body }: Message): void {
+  onSend({ from, to, term, body }: Message): void {
     if (body.type !== "voteResponse" || !body.granted || to === null || this.hardState(from).term <= term) return;
     if (this.voteOf(from, term) === null) this.#noteVote(from, { term, votedFor: { id: to } });
   }

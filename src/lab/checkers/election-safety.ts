@@ -3,23 +3,23 @@
  * counts as another: it has forgotten what it promised as a leader, and must win anew, in a new term.
  */
 import type { Term } from "../../lib/core/types.ts";
-import type { Report, ServerView } from "./server-view.ts";
+import type { ReportViolation, ServerView } from "./server-view.ts";
 
 export class ElectionSafety {
-  readonly #report: Report;
+  readonly #report: ReportViolation;
   readonly #leaders = new Map<Term, string>();
 
-  constructor(report: Report) {
+  constructor(report: ReportViolation) {
     this.#report = report;
   }
 
-  look({ life, state }: ServerView): void {
-    if (state.role.name === "leader") this.leads(life, state.term);
+  check({ instance, state }: ServerView): void {
+    if (state.role.name === "leader") this.leads(instance, state.term);
   }
 
-  leads(life: string, term: Term): void {
+  leads(instance: string, term: Term): void {
     const before = this.#leaders.get(term);
-    if (before === undefined) this.#leaders.set(term, life);
-    else if (before !== life) this.#report(`${before} and ${life} both lead term ${term}`);
+    if (before === undefined) this.#leaders.set(term, instance);
+    else if (before !== instance) this.#report(`${before} and ${instance} both lead term ${term}`);
   }
 }

@@ -12,7 +12,7 @@ export type Call =
   /** Writes `value` where `expected` (null: nothing) is what is there. */
   | { readonly type: "cas"; readonly expected: string | null; readonly value: string };
 
-export type Outcome =
+export type KvOutcome =
   /** Of a get: what was there, null: nothing. */
   | { readonly type: "read"; readonly value: string | null; readonly revision: number | null }
   /** `revision`: of a put or cas, what it wrote; of a delete, what it deleted, null where there was nothing. */
@@ -24,7 +24,7 @@ export type Outcome =
   /** It may have been executed, or may yet be. */
   | { readonly type: "unknown" };
 
-export interface Operation {
+export interface KvOperation {
   readonly client: string;
   readonly key: string;
   readonly call: Call;
@@ -33,13 +33,13 @@ export interface Operation {
   readonly startMs: number;
   /** Infinity: never answered. */
   readonly endMs: number;
-  readonly outcome: Outcome;
+  readonly outcome: KvOutcome;
 }
 
 /** Operations as they happen. */
 export class History {
-  readonly #operations: (Operation | null)[] = [];
-  readonly #open = new Map<number, Operation>();
+  readonly #operations: (KvOperation | null)[] = [];
+  readonly #open = new Map<number, KvOperation>();
   readonly #rollbacks: { readonly fromMs: number; readonly untilMs: number }[] = [];
 
   begin(client: string, key: string, call: Call, startMs: number, isStale = false): number {
@@ -49,7 +49,7 @@ export class History {
     return id;
   }
 
-  end(id: number, outcome: Outcome, endMs: number): void {
+  end(id: number, outcome: KvOutcome, endMs: number): void {
     const begun = this.#open.get(id);
     if (begun === undefined) throw new RangeError(`operation ${id} is not under way`);
     this.#open.delete(id);
@@ -69,7 +69,7 @@ export class History {
   }
 
   /** In the order in which they began. */
-  operations(): Operation[] {
+  operations(): KvOperation[] {
     const all = this.#operations.flatMap((ended, id) => ended ?? this.#open.get(id) ?? []);
     return all.map((operation) =>
       this.#rollbacks.some(({ fromMs, untilMs }) => operation.startMs <= untilMs && operation.endMs >= fromMs)
@@ -79,8 +79,8 @@ export class History {
   }
 }
 
-export function operationText({ client, key, call, startMs, endMs, outcome, isStale }: Operation): string {
-  const asked =
+export function operationText({ client, key, call, startMs, endMs, outcome, isStale }: KvOperation): string {
+  const argumentsText =
     call.type === "get"
       ? ""
       : call.type === "cas"
@@ -88,6 +88,6 @@ export function operationText({ client, key, call, startMs, endMs, outcome, isSt
         : call.type === "put"
           ? ` ${call.value}`
           : "";
-  const told = JSON.stringify(outcome);
-  return `[${startMs.toFixed(2)}, ${endMs.toFixed(2)}] ${client} ${isStale ? "stale " : ""}${call.type} ${key}${asked}: ${told}`;
+  const outcomeText = JSON.stringify(outcome);
+  return `[${startMs.toFixed(2)}, ${endMs.toFixed(2)}] ${client} ${isStale ? "stale " : ""}${call.type} ${key}${argumentsText}: ${outcomeText}`;
 }

@@ -71,13 +71,13 @@ function isAsIn(before: Outline, state: ServerState): boolean {
   );
 }
 
-export class LastLooks {
+export class LastChecked {
   readonly #outlines = new Map<string, Outline>();
 
   /** Whether there is something new to see. What is there now counts as seen from then on. */
-  isNew({ life, state }: ServerView): boolean {
-    const before = this.#outlines.get(life);
-    if (before === undefined) this.#outlines.set(life, outlineOf(state));
+  isNew({ instance, state }: ServerView): boolean {
+    const before = this.#outlines.get(instance);
+    if (before === undefined) this.#outlines.set(instance, outlineOf(state));
     else if (isAsIn(before, state)) return false;
     else update(before, state);
     return true;

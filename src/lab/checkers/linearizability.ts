@@ -15,13 +15,13 @@
  * spare writes of a value explain nothing, and are left out). And revisions, which a correct store gives out in its order, say
  * what to try first; the verdict does not rest on that.
  */
-import { type Call, type Operation, type Outcome, operationText } from "./history.ts";
+import { type Call, type KvOperation, type KvOutcome, operationText } from "./history.ts";
 
 /** null: nothing is there. */
 type State = string | null;
 
 interface Step {
-  readonly operation: Operation;
+  readonly operation: KvOperation;
   readonly startMs: number;
   readonly endMs: number;
   /** What it met, by the revision that it was told; undefined: that says nothing of it. */
@@ -38,7 +38,7 @@ interface Spares {
 }
 
 /** What is known of one key. */
-interface Puzzle {
+interface KeyProblem {
   /** What must be placed, by its beginning. */
   readonly steps: readonly Step[];
   readonly spares: readonly Spares[];
@@ -49,17 +49,17 @@ interface Puzzle {
 }
 
 /** null: linearizable. Otherwise the key, and how far the search came. */
-export function linearizabilityViolation(operations: readonly Operation[]): string | null {
+export function linearizabilityViolation(operations: readonly KvOperation[]): string | null {
   for (const [key, ofKey] of byKey(operations)) {
-    const puzzle = puzzleOf(ofKey);
-    const stuck = search(puzzle);
-    if (stuck !== null) return `no order explains what was read of ${key}:\n${explain(puzzle.steps, stuck)}`;
+    const problem = problemOf(ofKey);
+    const stuck = search(problem);
+    if (stuck !== null) return `no order explains what was read of ${key}:\n${explain(problem.steps, stuck)}`;
   }
   return null;
 }
 
-function byKey(operations: readonly Operation[]): Map<string, Operation[]> {
-  const keys = new Map<string, Operation[]>();
+function byKey(operations: readonly KvOperation[]): Map<string, KvOperation[]> {
+  const keys = new Map<string, KvOperation[]>();
   for (const operation of operations) {
     if (operation.isStale || operation.outcome.type === "refused") continue;
     if (operation.call.type === "get" && operation.outcome.type === "unknown") continue;
@@ -70,13 +70,13 @@ function byKey(operations: readonly Operation[]): Map<string, Operation[]> {
   return keys;
 }
 
-function puzzleOf(operations: readonly Operation[]): Puzzle {
+function problemOf(operations: readonly KvOperation[]): KeyProblem {
   const seenAtMs = firstSightings(operations);
   const values = valuesByRevision(operations);
   const known = new Set(values.values());
   const denied = new Set(operations.flatMap(({ call, outcome }) => deniedBy(call, outcome)));
   const steps: Step[] = [];
-  const spare: Operation[] = [];
+  const spare: KvOperation[] = [];
   for (const operation of operations) {
     const { startMs, outcome, call } = operation;
     const seenMs = "value" in call ? seenAtMs.get(call.value) : undefined;
@@ -97,10 +97,10 @@ function puzzleOf(operations: readonly Operation[]): Puzzle {
   };
 }
 
-const deniedBy = (call: Call, outcome: Outcome): string[] =>
+const deniedBy = (call: Call, outcome: KvOutcome): string[] =>
   call.type === "cas" && call.expected !== null && outcome.type === "conflict" ? [call.expected] : [];
 
-function sparesOf(operations: readonly Operation[], isDenied: (value: string) => boolean): Spares[] {
+function sparesOf(operations: readonly KvOperation[], isDenied: (value: string) => boolean): Spares[] {
   const kinds = new Map<string, { call: Call; startsMs: number[] }>();
   for (const { call, startMs } of operations) {
     const replaces = call.type === "cas" ? `:${call.expected}` : "";
@@ -115,7 +115,7 @@ function sparesOf(operations: readonly Operation[], isDenied: (value: string) =>
 }
 
 /** When each value was surely there: the end of the first operation that shows it. */
-function firstSightings(operations: readonly Operation[]): Map<string, number> {
+function firstSightings(operations: readonly KvOperation[]): Map<string, number> {
   const sightings = new Map<string, number>();
   const swaps = new Map(operations.flatMap(({ call }) => (call.type === "cas" ? [[call.value, call.expected]] : [])));
   /** What shows a value that was swapped in shows the one that it was swapped for. */
@@ -133,7 +133,7 @@ function firstSightings(operations: readonly Operation[]): Map<string, number> {
 }
 
 /** Values whose revision somebody was told. */
-function valuesByRevision(operations: readonly Operation[]): Map<number, string> {
+function valuesByRevision(operations: readonly KvOperation[]): Map<number, string> {
   const values = new Map<number, string>();
   for (const { call, outcome } of operations) {
     if (outcome.type === "read" && outcome.revision !== null && outcome.value !== null)
@@ -147,20 +147,20 @@ function valuesByRevision(operations: readonly Operation[]): Map<number, string>
 /** Stands for any value that nobody read and whose revision nobody was told. No client writes it. */
 const UNSEEN = "\0unseen";
 
-function whatWasMet({ call, outcome }: Operation, values: ReadonlyMap<number, string>): State | undefined {
-  const tells = outcome.type === "conflict" || (call.type === "delete" && outcome.type === "done");
-  if (!tells) return undefined;
+function whatWasMet({ call, outcome }: KvOperation, values: ReadonlyMap<number, string>): State | undefined {
+  const revealsState = outcome.type === "conflict" || (call.type === "delete" && outcome.type === "done");
+  if (!revealsState) return undefined;
   return outcome.revision === null ? null : (values.get(outcome.revision) ?? UNSEEN);
 }
 
-function likelyPlace({ call, outcome }: Operation): number {
+function likelyPlace({ call, outcome }: KvOperation): number {
   if (outcome.type === "unknown" || outcome.type === "refused") return Number.POSITIVE_INFINITY;
   const revision = outcome.revision ?? 0;
   return outcome.type === "done" && "value" in call ? revision : revision + 0.5;
 }
 
 /** What `step` leaves behind in `state`; undefined: it could not have been told what it was. */
-function after(state: State, { operation, met }: Step, { isKnown }: Puzzle): State | undefined {
+function after(state: State, { operation, met }: Step, { isKnown }: KeyProblem): State | undefined {
   const { call, outcome } = operation;
   if (!agrees(state, met, isKnown)) return undefined;
   switch (call.type) {
@@ -182,7 +182,7 @@ function agrees(state: State, met: State | undefined, isKnown: (value: string) =
 }
 
 /** What a spare write leaves behind; undefined: it would change nothing. */
-function afterSpare(state: State, call: Call, { isDenied }: Puzzle): State | undefined {
+function afterSpare(state: State, call: Call, { isDenied }: KeyProblem): State | undefined {
   if (call.type === "delete") return state === null ? undefined : null;
   if (call.type === "get" || (call.type === "cas" && state !== call.expected)) return undefined;
   return isDenied(call.value) ? call.value : UNSEEN;
@@ -200,15 +200,15 @@ interface Point {
 }
 
 /** null: an order was found. Otherwise the point that got furthest. */
-function search(puzzle: Puzzle): Point | null {
+function search(problem: KeyProblem): Point | null {
   const tried = new Tried();
-  const start: Point = { first: 0, ahead: [], spent: puzzle.spares.map(() => 0), state: null };
+  const start: Point = { first: 0, ahead: [], spent: problem.spares.map(() => 0), state: null };
   const open: Point[] = [start];
   let furthest = start;
   for (let point = open.pop(); point !== undefined; point = open.pop()) {
-    if (point.first === puzzle.steps.length) return null;
+    if (point.first === problem.steps.length) return null;
     if (placed(point) > placed(furthest)) furthest = point;
-    open.push(...successors(puzzle, point).filter((one) => tried.isNew(one)));
+    open.push(...successors(problem, point).filter((one) => tried.isNew(one)));
   }
   return furthest;
 }
@@ -232,8 +232,8 @@ class Tried {
 const isWithin = (a: readonly number[], b: readonly number[]): boolean => a.every((count, at) => count <= (b[at] ?? 0));
 
 /** The likeliest last, since the last is tried first: a spare write only where nothing else leads on. */
-function successors(puzzle: Puzzle, point: Point): Point[] {
-  const { steps } = puzzle;
+function successors(problem: KeyProblem, point: Point): Point[] {
+  const { steps } = problem;
   const candidates: number[] = [];
   let firstEndMs = Number.POSITIVE_INFINITY;
   for (let at = point.first; at < steps.length; at++) {
@@ -249,10 +249,10 @@ function successors(puzzle: Puzzle, point: Point): Point[] {
     .sort((a, b) => likely(b) - likely(a))
     .flatMap((at) => {
       const step = steps[at];
-      const state = step === undefined ? undefined : after(point.state, step, puzzle);
+      const state = step === undefined ? undefined : after(point.state, step, problem);
       return state === undefined ? [] : [placing(point, at, state)];
     });
-  return [...spending(puzzle, point, firstEndMs), ...next];
+  return [...spending(problem, point, firstEndMs), ...next];
 }
 
 function placing({ first, ahead, spent }: Point, at: number, state: State): Point {
@@ -263,10 +263,10 @@ function placing({ first, ahead, spent }: Point, at: number, state: State): Poin
 }
 
 /** The earliest called of each kind that is not spent yet stands for all. */
-function spending(puzzle: Puzzle, { first, ahead, spent, state: before }: Point, firstEndMs: number): Point[] {
-  return puzzle.spares.flatMap(({ call, startsMs }, kind) => {
+function spending(problem: KeyProblem, { first, ahead, spent, state: before }: Point, firstEndMs: number): Point[] {
+  return problem.spares.flatMap(({ call, startsMs }, kind) => {
     const startMs = startsMs[spent[kind] ?? 0] ?? Number.POSITIVE_INFINITY;
-    const state = startMs <= firstEndMs ? afterSpare(before, call, puzzle) : undefined;
+    const state = startMs <= firstEndMs ? afterSpare(before, call, problem) : undefined;
     if (state === undefined) return [];
     return [{ first, ahead, spent: isForGood(call) ? spent : oneMore(spent, kind), state }];
   });

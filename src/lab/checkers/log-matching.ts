@@ -4,7 +4,15 @@
  */
 import type { Entry } from "../../lib/core/entry.ts";
 import type { Index, LogPosition, Term } from "../../lib/core/types.ts";
-import { entryAt, entryText, lastOf, type Report, type ServerView, sameEntry, termAt } from "./server-view.ts";
+import {
+  entryText,
+  findEntry,
+  findTerm,
+  lastOf,
+  type ReportViolation,
+  type ServerView,
+  sameEntry,
+} from "./server-view.ts";
 
 /** An entry, and what stood before it. */
 interface Held {
@@ -17,31 +25,31 @@ interface Held {
 const textOf = ({ entry, prevTerm }: Held): string => `${entryText(entry)} after t${prevTerm}`;
 
 export class LogMatching {
-  readonly #report: Report;
+  readonly #report: ReportViolation;
   /** entries[i]: of the index i, one for each term. */
   readonly #entries: Held[][] = [];
   /** How far each log has been looked through, and where it began: behind a new beginning may stand what does not belong there. */
   readonly #seen = new Map<string, LogPosition & { readonly baseIndex: Index }>();
 
-  constructor(report: Report) {
+  constructor(report: ReportViolation) {
     this.#report = report;
   }
 
-  look({ life, state: { log } }: ServerView): void {
-    const seen = this.#seen.get(life);
+  check({ instance, state: { log } }: ServerView): void {
+    const seen = this.#seen.get(instance);
     const last = lastOf(log);
-    if (seen !== undefined && seen.baseIndex !== log.base.index) this.#look(life, log, log.base.index + 1);
+    if (seen !== undefined && seen.baseIndex !== log.base.index) this.#check(instance, log, log.base.index + 1);
     const isEndKept = seen !== undefined && seen.index === last.index && seen.term === last.term;
     if (isEndKept && seen.baseIndex === log.base.index) return;
-    const isSame = seen !== undefined && seen.index >= log.base.index && termAt(log, seen.index) === seen.term;
+    const isSame = seen !== undefined && seen.index >= log.base.index && findTerm(log, seen.index) === seen.term;
     for (let index = isSame ? seen.index + 1 : log.base.index + 1; index <= last.index; index++)
-      this.#look(life, log, index);
-    this.#seen.set(life, { index: last.index, term: last.term, baseIndex: log.base.index });
+      this.#check(instance, log, index);
+    this.#seen.set(instance, { index: last.index, term: last.term, baseIndex: log.base.index });
   }
 
-  #look(life: string, log: ServerView["state"]["log"], index: Index): void {
-    const entry = entryAt(log, index);
-    if (entry !== undefined) this.#match({ entry, prevTerm: termAt(log, index - 1), by: life });
+  #check(instance: string, log: ServerView["state"]["log"], index: Index): void {
+    const entry = findEntry(log, index);
+    if (entry !== undefined) this.#match({ entry, prevTerm: findTerm(log, index - 1), by: instance });
   }
 
   #match(held: Held): void {

@@ -4,17 +4,17 @@
  * for votes says nothing of the asker's own, which need not be durable yet.
  */
 import type { Message } from "../../lib/core/message.ts";
-import type { Report } from "./server-view.ts";
+import type { ReportViolation } from "./server-view.ts";
 
 export class OneVote {
-  readonly #report: Report;
+  readonly #report: ReportViolation;
   readonly #votes = new Map<string, string>();
 
-  constructor(report: Report) {
+  constructor(report: ReportViolation) {
     this.#report = report;
   }
 
-  said({ from, to, term, body }: Message): void {
+  onSend({ from, to, term, body }: Message): void {
     if (body.type === "voteResponse" && body.granted) this.#note(`${from.id}~${from.incarnation}`, term, to ?? "");
   }
 

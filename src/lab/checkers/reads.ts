@@ -5,23 +5,25 @@
  */
 import type { Index } from "../../lib/core/types.ts";
 import type { Ledger } from "./ledger.ts";
-import type { Report } from "./server-view.ts";
+import type { ReportViolation } from "./server-view.ts";
 
 export class Reads {
-  readonly #report: Report;
+  readonly #report: ReportViolation;
   readonly #ledger: Ledger;
 
-  constructor(report: Report, ledger: Ledger) {
+  constructor(report: ReportViolation, ledger: Ledger) {
     this.#report = report;
     this.#ledger = ledger;
   }
 
   /** A read is asked for now. To be told of the `appliedIndex` that it was served at. */
-  asked(life: string): (appliedIndex: Index) => void {
+  begin(instance: string): (appliedIndex: Index) => void {
     const { lastIndex } = this.#ledger;
     return (appliedIndex) => {
       if (appliedIndex < lastIndex)
-        this.#report(`${life} serves a read of ${appliedIndex}, and ${lastIndex} was committed before it was asked`);
+        this.#report(
+          `${instance} serves a read of ${appliedIndex}, and ${lastIndex} was committed before it was asked`,
+        );
     };
   }
 }

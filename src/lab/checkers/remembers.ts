@@ -7,7 +7,7 @@ import type { Message } from "../../lib/core/message.ts";
 import type { ServerState } from "../../lib/core/state.ts";
 import type { Index, Member, NodeId, Term } from "../../lib/core/types.ts";
 import { ByMember } from "./by-member.ts";
-import { lastOf, type Report } from "./server-view.ts";
+import { lastOf, type ReportViolation } from "./server-view.ts";
 
 interface Promised {
   term: Term;
@@ -17,15 +17,15 @@ interface Promised {
   matchIndex: Index;
 }
 
-export class Remembers {
-  readonly #report: Report;
+export class RestartMemory {
+  readonly #report: ReportViolation;
   readonly #promised = new ByMember<Promised>();
 
-  constructor(report: Report) {
+  constructor(report: ReportViolation) {
     this.#report = report;
   }
 
-  said({ from, to, term, body }: Message): void {
+  onSend({ from, to, term, body }: Message): void {
     if (body.type !== "voteResponse" && body.type !== "appendAck") return;
     const promised = this.#of(from, term);
     if (promised.term !== term) return;
@@ -34,16 +34,17 @@ export class Remembers {
   }
 
   /** A life begins with this. */
-  starts(life: string, { self, term, votedFor, log }: ServerState): void {
+  starts(instance: string, { self, term, votedFor, log }: ServerState): void {
     const promised = this.#promised.get(self);
     if (promised === undefined || term > promised.term) return;
-    if (term < promised.term) return this.#report(`${life} starts in term ${term}, and has spoken in ${promised.term}`);
+    if (term < promised.term)
+      return this.#report(`${instance} starts in term ${term}, and has spoken in ${promised.term}`);
     if (promised.votedFor !== null && votedFor?.id !== promised.votedFor)
-      this.#report(`${life} starts in term ${term} without its vote for ${promised.votedFor}`);
+      this.#report(`${instance} starts in term ${term} without its vote for ${promised.votedFor}`);
     const { index } = lastOf(log);
     if (index < promised.matchIndex)
       this.#report(
-        `${life} starts with a log up to ${index}, and has acknowledged ${promised.matchIndex} in this term`,
+        `${instance} starts with a log up to ${index}, and has acknowledged ${promised.matchIndex} in this term`,
       );
   }
 

@@ -6,7 +6,7 @@
  */
 import { crc32 } from "node:zlib";
 import type { Index } from "../../lib/core/types.ts";
-import type { Report } from "./server-view.ts";
+import type { ReportViolation } from "./server-view.ts";
 
 const UNKNOWN = -1;
 
@@ -18,13 +18,13 @@ interface Executed {
 }
 
 export class SameMachines {
-  readonly #report: Report;
+  readonly #report: ReportViolation;
   /** executed[i]: at the index i. */
   readonly #executed: (Executed | undefined)[] = [];
   /** Up to where each machine has executed, or skipped. */
   readonly #reached = new Map<string, Index>();
 
-  constructor(report: Report) {
+  constructor(report: ReportViolation) {
     this.#report = report;
   }
 
@@ -35,29 +35,29 @@ export class SameMachines {
         yield { index, command: executed.command, result: executed.result };
   }
 
-  executes(life: string, index: Index, command: Uint8Array, result: Uint8Array): void {
-    const reached = this.#reached.get(life) ?? 0;
-    if (reached !== UNKNOWN && index <= reached) this.#report(`${life} executes ${index} after ${reached}`);
-    if (reached !== UNKNOWN) this.#skip(life, reached + 1, index);
-    this.#compare(index, { command, result, by: life });
-    this.#reached.set(life, index);
+  executes(instance: string, index: Index, command: Uint8Array, result: Uint8Array): void {
+    const reached = this.#reached.get(instance) ?? 0;
+    if (reached !== UNKNOWN && index <= reached) this.#report(`${instance} executes ${index} after ${reached}`);
+    if (reached !== UNKNOWN) this.#skip(instance, reached + 1, index);
+    this.#compare(index, { command, result, by: instance });
+    this.#reached.set(instance, index);
   }
 
   /** The machine has taken up a snapshot; how far that reaches shows by what comes next. */
-  restored(life: string): void {
-    this.#reached.set(life, UNKNOWN);
+  restored(instance: string): void {
+    this.#reached.set(instance, UNKNOWN);
   }
 
   /** All up to `index` has been applied there. */
-  applied(life: string, index: Index): void {
-    const reached = this.#reached.get(life) ?? 0;
+  applied(instance: string, index: Index): void {
+    const reached = this.#reached.get(instance) ?? 0;
     if (reached === UNKNOWN || index <= reached) return;
-    this.#skip(life, reached + 1, index + 1);
-    this.#reached.set(life, index);
+    this.#skip(instance, reached + 1, index + 1);
+    this.#reached.set(instance, index);
   }
 
-  #skip(life: string, from: Index, to: Index): void {
-    for (let index = from; index < to; index++) this.#compare(index, { command: null, result: NOTHING, by: life });
+  #skip(instance: string, from: Index, to: Index): void {
+    for (let index = from; index < to; index++) this.#compare(index, { command: null, result: NOTHING, by: instance });
   }
 
   #compare(index: Index, executed: Executed): void {

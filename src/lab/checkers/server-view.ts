@@ -10,22 +10,22 @@ import type { Index, LogPosition, Term } from "../../lib/core/types.ts";
 
 export interface ServerView {
   /** One life of one member: another process, or another incarnation, is another. */
-  readonly life: string;
+  readonly instance: string;
   readonly id: string;
   readonly incarnation: string;
   readonly state: ServerState;
 }
 
 /** Told of each law that is found broken, in one sentence. */
-export type Report = (violation: string) => void;
+export type ReportViolation = (violation: string) => void;
 
 type Log = ServerState["log"];
 
-export const entryAt = (log: Log, index: Index): Entry | undefined => log.entries[index - log.base.index - 1];
+export const findEntry = (log: Log, index: Index): Entry | undefined => log.entries[index - log.base.index - 1];
 
 /** null: the log does not hold it, or knows it no more. */
-export const termAt = (log: Log, index: Index): Term | null =>
-  index === log.base.index ? log.base.term : (entryAt(log, index)?.term ?? null);
+export const findTerm = (log: Log, index: Index): Term | null =>
+  index === log.base.index ? log.base.term : (findEntry(log, index)?.term ?? null);
 
 export const lastOf = (log: Log): LogPosition => log.entries.at(-1) ?? log.base;
 

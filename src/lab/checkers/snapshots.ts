@@ -6,7 +6,7 @@
 import type { Configuration, Index, Member } from "../../lib/core/types.ts";
 import { ByMember } from "./by-member.ts";
 import type { Ledger } from "./ledger.ts";
-import { entryText, type Report, type ServerView } from "./server-view.ts";
+import { entryText, type ReportViolation, type ServerView } from "./server-view.ts";
 
 const namesOf = (members: readonly Member[]): string =>
   members
@@ -18,35 +18,35 @@ const textOf = ({ voters, outgoing, learners }: Configuration): string =>
   [voters, outgoing, learners].map(namesOf).join("/");
 
 export class Snapshots {
-  readonly #report: Report;
+  readonly #report: ReportViolation;
   readonly #ledger: Ledger;
   /** By incarnation: where its latest ended. */
   readonly #ends = new ByMember<Index>();
 
-  constructor(report: Report, ledger: Ledger) {
+  constructor(report: ReportViolation, ledger: Ledger) {
     this.#report = report;
     this.#ledger = ledger;
   }
 
-  look({ life, id, incarnation, state }: ServerView): void {
+  check({ instance, id, incarnation, state }: ServerView): void {
     const member = { id, incarnation };
     const known = this.#ends.get(member) ?? 0;
     const index = state.snapshot?.last.index ?? 0;
     if (index === known) return;
     this.#ends.set(member, index);
-    if (index < known) this.#report(`${life} has a snapshot up to ${index}, and had one up to ${known}`);
+    if (index < known) this.#report(`${instance} has a snapshot up to ${index}, and had one up to ${known}`);
     else if (state.snapshot !== null)
-      this.#compare(life, index, state.snapshot.last.term, state.snapshot.configuration);
+      this.#compare(instance, index, state.snapshot.last.term, state.snapshot.configuration);
   }
 
-  #compare(life: string, index: Index, term: number, configuration: Configuration): void {
+  #compare(instance: string, index: Index, term: number, configuration: Configuration): void {
     const committed = this.#ledger.at(index);
     if (committed !== undefined && committed.entry.term !== term)
       this.#report(
-        `${life} has a snapshot up to ${index}:t${term}, and ${committed.by} committed ${entryText(committed.entry)}`,
+        `${instance} has a snapshot up to ${index}:t${term}, and ${committed.by} committed ${entryText(committed.entry)}`,
       );
     const inForce = this.#ledger.configurationAt(index);
     if (inForce !== null && textOf(inForce) !== textOf(configuration))
-      this.#report(`${life} has a snapshot up to ${index} with other members than were in force there`);
+      this.#report(`${instance} has a snapshot up to ${index} with other members than were in force there`);
   }
 }

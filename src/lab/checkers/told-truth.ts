@@ -3,11 +3,11 @@
  * in what every server executes; what was said to be surely not executed never was; no command was executed twice; and a stale
  * read shows a state that there was.
  */
-import { type Operation, operationText } from "./history.ts";
-import type { Report } from "./server-view.ts";
+import { type KvOperation, operationText } from "./history.ts";
+import type { ReportViolation } from "./server-view.ts";
 
 /** A command that was executed somewhere: of a put or a cas that took effect. */
-export interface Write {
+export interface ExecutedWrite {
   readonly key: string;
   readonly value: string;
   readonly revision: number;
@@ -16,16 +16,16 @@ export interface Write {
 /** Under one key each value is written once. */
 const nameOf = (key: string, value: string): string => JSON.stringify([key, value]);
 
-export class ToldTruth {
-  readonly #report: Report;
+export class ClientOutcomes {
+  readonly #report: ReportViolation;
 
-  constructor(report: Report) {
+  constructor(report: ReportViolation) {
     this.#report = report;
   }
 
   /** `executed`: of every put and cas that was executed, in the order of the log; a cas may have changed nothing. */
-  finish(operations: readonly Operation[], executed: readonly Write[]): void {
-    const byName = new Map<string, Write[]>();
+  finish(operations: readonly KvOperation[], executed: readonly ExecutedWrite[]): void {
+    const byName = new Map<string, ExecutedWrite[]>();
     for (const write of executed) {
       const name = nameOf(write.key, write.value);
       byName.set(name, [...(byName.get(name) ?? []), write]);
@@ -39,7 +39,7 @@ export class ToldTruth {
     for (const operation of operations) this.#check(operation, byName);
   }
 
-  #check(operation: Operation, byName: ReadonlyMap<string, readonly Write[]>): void {
+  #check(operation: KvOperation, byName: ReadonlyMap<string, readonly ExecutedWrite[]>): void {
     const { call, outcome } = operation;
     if (outcome.type === "read" && outcome.value !== null) {
       const writes = byName.get(nameOf(operation.key, outcome.value)) ?? [];

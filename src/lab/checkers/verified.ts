@@ -5,37 +5,37 @@
  */
 import type { ServerState } from "../../lib/core/state.ts";
 import type { Term } from "../../lib/core/types.ts";
-import { lastOf, type Report, type ServerView, termAt } from "./server-view.ts";
+import { findTerm, lastOf, type ReportViolation, type ServerView } from "./server-view.ts";
 
-export class Verified {
-  readonly #report: Report;
+export class VerifiedIndex {
+  readonly #report: ReportViolation;
   /** By term: its leader's life, and its log as long as it leads. */
-  readonly #leaders = new Map<Term, { readonly life: string; readonly state: ServerState }>();
+  readonly #leaders = new Map<Term, { readonly instance: string; readonly state: ServerState }>();
 
-  constructor(report: Report) {
+  constructor(report: ReportViolation) {
     this.#report = report;
   }
 
-  look({ life, state }: ServerView): void {
+  check({ instance, state }: ServerView): void {
     if (state.role.name === "leader") {
-      this.#leaders.set(state.term, { life, state });
+      this.#leaders.set(state.term, { instance, state });
       return;
     }
     const { term, verifiedIndex } = state;
     if (verifiedIndex === 0) return;
     if (verifiedIndex > lastOf(state.log).index)
       this.#report(
-        `${life} has verified ${verifiedIndex} in term ${term}, and its log ends at ${lastOf(state.log).index}`,
+        `${instance} has verified ${verifiedIndex} in term ${term}, and its log ends at ${lastOf(state.log).index}`,
       );
     const leader = this.#leaders.get(term);
     // Of one that leads no more, or lives no more, the log may have changed since.
     if (leader === undefined || leader.state.term !== term || leader.state.role.name !== "leader") return;
-    const own = termAt(state.log, verifiedIndex);
+    const own = findTerm(state.log, verifiedIndex);
     if (own === null || verifiedIndex < leader.state.log.base.index) return;
-    const theirs = verifiedIndex > lastOf(leader.state.log).index ? null : termAt(leader.state.log, verifiedIndex);
+    const theirs = verifiedIndex > lastOf(leader.state.log).index ? null : findTerm(leader.state.log, verifiedIndex);
     if (own !== theirs)
       this.#report(
-        `${life} has verified ${verifiedIndex}:t${own} in term ${term}, and ${leader.life}, its leader, ${theirs === null ? "has none there" : `holds t${theirs}`}`,
+        `${instance} has verified ${verifiedIndex}:t${own} in term ${term}, and ${leader.instance}, its leader, ${theirs === null ? "has none there" : `holds t${theirs}`}`,
       );
   }
 }

@@ -6,7 +6,7 @@
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { codeOf, GraftError, reasonOf } from "../../lib/errors.ts";
-import { FreezeWord, newFreezeBuffer } from "../../lib/node/worker/freeze-cell.ts";
+import { FreezeCell, newFreezeBuffer } from "../../lib/node/worker/freeze-cell.ts";
 import { workerFile } from "../../lib/node/worker/worker-file.ts";
 import { withinMs } from "../../lib/platform/within.ts";
 import { type NatsServer, startNatsServer } from "../broker/nats-server.ts";
@@ -52,8 +52,8 @@ export interface RunningBroker {
 
 /** The next one. @throws where the worker ends before it says anything */
 async function nextMessage(worker: Worker): Promise<BrokerMessage> {
-  const heard = new AbortController();
-  const { signal } = heard;
+  const settled = new AbortController();
+  const { signal } = settled;
   const ended = once(worker, "exit", { signal }).then(() => {
     throw new Error("the broker has ended");
   });
@@ -61,18 +61,18 @@ async function nextMessage(worker: Worker): Promise<BrokerMessage> {
     const [message] = await Promise.race([once(worker, "message", { signal }) as Promise<[BrokerMessage]>, ended]);
     return message;
   } finally {
-    heard.abort();
+    settled.abort();
   }
 }
 
 async function startEmbedded(port: number): Promise<RunningBroker> {
   const freeze = newFreezeBuffer();
-  const word = new FreezeWord(freeze);
+  const cell = new FreezeCell(freeze);
   const workerData: BrokerWorkerData = { options: { port }, freeze };
   const hasStarted = threadStarts();
   const worker = new Worker(workerFile("broker"), { workerData, name: "broker", resourceLimits: WORKER_LIMITS });
   const ended = endOf(worker);
-  const tell = (type: BrokerRequest["type"]): void => worker.postMessage({ type } satisfies BrokerRequest);
+  const send = (type: BrokerRequest["type"]): void => worker.postMessage({ type } satisfies BrokerRequest);
   const message = await nextMessage(worker).finally(hasStarted);
   if (message.type === "failed") {
     await worker.terminate();
@@ -85,18 +85,18 @@ async function startEmbedded(port: number): Promise<RunningBroker> {
     port: message.port,
     ended,
     async freeze(forMs) {
-      const isFrozen = word.isFrozen;
-      word.set(forMs);
+      const isFrozen = cell.isFrozen;
+      cell.set(forMs);
       if (isFrozen) return;
       const frozen = nextMessage(worker);
-      tell("freeze");
+      send("freeze");
       await frozen.catch(() => undefined); // it has been stopped meanwhile
     },
-    thaw: () => word.thaw(),
+    thaw: () => cell.thaw(),
     async close() {
-      word.thaw();
+      cell.thaw();
       const exited = once(worker, "exit");
-      tell("close");
+      send("close");
       if ((await withinMs(CLOSE_MS, exited)) === "late") await worker.terminate();
     },
     kill: async () => void (await worker.terminate()),
@@ -150,7 +150,7 @@ function signal({ pid }: NatsServer, name: "SIGSTOP" | "SIGCONT"): void {
 }
 
 /** A broker that can be taken away, and put back where it was. */
-export class OwnBroker implements BrokerHandle, FaultyBroker {
+export class ManagedBroker implements BrokerHandle, FaultyBroker {
   readonly servers: readonly string[];
   readonly #start: (port: number) => Promise<RunningBroker>;
   readonly #port: number;
@@ -255,5 +255,5 @@ export async function openBroker(
 ): Promise<BrokerHandle> {
   if (servers.length > 0) return usingServers(servers);
   const start = broker === "embedded" ? startEmbedded : startReal;
-  return new OwnBroker(start, await start(0), onDied);
+  return new ManagedBroker(start, await start(0), onDied);
 }

@@ -7,7 +7,7 @@
 import type { NodeId } from "../../lib/core/types.ts";
 import { GraftError, invalidOption, isGraftError, isRecord, optionalOptions } from "../../lib/errors.ts";
 import { NodeHandle, type NodeHooks } from "../../lib/node/worker/node-handle.ts";
-import type { NodeLifeOptions } from "../../lib/node/worker/node-worker.ts";
+import type { NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
 import { withinMs } from "../../lib/platform/within.ts";
 import type { NodeFaults } from "../faults/node-faults.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
@@ -18,9 +18,9 @@ import { NO_FAULTS } from "./faults/node-plan.ts";
 
 export type Inject = (fault: Fault<NodeId>, options?: InjectOptions) => Promise<void>;
 
-export type DiskTrouble = "slow" | "stuck" | "full" | "failsFsync" | "well";
+export type DiskFaultKind = "slow" | "stuck" | "full" | "failsFsync" | "well";
 
-export interface ClockTrouble extends FaultOptions {
+export interface ClockFaultOptions extends FaultOptions {
   /** How fast it runs: 1.01 gains a hundredth. Beyond 0.99 to 1.01, which leases allow for, by `force` only. */
   readonly rate?: number;
   /** By so much its calendar leaps ahead, or back where it is below 0. */
@@ -29,7 +29,7 @@ export interface ClockTrouble extends FaultOptions {
 
 const SLOW_DISK_MS = 50;
 /** Longer than a node that works takes, however busy it is. */
-const HEARS_WITHIN_MS = 2_000;
+const ACKNOWLEDGE_MS = 2_000;
 
 export class ClusterNode extends NodeHandle implements FaultyNode {
   readonly #inject: Inject;
@@ -37,7 +37,7 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
   #faults: NodeFaults = NO_FAULTS;
 
   constructor(
-    options: NodeLifeOptions,
+    options: NodeWorkerOptions,
     natsServers: () => Promise<readonly string[]>,
     hooks: NodeHooks & { readonly inject: Inject; readonly isDiskFull: (id: NodeId) => Promise<boolean> },
   ) {
@@ -83,15 +83,15 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
    * slow: a sync takes `ms` longer (default 50); stuck: nothing is answered any more; full: there is no room for more; failsFsync:
    * a sync is an error, and so the end of the node, which comes back when the fault ends; well: ends them all.
    */
-  async disk(how: DiskTrouble, options?: FaultOptions & { readonly ms?: Duration }): Promise<void> {
-    const trouble = how === "slow" ? { type: how, ms: durationOf("ms", options?.ms ?? SLOW_DISK_MS) } : { type: how };
-    await this.#do({ type: "disk", nodes: [this.id], how: trouble }, options);
+  async disk(how: DiskFaultKind, options?: FaultOptions & { readonly ms?: Duration }): Promise<void> {
+    const fault = how === "slow" ? { type: how, ms: durationOf("ms", options?.ms ?? SLOW_DISK_MS) } : { type: how };
+    await this.#do({ type: "disk", nodes: [this.id], how: fault }, options);
   }
 
   /** Both can be given; what ends is that it gains or loses: no clock is put back. A calendar that has leapt leaps back. */
-  async clock(trouble: ClockTrouble): Promise<void> {
-    if (!isRecord(trouble)) throw invalidOption("clock", trouble, "an object with rate, jumpMs or both");
-    const { rate, jumpMs, ...options }: ClockTrouble = trouble;
+  async clock(fault: ClockFaultOptions): Promise<void> {
+    if (!isRecord(fault)) throw invalidOption("clock", fault, "an object with rate, jumpMs or both");
+    const { rate, jumpMs, ...options }: ClockFaultOptions = fault;
     // The jump is checked first, so that a refused call has not changed the rate.
     const ms = jumpMs === undefined ? null : signedDurationOf("jumpMs", jumpMs);
     if (ms !== null && !Number.isFinite(ms)) throw invalidOption("jumpMs", jumpMs, "a number of ms");
@@ -131,32 +131,32 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
 
   /** For the desk. @internal */
   freeze(forMs: number | null): Promise<void> {
-    return this.life.freeze(forMs);
+    return this.worker.freeze(forMs);
   }
 
   /** @internal */
   thaw(): void {
-    this.life.thaw();
+    this.worker.thaw();
   }
 
   /** @internal */
   async setFaults(faults: NodeFaults): Promise<void> {
     if (JSON.stringify(faults) === JSON.stringify(this.#faults)) return;
     this.#faults = faults;
-    await this.#tellFaults();
+    await this.#sendFaults();
   }
 
   /** A worker hears of them before it is asked for anything else. */
-  protected override begun(): void {
-    if (this.#faults !== NO_FAULTS) void this.#tellFaults();
+  protected override onRespawn(): void {
+    if (this.#faults !== NO_FAULTS) void this.#sendFaults();
   }
 
   /** One that hangs hears of them as soon as it hears anything. */
-  async #tellFaults(): Promise<void> {
+  async #sendFaults(): Promise<void> {
     const faults = this.#faults;
     if (!this.running) return;
-    const told = this.life.call((api) => api.setFaults(faults)).catch(() => undefined);
-    await withinMs(HEARS_WITHIN_MS, told);
+    const sent = this.worker.call((api) => api.setFaults(faults)).catch(() => undefined);
+    await withinMs(ACKNOWLEDGE_MS, sent);
   }
 
   async #do(fault: Fault<NodeId>, options?: FaultOptions, forMs?: Duration): Promise<void> {

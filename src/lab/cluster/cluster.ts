@@ -16,9 +16,9 @@ import {
   preferencesOf,
   SIZE_DEFAULT,
 } from "../../lib/node/options.ts";
-import type { LifeEnd } from "../../lib/node/worker/node-worker.ts";
+import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";
 import type { NodeEvent, PlainError } from "../../lib/node/worker/protocol.ts";
-import { apart } from "../../lib/platform/isolated-callback.ts";
+import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { withinMs } from "../../lib/platform/within.ts";
 import type { NatsAccess } from "../../lib/ports/nats.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
@@ -29,13 +29,13 @@ import { type DataFolder, openDataFolder } from "./data-folder.ts";
 import type { ClusterEvent } from "./events.ts";
 import type { ActiveFault, InjectOptions } from "./faults/active-fault.ts";
 import { BrokerFaults, LinkFaults } from "./faults/fault-api.ts";
-import { FaultDesk } from "./faults/fault-injector.ts";
+import { FaultInjector } from "./faults/fault-injector.ts";
 import { faultyCluster } from "./faults/faulty-cluster.ts";
 import { byNumber } from "./formation.ts";
 import { LeaderWatch } from "./leader-watch.ts";
-import { Membership } from "./membership.ts";
+import { MembershipManager } from "./membership.ts";
 import { startNodes } from "./start-up.ts";
-import { Warden } from "./worker-monitor.ts";
+import { WorkerMonitor } from "./worker-monitor.ts";
 
 export type { ClusterOptions } from "../../lib/node/options.ts";
 
@@ -59,10 +59,10 @@ export class Cluster {
   readonly #broker: Promise<BrokerHandle>;
   readonly #nodes: ClusterNodes;
   readonly #leaders = new LeaderWatch();
-  readonly #warden: Warden;
+  readonly #monitor: WorkerMonitor;
   readonly #listeners = new Set<(event: ClusterEvent) => void>();
-  readonly #faults: FaultDesk;
-  readonly #membership: Membership;
+  readonly #faults: FaultInjector;
+  readonly #membership: MembershipManager;
   #closing: Promise<void> | null = null;
   /** Aborted when the end begins: from then on nobody is started, nor waited for. */
   readonly #ending = new AbortController();
@@ -72,21 +72,21 @@ export class Cluster {
     this.name = options.name;
     this.#options = options;
     this.#data = data;
-    const tell = this.#tell;
+    const emit = this.#emit;
     const nodes = new ClusterNodes((id) => this.#make(id));
     this.#nodes = nodes;
-    this.#warden = new Warden(options, (id) => nodes.find(id), tell);
-    this.#broker = openBroker(options.nats, options.broker, (reason) => tell({ type: "brokerDied", reason }));
+    this.#monitor = new WorkerMonitor(options, (id) => nodes.find(id), emit);
+    this.#broker = openBroker(options.nats, options.broker, (reason) => emit({ type: "brokerDied", reason }));
     this.#broker.catch(() => undefined);
-    const faults = new FaultDesk(faultyCluster(this, data, this.#broker, options, tell));
+    const faults = new FaultInjector(faultyCluster(this, data, this.#broker, options, emit));
     this.#faults = faults;
     const { drainMs } = options;
-    this.#membership = new Membership({
+    this.#membership = new MembershipManager({
       nodes,
       leaders: this,
       data,
       faults,
-      tell,
+      emit,
       drainMs,
       ending: this.#ending.signal,
     });
@@ -108,17 +108,17 @@ export class Cluster {
 
   /** Why the lead has passed on since the start; latest first, 32 at most. A record that is not `final` may yet say more. */
   get whys(): readonly Why[] {
-    return this.#warden.whys;
+    return this.#monitor.whys;
   }
 
   /** The latest of `whys`; null: nobody has led yet. */
   why(): Why | null {
-    return this.#warden.whys[0] ?? null;
+    return this.#monitor.whys[0] ?? null;
   }
 
   /** Those that live and do not answer. */
   get hungNodes(): readonly NodeId[] {
-    return this.nodeIds.filter((id) => this.#warden.isHung(id));
+    return this.nodeIds.filter((id) => this.#monitor.isHung(id));
   }
 
   /**
@@ -140,8 +140,8 @@ export class Cluster {
     for (const id of known.length > 0 ? known : firstIds(this.#options.size ?? SIZE_DEFAULT)) this.#nodes.spawn(id);
     const { servers } = await this.#broker;
     const { path: folder } = this.#data;
-    const strayed = await startNodes({ nodes: this.#nodes, folder, options: this.#options, servers, tell: this.#tell });
-    void this.#membership.readmit(strayed);
+    const wiped = await startNodes({ nodes: this.#nodes, folder, options: this.#options, servers, emit: this.#emit });
+    void this.#membership.readmit(wiped);
   }
 
   /** Of the node that would be added next. */
@@ -262,7 +262,7 @@ export class Cluster {
     await this.#membership.settled();
     await this.#broker.then((broker) => broker.close()).catch(() => undefined);
     await this.#data.remove();
-    this.#tell({ type: "clusterStopped" });
+    this.#emit({ type: "clusterStopped" });
   }
 
   /** Whoever is about to start a node, or waits for a leader, is told so at once, and so is who comes later. */
@@ -271,7 +271,7 @@ export class Cluster {
     const reason = new GraftError("CLUSTER_STOPPED", `the cluster ${name} has been closed`, { name });
     this.#ending.abort(reason);
     this.#leaders.close(reason);
-    this.#warden.close();
+    this.#monitor.close();
     this.#faults.close(reason);
   }
 
@@ -295,8 +295,8 @@ export class Cluster {
     const options = { ...own, ...wanted, ...hints, faulty: true };
     const servers = async (): Promise<readonly string[]> => (await this.#broker).servers;
     const hooks = {
-      onEvent: (id: NodeId, event: NodeEvent) => this.#hear(id, event),
-      onStopped: (id: NodeId, error: PlainError | null, end: LifeEnd) => this.#stopped(id, error, end),
+      onEvent: (id: NodeId, event: NodeEvent) => this.#handleNodeEvent(id, event),
+      onStopped: (id: NodeId, error: PlainError | null, end: WorkerExit) => this.#stopped(id, error, end),
       inject: (fault: Fault<NodeId>, options?: InjectOptions) => this.inject(fault, options),
       isDiskFull: (id: NodeId) => this.#isDiskFull(id),
       ending: this.#ending.signal,
@@ -307,38 +307,38 @@ export class Cluster {
   /** As far as it says so soon. */
   async #isDiskFull(id: NodeId): Promise<boolean> {
     const report = this.#nodes.find(id)?.report();
-    const told = await withinMs(REPORT_MS, report ?? Promise.resolve(null)).catch(() => null);
-    return told !== null && told !== "late" && told.diskFull;
+    const answer = await withinMs(REPORT_MS, report ?? Promise.resolve(null)).catch(() => null);
+    return answer !== null && answer !== "late" && answer.diskFull;
   }
 
-  #hear(node: NodeId, event: NodeEvent): void {
-    if (event.type === "log") apart(() => (this.#options.onLog ?? toStderr)(event.line));
-    if (event.type === "testimony") this.#warden.hear(event.testimony);
+  #handleNodeEvent(node: NodeId, event: NodeEvent): void {
+    if (event.type === "log") callIsolated(() => (this.#options.onLog ?? toStderr)(event.line));
+    if (event.type === "testimony") this.#monitor.handleObservation(event.observation);
     if (event.type === "torn") this.#faults.writeTorn(node);
     if (event.type === "started") {
-      this.#warden.started(node);
+      this.#monitor.started(node);
       // Before it is told: whoever hears of the start may do harm to the node at once. Who is being taken down is not up for that.
       if (this.#nodes.find(node)?.isDismissed !== true) this.#faults.nodeStarted(node);
-      this.#tell({ type: "nodeStarted", node });
+      this.#emit({ type: "nodeStarted", node });
     }
     if (event.type !== "announce") return;
     const { from, to, cause } = event.announcement;
-    this.#leaders.tell(node, to);
+    this.#leaders.update(node, to);
     if (from.role !== to.role)
-      this.#tell({ type: "stateChange", node, from: from.role, to: to.role, term: to.term, cause });
-    if (to.role === "leader") this.#tell({ type: "leaderChange", node, term: to.term });
+      this.#emit({ type: "stateChange", node, from: from.role, to: to.role, term: to.term, cause });
+    if (to.role === "leader") this.#emit({ type: "leaderChange", node, term: to.term });
   }
 
-  #stopped(node: NodeId, error: PlainError | null, end: LifeEnd): void {
+  #stopped(node: NodeId, error: PlainError | null, end: WorkerExit): void {
     this.#leaders.forget(node);
-    this.#tell({ type: "nodeStopped", node, error });
+    this.#emit({ type: "nodeStopped", node, error });
     // Whom a fault holds down comes back when that ends, and not before.
-    this.#warden.ended(node, error, this.#faults.holdsDown(node) ? { ...end, how: "terminated" } : end);
+    this.#monitor.ended(node, error, this.#faults.holdsDown(node) ? { ...end, how: "terminated" } : end);
   }
 
-  readonly #tell = (event: ClusterEvent): void => {
-    apart(() => this.#options.onEvent?.(event));
-    for (const listener of this.#listeners) apart(() => listener(event));
+  readonly #emit = (event: ClusterEvent): void => {
+    callIsolated(() => this.#options.onEvent?.(event));
+    for (const listener of this.#listeners) callIsolated(() => listener(event));
   };
 }
 

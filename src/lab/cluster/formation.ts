@@ -22,7 +22,7 @@ export interface Roster {
   /** By number: n2 before n10. */
   readonly members: readonly NodeId[];
   /** Of the nodes that were opened, those who are not members (any more). */
-  readonly strangers: readonly NodeId[];
+  readonly nonMembers: readonly NodeId[];
 }
 
 /**
@@ -38,8 +38,8 @@ export function rosterOf(folder: string, nodes: ReadonlyMap<NodeId, OpenedNode>)
   for (const other of formed) if (other.clusterId !== first.clusterId) throw ofTwoClusters(folder, first, other);
   const { configuration } = formed.map(({ latest }) => latest).reduce((a, b) => (isNewer(b.last, a.last) ? b : a));
   const members = [...new Set(membersOf(configuration).map(({ id }) => id))].sort(byNumber);
-  const strangers = [...nodes.keys()].filter((id) => !members.includes(id));
-  return { formation: { clusterId: first.clusterId, configuration }, members, strangers };
+  const nonMembers = [...nodes.keys()].filter((id) => !members.includes(id));
+  return { formation: { clusterId: first.clusterId, configuration }, members, nonMembers };
 }
 
 const isNewer = (a: LogPosition, b: LogPosition): boolean =>
@@ -61,7 +61,7 @@ export function refuseOtherSize(folder: string, { members }: Roster, size: numbe
 }
 
 /** Whom the configuration names, but by another folder than the one that was opened. */
-export function strayed({ configuration }: Formation, opened: ReadonlyMap<NodeId, OpenedNode>): Member[] {
+export function wipedMembers({ configuration }: Formation, opened: ReadonlyMap<NodeId, OpenedNode>): Member[] {
   const members = membersOf(configuration);
   return [...opened].flatMap(([id, { incarnation }]) => {
     const known = members.filter((member) => member.id === id);

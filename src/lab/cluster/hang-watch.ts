@@ -5,11 +5,11 @@
  */
 import type { NodeId } from "../../lib/core/types.ts";
 
-export interface Watched {
+export interface WatchedNode {
   readonly id: NodeId;
   readonly running: boolean;
   /** For how long, in all its life, its thread has waited for something to do. Known without asking it. */
-  readonly restedMs: number;
+  readonly idleMs: number;
   report(): Promise<unknown>;
 }
 
@@ -19,84 +19,84 @@ export interface HangHooks {
 }
 
 /** The last sign of life: it had waited for something to do, or answered. */
-interface Sign {
-  readonly restedMs: number;
+interface Activity {
+  readonly idleMs: number;
   readonly atMs: number;
 }
 
-interface Question {
+interface Probe {
   /** When the last sign of life was seen. */
   readonly sinceMs: number;
   isHung: boolean;
 }
 
 /** Within the time after which a node counts as hung it is looked at so often. */
-const LOOKS = 4;
+const POLLS_PER_TIMEOUT = 4;
 
 export class HangWatch {
   readonly #hungAfterMs: number;
   readonly #hooks: HangHooks;
-  readonly #nodes: () => Iterable<Watched>;
-  readonly #questions = new Map<NodeId, Question>();
-  readonly #signs = new Map<NodeId, Sign>();
+  readonly #nodes: () => Iterable<WatchedNode>;
+  readonly #probes = new Map<NodeId, Probe>();
+  readonly #activity = new Map<NodeId, Activity>();
   readonly #timer: NodeJS.Timeout;
 
-  constructor(hungAfterMs: number, nodes: () => Iterable<Watched>, hooks: HangHooks) {
+  constructor(hungAfterMs: number, nodes: () => Iterable<WatchedNode>, hooks: HangHooks) {
     this.#hungAfterMs = hungAfterMs;
     this.#nodes = nodes;
     this.#hooks = hooks;
-    this.#timer = setInterval(() => this.#look(), hungAfterMs / LOOKS);
+    this.#timer = setInterval(() => this.#poll(), hungAfterMs / POLLS_PER_TIMEOUT);
     this.#timer.unref();
   }
 
   isHung(node: NodeId): boolean {
-    return this.#questions.get(node)?.isHung ?? false;
+    return this.#probes.get(node)?.isHung ?? false;
   }
 
   /** Its worker is gone. */
   forget(node: NodeId): void {
-    this.#questions.delete(node);
-    this.#signs.delete(node);
+    this.#probes.delete(node);
+    this.#activity.delete(node);
   }
 
   close(): void {
     clearInterval(this.#timer);
-    this.#questions.clear();
+    this.#probes.clear();
   }
 
-  #look(): void {
+  #poll(): void {
     for (const node of this.#nodes()) {
-      const question = this.#questions.get(node.id);
-      if (question !== undefined) this.#judge(node.id, question);
-      else if (node.running) this.#lookAt(node);
+      const probe = this.#probes.get(node.id);
+      if (probe !== undefined) this.#checkOverdue(node.id, probe);
+      else if (node.running) this.#pollNode(node);
     }
   }
 
-  #lookAt(node: Watched): void {
-    const last = this.#signs.get(node.id);
-    if (last === undefined || node.restedMs > last.restedMs) this.#lives(node);
-    else this.#ask(node, last.atMs);
+  #pollNode(node: WatchedNode): void {
+    const last = this.#activity.get(node.id);
+    if (last === undefined || node.idleMs > last.idleMs) this.#recordActivity(node);
+    else this.#sendProbe(node, last.atMs);
   }
 
-  #lives({ id, restedMs }: Watched): void {
-    this.#signs.set(id, { restedMs, atMs: performance.now() });
+  #recordActivity({ id, idleMs }: WatchedNode): void {
+    this.#activity.set(id, { idleMs, atMs: performance.now() });
   }
 
-  #judge(node: NodeId, question: Question): void {
-    const silentMs = Math.round(performance.now() - question.sinceMs);
-    if (question.isHung || silentMs < this.#hungAfterMs) return;
-    question.isHung = true;
+  #checkOverdue(node: NodeId, probe: Probe): void {
+    const silentMs = Math.round(performance.now() - probe.sinceMs);
+    if (probe.isHung || silentMs < this.#hungAfterMs) return;
+    probe.isHung = true;
     this.#hooks.onHung(node, silentMs);
   }
 
-  #ask(node: Watched, sinceMs: number): void {
-    const question: Question = { sinceMs, isHung: false };
-    this.#questions.set(node.id, question);
+  #sendProbe(node: WatchedNode, sinceMs: number): void {
+    const probe: Probe = { sinceMs, isHung: false };
+    this.#probes.set(node.id, probe);
     const answered = (): void => {
-      if (this.#questions.get(node.id) !== question) return;
-      this.#questions.delete(node.id);
-      this.#lives(node);
-      if (question.isHung) this.#hooks.onAnswers(node.id, Math.round(performance.now() - question.sinceMs));
+      if (this.#probes.get(node.id) !== probe) return;
+      this.#probes.delete(node.id);
+      this.#recordActivity(node);
+      if (probe.isHung) this.#hooks.onAnswers(node.id, Math.round(performance.now() - probe.sinceMs));
     };
     node.report().then(answered, answered);
   }

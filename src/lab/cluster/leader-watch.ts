@@ -2,7 +2,7 @@
  * Who leads, as far as the nodes have told. Law: of those who have said that they lead, the one of the newest term that any node
  * has told of; a node that is gone has said nothing.
  */
-import type { Standing } from "../../lib/core/effect.ts";
+import type { RoleStatus } from "../../lib/core/effect.ts";
 import type { NodeId, Term } from "../../lib/core/types.ts";
 import { GraftError } from "../../lib/errors.ts";
 import { DURATION_MS_MAX } from "../../lib/platform/timer-duration.ts";
@@ -11,27 +11,27 @@ export const noLeader = (timeoutMs: number): GraftError =>
   new GraftError("TIMED_OUT", `no leader within ${timeoutMs} ms`, { timeoutMs });
 
 export class LeaderWatch {
-  readonly #standings = new Map<NodeId, Standing>();
+  readonly #statuses = new Map<NodeId, RoleStatus>();
   readonly #waits = new Set<() => void>();
   #closedFor: GraftError | null = null;
 
-  tell(node: NodeId, standing: Standing): void {
-    this.#standings.set(node, standing);
-    this.#look();
+  update(node: NodeId, status: RoleStatus): void {
+    this.#statuses.set(node, status);
+    this.#check();
   }
 
   forget(node: NodeId): void {
-    this.#standings.delete(node);
-    this.#look();
+    this.#statuses.delete(node);
+    this.#check();
   }
 
   /** null: none is known. */
   get leader(): NodeId | null {
     let newest: { id: NodeId; term: Term } | null = null;
     let term = 0;
-    for (const [id, standing] of this.#standings) {
-      term = Math.max(term, standing.term);
-      if (standing.role === "leader" && standing.term >= (newest?.term ?? 0)) newest = { id, term: standing.term };
+    for (const [id, status] of this.#statuses) {
+      term = Math.max(term, status.term);
+      if (status.role === "leader" && status.term >= (newest?.term ?? 0)) newest = { id, term: status.term };
     }
     return newest !== null && newest.term === term ? newest.id : null;
   }
@@ -39,13 +39,13 @@ export class LeaderWatch {
   /** Nobody is waited for any more: who does gets `reason`, now and later. */
   close(reason: GraftError): void {
     this.#closedFor = reason;
-    this.#look();
+    this.#check();
   }
 
   /** Resolves at once where there is one. @throws GraftError TIMED_OUT, or why it was closed */
   wait(timeoutMs: number): Promise<NodeId> {
     return new Promise((resolve, reject) => {
-      const look = (): void => {
+      const check = (): void => {
         if (this.#closedFor !== null) return giveUp(this.#closedFor);
         const { leader } = this;
         if (leader === null) return;
@@ -59,14 +59,14 @@ export class LeaderWatch {
       const timer = setTimeout(() => giveUp(noLeader(Math.round(timeoutMs))), Math.min(timeoutMs, DURATION_MS_MAX));
       const settle = (): void => {
         clearTimeout(timer);
-        this.#waits.delete(look);
+        this.#waits.delete(check);
       };
-      this.#waits.add(look);
-      look();
+      this.#waits.add(check);
+      check();
     });
   }
 
-  #look(): void {
-    for (const look of [...this.#waits]) look();
+  #check(): void {
+    for (const check of [...this.#waits]) check();
   }
 }

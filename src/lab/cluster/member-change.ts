@@ -46,9 +46,9 @@ export async function changeThroughLeader(leaders: Leaders, change: MemberChange
       return await answerOf(leaders, leader, leaders.node(leader).changeMembers(change, leftMs()), deadlineMs);
     } catch (error) {
       if (!isGraftError(error)) throw error;
-      if (inDoubt && error.code === DONE_BEFORE[change.type]) return untilItVotes(leaders, change, deadlineMs);
-      const mayAskAgain = ANOTHER_LEADER.includes(error.code) || (inDoubt && error.code === "CHANGE_UNDER_WAY");
-      if (!mayAskAgain || leftMs() === 1) throw inDoubt ? uncertain(error) : error;
+      if (inDoubt && error.code === DONE_BEFORE[change.type]) return untilPromoted(leaders, change, deadlineMs);
+      const mayRetry = ANOTHER_LEADER.includes(error.code) || (inDoubt && error.code === "CHANGE_UNDER_WAY");
+      if (!mayRetry || leftMs() === 1) throw inDoubt ? uncertain(error) : error;
       inDoubt ||= DOUBT.includes(error.code);
     }
     await pause(PAUSE_MS);
@@ -59,12 +59,12 @@ export async function changeThroughLeader(leaders: Leaders, change: MemberChange
  * The `answer` of `asked`. One that hangs gives none, and the others replace it: the next leader is to be asked then.
  * @throws GraftError as `answer`; UNCERTAIN where it gives none
  */
-async function answerOf(leaders: Leaders, asked: NodeId, answer: Promise<void>, deadlineMs: number): Promise<void> {
+async function answerOf(leaders: Leaders, target: NodeId, answer: Promise<void>, deadlineMs: number): Promise<void> {
   while ((await withinMs(ANSWER_MS, answer)) === "late") {
     const timeoutMs = deadlineMs - performance.now();
-    if (timeoutMs <= 0) throw uncertain(new Error(`${asked} does not answer`));
-    const leader = await Promise.race([answer.then(() => asked), leaderWithin(leaders, timeoutMs)]);
-    if (leader !== asked) throw uncertain(new Error(`${asked} does not answer, and ${leader} leads`));
+    if (timeoutMs <= 0) throw uncertain(new Error(`${target} does not answer`));
+    const leader = await Promise.race([answer.then(() => target), leaderWithin(leaders, timeoutMs)]);
+    if (leader !== target) throw uncertain(new Error(`${target} does not answer, and ${leader} leads`));
   }
 }
 
@@ -95,7 +95,7 @@ const leaderWithin = (leaders: Leaders, timeoutMs: number): Promise<NodeId> =>
   leaders.waitForLeader({ timeoutMs }).catch((error: Error) => Promise.reject(uncertain(error)));
 
 /** The change is in the log. An added member is promoted by whoever leads. */
-async function untilItVotes(leaders: Leaders, change: MemberChange, deadlineMs: number): Promise<void> {
+async function untilPromoted(leaders: Leaders, change: MemberChange, deadlineMs: number): Promise<void> {
   if (change.type === "remove") return;
   const { id, incarnation } = change.member;
   while (performance.now() < deadlineMs) {

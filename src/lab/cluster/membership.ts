@@ -8,7 +8,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { Member, NodeId } from "../../lib/core/types.ts";
 import { GraftError, isGraftError, reasonOf } from "../../lib/errors.ts";
-import { SIZE_MAX } from "../../lib/node/options.ts";
+import { CLUSTER_SIZE_MAX } from "../../lib/node/options.ts";
 import { plainError } from "../../lib/node/worker/error-transfer.ts";
 import type { PlainError } from "../../lib/node/worker/protocol.ts";
 import type { Formation } from "../../lib/ports/storage.ts";
@@ -16,7 +16,7 @@ import type { ClusterNode } from "./cluster-node.ts";
 import type { ClusterNodes } from "./cluster-nodes.ts";
 import type { DataFolder } from "./data-folder.ts";
 import type { ClusterEvent } from "./events.ts";
-import type { FaultDesk } from "./faults/fault-injector.ts";
+import type { FaultInjector } from "./faults/fault-injector.ts";
 import { changeThroughLeader, formationByLeader, type Leaders } from "./member-change.ts";
 
 const WAIT_FOR_LEADER_MS = 10_000;
@@ -24,21 +24,21 @@ const WAIT_FOR_LEADER_MS = 10_000;
 const CHANGE_MEMBERS_MS = 60_000;
 const CHANGE_AGAIN_MS = 500;
 
-export interface MembershipParts {
+export interface MembershipDeps {
   readonly nodes: ClusterNodes;
   readonly leaders: Leaders;
   readonly data: DataFolder;
   /** Are told whose copy of the log is whole. */
-  readonly faults: Pick<FaultDesk, "nodeIsNew" | "nodeVotes" | "nodeIsGone">;
-  readonly tell: (event: ClusterEvent) => void;
+  readonly faults: Pick<FaultInjector, "nodeIsNew" | "nodeVotes" | "nodeIsGone">;
+  readonly emit: (event: ClusterEvent) => void;
   /** The removal of a leader may take this much longer, because it drains its work first. Default 0. */
   readonly drainMs?: number;
   /** Aborted when the end of the cluster begins. */
   readonly ending: AbortSignal;
 }
 
-export class Membership {
-  readonly #parts: MembershipParts;
+export class MembershipManager {
+  readonly #deps: MembershipDeps;
   readonly #admissions = new Set<Promise<void>>();
   /** Nodes that are no members yet. */
   readonly #arriving = new Set<NodeId>();
@@ -47,13 +47,13 @@ export class Membership {
   /** Nodes that have another folder than the one they came back with. */
   readonly #replaced = new Set<NodeId>();
 
-  constructor(parts: MembershipParts) {
-    this.#parts = parts;
+  constructor(deps: MembershipDeps) {
+    this.#deps = deps;
   }
 
   async add(): Promise<NodeId> {
-    const { nodes, leaders, data, faults } = this.#parts;
-    if (nodes.all.length >= SIZE_MAX) throw tooMany(nodes.all.length + 1);
+    const { nodes, leaders, data, faults } = this.#deps;
+    if (nodes.all.length >= CLUSTER_SIZE_MAX) throw tooMany(nodes.all.length + 1);
     const formation = await formationByLeader(leaders, WAIT_FOR_LEADER_MS);
     const node = nodes.spawn(nodes.nextId);
     const { id } = node;
@@ -82,7 +82,7 @@ export class Membership {
   }
 
   async #remove(id: NodeId): Promise<void> {
-    const { nodes, leaders, drainMs = 0 } = this.#parts;
+    const { nodes, leaders, drainMs = 0 } = this.#deps;
     const node = nodes.get(id);
     await changeThroughLeader(leaders, { type: "remove", id }, CHANGE_MEMBERS_MS + drainMs).catch((error: unknown) => {
       // Of an earlier removal that ended in doubt, or with the cluster: what is left is to let go of the node.
@@ -93,7 +93,7 @@ export class Membership {
   }
 
   async #replace(id: NodeId): Promise<void> {
-    const { nodes, leaders, data, faults } = this.#parts;
+    const { nodes, leaders, data, faults } = this.#deps;
     const node = nodes.get(id);
     refuseRunning(node);
     const formation = await formationByLeader(leaders, WAIT_FOR_LEADER_MS);
@@ -111,13 +111,13 @@ export class Membership {
 
   /** Members that came back with an empty folder, as other incarnations: one after the other they become members again. */
   async readmit(members: readonly Member[]): Promise<void> {
-    const { faults, tell, ending } = this.#parts;
+    const { faults, emit, ending } = this.#deps;
     for (const { id } of members) faults.nodeIsNew(id);
     for (const member of members) {
       const error = await this.#readmitted(member);
       if (error === "gone" || ending.aborted) continue;
       if (error === null) faults.nodeVotes(member.id);
-      tell({ type: "nodeReadmitted", node: member.id, error });
+      emit({ type: "nodeReadmitted", node: member.id, error });
     }
   }
 
@@ -126,7 +126,7 @@ export class Membership {
    * its place.
    */
   async #readmitted(member: Member): Promise<PlainError | null | "gone"> {
-    const { nodes, leaders, ending } = this.#parts;
+    const { nodes, leaders, ending } = this.#deps;
     for (;;) {
       if (ending.aborted || nodes.find(member.id) === undefined || this.#replaced.has(member.id)) return "gone";
       try {
@@ -158,7 +158,7 @@ export class Membership {
 
   /** Starts a node on its empty folder and makes it a member. Where that surely did not happen, the node is ended. */
   async #tryToAdmit(node: ClusterNode, formation: Formation, undo: () => Promise<void>): Promise<void> {
-    const { leaders, faults } = this.#parts;
+    const { leaders, faults } = this.#deps;
     try {
       const member = await node.join(formation);
       await changeThroughLeader(leaders, { type: "add", member }, CHANGE_MEMBERS_MS);
@@ -173,10 +173,10 @@ export class Membership {
   }
 
   async #drop(node: ClusterNode): Promise<void> {
-    const { nodes, faults, tell } = this.#parts;
+    const { nodes, faults, emit } = this.#deps;
     if (!(await nodes.drop(node))) return;
     faults.nodeIsGone(node.id);
-    tell({ type: "nodeRemoved", node: node.id });
+    emit({ type: "nodeRemoved", node: node.id });
   }
 }
 
@@ -190,8 +190,8 @@ function refuseRunning({ id, running }: ClusterNode): void {
 }
 
 const tooMany = (size: number): GraftError =>
-  new GraftError("INVALID_OPTION", `size is ${size}: allowed is 1 to ${SIZE_MAX}`, {
+  new GraftError("INVALID_OPTION", `size is ${size}: allowed is 1 to ${CLUSTER_SIZE_MAX}`, {
     option: "size",
     value: size,
-    allowed: `1 to ${SIZE_MAX}`,
+    allowed: `1 to ${CLUSTER_SIZE_MAX}`,
   });

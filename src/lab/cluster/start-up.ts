@@ -15,14 +15,14 @@ import { warnOfIneffectiveOptions } from "../../lib/node/ineffective-options.ts"
 import { jsonLog, toStderr } from "../../lib/node/json-log.ts";
 import { type CheckedOptions, SIZE_DEFAULT } from "../../lib/node/options.ts";
 import type { OpenedNode } from "../../lib/node/worker/protocol.ts";
-import { apart } from "../../lib/platform/isolated-callback.ts";
-import { all } from "./all.ts";
+import { callIsolated } from "../../lib/platform/isolated-callback.ts";
+import { allOrFirstError } from "./all.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { type ClusterNodes, firstIds } from "./cluster-nodes.ts";
 import type { ClusterEvent } from "./events.ts";
-import { newFormation, refuseOtherSize, rosterOf, strayed } from "./formation.ts";
+import { newFormation, refuseOtherSize, rosterOf, wipedMembers } from "./formation.ts";
 
-export interface StartParts {
+export interface StartDeps {
   /** As many as have a folder; or, where none has, as a new cluster needs. */
   readonly nodes: ClusterNodes;
   /** Where their folders are. */
@@ -30,13 +30,13 @@ export interface StartParts {
   readonly options: CheckedOptions;
   /** Of NATS, as the nodes use them. */
   readonly servers: readonly string[];
-  readonly tell: (event: ClusterEvent) => void;
+  readonly emit: (event: ClusterEvent) => void;
 }
 
 type Opened = Map<NodeId, OpenedNode>;
 
 /** Resolves once all members run: to those that have come back with an empty folder, and are none until they are admitted anew. */
-export async function startNodes({ nodes, folder, options, servers, tell }: StartParts): Promise<readonly Member[]> {
+export async function startNodes({ nodes, folder, options, servers, emit }: StartDeps): Promise<readonly Member[]> {
   const { name, size } = options;
   const opened = await openAll(nodes.all);
   const roster = rosterOf(folder, opened);
@@ -44,26 +44,28 @@ export async function startNodes({ nodes, folder, options, servers, tell }: Star
   // Of folders that a start before this one left unformed, those within the size are used, and the rest left alone.
   await keepOnly(roster?.members ?? firstIds(size ?? SIZE_DEFAULT), nodes, opened);
   if (roster === null) await refuseSecond(nodes, options);
-  tell({ type: "clusterStarted", size: nodes.all.length, name, nats: servers.map(withoutCredentials).join(",") });
-  for (const node of roster?.strangers ?? []) tell({ type: "nodeRemoved", node });
+  emit({ type: "clusterStarted", size: nodes.all.length, name, nats: servers.map(withoutCredentials).join(",") });
+  for (const node of roster?.nonMembers ?? []) emit({ type: "nodeRemoved", node });
   const formation = roster?.formation ?? newFormation(opened, options, randomBytes(16).toString("hex"));
   warnOfOverridden(options, formation.configuration);
-  await all(nodes.all.filter(({ id }) => opened.get(id)?.formation === null).map((node) => node.form(formation)));
-  await all(nodes.all.map((node) => node.start()));
-  return strayed(formation, opened);
+  await allOrFirstError(
+    nodes.all.filter(({ id }) => opened.get(id)?.formation === null).map((node) => node.form(formation)),
+  );
+  await allOrFirstError(nodes.all.map((node) => node.start()));
+  return wipedMembers(formation, opened);
 }
 
 /** All nodes ask for the same lease, so the cluster changes to it, unless the feature level is held at 1. */
 function warnOfOverridden(options: CheckedOptions, configuration: Configuration): void {
   const { name: cluster, logLevel, onLog, leaseMs, featureLevel } = options;
-  const log = jsonLog({ cluster }, logLevel, (line) => apart(() => (onLog ?? toStderr)(line)));
+  const log = jsonLog({ cluster }, logLevel, (line) => callIsolated(() => (onLog ?? toStderr)(line)));
   const found = { ...configuration, featureLevel: featureLevelOf(configuration) };
   const canChangeLease = Math.max(featureLevel, found.featureLevel) >= LEASE_CHANGE_LEVEL;
   warnOfIneffectiveOptions(log, canChangeLease ? { featureLevel } : { leaseMs }, found);
 }
 
 const openAll = async (nodes: readonly ClusterNode[]): Promise<Opened> =>
-  new Map(await all(nodes.map(async (node) => [node.id, await node.open()] as const)));
+  new Map(await allOrFirstError(nodes.map(async (node) => [node.id, await node.open()] as const)));
 
 /** Those that have no folder, or none any more, get an empty one; whoever is not `wanted` is not started. */
 async function keepOnly(wanted: readonly NodeId[], nodes: ClusterNodes, opened: Opened): Promise<void> {

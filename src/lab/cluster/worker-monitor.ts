@@ -5,76 +5,76 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { NodeId } from "../../lib/core/types.ts";
 import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
-import { WhyBook } from "../../lib/diagnostics/leader-change/history.ts";
-import type { Testimony } from "../../lib/diagnostics/leader-change/observation.ts";
+import { WhyHistory } from "../../lib/diagnostics/leader-change/history.ts";
+import type { Observation } from "../../lib/diagnostics/leader-change/observation.ts";
 import { type GraftError, isGraftError } from "../../lib/errors.ts";
 import type { RestartOptions } from "../../lib/node/options.ts";
 import { plainError } from "../../lib/node/worker/error-transfer.ts";
-import type { LifeEnd } from "../../lib/node/worker/node-worker.ts";
+import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";
 import type { PlainError } from "../../lib/node/worker/protocol.ts";
 import type { ClusterEvent } from "./events.ts";
-import { HangWatch, type Watched } from "./hang-watch.ts";
+import { HangWatch, type WatchedNode } from "./hang-watch.ts";
 import { isNatsAway, NATS_AGAIN_MS, Restarts } from "./restarts.ts";
 
 /** In place of a life of its own, in what is said of workers. */
 const SUPERVISOR = "supervisor";
 
-export interface Ward extends Watched {
+export interface MonitoredNode extends WatchedNode {
   /** Whoever asked for its end wants it down. */
   readonly isDismissed: boolean;
   restart(): Promise<void>;
 }
 
-export interface WardenOptions {
+export interface WorkerMonitorOptions {
   readonly restart: RestartOptions | null;
   readonly hungAfterMs: number;
 }
 
-export class Warden {
-  readonly #node: (id: NodeId) => Ward | undefined;
-  readonly #tell: (event: ClusterEvent) => void;
-  readonly #book: WhyBook;
+export class WorkerMonitor {
+  readonly #node: (id: NodeId) => MonitoredNode | undefined;
+  readonly #emit: (event: ClusterEvent) => void;
+  readonly #history: WhyHistory;
   readonly #restarts: Restarts | null;
   readonly #hangs: HangWatch;
   readonly #started = new Set<NodeId>();
   readonly #closing = new AbortController();
 
   constructor(
-    { restart, hungAfterMs }: WardenOptions,
-    node: (id: NodeId) => Ward | undefined,
-    tell: (event: ClusterEvent) => void,
+    { restart, hungAfterMs }: WorkerMonitorOptions,
+    node: (id: NodeId) => MonitoredNode | undefined,
+    emit: (event: ClusterEvent) => void,
   ) {
     this.#node = node;
-    this.#tell = tell;
-    this.#book = new WhyBook(({ why, refined }) => tell({ type: "why", why, refined }));
+    this.#emit = emit;
+    this.#history = new WhyHistory(({ why, refined }) => emit({ type: "why", why, refined }));
     this.#restarts = restart === null ? null : new Restarts(restart);
     this.#hangs = new HangWatch(hungAfterMs, () => this.#startedNodes(), {
-      onHung: (id, silentMs) => tell({ type: "nodeHung", node: id, silentMs }),
-      onAnswers: (id, hungMs) => tell({ type: "nodeAnswers", node: id, hungMs }),
+      onHung: (id, silentMs) => emit({ type: "nodeHung", node: id, silentMs }),
+      onAnswers: (id, hungMs) => emit({ type: "nodeAnswers", node: id, hungMs }),
     });
   }
 
   get whys(): readonly Why[] {
-    return this.#book.whys;
+    return this.#history.whys;
   }
 
   isHung(node: NodeId): boolean {
     return this.#hangs.isHung(node);
   }
 
-  hear(testimony: Testimony): void {
-    this.#book.hear(testimony);
+  handleObservation(observation: Observation): void {
+    this.#history.handle(observation);
   }
 
   started(node: NodeId): void {
     this.#started.add(node);
   }
 
-  ended(node: NodeId, error: PlainError | null, { how, atMs }: LifeEnd): void {
+  ended(node: NodeId, error: PlainError | null, { how, atMs }: WorkerExit): void {
     this.#started.delete(node);
     this.#hangs.forget(node);
     const ended = how === "closed" ? how : "crashed";
-    this.#book.hear({ type: "ended", node, boot: SUPERVISOR, atMs, how: ended, code: error?.code ?? null });
+    this.#history.handle({ type: "ended", node, boot: SUPERVISOR, atMs, how: ended, code: error?.code ?? null });
     if (how === "died" && this.#restarts !== null) void this.#revive(node, this.#restarts);
   }
 
@@ -87,7 +87,7 @@ export class Warden {
     return this.#closing.signal.aborted;
   }
 
-  *#startedNodes(): Iterable<Ward> {
+  *#startedNodes(): Iterable<MonitoredNode> {
     for (const id of this.#started) {
       const node = this.#node(id);
       if (node !== undefined) yield node;
@@ -114,6 +114,6 @@ export class Warden {
   }
 
   #giveUp(node: NodeId, error: GraftError): void {
-    if (!this.#isClosed) this.#tell({ type: "nodeGivenUp", node, error: plainError(error) });
+    if (!this.#isClosed) this.#emit({ type: "nodeGivenUp", node, error: plainError(error) });
   }
 }

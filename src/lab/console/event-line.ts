@@ -3,11 +3,11 @@
 import { operatingErrorMessage } from "../../i18n/error-message.ts";
 import { formatMoment, formatSpan } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
-import { type Say, sayIn } from "../../i18n/messages.ts";
+import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import { type Span, type Style, span } from "./span.ts";
-import { durationMs, type Tally } from "./tally.ts";
+import { type RunTally, runDurationMs } from "./tally.ts";
 import { whySentence } from "./why-sentence.ts";
 
 const momentSpan = (atMs: number): Span => span(`${formatMoment(atMs)}  `, "dim");
@@ -21,46 +21,46 @@ export function eventLine(
 }
 
 function sentence(language: Language, event: Exclude<ClusterEvent, { type: "clusterStopped" }>): string {
-  const say = sayIn(language);
+  const translate = translatorFor(language);
   switch (event.type) {
     case "clusterStarted":
-      return say("line.clusterStarted", {
+      return translate("line.clusterStarted", {
         name: event.name,
         size: event.size,
         nats: event.nats,
       });
     case "nodeStarted":
-      return say("line.nodeStarted", { node: event.node });
+      return translate("line.nodeStarted", { node: event.node });
     case "stateChange":
-      return stateChangeSentence(say, event);
+      return stateChangeSentence(translate, event);
     case "leaderChange":
-      return say("line.leaderChange", { node: event.node, term: event.term });
+      return translate("line.leaderChange", { node: event.node, term: event.term });
     case "why":
-      return whySentence(say, event.why, event.refined);
+      return whySentence(translate, event.why, event.refined);
     case "nodeHung":
-      return say("line.nodeHung", { node: event.node, time: formatSpan(event.silentMs) });
+      return translate("line.nodeHung", { node: event.node, time: formatSpan(event.silentMs) });
     case "nodeAnswers":
-      return say("line.nodeAnswers", { node: event.node, time: formatSpan(event.hungMs) });
+      return translate("line.nodeAnswers", { node: event.node, time: formatSpan(event.hungMs) });
     case "nodeGivenUp":
-      return say("line.nodeGivenUp", { node: event.node, error: operatingErrorMessage(language, event.error) });
+      return translate("line.nodeGivenUp", { node: event.node, error: operatingErrorMessage(language, event.error) });
     case "brokerDied":
-      return say("line.brokerDied", { reason: printable(event.reason) });
+      return translate("line.brokerDied", { reason: printable(event.reason) });
     case "nodeRemoved":
-      return say("line.nodeRemoved", { node: event.node });
+      return translate("line.nodeRemoved", { node: event.node });
     case "nodeReadmitted":
       return event.error === null
-        ? say("line.nodeReadmitted", { node: event.node })
-        : say("line.nodeNotReadmitted", {
+        ? translate("line.nodeReadmitted", { node: event.node })
+        : translate("line.nodeNotReadmitted", {
             node: event.node,
             error: operatingErrorMessage(language, event.error),
           });
     case "faultBegan":
     case "faultEnded":
-      return faultSentence(say, event);
+      return faultSentence(translate, event);
     case "nodeStopped":
       return event.error === null
-        ? say("line.nodeStopped", { node: event.node })
-        : say("line.nodeFailed", {
+        ? translate("line.nodeStopped", { node: event.node })
+        : translate("line.nodeFailed", {
             node: event.node,
             error: operatingErrorMessage(language, event.error),
           });
@@ -68,21 +68,21 @@ function sentence(language: Language, event: Exclude<ClusterEvent, { type: "clus
 }
 
 function faultSentence(
-  say: Say,
+  translate: Translate,
   { type, statement: fault, active }: Extract<ClusterEvent, { type: "faultBegan" | "faultEnded" }>,
 ): string {
-  if (type === "faultEnded") return say("line.faultEnded", { fault });
-  if (active.endsAtMs === null || "forMs" in active.fault) return say("line.faultBegan", { fault });
-  return say("line.faultBeganFor", { fault, duration: formatSpan(active.endsAtMs - active.beganAtMs) });
+  if (type === "faultEnded") return translate("line.faultEnded", { fault });
+  if (active.endsAtMs === null || "forMs" in active.fault) return translate("line.faultBegan", { fault });
+  return translate("line.faultBeganFor", { fault, duration: formatSpan(active.endsAtMs - active.beganAtMs) });
 }
 
-const stateChangeSentence = (say: Say, event: Extract<ClusterEvent, { type: "stateChange" }>): string =>
-  say("line.stateChange", {
+const stateChangeSentence = (translate: Translate, event: Extract<ClusterEvent, { type: "stateChange" }>): string =>
+  translate("line.stateChange", {
     node: event.node,
-    from: say(`role.${event.from}`),
-    to: say(`role.${event.to}`),
+    from: translate(`role.${event.from}`),
+    to: translate(`role.${event.to}`),
     term: event.term,
-    cause: say(`cause.${event.cause}`),
+    cause: translate(`cause.${event.cause}`),
   });
 
 function styleOf(event: ClusterEvent): Style {
@@ -93,13 +93,13 @@ function styleOf(event: ClusterEvent): Style {
   return "plain";
 }
 
-export function summaryLine(say: Say, tally: Tally, atMs: number, killed: boolean): Span[] {
+export function summaryLine(translate: Translate, tally: RunTally, atMs: number, killed: boolean): Span[] {
   const values = {
-    duration: formatSpan(durationMs(tally, atMs)),
+    duration: formatSpan(runDurationMs(tally, atMs)),
     leaderChanges: tally.leaderChanges,
     term: tally.term,
   };
-  const text = killed ? say("line.clusterKilled", values) : say("line.clusterStopped", values);
+  const text = killed ? translate("line.clusterKilled", values) : translate("line.clusterStopped", values);
   return [momentSpan(atMs), span(text, "bold")];
 }
 

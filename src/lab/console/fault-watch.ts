@@ -1,7 +1,7 @@
 /** Which faults are active, from what the cluster tells. Law: who asks is told what was so when it asked; a fault that ended is gone. */
 
 import { formatSpan } from "../../i18n/format.ts";
-import type { Say } from "../../i18n/messages.ts";
+import type { Translate } from "../../i18n/messages.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import { type Span, span } from "./span.ts";
 
@@ -32,10 +32,12 @@ export class FaultWatch {
 }
 
 /** For the table; whole seconds, so that it is not drawn anew for less. */
-export function faultsLine(say: Say, faults: readonly SeenFault[]): Span[] {
-  const parts = faults.map(({ statement, leftMs }) => `${statement} (${leftText(say, leftMs)})`);
-  return [span(`${say("table.faults")}  `, "dim"), span(parts.join("  "), "yellow")];
+export function faultsLine(translate: Translate, faults: readonly SeenFault[]): Span[] {
+  const texts = faults.map(({ statement, leftMs }) => `${statement} (${leftText(translate, leftMs)})`);
+  return [span(`${translate("table.faults")}  `, "dim"), span(texts.join("  "), "yellow")];
 }
 
-const leftText = (say: Say, leftMs: number | null): string =>
-  leftMs === null ? say("table.untilHeal") : say("table.left", { time: formatSpan(Math.ceil(leftMs / 1000) * 1000) });
+const leftText = (translate: Translate, leftMs: number | null): string =>
+  leftMs === null
+    ? translate("table.untilHeal")
+    : translate("table.left", { time: formatSpan(Math.ceil(leftMs / 1000) * 1000) });

@@ -4,18 +4,18 @@
  */
 
 import { formatBytes, formatSpan } from "../../i18n/format.ts";
-import type { Say } from "../../i18n/messages.ts";
+import type { Translate } from "../../i18n/messages.ts";
 import { padEndTo, padStartTo, textWidth } from "../../i18n/text-width.ts";
 import type { RoleName } from "../../lib/core/effect.ts";
 import type { NodeReport } from "../../lib/driver/report.ts";
 import { clipSpans, type Span, type Style, span } from "./span.ts";
 
 /** `noAnswer`: its last report did not come in time; what it said before is still shown, dimmed. */
-export type NodeStatus = "starting" | "answering" | "noAnswer" | "hung" | "down";
+export type NodeRowStatus = "starting" | "answering" | "noAnswer" | "hung" | "down";
 
 export interface NodeRow {
   readonly id: string;
-  readonly status: NodeStatus;
+  readonly status: NodeRowStatus;
   /** null: none yet since the node's start. */
   readonly report: Pick<
     NodeReport,
@@ -55,35 +55,37 @@ const ROLE_STYLES: Readonly<Record<RoleName, Style>> = {
 const NONE = "-";
 
 /** An empty line, the cluster, an empty line, the headings, the nodes. The last line of the screen is left to the cursor. */
-export function tableLines(say: Say, content: TableContent, size: TerminalSize): Span[][] {
-  const room = Math.max(1, size.rows - 1);
+export function tableLines(translate: Translate, content: TableContent, size: TerminalSize): Span[][] {
+  const available = Math.max(1, size.rows - 1);
   const lines = [
     [],
-    clusterLine(say, content),
+    clusterLine(translate, content),
     [],
-    ...nodeLines(say, content.rows, { columns: size.columns, rows: room - 3 }),
+    ...nodeLines(translate, content.rows, { columns: size.columns, rows: available - 3 }),
   ];
-  return (room < 5 ? [clusterLine(say, content)] : lines).map((line) => clipSpans(line, size.columns - 1));
+  return (available < 5 ? [clusterLine(translate, content)] : lines).map((line) => clipSpans(line, size.columns - 1));
 }
 
-const clusterLine = (say: Say, content: TableContent): Span[] => [
+const clusterLine = (translate: Translate, content: TableContent): Span[] => [
   span(content.name, "bold"),
   span("  "),
-  ...clusterSummary(say, content),
+  ...clusterSummary(translate, content),
 ];
 
 /** Without its name. */
-export function clusterSummary(say: Say, { nats, rows, runningMs }: Omit<TableContent, "name">): Span[] {
+export function clusterSummary(translate: Translate, { nats, rows, runningMs }: Omit<TableContent, "name">): Span[] {
   const terms = rows.flatMap(({ report }) => report?.term ?? []);
   const leader = currentLeader(rows);
   // Nobody may be up who could tell of one.
-  const parts = [
-    say("table.nodes", { size: rows.length }),
-    say("table.term", { term: terms.length === 0 ? NONE : Math.max(...terms) }),
+  const texts = [
+    translate("table.nodes", { size: rows.length }),
+    translate("table.term", { term: terms.length === 0 ? NONE : Math.max(...terms) }),
   ];
   return [
-    span(`${parts.join("  ")}  `),
-    leader === null ? span(say("table.noLeader"), "yellow") : span(say("table.leads", { node: leader }), "green"),
+    span(`${texts.join("  ")}  `),
+    leader === null
+      ? span(translate("table.noLeader"), "yellow")
+      : span(translate("table.leads", { node: leader }), "green"),
     span(`  ${formatSpan(runningMs)}  ${nats}`, "dim"),
   ];
 }
@@ -105,39 +107,39 @@ interface Cell {
 const cell = (text: string, style: Style = "plain"): Cell => ({ text, style, align: "start" });
 const numberCell = (text: string, style: Style = "plain"): Cell => ({ text, style, align: "end" });
 
-function nodeLines(say: Say, rows: readonly NodeRow[], room: TerminalSize): Span[][] {
-  const shown = rows.length + 1 <= room.rows ? rows : rows.slice(0, Math.max(0, room.rows - 2));
-  const cells = [headings(say), ...shown.map((row) => nodeCells(say, row))];
-  const lines = aligned(cells, [0, roleColumns(say)], room.columns);
+function nodeLines(translate: Translate, rows: readonly NodeRow[], available: TerminalSize): Span[][] {
+  const shown = rows.length + 1 <= available.rows ? rows : rows.slice(0, Math.max(0, available.rows - 2));
+  const cells = [headings(translate), ...shown.map((row) => nodeCells(translate, row))];
+  const lines = aligned(cells, [0, roleColumns(translate)], available.columns);
   const hidden = rows.length - shown.length;
-  return hidden === 0 ? lines : [...lines, [span(say("table.more", { count: hidden }), "dim")]];
+  return hidden === 0 ? lines : [...lines, [span(translate("table.more", { count: hidden }), "dim")]];
 }
 
-export const headings = (say: Say): Cell[] => [
-  cell(say("table.node"), "dim"),
-  cell(say("table.role"), "dim"),
-  numberCell(say("table.currentTerm"), "dim"),
-  cell(say("table.leader"), "dim"),
-  numberCell(say("table.heartbeats"), "dim"),
-  numberCell(say("table.lastContact"), "dim"),
-  numberCell(say("table.commit"), "dim"),
-  numberCell(say("table.applied"), "dim"),
-  numberCell(say("table.log"), "dim"),
-  numberCell(say("table.snapshot"), "dim"),
+export const headings = (translate: Translate): Cell[] => [
+  cell(translate("table.node"), "dim"),
+  cell(translate("table.role"), "dim"),
+  numberCell(translate("table.currentTerm"), "dim"),
+  cell(translate("table.leader"), "dim"),
+  numberCell(translate("table.heartbeats"), "dim"),
+  numberCell(translate("table.lastContact"), "dim"),
+  numberCell(translate("table.commit"), "dim"),
+  numberCell(translate("table.applied"), "dim"),
+  numberCell(translate("table.log"), "dim"),
+  numberCell(translate("table.snapshot"), "dim"),
 ];
 
-export function nodeCells(say: Say, { id, status, report }: NodeRow): Cell[] {
+export function nodeCells(translate: Translate, { id, status, report }: NodeRow): Cell[] {
   const style = status === "answering" ? "plain" : "dim";
   const known = status === "down" ? null : report;
   const number = (value: number | undefined, format: (value: number) => string = String): Cell =>
     numberCell(value === undefined ? NONE : format(value), style);
   return [
     cell(id, known?.role === "leader" && status === "answering" ? "bold" : "plain"),
-    roleCell(say, status, report),
+    roleCell(translate, status, report),
     number(known?.term),
     cell(known?.leader ?? NONE, style),
     number(known?.heartbeats),
-    contactCell(say, known, style),
+    contactCell(translate, known, style),
     number(known?.commitIndex),
     number(known?.appliedIndex),
     number(known?.logBytes, formatBytes),
@@ -145,24 +147,26 @@ export function nodeCells(say: Say, { id, status, report }: NodeRow): Cell[] {
   ];
 }
 
-function roleCell(say: Say, status: NodeStatus, report: NodeRow["report"]): Cell {
-  if (status === "down") return cell(say("table.down"), "red");
-  if (status === "noAnswer") return cell(say("table.noAnswer"), "red");
-  if (status === "hung") return cell(say("table.hung"), "red");
-  if (report === null) return cell(say("table.starting"), "dim");
-  return cell(say(`role.${report.role}`), ROLE_STYLES[report.role]);
+function roleCell(translate: Translate, status: NodeRowStatus, report: NodeRow["report"]): Cell {
+  if (status === "down") return cell(translate("table.down"), "red");
+  if (status === "noAnswer") return cell(translate("table.noAnswer"), "red");
+  if (status === "hung") return cell(translate("table.hung"), "red");
+  if (report === null) return cell(translate("table.starting"), "dim");
+  return cell(translate(`role.${report.role}`), ROLE_STYLES[report.role]);
 }
 
-function contactCell(say: Say, report: NodeRow["report"], style: Style): Cell {
-  if (report?.connected === false) return numberCell(say("table.noNats"), "red");
+function contactCell(translate: Translate, report: NodeRow["report"], style: Style): Cell {
+  if (report?.connected === false) return numberCell(translate("table.noNats"), "red");
   const contactMs = report?.lastContactMs ?? null;
   return numberCell(contactMs === null ? NONE : formatSpan(contactMs), style);
 }
 
 /** Wide enough for every role, so that the columns stand still while roles change. */
-const roleColumns = (say: Say): number =>
+const roleColumns = (translate: Translate): number =>
   Math.max(
-    ...(["follower", "preCandidate", "candidate", "leader"] as const).map((role) => textWidth(say(`role.${role}`))),
+    ...(["follower", "preCandidate", "candidate", "leader"] as const).map((role) =>
+      textWidth(translate(`role.${role}`)),
+    ),
   );
 
 /** Two columns between cells where the terminal has room for that, one where it has not. */

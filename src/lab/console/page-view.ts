@@ -7,23 +7,23 @@
 import { type ChaosNote, chaosLines } from "../../cli/commands/chaos-text.ts";
 import { NodeWatch } from "../../cli/commands/node-watch.ts";
 import { markAt } from "../../cli/commands/scenario-text.ts";
-import type { Page, RunningCluster, World } from "../../cli/environment.ts";
+import type { ClusterCommandEnvironment, DashboardPage, RunningCluster } from "../../cli/environment.ts";
 import { POLL_PERIOD_MS } from "../../cli/terminal/live-view.ts";
 import { ANSWER_INDENT, PROMPT_SIGN } from "../../cli/terminal/prompt-line.ts";
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
-import { type Say, sayIn } from "../../i18n/messages.ts";
+import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
 import { eventLine, noteLine, summaryLine } from "./event-line.ts";
 import { FaultWatch, faultsLine } from "./fault-watch.ts";
 import { clusterSummary, currentLeader, headings, type NodeRow, nodeCells } from "./node-table.ts";
-import { ChaosDesk } from "./prompt-chaos.ts";
+import { ChaosControl } from "./prompt-chaos.ts";
 import { PromptExecutor } from "./prompt-executor.ts";
-import { understand } from "./prompt-grammar.ts";
+import { parsePromptLine } from "./prompt-grammar.ts";
 import { columnOf, problemLines } from "./prompt-text.ts";
 import { type Span, type Style, span } from "./span.ts";
-import type { View, WatchedEvent } from "./view.ts";
-import { WhyLines } from "./why-sentence.ts";
+import type { ClusterView, WatchedEvent } from "./view.ts";
+import { WhyLineFilter } from "./why-sentence.ts";
 
 const ANSWER_COLUMNS = 120;
 
@@ -39,54 +39,54 @@ export interface PageViewOptions {
 
 /** @throws GraftError INVALID_OPTION where the port cannot be had */
 export async function openPageView(
-  world: World,
+  environment: ClusterCommandEnvironment,
   options: PageViewOptions,
-): Promise<{ readonly view: View; readonly url: string }> {
-  const say = sayIn(options.language);
+): Promise<{ readonly view: ClusterView; readonly url: string }> {
+  const translate = translatorFor(options.language);
   const words = {
-    crash: say("page.crash"),
-    restart: say("page.restart"),
-    pause: say("page.pause"),
-    isolate: say("page.isolate"),
-    lead: say("page.lead"),
-    heal: say("page.heal"),
-    add: say("page.add"),
-    why: say("page.why"),
-    line: say("page.line"),
-    send: say("page.send"),
-    refused: say("page.refused"),
-    over: say("page.over"),
-    silent: say("page.silent"),
+    crash: translate("page.crash"),
+    restart: translate("page.restart"),
+    pause: translate("page.pause"),
+    isolate: translate("page.isolate"),
+    lead: translate("page.lead"),
+    heal: translate("page.heal"),
+    add: translate("page.add"),
+    why: translate("page.why"),
+    line: translate("page.line"),
+    send: translate("page.send"),
+    refused: translate("page.refused"),
+    over: translate("page.over"),
+    silent: translate("page.silent"),
   };
   const { port, language } = options;
-  const page = await world.openPage({
+  const page = await environment.openPage({
     ...{ port, language, words },
     onWatched: (isWatched) => view.watched(isWatched),
     onCommand: (line) => void view.enter(line),
   });
-  const view = new PageView(world, page, options);
+  const view = new PageView(environment, page, options);
   return { view, url: page.url };
 }
 
-class PageView implements View {
+class PageView implements ClusterView {
   readonly promptArea = null;
-  readonly #world: World;
-  readonly #page: Page;
+  readonly #environment: ClusterCommandEnvironment;
+  readonly #page: DashboardPage;
   readonly #options: PageViewOptions;
-  readonly #say: Say;
+  readonly #translate: Translate;
   readonly #nodes = new NodeWatch();
   readonly #faults = new FaultWatch();
-  readonly #whys: WhyLines;
+  readonly #whys: WhyLineFilter;
   #about: { readonly name: string; readonly nats: string; readonly startedAtMs: number } | null = null;
   #running: { readonly cluster: RunningCluster; readonly executor: PromptExecutor } | null = null;
   #stopPolling: (() => void) | null = null;
 
-  constructor(world: World, page: Page, options: PageViewOptions) {
-    this.#world = world;
+  constructor(environment: ClusterCommandEnvironment, page: DashboardPage, options: PageViewOptions) {
+    this.#environment = environment;
     this.#page = page;
     this.#options = options;
-    this.#say = sayIn(options.language);
-    this.#whys = new WhyLines(this.#say);
+    this.#translate = translatorFor(options.language);
+    this.#whys = new WhyLineFilter(this.#translate);
   }
 
   event(event: WatchedEvent, atMs: number): void {
@@ -94,22 +94,22 @@ class PageView implements View {
     this.#faults.observe(event, atMs);
     this.#running?.executor.observe(event);
     if (event.type === "clusterStarted") this.#about = { name: event.name, nats: event.nats, startedAtMs: atMs };
-    if (event.type !== "why" || this.#whys.isWorthOne(event))
+    if (event.type !== "why" || this.#whys.shouldPrint(event))
       this.#print(eventLine(this.#options.language, event, atMs));
   }
 
   chaos(note: ChaosNote, atMs: number): void {
-    for (const line of chaosLines(this.#say, note, atMs)) this.#print(line);
+    for (const line of chaosLines(this.#translate, note, atMs)) this.#print(line);
   }
 
   watch(cluster: RunningCluster): void {
     const { language, onQuit, onChaos } = this.#options;
-    const { timers, nowMs } = this.#world;
-    const chaos = new ChaosDesk({
+    const { timers, nowMs } = this.#environment;
+    const chaos = new ChaosControl({
       cluster,
-      say: this.#say,
+      translate: this.#translate,
       nowMs,
-      tell: (note) => {
+      emit: (note) => {
         this.chaos(note, nowMs());
         onChaos(note);
       },
@@ -127,11 +127,11 @@ class PageView implements View {
   page(): void {}
 
   stopping(atMs: number): void {
-    this.#print(noteLine(this.#say("line.stopping"), atMs));
+    this.#print(noteLine(this.#translate("line.stopping"), atMs));
   }
 
-  summary(tally: Parameters<View["summary"]>[0], atMs: number, killed: boolean): void {
-    this.#print(summaryLine(this.#say, tally, atMs, killed));
+  summary(tally: Parameters<ClusterView["summary"]>[0], atMs: number, killed: boolean): void {
+    this.#print(summaryLine(this.#translate, tally, atMs, killed));
   }
 
   failure(error: unknown, atMs: number): void {
@@ -147,23 +147,23 @@ class PageView implements View {
 
   watched(isWatched: boolean): void {
     this.#stopPolling?.();
-    this.#stopPolling = isWatched ? this.#world.timers.every(POLL_PERIOD_MS, () => this.#show()) : null;
+    this.#stopPolling = isWatched ? this.#environment.timers.every(POLL_PERIOD_MS, () => this.#show()) : null;
   }
 
   /** As at the prompt: a line is echoed, and what comes of it told. */
   async enter(line: string): Promise<void> {
     if (this.#running === null || !this.#options.takesCommands) return;
     const { cluster, executor } = this.#running;
-    const understood = understand(line, cluster.nodeIds);
-    if (understood.type === "nothing") return;
-    const [moment = span("")] = noteLine("", this.#world.nowMs());
+    const parsed = parsePromptLine(line, cluster.nodeIds);
+    if (parsed.type === "nothing") return;
+    const [moment = span("")] = noteLine("", this.#environment.nowMs());
     this.#print([moment, span(`${PROMPT_SIGN}${printable(line)}`, "bold")]);
-    if (understood.type === "problem") {
-      const { problem } = understood;
+    if (parsed.type === "problem") {
+      const { problem } = parsed;
       this.#answer([`${" ".repeat(PROMPT_SIGN.length)}${markAt(line, columnOf(problem))}`], "red");
-      return this.#answer(problemLines(this.#say, problem, cluster.nodeIds), "plain");
+      return this.#answer(problemLines(this.#translate, problem, cluster.nodeIds), "plain");
     }
-    const { ok, lines } = await executor.execute(understood.command);
+    const { ok, lines } = await executor.execute(parsed.command);
     this.#answer(lines, ok ? "plain" : "red");
   }
 
@@ -173,29 +173,29 @@ class PageView implements View {
 
   #print(spans: readonly Span[]): void {
     const message = { type: "line", spans };
-    this.#page.tell(message);
+    this.#page.broadcast(message);
   }
 
   /** What the nodes said last; and asks them anew. */
   #show(): void {
     if (this.#running === null || this.#about === null) return;
-    const say = this.#say;
+    const translate = this.#translate;
     const { rows } = this.#nodes;
     const { takesCommands } = this.#options;
-    const nowMs = this.#world.nowMs();
+    const nowMs = this.#environment.nowMs();
     const leader = currentLeader(rows);
     const faults = this.#faults.seen(nowMs);
     const state = {
       type: "state",
       name: this.#about.name,
-      summary: clusterSummary(say, { nats: this.#about.nats, rows, runningMs: nowMs - this.#about.startedAtMs }),
-      headings: headings(say),
+      summary: clusterSummary(translate, { nats: this.#about.nats, rows, runningMs: nowMs - this.#about.startedAtMs }),
+      headings: headings(translate),
       leader,
-      nodes: rows.map((row) => ({ ...placeInRing(row, leader), cells: nodeCells(say, row) })),
-      faults: faults.length === 0 ? [] : faultsLine(say, faults),
+      nodes: rows.map((row) => ({ ...placeInRing(row, leader), cells: nodeCells(translate, row) })),
+      faults: faults.length === 0 ? [] : faultsLine(translate, faults),
       takesCommands,
     };
-    this.#page.tell(state);
+    this.#page.broadcast(state);
     this.#nodes.poll(this.#running.cluster);
   }
 }
@@ -203,7 +203,7 @@ class PageView implements View {
 /** `hears`: the leader. */
 function placeInRing({ id, status, report }: NodeRow, leader: string | null) {
   const answers = status === "answering" && report !== null;
-  const seeks = report?.role === "candidate" || report?.role === "preCandidate";
-  const colour = !answers ? "red" : id === leader ? "green" : seeks || !report.connected ? "yellow" : "plain";
+  const isCampaigning = report?.role === "candidate" || report?.role === "preCandidate";
+  const colour = !answers ? "red" : id === leader ? "green" : isCampaigning || !report.connected ? "yellow" : "plain";
   return { id, colour, hears: answers && id !== leader && leader !== null && report.leader === leader };
 }

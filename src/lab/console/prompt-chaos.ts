@@ -9,89 +9,89 @@ import { SEED_MAX } from "../../cli/args/flags.ts";
 import type { ChaosNote } from "../../cli/commands/chaos-text.ts";
 import type { RunningCluster } from "../../cli/environment.ts";
 import { formatSpan } from "../../i18n/format.ts";
-import type { Say } from "../../i18n/messages.ts";
+import type { Translate } from "../../i18n/messages.ts";
 import type { ChaosReport } from "../chaos/report.ts";
 import type { ChaosOptions } from "../chaos/run-chaos.ts";
 import type { PromptCommand } from "./prompt-command.ts";
 
-type Asked = Extract<PromptCommand, { type: "chaosOn" }>;
+type ChaosRequest = Extract<PromptCommand, { type: "chaosOn" }>;
 
 interface Running {
-  readonly asked: Asked;
+  readonly request: ChaosRequest;
   readonly seed: number;
   readonly sinceMs: number;
   readonly ending: AbortController;
   readonly ended: Promise<void>;
 }
 
-export interface ChaosParts {
+export interface ChaosControlDeps {
   readonly cluster: Pick<RunningCluster, "chaos">;
-  readonly say: Say;
+  readonly translate: Translate;
   readonly nowMs: () => number;
-  readonly tell: (note: ChaosNote) => void;
+  readonly emit: (note: ChaosNote) => void;
   readonly fail: (error: unknown) => void;
 }
 
 /** Tells of all but its end. What else is on its timeline is told as events of the cluster. */
-export function toldChaos(
-  cluster: ChaosParts["cluster"],
+export function runReportedChaos(
+  cluster: ChaosControlDeps["cluster"],
   options: ChaosOptions & { readonly seed: number },
-  tell: ChaosParts["tell"],
+  emit: ChaosControlDeps["emit"],
 ): Promise<ChaosReport> {
   const { level, seed } = options;
-  tell({ type: "chaosBegins", level, seed });
+  emit({ type: "chaosBegins", level, seed });
   return cluster.chaos({
     ...options,
     onTimeline(entry) {
-      if (entry.type === "calm") tell({ type: "chaosCalm" });
-      if (entry.type === "violation") tell({ type: "chaosViolation", checker: entry.checker, what: entry.what });
+      if (entry.type === "calm") emit({ type: "chaosCalm" });
+      if (entry.type === "violation") emit({ type: "chaosViolation", checker: entry.checker, what: entry.what });
     },
   });
 }
 
 /** By cluster: each place where commands are taken has a desk of its own. */
-const running = new WeakMap<ChaosParts["cluster"], Running>();
+const running = new WeakMap<ChaosControlDeps["cluster"], Running>();
 
 /** Ends what goes on in this cluster, whoever asked for it. Resolves once its verdict is told. */
-export async function endChaos(cluster: ChaosParts["cluster"]): Promise<void> {
+export async function endChaos(cluster: ChaosControlDeps["cluster"]): Promise<void> {
   const current = running.get(cluster);
   current?.ending.abort();
   await current?.ended;
 }
 
-export class ChaosDesk {
-  readonly #parts: ChaosParts;
+export class ChaosControl {
+  readonly #deps: ChaosControlDeps;
 
-  constructor(parts: ChaosParts) {
-    this.#parts = parts;
+  constructor(deps: ChaosControlDeps) {
+    this.#deps = deps;
   }
 
   get #running(): Running | null {
-    return running.get(this.#parts.cluster) ?? null;
+    return running.get(this.#deps.cluster) ?? null;
   }
 
-  begin(asked: Asked): string[] {
-    const { say, nowMs } = this.#parts;
-    if (this.#running !== null) return [say("prompt.chaosAlready", { level: this.#running.asked.level })];
-    const seed = asked.seed ?? randomInt(SEED_MAX);
+  begin(request: ChaosRequest): string[] {
+    const { translate, nowMs } = this.#deps;
+    if (this.#running !== null) return [translate("prompt.chaosAlready", { level: this.#running.request.level })];
+    const seed = request.seed ?? randomInt(SEED_MAX);
     const ending = new AbortController();
-    const ended = this.#run(asked, seed, ending.signal);
-    running.set(this.#parts.cluster, { asked, seed, ending, sinceMs: nowMs(), ended });
+    const ended = this.#run(request, seed, ending.signal);
+    running.set(this.#deps.cluster, { request, seed, ending, sinceMs: nowMs(), ended });
     return [];
   }
 
   end(): string[] {
-    const { say } = this.#parts;
-    if (this.#running === null) return [say("prompt.chaosNone")];
+    const { translate } = this.#deps;
+    if (this.#running === null) return [translate("prompt.chaosNone")];
     this.#running.ending.abort();
-    return [say("prompt.chaosEnds")];
+    return [translate("prompt.chaosEnds")];
   }
 
   status(): string[] {
     if (this.#running === null) return [];
-    const { asked, seed, sinceMs } = this.#running;
-    const time = formatSpan(this.#parts.nowMs() - sinceMs);
-    return [this.#parts.say("prompt.chaosRuns", { level: asked.level, seed, time })];
+    const { request, seed, sinceMs } = this.#running;
+    const time = formatSpan(this.#deps.nowMs() - sinceMs);
+    return [this.#deps.translate("prompt.chaosRuns", { level: request.level, seed, time })];
   }
 
   get isRunning(): boolean {
@@ -100,14 +100,14 @@ export class ChaosDesk {
 
   /** As `endChaos`. */
   close(): Promise<void> {
-    return endChaos(this.#parts.cluster);
+    return endChaos(this.#deps.cluster);
   }
 
-  async #run({ level, forMs }: Asked, seed: number, signal: AbortSignal): Promise<void> {
-    const { cluster, tell, fail } = this.#parts;
+  async #run({ level, forMs }: ChaosRequest, seed: number, signal: AbortSignal): Promise<void> {
+    const { cluster, emit, fail } = this.#deps;
     const lasting = forMs === null ? {} : { durationMs: forMs };
     try {
-      tell({ type: "chaosEnded", report: await toldChaos(cluster, { level, seed, signal, ...lasting }, tell) });
+      emit({ type: "chaosEnded", report: await runReportedChaos(cluster, { level, seed, signal, ...lasting }, emit) });
     } catch (error) {
       fail(error);
     } finally {

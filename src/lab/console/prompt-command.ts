@@ -1,6 +1,6 @@
 /** What can be typed under the live view, once it is understood. Law: plain values; who is meant by a name is decided when it is done. */
 import type { ChaosLevel } from "../chaos/plan.ts";
-import type { ParseProblem } from "../scenario/language/cursor.ts";
+import type { SyntaxProblem } from "../scenario/language/cursor.ts";
 import type { Fault, NodeName } from "../scenario/language/syntax.ts";
 
 export type PromptCommand =
@@ -35,12 +35,12 @@ export type PromptCommand =
 
 /** Why a line is not understood. */
 export type PromptProblem =
-  | { readonly type: "unknownCommand"; readonly column: number; readonly word: string }
+  | { readonly type: "unknownCommand"; readonly column: number; readonly keyword: string }
   /** `word`: the command in which that stands. */
-  | { readonly type: "notUnderstood"; readonly word: string; readonly problem: ParseProblem }
-  | { readonly type: "simulatedOnly"; readonly column: number; readonly word: string };
+  | { readonly type: "notUnderstood"; readonly keyword: string; readonly problem: SyntaxProblem }
+  | { readonly type: "simulatedOnly"; readonly column: number; readonly keyword: string };
 
-export type Understood =
+export type ParsedLine =
   | { readonly type: "nothing" }
   | { readonly type: "command"; readonly command: PromptCommand }
   | { readonly type: "problem"; readonly problem: PromptProblem };

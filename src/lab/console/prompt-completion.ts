@@ -3,10 +3,10 @@
  * that is understood.
  */
 import { toHalfWidth } from "../../lib/input/full-width.ts";
-import type { Expected } from "../scenario/language/cursor.ts";
+import type { ExpectedToken } from "../scenario/language/cursor.ts";
 import { MESSAGE_KINDS } from "../scenario/language/kinds.ts";
 import { expectedAfter } from "./prompt-grammar.ts";
-import { PROMPT_WORDS } from "./prompt-tokens.ts";
+import { PROMPT_KEYWORDS } from "./prompt-tokens.ts";
 
 export interface Completion {
   /** The end of the line, which an offer takes the place of; may be empty. */
@@ -15,7 +15,7 @@ export interface Completion {
   readonly offers: readonly string[];
 }
 
-export interface Known {
+export interface CompletionContext {
   readonly nodeIds: readonly string[];
   /** That have been written or read. */
   readonly keys: readonly string[];
@@ -24,20 +24,22 @@ export interface Known {
 /** Understood, but not worth an offer: `force` says more, and commas can be left out. */
 const NOT_OFFERED = ["!", ","];
 
-export function completionOf(line: string, known: Known): Completion {
+export function completionOf(line: string, known: CompletionContext): Completion {
   const start = toHalfWidth(line).search(/[^\s|<>,]*$/);
   const [before, partial] = [line.slice(0, start), line.slice(start)];
-  const words = before.trim() === "" ? PROMPT_WORDS : wordsAfter(before, known);
+  const candidates = before.trim() === "" ? PROMPT_KEYWORDS : candidatesAfter(before, known);
   return {
     partial,
-    offers: [...new Set(words)].filter((word) => word.startsWith(partial) && !NOT_OFFERED.includes(word)),
+    offers: [...new Set(candidates)].filter(
+      (candidate) => candidate.startsWith(partial) && !NOT_OFFERED.includes(candidate),
+    ),
   };
 }
 
-const wordsAfter = (before: string, known: Known): string[] =>
-  expectedAfter(before, known.nodeIds).flatMap((one) => wordsOf(one, known));
+const candidatesAfter = (before: string, known: CompletionContext): string[] =>
+  expectedAfter(before, known.nodeIds).flatMap((one) => candidatesOf(one, known));
 
-function wordsOf(one: Expected, { nodeIds, keys }: Known): readonly string[] {
+function candidatesOf(one: ExpectedToken, { nodeIds, keys }: CompletionContext): readonly string[] {
   if (one.type === "literal") return [one.text];
   switch (one.kind) {
     case "node":

@@ -6,35 +6,35 @@
  */
 import { isUtf8 } from "node:buffer";
 import type { KvStore } from "../../cli/commands/kv-environment.ts";
-import type { RunningCluster, Timers } from "../../cli/environment.ts";
+import type { CancellableTimers, RunningCluster } from "../../cli/environment.ts";
 import { failureMessage } from "../../i18n/error-message.ts";
 import { formatSpan } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
-import { type Say, sayIn } from "../../i18n/messages.ts";
+import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { clipText, printable } from "../../i18n/text-width.ts";
 import { type GraftError, isGraftError } from "../../lib/errors.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import { lifetimeOf } from "../cluster/faults/kinds-of-fault.ts";
 import type { NodeName } from "../scenario/language/syntax.ts";
-import { type Cast, oneIn, resolvedFault, severalIn } from "../scenario/resolve.ts";
+import { type NodeRoster, oneIn, resolvedFault, severalIn } from "../scenario/resolve.ts";
 import { faultAnswer } from "./fault-answer.ts";
 import type { SeenFault } from "./fault-watch.ts";
-import type { ChaosDesk } from "./prompt-chaos.ts";
+import type { ChaosControl } from "./prompt-chaos.ts";
 import type { PromptCommand } from "./prompt-command.ts";
 import { commandHelpLines, promptHelpLines } from "./prompt-text.ts";
-import { isPromptWord } from "./prompt-tokens.ts";
+import { isPromptKeyword } from "./prompt-tokens.ts";
 import { whySentence } from "./why-sentence.ts";
 
-export interface Answer {
+export interface PromptAnswer {
   readonly ok: boolean;
   readonly lines: readonly string[];
 }
 
-export interface ExecutorParts {
+export interface PromptExecutorDeps {
   readonly cluster: RunningCluster;
   readonly language: Language;
-  readonly timers: Timers;
-  readonly chaos: ChaosDesk;
+  readonly timers: CancellableTimers;
+  readonly chaos: ChaosControl;
   readonly faults: () => readonly SeenFault[];
   /** That an answer may take. */
   readonly columns: () => number;
@@ -48,7 +48,7 @@ const REPORT_MS = 500;
 const VALUE_COLUMNS_MAX = 200;
 
 /** There is no such node now. */
-class Nobody extends Error {
+class NoSuchNodeError extends Error {
   readonly node: NodeName;
 
   constructor(node: NodeName) {
@@ -60,20 +60,20 @@ class Nobody extends Error {
 type KeyValue = Awaited<ReturnType<RunningCluster["keyValue"]>>;
 
 export class PromptExecutor {
-  readonly #parts: ExecutorParts;
-  readonly #say: Say;
+  readonly #deps: PromptExecutorDeps;
+  readonly #translate: Translate;
   #keyValue: Promise<KeyValue> | null = null;
   /** Who wait for the next leader. */
-  #heirs: ((node: string) => void)[] = [];
+  #leaderWaiters: ((node: string) => void)[] = [];
   /** While a fault begins that was typed here, nobody else has to tell of it. */
   isInjecting = false;
 
-  constructor(parts: ExecutorParts) {
-    this.#parts = parts;
-    this.#say = sayIn(parts.language);
+  constructor(deps: PromptExecutorDeps) {
+    this.#deps = deps;
+    this.#translate = translatorFor(deps.language);
   }
 
-  async execute(command: PromptCommand): Promise<Answer> {
+  async execute(command: PromptCommand): Promise<PromptAnswer> {
     try {
       return { ok: true, lines: await this.#perform(command) };
     } catch (error) {
@@ -82,7 +82,7 @@ export class PromptExecutor {
   }
 
   observe(event: ClusterEvent): void {
-    if (event.type === "leaderChange") for (const tell of this.#heirs.splice(0)) tell(event.node);
+    if (event.type === "leaderChange") for (const resolve of this.#leaderWaiters.splice(0)) resolve(event.node);
   }
 
   async close(): Promise<void> {
@@ -92,17 +92,17 @@ export class PromptExecutor {
   }
 
   async #perform(command: PromptCommand): Promise<string[]> {
-    const { cluster, chaos, columns, quit } = this.#parts;
-    const say = this.#say;
+    const { cluster, chaos, columns, quit } = this.#deps;
+    const translate = this.#translate;
     switch (command.type) {
       case "status":
         return this.#status();
       case "why":
         return this.#why(command.all);
       case "help":
-        return command.about !== null && isPromptWord(command.about)
-          ? commandHelpLines(say, command.about)
-          : promptHelpLines(say, columns());
+        return command.about !== null && isPromptKeyword(command.about)
+          ? commandHelpLines(translate, command.about)
+          : promptHelpLines(translate, columns());
       case "fault":
         return [await this.#fault(command)];
       case "heal":
@@ -110,7 +110,7 @@ export class PromptExecutor {
       case "put":
       case "get":
       case "delete":
-        return [await this.#ofKey(command)];
+        return [await this.#keyCommand(command)];
       case "transfer":
         return [await this.#transfer(command.node)];
       case "add":
@@ -118,12 +118,12 @@ export class PromptExecutor {
       case "remove": {
         const node = this.#idOf(command.node);
         await cluster.remove(node);
-        return [say("prompt.removed", { node })];
+        return [translate("prompt.removed", { node })];
       }
       case "replace": {
         const node = this.#idOf(command.node);
         await cluster.replace(node);
-        return [say("prompt.replaced", { node })];
+        return [translate("prompt.replaced", { node })];
       }
       case "chaosOn":
         return chaos.begin(command);
@@ -136,14 +136,14 @@ export class PromptExecutor {
   }
 
   async #fault({ fault, forMs, force }: Extract<PromptCommand, { type: "fault" }>): Promise<string> {
-    const { cluster } = this.#parts;
+    const { cluster } = this.#deps;
     const resolved = resolvedFault(
       fault,
       (name) => this.#idOf(name),
       (name) => this.#idsOf(name),
     );
     await this.#quietly(() => cluster.inject(resolved, { force, ...(forMs === null ? {} : { forMs }) }));
-    return faultAnswer(this.#say, resolved, forMs ?? lifetimeOf(resolved));
+    return faultAnswer(this.#translate, resolved, forMs ?? lifetimeOf(resolved));
   }
 
   /** A fault is told of before `inject` returns; that it is in force is another matter. */
@@ -157,38 +157,39 @@ export class PromptExecutor {
   }
 
   async #heal(): Promise<string> {
-    const { cluster } = this.#parts;
+    const { cluster } = this.#deps;
     const count = cluster.faults.length;
     await cluster.heal();
-    return count === 0 ? this.#say("prompt.noFaults") : this.#say("prompt.healed", { count });
+    return count === 0 ? this.#translate("prompt.noFaults") : this.#translate("prompt.healed", { count });
   }
 
   async #status(): Promise<string[]> {
-    const { cluster, faults, chaos } = this.#parts;
-    const say = this.#say;
+    const { cluster, faults, chaos } = this.#deps;
+    const translate = this.#translate;
     const { nodeIds, leader } = cluster;
     const reports = await Promise.all(nodeIds.map(async (id) => ({ id, report: await this.#report(id) })));
     const silent = reports.filter(({ report }) => report === null).map(({ id }) => id);
     const term = reports.find(({ id }) => id === leader)?.report?.term;
-    const lead = leader === null ? say("prompt.noLeader") : say("prompt.leads", { node: leader, term: term ?? "?" });
-    const answering = say("prompt.answering", { count: nodeIds.length - silent.length, size: nodeIds.length });
+    const leaderLine =
+      leader === null ? translate("prompt.noLeader") : translate("prompt.leads", { node: leader, term: term ?? "?" });
+    const answering = translate("prompt.answering", { count: nodeIds.length - silent.length, size: nodeIds.length });
     const active = faults().map(({ statement: fault, leftMs }) =>
       leftMs === null
-        ? say("prompt.faultStays", { fault })
-        : say("prompt.faultLeft", { fault, time: formatSpan(leftMs) }),
+        ? translate("prompt.faultStays", { fault })
+        : translate("prompt.faultLeft", { fault, time: formatSpan(leftMs) }),
     );
     return [
-      lead,
+      leaderLine,
       answering,
-      ...(silent.length === 0 ? [] : [say("prompt.silent", { nodes: silent.join(", ") })]),
-      ...(active.length === 0 ? [say("prompt.noFaults")] : active),
+      ...(silent.length === 0 ? [] : [translate("prompt.silent", { nodes: silent.join(", ") })]),
+      ...(active.length === 0 ? [translate("prompt.noFaults")] : active),
       ...chaos.status(),
     ];
   }
 
   /** null: it is down, or does not answer in time. */
   async #report(id: string) {
-    const { cluster, timers } = this.#parts;
+    const { cluster, timers } = this.#deps;
     const node = cluster.node(id);
     if (!node.running) return null;
     return new Promise<Awaited<ReturnType<typeof node.report>> | null>((resolve) => {
@@ -201,41 +202,41 @@ export class PromptExecutor {
   }
 
   #why(all: boolean): string[] {
-    const say = this.#say;
-    const whys = this.#parts.cluster.whys.slice(0, all ? undefined : 1);
-    if (whys.length === 0) return [say("prompt.noWhy")];
-    return whys.map((why) => whySentence(say, why, false));
+    const translate = this.#translate;
+    const whys = this.#deps.cluster.whys.slice(0, all ? undefined : 1);
+    if (whys.length === 0) return [translate("prompt.noWhy")];
+    return whys.map((why) => whySentence(translate, why, false));
   }
 
-  async #ofKey(command: Extract<PromptCommand, { type: "put" | "get" | "delete" }>): Promise<string> {
-    const say = this.#say;
+  async #keyCommand(command: Extract<PromptCommand, { type: "put" | "get" | "delete" }>): Promise<string> {
+    const translate = this.#translate;
     const { client } = await this.#connected();
     const key = printable(command.key);
     switch (command.type) {
       case "put": {
         const revision = await client.put(command.key, new TextEncoder().encode(command.value));
-        return say("prompt.put", { key, value: shown(command.value), revision });
+        return translate("prompt.put", { key, value: shown(command.value), revision });
       }
       case "get": {
         const item = await client.get(command.key, "linearizable");
-        if (item === null) return say("kv.notFound", { key });
-        return say("prompt.got", { key, value: this.#valueText(item), revision: item.revision });
+        if (item === null) return translate("kv.notFound", { key });
+        return translate("prompt.got", { key, value: this.#valueText(item), revision: item.revision });
       }
       case "delete": {
         const revision = await client.delete(command.key);
-        return say(revision === null ? "kv.notFound" : "prompt.deleted", { key });
+        return translate(revision === null ? "kv.notFound" : "prompt.deleted", { key });
       }
     }
   }
 
   #valueText({ value }: NonNullable<Awaited<ReturnType<KvStore["get"]>>>): string {
     const bytes = Buffer.from(value);
-    return isUtf8(bytes) ? shown(bytes.toString("utf8")) : this.#say("prompt.bytes", { count: bytes.length });
+    return isUtf8(bytes) ? shown(bytes.toString("utf8")) : this.#translate("prompt.bytes", { count: bytes.length });
   }
 
   /** One connection, made when it is first wanted; one that could not be made is tried again. */
   #connected(): Promise<KeyValue> {
-    this.#keyValue ??= this.#parts.cluster.keyValue(KEY_VALUE_MS).catch((error: unknown) => {
+    this.#keyValue ??= this.#deps.cluster.keyValue(KEY_VALUE_MS).catch((error: unknown) => {
       this.#keyValue = null;
       throw error;
     });
@@ -243,66 +244,67 @@ export class PromptExecutor {
   }
 
   async #transfer(to: NodeName | null): Promise<string> {
-    const { cluster } = this.#parts;
+    const { cluster } = this.#deps;
     const leader = this.#idOf("leader");
     const node = to === null ? null : this.#idOf(to);
-    if (node === leader) return this.#say("prompt.leadsAlready", { node });
+    if (node === leader) return this.#translate("prompt.leadsAlready", { node });
     // Whoever gives the lead up does not know yet who wins it.
-    const heir = new Promise<string>((resolve) => this.#heirs.push(resolve));
+    const successor = new Promise<string>((resolve) => this.#leaderWaiters.push(resolve));
     await cluster.node(leader).transferLeadership(node);
-    return this.#say("prompt.transferred", { node: await heir });
+    return this.#translate("prompt.transferred", { node: await successor });
   }
 
   async #add(wanted: string | null): Promise<string> {
-    const { cluster } = this.#parts;
+    const { cluster } = this.#deps;
     const { nextId } = cluster;
-    if (wanted !== null && wanted !== nextId) throw new Refused(this.#say("prompt.nextIs", { node: nextId }));
-    return this.#say("prompt.added", { node: await cluster.add() });
+    if (wanted !== null && wanted !== nextId)
+      throw new RefusedError(this.#translate("prompt.nextIs", { node: nextId }));
+    return this.#translate("prompt.added", { node: await cluster.add() });
   }
 
   /** As in a scenario. @throws Nobody */
   #idOf(name: NodeName): string {
     const id = oneIn(this.#cast, name);
-    if (id === null) throw new Nobody(name);
+    if (id === null) throw new NoSuchNodeError(name);
     return id;
   }
 
   #idsOf(name: NodeName): readonly string[] {
     const several = severalIn(this.#cast, name) ?? [this.#idOf(name)];
-    if (several.length === 0) throw new Nobody(name);
+    if (several.length === 0) throw new NoSuchNodeError(name);
     return several;
   }
 
-  get #cast(): Cast {
-    const { cluster } = this.#parts;
+  get #cast(): NodeRoster {
+    const { cluster } = this.#deps;
     return { leader: cluster.leader, ids: cluster.nodeIds, isRunning: (id) => cluster.node(id).running };
   }
 
   #failure(command: PromptCommand, error: unknown): string[] {
-    const say = this.#say;
-    const late = isGraftError(error) && error.code === "TIMED_OUT" ? this.#lateText(command, error) : null;
+    const translate = this.#translate;
+    const late = isGraftError(error) && error.code === "TIMED_OUT" ? this.#timeoutText(command, error) : null;
     if (late !== null) return [late];
-    if (error instanceof Refused) return [error.message];
-    if (error instanceof Nobody)
-      return [say("prompt.nobody", { name: error.node, nodes: this.#parts.cluster.nodeIds.join(", ") })];
+    if (error instanceof RefusedError) return [error.message];
+    if (error instanceof NoSuchNodeError)
+      return [translate("prompt.nobody", { name: error.node, nodes: this.#deps.cluster.nodeIds.join(", ") })];
     if (isGraftError(error) && error.code === "NO_LEADER")
-      return [say("prompt.noLeaderFor", { time: formatSpan(KEY_VALUE_MS) })];
+      return [translate("prompt.noLeaderFor", { time: formatSpan(KEY_VALUE_MS) })];
     if (isGraftError(error) && error.code === "FAULT_BREAKS_QUORUM") {
       const { fault = "", left = "", needed = "" } = error.values;
-      return [say("prompt.breaksQuorum", { fault, left, needed })];
+      return [translate("prompt.breaksQuorum", { fault, left, needed })];
     }
-    return [failureMessage(this.#parts.language, error)];
+    return [failureMessage(this.#deps.language, error)];
   }
 
   /** What was waited for in vain. null: that is not known here. */
-  #lateText(command: PromptCommand, { values: { timeoutMs } }: GraftError): string | null {
-    if ("key" in command) return this.#say("prompt.noAnswerFor", { time: formatSpan(KEY_VALUE_MS) });
+  #timeoutText(command: PromptCommand, { values: { timeoutMs } }: GraftError): string | null {
+    if ("key" in command) return this.#translate("prompt.noAnswerFor", { time: formatSpan(KEY_VALUE_MS) });
     const isOfMembers = command.type === "add" || command.type === "remove" || command.type === "replace";
-    return isOfMembers ? this.#say("prompt.noLeaderFor", { time: formatSpan(Number(timeoutMs)) }) : null;
+    return isOfMembers ? this.#translate("prompt.noLeaderFor", { time: formatSpan(Number(timeoutMs)) }) : null;
   }
 }
 
 /** What it says is for the person. */
-class Refused extends Error {}
+class RefusedError extends Error {}
 
 const shown = (value: string): string => clipText(printable(value), VALUE_COLUMNS_MAX);

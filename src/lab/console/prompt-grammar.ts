@@ -14,16 +14,16 @@ import { CHAOS_LEVELS } from "../chaos/plan.ts";
 import { isDoneOnce } from "../cluster/faults/kinds-of-fault.ts";
 import {
   Cursor,
-  type Expected,
   type ExpectedKind,
+  type ExpectedToken,
   ParseError,
-  type ParseProblem,
+  type SyntaxProblem,
 } from "../scenario/language/cursor.ts";
 import { Names, NODE_ID, needNode, needNumber, takeLifetime, takeNode } from "../scenario/language/keywords.ts";
 import { takeFault } from "../scenario/language/parse-fault.ts";
-import { type Fault, isSimulatedOnly, type NodeName, SIMULATED_WORDS } from "../scenario/language/syntax.ts";
-import type { PromptCommand, Understood } from "./prompt-command.ts";
-import { isPromptWord, LIVE_FAULT_WORDS, PROMPT_WORDS, type PromptWord } from "./prompt-tokens.ts";
+import { type Fault, isSimulatedOnly, type NodeName, SIMULATED_KEYWORDS } from "../scenario/language/syntax.ts";
+import type { ParsedLine, PromptCommand } from "./prompt-command.ts";
+import { isPromptKeyword, LIVE_FAULT_KEYWORDS, PROMPT_KEYWORDS, type PromptKeyword } from "./prompt-tokens.ts";
 
 /** Only who is there can be named, so that a slip is found where it stands. */
 class ClusterNames extends Names {
@@ -41,40 +41,41 @@ class ClusterNames extends Names {
 
 type Rule = (cursor: Cursor, names: Names) => PromptCommand;
 
-export function understand(line: string, nodeIds: readonly string[]): Understood {
+export function parsePromptLine(line: string, nodeIds: readonly string[]): ParsedLine {
   const [, gap = "", typed = ""] = /^(\s*)(\S*)/.exec(toHalfWidth(line)) ?? [];
   const column = gap.length + 1;
-  const word = ALIASES[typed] ?? typed;
-  if (word === "" || word.startsWith("#")) return { type: "nothing" };
-  if (SIMULATED_WORDS.includes(word)) return { type: "problem", problem: { type: "simulatedOnly", column, word } };
-  if (!isPromptWord(word)) return { type: "problem", problem: { type: "unknownCommand", column, word } };
+  const keyword = ALIASES[typed] ?? typed;
+  if (keyword === "" || keyword.startsWith("#")) return { type: "nothing" };
+  if (SIMULATED_KEYWORDS.includes(keyword))
+    return { type: "problem", problem: { type: "simulatedOnly", column, keyword } };
+  if (!isPromptKeyword(keyword)) return { type: "problem", problem: { type: "unknownCommand", column, keyword } };
   try {
-    return { type: "command", command: commandOf(word, line, new ClusterNames(nodeIds)) };
+    return { type: "command", command: commandOf(keyword, line, new ClusterNames(nodeIds)) };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
-    return { type: "problem", problem: { type: "notUnderstood", word, problem: error.problem } };
+    return { type: "problem", problem: { type: "notUnderstood", keyword, problem: error.problem } };
   }
 }
 
 const ALIASES: Readonly<Record<string, string>> = Object.assign(Object.create(null), { exit: "quit", "?": "help" });
 
 /** @throws ParseError */
-function commandOf(word: PromptWord, line: string, names: Names): PromptCommand {
-  if (word === "put" || word === "get" || word === "delete") return ofKey(word, line);
+function commandOf(keyword: PromptKeyword, line: string, names: Names): PromptCommand {
+  if (keyword === "put" || keyword === "get" || keyword === "delete") return parseKeyCommand(keyword, line);
   const cursor = new Cursor(line, 1);
-  if (LIVE_FAULT_WORDS.includes(word)) return fault(cursor, names);
+  if (LIVE_FAULT_KEYWORDS.includes(keyword)) return fault(cursor, names);
   cursor.takeType("end", "word", "unknown");
-  const command = (RULES[word] ?? cursor.fail())(cursor, names);
+  const command = (RULES[keyword] ?? cursor.fail())(cursor, names);
   cursor.end();
   return command;
 }
 
-const RULES: Readonly<Partial<Record<PromptWord, Rule>>> = {
+const RULES: Readonly<Partial<Record<PromptKeyword, Rule>>> = {
   status: () => ({ type: "status" }),
   heal: () => ({ type: "heal" }),
   quit: () => ({ type: "quit" }),
   why: (cursor) => ({ type: "why", all: cursor.take("all") }),
-  help: (cursor) => ({ type: "help", about: cursor.takeOneOf(PROMPT_WORDS) }),
+  help: (cursor) => ({ type: "help", about: cursor.takeOneOf(PROMPT_KEYWORDS) }),
   transfer: (cursor, names) => ({ type: "transfer", node: takeNode(cursor, names) }),
   add,
   remove: (cursor, names) => ({ type: "remove", node: needNode(cursor, names) }),
@@ -116,11 +117,12 @@ const lasts = (one: Fault<NodeName>): boolean => !isDoneOnce(one) && !isSimulate
 /** Behind the command: a key, bare or in quotes, and what follows it. */
 const KEYED = /^\s*\S+\s*(?:"(?<quoted>[^"]*)"|(?<bare>[^\s"]\S*))?(?<rest>.*)$/su;
 
-function ofKey(type: "put" | "get" | "delete", line: string): PromptCommand {
+function parseKeyCommand(type: "put" | "get" | "delete", line: string): PromptCommand {
   const { quoted, bare, rest = "" } = KEYED.exec(line)?.groups ?? {};
   const key = quoted ?? bare;
   const restAt = line.length - rest.length;
-  if (key === undefined || key === "" || key === NOTHING_SUCH) throw missing(line, restAt - (key ?? "").length, "key");
+  if (key === undefined || key === "" || key === PROBE_CHARACTER)
+    throw missing(line, restAt - (key ?? "").length, "key");
   const after = rest.trim();
   const afterAt = restAt + rest.length - rest.trimStart().length;
   if (type === "put") return { type, key, value: textOfValue(line, after, afterAt) };
@@ -140,12 +142,12 @@ function missing(text: string, at: number, kind: ExpectedKind): ParseError {
 }
 
 /** No line has it, and nothing expects it: where reading stops at it, all that was expected is what could stand there. */
-const NOTHING_SUCH = "\u{1}";
+const PROBE_CHARACTER = "\u{1}";
 
 /** What could follow `before`; empty where that is not understood itself. */
-export function expectedAfter(before: string, nodeIds: readonly string[]): readonly Expected[] {
-  const understood = understand(before + NOTHING_SUCH, nodeIds);
-  if (understood.type !== "problem" || understood.problem.type !== "notUnderstood") return [];
-  const { problem }: { problem: ParseProblem } = understood.problem;
-  return problem.found === NOTHING_SUCH ? problem.expected : [];
+export function expectedAfter(before: string, nodeIds: readonly string[]): readonly ExpectedToken[] {
+  const parsed = parsePromptLine(before + PROBE_CHARACTER, nodeIds);
+  if (parsed.type !== "problem" || parsed.problem.type !== "notUnderstood") return [];
+  const { problem }: { problem: SyntaxProblem } = parsed.problem;
+  return problem.found === PROBE_CHARACTER ? problem.expected : [];
 }

@@ -3,84 +3,93 @@
 import { columns } from "../../cli/args/help.ts";
 import { suggest } from "../../cli/args/suggest.ts";
 import { expectedText, oneExpected, suggestionText } from "../../cli/commands/scenario-text.ts";
-import type { Say } from "../../i18n/messages.ts";
+import type { Translate } from "../../i18n/messages.ts";
 import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
-import type { Expected } from "../scenario/language/cursor.ts";
+import type { ExpectedToken } from "../scenario/language/cursor.ts";
 import type { PromptProblem } from "./prompt-command.ts";
-import { COMMANDS, exampleOf, isPromptWord, PROMPT_WORDS, type PromptWord, SYNONYMS } from "./prompt-tokens.ts";
+import {
+  exampleOf,
+  isPromptKeyword,
+  PROMPT_COMMANDS,
+  PROMPT_KEYWORDS,
+  type PromptKeyword,
+  SYNONYMS,
+} from "./prompt-tokens.ts";
 
-const WORD_MAX = 60;
-const typed = (text: string): string => clipText(printable(text), WORD_MAX);
+const TOKEN_COLUMNS_MAX = 60;
+const typed = (text: string): string => clipText(printable(text), TOKEN_COLUMNS_MAX);
 
 /** From 1: where in the line the mistake is. */
 export const columnOf = (problem: PromptProblem): number =>
   problem.type === "notUnderstood" ? problem.problem.column : problem.column;
 
-export function problemLines(say: Say, problem: PromptProblem, nodeIds: readonly string[]): string[] {
+export function problemLines(translate: Translate, problem: PromptProblem, nodeIds: readonly string[]): string[] {
   switch (problem.type) {
     case "unknownCommand":
-      return unknownLines(say, problem.word);
+      return unknownLines(translate, problem.keyword);
     case "simulatedOnly":
-      return [say("prompt.simulatedOnly", { word: problem.word })];
+      return [translate("prompt.simulatedOnly", { word: problem.keyword })];
     case "notUnderstood": {
       const { expected: possible, found } = problem.problem;
-      const expected = expectedText(say, possible.filter(isWorthSaying), (_, one) => possibleText(say, one, nodeIds));
+      const expected = expectedText(translate, possible.filter(isWorthListing), (_, one) =>
+        possibleText(translate, one, nodeIds),
+      );
       const sentence =
         found === ""
-          ? say("prompt.expectedEnd", { expected })
-          : say("prompt.expected", { expected, found: `"${typed(found)}"` });
-      return [sentence + suggestionText(say, problem.problem), exampleLine(say, problem.word)];
+          ? translate("prompt.expectedEnd", { expected })
+          : translate("prompt.expected", { expected, found: `"${typed(found)}"` });
+      return [sentence + suggestionText(translate, problem.problem), exampleLine(translate, problem.keyword)];
     }
   }
 }
 
-function unknownLines(say: Say, word: string): string[] {
-  const suggestion = (Object.hasOwn(SYNONYMS, word) ? SYNONYMS[word] : null) ?? suggest(word, PROMPT_WORDS);
-  const sentence = say("prompt.unknown", { word: typed(word) });
-  if (suggestion === null || !isPromptWord(suggestion))
-    return [sentence, say("prompt.commands", { commands: PROMPT_WORDS.join(" ") })];
-  return [`${sentence} ${say("scenario.suggest", { suggestion })}`, exampleLine(say, suggestion)];
+function unknownLines(translate: Translate, keyword: string): string[] {
+  const suggestion = (Object.hasOwn(SYNONYMS, keyword) ? SYNONYMS[keyword] : null) ?? suggest(keyword, PROMPT_KEYWORDS);
+  const sentence = translate("prompt.unknown", { word: typed(keyword) });
+  if (suggestion === null || !isPromptKeyword(suggestion))
+    return [sentence, translate("prompt.commands", { commands: PROMPT_KEYWORDS.join(" ") })];
+  return [`${sentence} ${translate("scenario.suggest", { suggestion })}`, exampleLine(translate, suggestion)];
 }
 
-const exampleLine = (say: Say, word: string): string =>
-  say("prompt.example", { example: isPromptWord(word) ? exampleOf(word) : word });
+const exampleLine = (translate: Translate, keyword: string): string =>
+  translate("prompt.example", { example: isPromptKeyword(keyword) ? exampleOf(keyword) : keyword });
 
 /** It says no more than "force" and what stands beside it. */
-const isWorthSaying = (one: Expected): boolean => one.type === "kind" || (one.text !== "!" && one.text !== ",");
+const isWorthListing = (one: ExpectedToken): boolean => one.type === "kind" || (one.text !== "!" && one.text !== ",");
 
-const possibleText = (say: Say, one: Expected, nodeIds: readonly string[]): string =>
+const possibleText = (translate: Translate, one: ExpectedToken, nodeIds: readonly string[]): string =>
   one.type === "kind" && one.kind === "node"
-    ? say("prompt.node", { nodes: [...nodeIds, "leader", "follower"].join(" ") })
-    : oneExpected(say, one);
+    ? translate("prompt.node", { nodes: [...nodeIds, "leader", "follower"].join(" ") })
+    : oneExpected(translate, one);
 
 /** One line for each of the common ones; of the others an example, as many a line as there is room for. */
-export function promptHelpLines(say: Say, width: number): string[] {
-  const main = COMMANDS.filter(({ isMain }) => isMain);
-  const more = COMMANDS.filter(({ isMain }) => !isMain).map(({ example }) => example);
-  const lead = say("prompt.help.more");
+export function promptHelpLines(translate: Translate, width: number): string[] {
+  const main = PROMPT_COMMANDS.filter(({ isMain }) => isMain);
+  const more = PROMPT_COMMANDS.filter(({ isMain }) => !isMain).map(({ example }) => example);
+  const label = translate("prompt.help.more");
   return [
-    say("prompt.help.head"),
-    ...columns(main.map(({ word, example }) => [example, say(`prompt.help.${word}`)])),
-    ...wrapped(more, " · ", Math.max(20, width - textWidth(lead) - 1)).map(
-      (line, at) => `${at === 0 ? lead : " ".repeat(textWidth(lead))} ${line}`,
+    translate("prompt.help.head"),
+    ...columns(main.map(({ word: keyword, example }) => [example, translate(`prompt.help.${keyword}`)])),
+    ...wrapped(more, " · ", Math.max(20, width - textWidth(label) - 1)).map(
+      (line, at) => `${at === 0 ? label : " ".repeat(textWidth(label))} ${line}`,
     ),
-    ...say("prompt.help.foot").split("\n"),
+    ...translate("prompt.help.foot").split("\n"),
   ];
 }
 
-function wrapped(parts: readonly string[], between: string, width: number): string[] {
+function wrapped(items: readonly string[], between: string, width: number): string[] {
   const lines: string[] = [];
-  for (const part of parts) {
+  for (const item of items) {
     const last = lines.at(-1);
-    const longer = last === undefined ? part : `${last}${between}${part}`;
-    if (last === undefined || textWidth(longer) > width) lines.push(part);
+    const longer = last === undefined ? item : `${last}${between}${item}`;
+    if (last === undefined || textWidth(longer) > width) lines.push(item);
     else lines[lines.length - 1] = longer;
   }
   return lines;
 }
 
 /** How each is written; of a fault, as in a scenario. */
-const FORMS: Readonly<Record<PromptWord, readonly string[]>> = {
+const FORMS: Readonly<Record<PromptKeyword, readonly string[]>> = {
   status: ["status"],
   heal: ["heal"],
   why: ["why", "why all"],
@@ -121,10 +130,10 @@ const FORMS: Readonly<Record<PromptWord, readonly string[]>> = {
   broker: ["broker restart", "broker stop 2s force", "broker pause 2s force"],
 };
 
-export const formsOf = (word: PromptWord): readonly string[] => FORMS[word];
+export const formsOf = (keyword: PromptKeyword): readonly string[] => FORMS[keyword];
 
-export const commandHelpLines = (say: Say, word: PromptWord): string[] => [
-  `${word}: ${say(`prompt.help.${word}`)}`,
-  say("prompt.help.forms"),
-  ...FORMS[word].map((form) => `  ${form}`),
+export const commandHelpLines = (translate: Translate, keyword: PromptKeyword): string[] => [
+  `${keyword}: ${translate(`prompt.help.${keyword}`)}`,
+  translate("prompt.help.forms"),
+  ...FORMS[keyword].map((form) => `  ${form}`),
 ];

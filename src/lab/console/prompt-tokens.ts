@@ -2,21 +2,23 @@
  * The commands of the prompt, each with an example. Law: help, completion, suggestions and the grammar all read this table, so
  * that none of them can know a command that the others do not.
  */
-import { FAULT_WORDS } from "../scenario/language/parse-fault.ts";
-import { SIMULATED_WORDS } from "../scenario/language/syntax.ts";
+import { FAULT_KEYWORDS } from "../scenario/language/parse-fault.ts";
+import { SIMULATED_KEYWORDS } from "../scenario/language/syntax.ts";
 
-export interface CommandWord {
-  readonly word: string;
+export interface PromptCommandEntry {
+  readonly keyword: string;
   readonly example: string;
   /** Has a line of its own in the short help. */
   readonly isMain: boolean;
 }
 
-const main = <Word extends string>(word: Word, example: string) => ({ word, example, isMain: true }) as const;
-const more = <Word extends string>(word: Word, example: string) => ({ word, example, isMain: false }) as const;
+const main = <Keyword extends string>(keyword: Keyword, example: string) =>
+  ({ keyword, example, isMain: true }) as const;
+const more = <Keyword extends string>(keyword: Keyword, example: string) =>
+  ({ keyword, example, isMain: false }) as const;
 
 /** In the order in which help tells of them. */
-export const COMMANDS = [
+export const PROMPT_COMMANDS = [
   main("status", "status"),
   main("crash", "crash leader"),
   main("pause", "pause n2 3s"),
@@ -50,18 +52,20 @@ export const COMMANDS = [
   more("corrupt", "corrupt n3 log"),
   more("broker", "broker restart"),
   more("delete", "delete a"),
-] as const satisfies readonly CommandWord[];
+] as const satisfies readonly PromptCommandEntry[];
 
-export type PromptWord = (typeof COMMANDS)[number]["word"];
+export type PromptKeyword = (typeof PROMPT_COMMANDS)[number]["word"];
 
-export const PROMPT_WORDS: readonly PromptWord[] = COMMANDS.map(({ word }) => word);
+export const PROMPT_KEYWORDS: readonly PromptKeyword[] = PROMPT_COMMANDS.map(({ word: keyword }) => keyword);
 
-export const isPromptWord = (word: string): word is PromptWord => PROMPT_WORDS.some((known) => known === word);
+export const isPromptKeyword = (keyword: string): keyword is PromptKeyword =>
+  PROMPT_KEYWORDS.some((known) => known === keyword);
 
-export const exampleOf = (word: PromptWord): string => COMMANDS.find((one) => one.word === word)?.example ?? word;
+export const exampleOf = (keyword: PromptKeyword): string =>
+  PROMPT_COMMANDS.find((one) => one.word === keyword)?.example ?? keyword;
 
 /** What a person may well type for one of them. */
-export const SYNONYMS: Readonly<Record<string, PromptWord>> = {
+export const SYNONYMS: Readonly<Record<string, PromptKeyword>> = {
   kill: "crash",
   start: "restart",
   freeze: "pause",
@@ -86,6 +90,6 @@ export const SYNONYMS: Readonly<Record<string, PromptWord>> = {
 };
 
 /** Faults that a live cluster can have. `heal` is more here: it ends all of them. */
-export const LIVE_FAULT_WORDS: readonly string[] = FAULT_WORDS.filter(
-  (word) => !SIMULATED_WORDS.includes(word) && word !== "heal" && word !== "clients",
+export const LIVE_FAULT_KEYWORDS: readonly string[] = FAULT_KEYWORDS.filter(
+  (keyword) => !SIMULATED_KEYWORDS.includes(keyword) && keyword !== "heal" && keyword !== "clients",
 );

@@ -4,7 +4,7 @@
  */
 import type { ClusterEvent } from "../cluster/events.ts";
 
-export interface Tally {
+export interface RunTally {
   readonly size: number;
   /** null: the cluster has not started. */
   readonly startedAtMs: number | null;
@@ -16,7 +16,7 @@ export interface Tally {
   readonly runningNodes: readonly string[];
 }
 
-export const EMPTY_TALLY: Tally = {
+export const EMPTY_TALLY: RunTally = {
   size: 0,
   startedAtMs: null,
   leaderChanges: 0,
@@ -26,7 +26,7 @@ export const EMPTY_TALLY: Tally = {
   runningNodes: [],
 };
 
-export function tallied(tally: Tally, event: ClusterEvent, atMs: number): Tally {
+export function tallied(tally: RunTally, event: ClusterEvent, atMs: number): RunTally {
   switch (event.type) {
     case "clusterStarted":
       return { ...tally, size: event.size, startedAtMs: atMs };
@@ -71,4 +71,4 @@ export function tallied(tally: Tally, event: ClusterEvent, atMs: number): Tally 
 
 const without = (nodes: readonly string[], node: string): string[] => nodes.filter((other) => other !== node);
 
-export const durationMs = (tally: Tally, nowMs: number): number => nowMs - (tally.startedAtMs ?? nowMs);
+export const runDurationMs = (tally: RunTally, nowMs: number): number => nowMs - (tally.startedAtMs ?? nowMs);

@@ -5,7 +5,7 @@ import type { RunningCluster } from "../../cli/environment.ts";
 import type { TypedLine } from "../../cli/terminal/prompt-line.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import type { Span } from "./span.ts";
-import type { Tally } from "./tally.ts";
+import type { RunTally } from "./tally.ts";
 
 export type WatchedEvent = Exclude<ClusterEvent, { type: "clusterStopped" }>;
 
@@ -20,11 +20,11 @@ export interface PromptArea {
   suspend(): void;
 }
 
-export interface View {
+export interface ClusterView {
   /** null: there is no room for it. */
   readonly promptArea: PromptArea | null;
   /** `isTold`: it is told already, in other words. */
-  event(event: WatchedEvent, atMs: number, isTold?: boolean): void;
+  event(event: WatchedEvent, atMs: number, isAlreadyShown?: boolean): void;
   chaos(note: ChaosNote, atMs: number): void;
   /** The cluster is there and can be asked. */
   watch(cluster: RunningCluster): void;
@@ -35,7 +35,7 @@ export interface View {
   /** The person asked to stop; it may take a moment. */
   stopping(atMs: number): void;
   /** The last word of a run that started. */
-  summary(tally: Tally, atMs: number, killed: boolean): void;
+  summary(tally: RunTally, atMs: number, killed: boolean): void;
   failure(error: unknown, atMs: number): void;
   /** Gives the terminal back. May be called more than once. */
   close(): void;

@@ -31,21 +31,21 @@ export interface DashboardOptions {
 }
 
 /** `line`: stays, also for pages that are opened later; of the others the latest of its type does. */
-export interface Message {
+export interface DashboardMessage {
   readonly type: string;
 }
 
 export interface Dashboard {
   /** With the secret. */
   readonly url: string;
-  tell(message: Message): void;
+  broadcast(message: DashboardMessage): void;
   /** All pages are told that it is over. */
   close(): Promise<void>;
 }
 
 const HOST = "127.0.0.1";
 const SECRET_BYTES = 16;
-const COMMAND_BYTES_MAX = 4096;
+const PROMPT_LINE_BYTES_MAX = 4096;
 const LINES_MAX = 200;
 /** Unread by one page. */
 const BACKLOG_BYTES_MAX = 1024 * 1024;
@@ -70,12 +70,12 @@ const HEADERS = {
 
 /** @throws GraftError INVALID_OPTION where the port cannot be had */
 export async function openDashboard(options: DashboardOptions): Promise<Dashboard> {
-  const dashboard = new Served(options);
+  const dashboard = new DashboardServer(options);
   await dashboard.listen();
   return dashboard;
 }
 
-class Served implements Dashboard {
+class DashboardServer implements Dashboard {
   readonly #options: DashboardOptions;
   readonly #server = createServer((request, response) => this.#answer(request, response));
   readonly #secret = randomBytes(SECRET_BYTES).toString("hex");
@@ -105,12 +105,12 @@ class Served implements Dashboard {
     return `http://${HOST}:${this.#port}/#${this.#secret}`;
   }
 
-  tell(message: Message): void {
+  broadcast(message: DashboardMessage): void {
     const line = `${JSON.stringify(message)}\n`;
-    const stays = message.type === "line";
-    if (stays) this.#lines = [...this.#lines, line].slice(-LINES_MAX);
+    const isLine = message.type === "line";
+    if (isLine) this.#lines = [...this.#lines, line].slice(-LINES_MAX);
     else this.#latest.set(message.type, line);
-    for (const page of this.#pages) if (stays || !page.writableNeedDrain) this.#write(page, line);
+    for (const page of this.#pages) if (isLine || !page.writableNeedDrain) this.#write(page, line);
   }
 
   async close(): Promise<void> {
@@ -134,7 +134,7 @@ class Served implements Dashboard {
     const { method, url = "" } = request;
     const file = PAGE[url];
     if (method === "GET" && file !== undefined) return sendFile(response, file);
-    if (method === "GET" && url === "/words") return this.#sendWords(response);
+    if (method === "GET" && url === "/words") return this.#sendLabels(response);
     if (method === "GET" && url === "/stream") return this.#follow(response);
     if (method === "POST" && url === "/command") return void this.#command(request, response);
     response.writeHead(404).end();
@@ -149,10 +149,10 @@ class Served implements Dashboard {
     if (!hosts.includes(host)) return 421;
     if (origin !== undefined && origin !== `http://${host}`) return 403;
     const isOpen = url === "/words" || PAGE[url ?? ""] !== undefined;
-    return isOpen || isSame(authorization, `Bearer ${this.#secret}`) ? null : 401;
+    return isOpen || equalsInConstantTime(authorization, `Bearer ${this.#secret}`) ? null : 401;
   }
 
-  #sendWords(response: ServerResponse): void {
+  #sendLabels(response: ServerResponse): void {
     const { language, words } = this.#options;
     response.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify({ language, words }));
   }
@@ -181,7 +181,7 @@ class Served implements Dashboard {
       for await (const chunk of request) {
         chunks.push(chunk);
         bytes += chunk.length;
-        if (bytes > COMMAND_BYTES_MAX) return void response.writeHead(413).end();
+        if (bytes > PROMPT_LINE_BYTES_MAX) return void response.writeHead(413).end();
       }
     } catch {
       return; // the page is gone
@@ -196,7 +196,7 @@ function sendFile(response: ServerResponse, [file, type]: readonly [string, stri
 }
 
 /** In a time that tells nothing of where they differ. */
-function isSame(given: string, expected: string): boolean {
+function equalsInConstantTime(given: string, expected: string): boolean {
   const [a, b] = [Buffer.from(given), Buffer.from(expected)];
   return a.length === b.length && timingSafeEqual(a, b);
 }

@@ -33,7 +33,7 @@ export class FaultPorts {
   readonly #options: FaultPortsOptions;
   readonly #busy = new BusyLoop();
   #faults: NodeFaults | null = null;
-  #told: ((faults: NodeFaults) => void)[] = [];
+  #subscribers: ((faults: NodeFaults) => void)[] = [];
   /** Of its own, since a codec remembers what it has read. */
   #codec: Codec | null = null;
 
@@ -44,7 +44,7 @@ export class FaultPorts {
   set(faults: NodeFaults): void {
     this.#faults = faults;
     this.#busy.set(faults.busy);
-    for (const tell of this.#told) tell(faults);
+    for (const notify of this.#subscribers) notify(faults);
   }
 
   /** `ports`, with those that can be broken in the place of theirs. */
@@ -53,8 +53,8 @@ export class FaultPorts {
   ): All {
     const fileSystem = new FaultyFileSystem(ports.fileSystem, this.#options.onTorn);
     const clock = new FaultyClock(ports.clock);
-    this.#tell((faults) => fileSystem.setFaults(faults));
-    this.#tell((faults) => clock.setFaults(faults));
+    this.#notify((faults) => fileSystem.setFaults(faults));
+    this.#notify((faults) => clock.setFaults(faults));
     return {
       ...ports,
       fileSystem,
@@ -70,15 +70,15 @@ export class FaultPorts {
   async #connect(options: { readonly servers: string | readonly string[] }, connect: () => Promise<NatsLink>) {
     if (this.#faults?.disconnected) throw unreachable([options.servers].flat());
     const { clusterName, nodeId } = this.#options;
-    const parts = { clusterName, nodeId, connect, codec: () => this.#codec, random: Math.random };
-    const link = new FaultyLink(parts, await connect());
-    this.#tell((faults) => link.setFaults(faults));
+    const deps = { clusterName, nodeId, connect, codec: () => this.#codec, random: Math.random };
+    const link = new FaultyLink(deps, await connect());
+    this.#notify((faults) => link.setFaults(faults));
     return link;
   }
 
-  #tell(tell: (faults: NodeFaults) => void): void {
-    this.#told.push(tell);
-    if (this.#faults !== null) tell(this.#faults);
+  #notify(notify: (faults: NodeFaults) => void): void {
+    this.#subscribers.push(notify);
+    if (this.#faults !== null) notify(this.#faults);
   }
 }
 

@@ -17,7 +17,7 @@ export class FaultyClock implements Clock, WallClock {
   #rate = 1;
   #wallAheadMs = 0;
   /** It has never had another rate. */
-  #isTrue = true;
+  #isUnaltered = true;
 
   constructor(inner: Clock & WallClock) {
     this.#inner = inner;
@@ -30,17 +30,17 @@ export class FaultyClock implements Clock, WallClock {
     this.#baseMs = this.#at(innerMs);
     this.#innerBaseMs = innerMs;
     this.#rate = clockRate;
-    this.#isTrue = false;
+    this.#isUnaltered = false;
   }
 
   nowMs(): number {
-    return this.#isTrue ? this.#inner.nowMs() : this.#at(this.#inner.nowMs());
+    return this.#isUnaltered ? this.#inner.nowMs() : this.#at(this.#inner.nowMs());
   }
 
   /** One quartz drives both. */
   wallMs(): number {
     const wallMs = this.#inner.wallMs() + this.#wallAheadMs;
-    if (this.#isTrue) return wallMs;
+    if (this.#isUnaltered) return wallMs;
     const innerMs = this.#inner.nowMs();
     return wallMs + this.#at(innerMs) - innerMs;
   }
@@ -49,7 +49,7 @@ export class FaultyClock implements Clock, WallClock {
     const arm = (): Timer => {
       const innerMs = this.#innerBaseMs + (atMs - this.#baseMs) / this.#rate;
       return this.#inner.at(innerMs, () => {
-        if (!this.#isTrue && this.nowMs() < atMs) timer = arm();
+        if (!this.#isUnaltered && this.nowMs() < atMs) timer = arm();
         else callback();
       });
     };

@@ -15,11 +15,11 @@ export interface DiskFaults {
 }
 
 /** More than a batch with a vote takes, less than one with a command of a few words. */
-const LAST_ROOM_BYTES = 128;
+const RESERVED_SPACE_BYTES = 128;
 const UNFINISHED = /\.new$/;
 const LOG_SEGMENT = /segment-\d+\.log$/;
 
-interface Named {
+interface OpenFile {
   path: string;
 }
 
@@ -31,7 +31,7 @@ export class FaultyFileSystem implements FileSystem {
   #bad: BadDisk | null = null;
   #tears = false;
   /** Files that are open, by the names that they have now. */
-  readonly #open = new Set<Named>();
+  readonly #open = new Set<OpenFile>();
   /** Whoever waits for the disk to be well again. */
   #waiting: (() => void)[] = [];
 
@@ -47,7 +47,7 @@ export class FaultyFileSystem implements FileSystem {
     if (disk?.type === "stuck") return;
     const waiting = this.#waiting;
     this.#waiting = [];
-    for (const goOn of waiting) goOn();
+    for (const resume of waiting) resume();
   }
 
   makeFolder(path: string): Promise<void> {
@@ -60,16 +60,16 @@ export class FaultyFileSystem implements FileSystem {
 
   async open(path: string, mode: "create" | "existing"): Promise<File> {
     const file = await this.#inner.open(path, mode);
-    const named: Named = { path };
-    this.#open.add(named);
+    const openFile: OpenFile = { path };
+    this.#open.add(openFile);
     return {
       read: (buffer, position) => file.read(buffer, position),
       write: (bytes, position) =>
-        this.#bad === null && !this.#tears ? file.write(bytes, position) : this.#write(file, named, bytes, position),
+        this.#bad === null && !this.#tears ? file.write(bytes, position) : this.#write(file, openFile, bytes, position),
       sync: () => (this.#bad === null ? file.sync() : this.#sync(() => file.sync())),
       size: () => file.size(),
       close: () => {
-        this.#open.delete(named);
+        this.#open.delete(openFile);
         return file.close();
       },
     };
@@ -77,7 +77,7 @@ export class FaultyFileSystem implements FileSystem {
 
   async rename(from: string, to: string): Promise<void> {
     await this.#inner.rename(from, to);
-    for (const named of this.#open) if (named.path === from) named.path = to;
+    for (const openFile of this.#open) if (openFile.path === from) openFile.path = to;
   }
 
   remove(path: string): Promise<void> {
@@ -92,11 +92,11 @@ export class FaultyFileSystem implements FileSystem {
     return this.#inner.lock(folder);
   }
 
-  async #write(file: File, { path }: Named, bytes: Uint8Array, position: number): Promise<void> {
+  async #write(file: File, { path }: OpenFile, bytes: Uint8Array, position: number): Promise<void> {
     if (this.#tears && LOG_SEGMENT.test(path)) return this.#tear(file, bytes, position);
-    if (this.#bad?.type === "full" && (UNFINISHED.test(path) || bytes.length > LAST_ROOM_BYTES))
+    if (this.#bad?.type === "full" && (UNFINISHED.test(path) || bytes.length > RESERVED_SPACE_BYTES))
       throw failing("ENOSPC");
-    await this.#untilItAnswers();
+    await this.#waitWhileStuck();
     return file.write(bytes, position);
   }
 
@@ -111,11 +111,11 @@ export class FaultyFileSystem implements FileSystem {
     const bad = this.#bad;
     if (bad?.type === "failsFsync") throw failing("EIO");
     if (bad?.type === "slow") await new Promise((resolve) => setTimeout(resolve, bad.ms));
-    await this.#untilItAnswers();
+    await this.#waitWhileStuck();
     return sync();
   }
 
-  async #untilItAnswers(): Promise<void> {
+  async #waitWhileStuck(): Promise<void> {
     while (this.#bad?.type === "stuck") await new Promise<void>((resolve) => this.#waiting.push(resolve));
   }
 }

@@ -12,17 +12,17 @@ import type { NodeId } from "../../lib/core/types.ts";
 import { liveness, parseSubject } from "../../lib/nats/subjects.ts";
 import type { Codec } from "../../lib/ports/codec.ts";
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/transport/link-transport.ts";
-import { Lane } from "./delay-queue.ts";
-import { corrupted, fateOf, isCut, type Random } from "./link-rules.ts";
+import { DelayQueue } from "./delay-queue.ts";
+import { corrupted, deliveryOf, isCut, type Random } from "./link-rules.ts";
 import type { LinkFault } from "./node-faults.ts";
 
-export interface LinkFaults {
+export interface ConnectionFaults {
   readonly links: readonly LinkFault[];
   readonly disconnected: boolean;
   readonly clogged: boolean;
 }
 
-export interface FaultyLinkParts {
+export interface FaultyLinkDeps {
   readonly clusterName: string;
   readonly nodeId: NodeId;
   readonly connect: () => Promise<NatsLink>;
@@ -31,7 +31,7 @@ export interface FaultyLinkParts {
   readonly random: Random;
 }
 
-interface Kept {
+interface TrackedSubscription {
   readonly subject: string;
   readonly onFrame: (frame: LinkFrame) => void;
   readonly onRefused: (reason: string) => void;
@@ -43,7 +43,7 @@ interface Kept {
 const RECONNECT_WAIT_MS = 50;
 
 export class FaultyLink implements NatsLink {
-  readonly #parts: FaultyLinkParts;
+  readonly #deps: FaultyLinkDeps;
   #inner: NatsLink;
   #rules: readonly LinkFault[] = [];
   /** null: nothing is held. */
@@ -51,14 +51,14 @@ export class FaultyLink implements NatsLink {
   #isCutOff = false;
   #isClosed = false;
   /** Counts connections: what an earlier one says is of no interest. */
-  #era = 0;
-  readonly #kept = new Set<Kept>();
+  #generation = 0;
+  readonly #kept = new Set<TrackedSubscription>();
   readonly #watchers: LinkWatcher[] = [];
   /** Where something is on its way that is late, by sender. */
-  readonly #lanes = new Map<NodeId, Lane>();
+  readonly #delayQueues = new Map<NodeId, DelayQueue>();
 
-  constructor(parts: FaultyLinkParts, inner: NatsLink) {
-    this.#parts = parts;
+  constructor(deps: FaultyLinkDeps, inner: NatsLink) {
+    this.#deps = deps;
     this.#inner = inner;
     this.#follow(inner);
   }
@@ -79,7 +79,7 @@ export class FaultyLink implements NatsLink {
     return this.#inner.payloadBytesMax;
   }
 
-  setFaults({ links, disconnected, clogged }: LinkFaults): void {
+  setFaults({ links, disconnected, clogged }: ConnectionFaults): void {
     this.#rules = links;
     if (disconnected) this.#cutOff();
     else if (this.#isCutOff) void this.#connectAgain();
@@ -88,12 +88,12 @@ export class FaultyLink implements NatsLink {
   }
 
   /** No fault at all, and none of which something is still on its way. */
-  get #isCalm(): boolean {
-    return this.#rules.length === 0 && this.#clog === null && !this.#isCutOff && this.#lanes.size === 0;
+  get #isHealthy(): boolean {
+    return this.#rules.length === 0 && this.#clog === null && !this.#isCutOff && this.#delayQueues.size === 0;
   }
 
   publish(subject: string, bytes: Uint8Array, reply?: string): boolean {
-    if (this.#isCalm) return this.#inner.publish(subject, bytes, reply);
+    if (this.#isHealthy) return this.#inner.publish(subject, bytes, reply);
     if (!this.isUp) return false;
     if (this.#reachesNobody(subject)) return true;
     if (this.#clog === null) return this.#inner.publish(subject, bytes, reply);
@@ -108,9 +108,9 @@ export class FaultyLink implements NatsLink {
     onRefused: (reason: string) => void,
     queue?: string,
   ): LinkSubscription {
-    const kept: Kept = { subject, onFrame, onRefused, queue, inner: null };
+    const kept: TrackedSubscription = { subject, onFrame, onRefused, queue, inner: null };
     this.#kept.add(kept);
-    if (!this.#isCutOff) this.#make(kept);
+    if (!this.#isCutOff) this.#attach(kept);
     return {
       drain: () => {
         this.#kept.delete(kept);
@@ -148,29 +148,30 @@ export class FaultyLink implements NatsLink {
   }
 
   #follow(inner: NatsLink): void {
-    const era = this.#era;
+    const generation = this.#generation;
     inner.watch({
       onDown: (reason) => {
-        if (era !== this.#era) return;
+        if (generation !== this.#generation) return;
         // What was held belongs to a connection that is no more.
         if (this.#clog !== null) this.#clog = [];
         for (const watcher of this.#watchers) watcher.onDown?.(reason);
       },
       onUp: () => {
-        if (era === this.#era) for (const watcher of this.#watchers) watcher.onUp?.();
+        if (generation === this.#generation) for (const watcher of this.#watchers) watcher.onUp?.();
       },
       onPublicationRefused: (subject, reason) => {
-        if (era === this.#era) for (const watcher of this.#watchers) watcher.onPublicationRefused?.(subject, reason);
+        if (generation === this.#generation)
+          for (const watcher of this.#watchers) watcher.onPublicationRefused?.(subject, reason);
       },
       onKeptOut: (reason) => {
-        if (era === this.#era) for (const watcher of this.#watchers) watcher.onKeptOut?.(reason);
+        if (generation === this.#generation) for (const watcher of this.#watchers) watcher.onKeptOut?.(reason);
       },
     });
   }
 
-  #make(kept: Kept): void {
+  #attach(kept: TrackedSubscription): void {
     const receive = (frame: LinkFrame): void => {
-      if (this.#isCalm) kept.onFrame(frame);
+      if (this.#isHealthy) kept.onFrame(frame);
       else this.#arrive(frame, kept.onFrame);
     };
     kept.inner = this.#inner.subscribe(kept.subject, receive, kept.onRefused, kept.queue);
@@ -178,72 +179,72 @@ export class FaultyLink implements NatsLink {
 
   #arrive(frame: LinkFrame, onFrame: (frame: LinkFrame) => void): void {
     if (this.#isCutOff) return;
-    if (this.#clog === null) return this.#travel(frame, onFrame);
+    if (this.#clog === null) return this.#applyRules(frame, onFrame);
     const kept = copyOf(frame, frame.bytes);
-    this.#clog.push(() => this.#travel(kept, onFrame));
+    this.#clog.push(() => this.#applyRules(kept, onFrame));
   }
 
-  #travel(frame: LinkFrame, onFrame: (frame: LinkFrame) => void): void {
-    const { nodeId, random } = this.#parts;
+  #applyRules(frame: LinkFrame, onFrame: (frame: LinkFrame) => void): void {
+    const { nodeId, random } = this.#deps;
     const from = parseSubject(frame.subject)?.from ?? nodeId;
     if (from === nodeId) return onFrame(frame);
     const typeOf = (): string | null => this.#typeOf(frame.bytes);
-    const { copies, isCorrupt } = fateOf(this.#rules, { from, to: nodeId, typeOf }, random);
+    const { copies, isCorrupt } = deliveryOf(this.#rules, { from, to: nodeId, typeOf }, random);
     for (const { ms, inOrder } of copies) {
       const bytes = isCorrupt ? corrupted(frame.bytes, random) : frame.bytes;
-      if (ms === 0 && !(inOrder && this.#lanes.has(from))) onFrame(isCorrupt ? copyOf(frame, bytes) : frame);
-      else this.#later(inOrder ? from : null, ms, copyOf(frame, bytes), onFrame);
+      if (ms === 0 && !(inOrder && this.#delayQueues.has(from))) onFrame(isCorrupt ? copyOf(frame, bytes) : frame);
+      else this.#deliverLater(inOrder ? from : null, ms, copyOf(frame, bytes), onFrame);
     }
   }
 
   /** `behind`: whose earlier messages it does not overtake; null: nobody's. */
-  #later(behind: NodeId | null, ms: number, frame: LinkFrame, onFrame: (frame: LinkFrame) => void): void {
-    const era = this.#era;
+  #deliverLater(behind: NodeId | null, ms: number, frame: LinkFrame, onFrame: (frame: LinkFrame) => void): void {
+    const generation = this.#generation;
     const arrive = (): void => {
-      if (era === this.#era && !this.#isClosed && this.isUp) onFrame(frame);
+      if (generation === this.#generation && !this.#isClosed && this.isUp) onFrame(frame);
     };
     if (behind === null) return void setTimeout(arrive, ms).unref();
-    const lane = this.#lanes.get(behind) ?? new Lane();
-    this.#lanes.set(behind, lane);
-    lane.add(ms, () => {
-      if (lane.isEmpty && this.#lanes.get(behind) === lane) this.#lanes.delete(behind);
+    const queue = this.#delayQueues.get(behind) ?? new DelayQueue();
+    this.#delayQueues.set(behind, queue);
+    queue.add(ms, () => {
+      if (queue.isEmpty && this.#delayQueues.get(behind) === queue) this.#delayQueues.delete(behind);
       arrive();
     });
   }
 
   #typeOf(bytes: Uint8Array): string | null {
-    const decoded = this.#parts.codec()?.decode(bytes);
+    const decoded = this.#deps.codec()?.decode(bytes);
     return decoded?.ok ? (decoded.frame.message?.body.type ?? null) : null;
   }
 
   /** What is for one node that cannot be reached; or asks after one that cannot be heard. */
   #reachesNobody(subject: string): boolean {
-    const { clusterName, nodeId } = this.#parts;
+    const { clusterName, nodeId } = this.#deps;
     if (this.#rules.length === 0) return false;
     const to = parseSubject(subject)?.to ?? null;
     if (to !== null) return isCut(this.#rules, nodeId, to);
     const prefix = liveness(clusterName, nodeId).slice(0, -nodeId.length);
     if (!subject.startsWith(prefix)) return false;
-    const asked = subject.slice(prefix.length);
-    return isCut(this.#rules, nodeId, asked) || isCut(this.#rules, asked, nodeId);
+    const probed = subject.slice(prefix.length);
+    return isCut(this.#rules, nodeId, probed) || isCut(this.#rules, probed, nodeId);
   }
 
   #unclog(): void {
     const held = this.#clog ?? [];
     this.#clog = null;
-    for (const goOn of held) goOn();
+    for (const resume of held) resume();
   }
 
   #cutOff(): void {
     if (this.#isCutOff) {
-      this.#era += 1; // gives up an attempt to connect
+      this.#generation += 1; // gives up an attempt to connect
       return;
     }
     const wasUp = this.#inner.isUp;
-    this.#era += 1;
+    this.#generation += 1;
     this.#isCutOff = true;
     if (this.#clog !== null) this.#clog = [];
-    this.#lanes.clear();
+    this.#delayQueues.clear();
     for (const kept of this.#kept) kept.inner = null;
     if (wasUp) for (const watcher of this.#watchers) watcher.onDown?.("the connection was cut off on purpose");
     void this.#inner.close();
@@ -251,22 +252,22 @@ export class FaultyLink implements NatsLink {
 
   /** In place of an attempt that is under way. */
   async #connectAgain(): Promise<void> {
-    this.#era += 1;
-    const era = this.#era;
-    while (era === this.#era && !this.#isClosed) {
-      const link = await this.#parts.connect().catch(() => null);
-      if (link !== null && era === this.#era && !this.#isClosed) return this.#rise(link);
+    this.#generation += 1;
+    const generation = this.#generation;
+    while (generation === this.#generation && !this.#isClosed) {
+      const link = await this.#deps.connect().catch(() => null);
+      if (link !== null && generation === this.#generation && !this.#isClosed) return this.#adoptConnection(link);
       await link?.close();
       await new Promise((resolve) => setTimeout(resolve, RECONNECT_WAIT_MS));
     }
   }
 
-  #rise(link: NatsLink): void {
-    this.#era += 1;
+  #adoptConnection(link: NatsLink): void {
+    this.#generation += 1;
     this.#inner = link;
     this.#isCutOff = false;
     this.#follow(link);
-    for (const kept of this.#kept) this.#make(kept);
+    for (const kept of this.#kept) this.#attach(kept);
     for (const watcher of this.#watchers) watcher.onUp?.();
   }
 }

@@ -8,61 +8,61 @@ import type { LinkEffect, LinkFault } from "./node-faults.ts";
 /** From 0 to below 1. */
 export type Random = () => number;
 
-export interface Fate {
+export interface Delivery {
   /** For each copy that arrives: how late, in ms. Empty: it is lost. */
-  readonly copies: readonly Delay[];
+  readonly copies: readonly DelayedCopy[];
   readonly isCorrupt: boolean;
 }
 
-export interface Delay {
+export interface DelayedCopy {
   readonly ms: number;
   /** Those that come behind it wait for it. */
   readonly inOrder: boolean;
 }
 
-const ARRIVES: Fate = { copies: [{ ms: 0, inOrder: true }], isCorrupt: false };
+const ARRIVES: Delivery = { copies: [{ ms: 0, inOrder: true }], isCorrupt: false };
 
-const isOf = ({ from, to }: LinkFault, sender: NodeId, receiver: NodeId): boolean =>
+const appliesTo = ({ from, to }: LinkFault, sender: NodeId, receiver: NodeId): boolean =>
   (from === null || from === sender) && (to === null || to === receiver);
 
 /** `typeOf` is asked only where the kind of the message matters. */
-export function fateOf(
+export function deliveryOf(
   rules: readonly LinkFault[],
   { from, to, typeOf }: { readonly from: NodeId; readonly to: NodeId; readonly typeOf: () => string | null },
   random: Random,
-): Fate {
-  let fate = ARRIVES;
+): Delivery {
+  let delivery = ARRIVES;
   for (const rule of rules) {
-    if (!isOf(rule, from, to)) continue;
+    if (!appliesTo(rule, from, to)) continue;
     if (rule.types !== null && !rule.types.some((type) => type === typeOf())) continue;
-    fate = withEffect(fate, rule.effect, random);
+    delivery = withEffect(delivery, rule.effect, random);
   }
-  return fate;
+  return delivery;
 }
 
-function withEffect(fate: Fate, effect: LinkEffect, random: Random): Fate {
+function withEffect(delivery: Delivery, effect: LinkEffect, random: Random): Delivery {
   switch (effect.type) {
     case "cut":
-      return { ...fate, copies: [] };
+      return { ...delivery, copies: [] };
     case "drop":
-      return random() < effect.chance ? { ...fate, copies: [] } : fate;
+      return random() < effect.chance ? { ...delivery, copies: [] } : delivery;
     case "duplicate":
-      return random() < effect.chance ? { ...fate, copies: [...fate.copies, ...fate.copies] } : fate;
+      return random() < effect.chance ? { ...delivery, copies: [...delivery.copies, ...delivery.copies] } : delivery;
     case "corrupt":
-      return random() < effect.chance ? { ...fate, isCorrupt: true } : fate;
+      return random() < effect.chance ? { ...delivery, isCorrupt: true } : delivery;
     case "delay":
     case "reorder": {
       const { minMs, maxMs } = effect;
       const inOrder = effect.type === "delay";
-      const later = ({ ms }: Delay): Delay => ({ ms: ms + minMs + random() * (maxMs - minMs), inOrder });
-      return { ...fate, copies: fate.copies.map(later) };
+      const later = ({ ms }: DelayedCopy): DelayedCopy => ({ ms: ms + minMs + random() * (maxMs - minMs), inOrder });
+      return { ...delivery, copies: delivery.copies.map(later) };
     }
   }
 }
 
 /** Nothing of whatever kind passes from one to the other. */
 export const isCut = (rules: readonly LinkFault[], from: NodeId, to: NodeId): boolean =>
-  rules.some((rule) => rule.types === null && rule.effect.type === "cut" && isOf(rule, from, to));
+  rules.some((rule) => rule.types === null && rule.effect.type === "cut" && appliesTo(rule, from, to));
 
 /** A copy with one bit flipped somewhere. */
 export function corrupted(bytes: Uint8Array, random: Random): Uint8Array {

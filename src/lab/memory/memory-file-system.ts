@@ -26,7 +26,7 @@ export type Choose = (bound: number) => number;
 export type OperationType = "makeFolder" | "create" | "open" | "write" | "sync" | "rename" | "remove" | "syncFolder";
 
 /** A change of the disk, a sync, or the opening of a file. */
-export interface Operation {
+export interface FileOperation {
   readonly type: OperationType;
   readonly path: string;
   /** Bytes written; 0 for all else. */
@@ -51,17 +51,17 @@ interface Folder {
 
 export class MemoryFileSystem implements FileSystem {
   /** Asked before each operation: the error that it returns is what the operation fails with, and nothing is changed. */
-  failOperation: ((operation: Operation) => Error | null) | null = null;
+  failOperation: ((operation: FileOperation) => Error | null) | null = null;
   /** How many bytes of a write that fails land all the same. */
-  landedOfFailed: ((operation: Operation) => number) | null = null;
+  landedOfFailed: ((operation: FileOperation) => number) | null = null;
   /** Told after each operation that took place. May call `powerOff`. */
-  onOperation: ((operation: Operation) => void) | null = null;
+  onOperation: ((operation: FileOperation) => void) | null = null;
 
   readonly #folders = new Map<string, Folder>();
   readonly #locks = new Map<string, symbol>();
   #powered = true;
   /** Counts up with each crash: files of an earlier life are dead. */
-  #life = 0;
+  #generation = 0;
 
   /** From now on nothing reaches the disk and every call is refused, until `crash` or `kill`. */
   powerOff(): void {
@@ -77,7 +77,7 @@ export class MemoryFileSystem implements FileSystem {
 
   /** The process dies, the machine does not: all that was written can be read, and is synced or not as it was before. */
   kill(): void {
-    this.#life += 1;
+    this.#generation += 1;
     this.#powered = true;
     this.#locks.clear();
   }
@@ -117,17 +117,17 @@ export class MemoryFileSystem implements FileSystem {
   }
 
   async list(path: string): Promise<string[]> {
-    this.#check(this.#life);
+    this.#check(this.#generation);
     return [...this.#folder(path).names.keys()].sort();
   }
 
   async open(path: string, mode: "create" | "existing"): Promise<File> {
-    const life = this.#life;
+    const generation = this.#generation;
     const create = mode === "create";
     this.#operate({ type: create ? "create" : "open", path, bytes: 0 }, () => {
       if (create) this.#create(path);
     });
-    return this.#handle(this.#inode(path), life);
+    return this.#handle(this.#inode(path), generation);
   }
 
   async rename(from: string, to: string): Promise<void> {
@@ -155,7 +155,7 @@ export class MemoryFileSystem implements FileSystem {
   }
 
   async lock(folder: string): Promise<FileLock | null> {
-    this.#check(this.#life);
+    this.#check(this.#generation);
     this.#folder(folder);
     if (this.#locks.has(folder)) return null;
     const holder = Symbol(folder);
@@ -173,14 +173,14 @@ export class MemoryFileSystem implements FileSystem {
     changeFolder(folder, { name, inode: newInode(path), former: null });
   }
 
-  #handle(inode: Inode, life: number): File {
+  #handle(inode: Inode, generation: number): File {
     const operate = (type: OperationType, bytes: number, perform: () => void, failed = (): void => undefined): void => {
-      this.#check(life);
+      this.#check(generation);
       this.#operate({ type, path: inode.path, bytes }, perform, failed);
     };
     return {
       read: async (buffer, position) => {
-        this.#check(life);
+        this.#check(generation);
         const bytes = inode.visible.subarray(position, position + buffer.length);
         buffer.set(bytes);
         return bytes.length;
@@ -198,16 +198,16 @@ export class MemoryFileSystem implements FileSystem {
         operate("sync", 0, () => syncInode(inode), failed);
       },
       size: async () => {
-        this.#check(life);
+        this.#check(generation);
         return inode.visible.length;
       },
       close: async () => undefined,
     };
   }
 
-  #operate(operation: Operation, perform: () => void, failed = (): void => undefined): void {
-    const life = this.#life;
-    this.#check(life);
+  #operate(operation: FileOperation, perform: () => void, failed = (): void => undefined): void {
+    const generation = this.#generation;
+    this.#check(generation);
     const error = this.failOperation?.(operation) ?? null;
     if (error !== null) {
       failed();
@@ -215,11 +215,11 @@ export class MemoryFileSystem implements FileSystem {
     }
     perform();
     this.onOperation?.(operation);
-    this.#check(life);
+    this.#check(generation);
   }
 
-  #check(life: number): void {
-    if (!this.#powered || life !== this.#life) throw failure("EIO", "the power is off");
+  #check(generation: number): void {
+    if (!this.#powered || generation !== this.#generation) throw failure("EIO", "the power is off");
   }
 
   #folder(path: string): Folder {

@@ -55,32 +55,32 @@ export function failSyncInode(inode: Inode): void {
 
 export function crashInode(inode: Inode, choose: Choose): void {
   for (const change of inode.unsynced) {
-    for (const part of survivingParts(change, choose)) inode.durable = applied(inode.durable, part);
+    for (const fragment of survivingFragments(change, choose)) inode.durable = applied(inode.durable, fragment);
   }
   inode.unsynced = [];
   inode.visible = Buffer.from(inode.durable);
 }
 
-function survivingParts(change: Write, choose: Choose): Write[] {
+function survivingFragments(change: Write, choose: Choose): Write[] {
   const fate = choose(4);
   if (fate === 0) return [];
   if (fate === 1) return [change];
-  if (fate === 2) return [part(change.bytes, change.position, 0, choose(change.bytes.length + 1))];
+  if (fate === 2) return [fragment(change.bytes, change.position, 0, choose(change.bytes.length + 1))];
   return sectors(change.bytes, change.position).filter(() => choose(2) === 1);
 }
 
 /** The write, cut where a sector of the file ends. */
 function sectors(bytes: Buffer, position: number): Write[] {
-  const parts: Write[] = [];
+  const fragments: Write[] = [];
   for (let from = 0; from < bytes.length; ) {
     const to = Math.min(bytes.length, from + SECTOR_BYTES - ((position + from) % SECTOR_BYTES));
-    parts.push(part(bytes, position, from, to));
+    fragments.push(fragment(bytes, position, from, to));
     from = to;
   }
-  return parts;
+  return fragments;
 }
 
-const part = (bytes: Buffer, position: number, from: number, to: number): Write => ({
+const fragment = (bytes: Buffer, position: number, from: number, to: number): Write => ({
   bytes: bytes.subarray(from, to),
   position: position + from,
 });

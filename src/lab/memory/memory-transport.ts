@@ -15,7 +15,7 @@ import { type Addresses, parseSubject } from "../../lib/nats/subjects.ts";
 import type { Clock } from "../../lib/ports/clock.ts";
 import type { Codec } from "../../lib/ports/codec.ts";
 import type { Transport, TransportCounters, TransportHandlers, TransportIdentity } from "../../lib/ports/transport.ts";
-import { Endpoint, newTally } from "../../lib/transport/endpoint.ts";
+import { Endpoint, newEndpointStats } from "../../lib/transport/endpoint.ts";
 
 export interface InFlight {
   /** Counts up over the network. */
@@ -137,7 +137,8 @@ export class MemoryNetwork {
     if (addresses === null) return;
     for (const receiver of this.#nodes) {
       const to = receiver.nodeId;
-      if (to === null || receiver === sender || !receiver.hears(addresses) || this.#cut.has(link(from, to))) continue;
+      if (to === null || receiver === sender || !receiver.isSubscribedTo(addresses) || this.#cut.has(link(from, to)))
+        continue;
       this.#sequence += 1;
       this.#take({ frame: { sequence: this.#sequence, from, to, subject, bytes: bytes.slice() }, receiver });
     }
@@ -179,7 +180,7 @@ export class MemoryNetwork {
 class Node implements MemoryTransport {
   readonly #network: MemoryNetwork;
   readonly #boot: string;
-  readonly #tally = newTally();
+  readonly #tally = newEndpointStats();
   #endpoint: Endpoint | null = null;
   #identity: TransportIdentity | null = null;
   #isConnected = true;
@@ -201,7 +202,7 @@ class Node implements MemoryTransport {
   }
 
   /** The three subscriptions of a node on NATS. */
-  hears(addresses: Addresses): boolean {
+  isSubscribedTo(addresses: Addresses): boolean {
     const identity = this.#identity;
     if (identity === null || !this.#isConnected || addresses.cluster !== identity.clusterName) return false;
     return addresses.to === null || addresses.to === identity.nodeId || addresses.from === identity.nodeId;
@@ -217,7 +218,7 @@ class Node implements MemoryTransport {
     };
     this.#identity = identity;
     this.#endpoint = new Endpoint(
-      { codec, boot: this.#boot, clock, log, publish, tally: this.#tally },
+      { codec, boot: this.#boot, clock, log, publish, stats: this.#tally },
       identity,
       handlers,
     );

@@ -4,7 +4,7 @@
  */
 import type { RoleName } from "../../lib/core/effect.ts";
 import type { MessageType } from "./language/kinds.ts";
-import type { ClusterOptions, Fault, Operation } from "./language/syntax.ts";
+import type { Fault, ScenarioCluster, ScenarioOperation } from "./language/syntax.ts";
 
 export interface NodeView {
   readonly id: string;
@@ -34,7 +34,7 @@ export interface NodeView {
 }
 
 /** Said in so many words; who votes for itself says nothing. */
-export interface SaidVote {
+export interface GrantedVote {
   readonly voter: string;
   readonly candidate: string;
   readonly term: number;
@@ -46,16 +46,16 @@ export interface HeldMessage {
   readonly to: string;
 }
 
-export interface View {
+export interface ClusterView {
   readonly nodes: readonly NodeView[];
   /** The highest index that any node takes for committed. */
   readonly committedIndex: number;
   /** Granted, since the beginning. */
-  readonly votes: readonly SaidVote[];
+  readonly votes: readonly GrantedVote[];
   readonly held: readonly HeldMessage[];
 }
 
-export type Answer =
+export type ScenarioAnswer =
   /** `value`: of a read; null: nothing was there. */
   | { readonly type: "done"; readonly value: string | null }
   /** Surely not executed. */
@@ -64,36 +64,36 @@ export type Answer =
   | { readonly type: "unknown"; readonly code: string };
 
 /** `operation` of one key each: `writeMany` is taken apart before. */
-export type Asked = Exclude<Operation, { readonly type: "writeMany" }>;
+export type ScenarioRequest = Exclude<ScenarioOperation, { readonly type: "writeMany" }>;
 
-export interface Found {
+export interface Finding {
   readonly checker: string;
   readonly what: string;
 }
 
-export interface Stage {
+export interface Backend {
   readonly kind: "simulator" | "live";
   /** Since the scenario began. */
   readonly nowMs: number;
   /** Resolves when the cluster of `options` is formed and its nodes run; nodes up to number `nodes` stand ready to be added. */
-  begin(options: ClusterOptions, nodes: number): Promise<void>;
-  look(): View;
+  begin(options: ScenarioCluster, nodes: number): Promise<void>;
+  currentView(): ClusterView;
   /** Of a world that is not looked at all the time: what `look` shows next is as of now. */
   refresh?(): Promise<void>;
   /** Lets time pass until `check` says so (true), or until `withinMs` are over (false), or something was found (false). */
-  until(check: (view: View) => boolean, withinMs: number): Promise<boolean>;
+  until(check: (view: ClusterView) => boolean, withinMs: number): Promise<boolean>;
   /** Never rejects. */
-  ask(asked: Asked): Promise<Answer>;
+  request(request: ScenarioRequest): Promise<ScenarioAnswer>;
   /** @throws Refusal where it cannot do that */
   fault(fault: Fault<string>): Promise<void>;
   /** What the checkers have found so far. */
-  readonly found: readonly Found[];
+  readonly found: readonly Finding[];
   /** Nothing more will happen: what can only be judged now is, and everything is taken down. */
   end(): Promise<void>;
 }
 
 /** A stage cannot do what it is asked. */
-export class Refusal extends Error {
+export class UnsupportedAction extends Error {
   constructor(message: string) {
     super(message);
     this.name = "Refusal";

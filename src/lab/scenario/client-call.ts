@@ -6,20 +6,20 @@ import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
 import type { KvClient } from "../../lib/kv/client.ts";
 import { decodeResult } from "../../lib/kv/format.ts";
 import type { ClientResponse, Consistency } from "../../lib/ports/client-listener.ts";
-import type { Call, Outcome } from "../checkers/history.ts";
+import type { Call, KvOutcome } from "../checkers/history.ts";
 
 /** Leave open whether it was executed; the second is of a node that was asked itself. */
 const IN_DOUBT: readonly ErrorCode[] = ["UNCERTAIN", "NODE_STOPPED"];
 
 /** What an error tells of the operation; `onBug` is told of one that is not the client's. */
-export function toldBy(error: unknown, onBug: (error: unknown) => void): Outcome {
+export function outcomeOfError(error: unknown, onBug: (error: unknown) => void): KvOutcome {
   if (!isGraftError(error)) onBug(error);
   else if (!IN_DOUBT.includes(error.code)) return { type: "refused", code: error.code };
   return { type: "unknown" };
 }
 
 /** @throws GraftError */
-export async function ask(client: KvClient, key: string, call: Call, how?: Consistency): Promise<Outcome> {
+export async function callKv(client: KvClient, key: string, call: Call, how?: Consistency): Promise<KvOutcome> {
   switch (call.type) {
     case "get": {
       const found = await client.get(key, how);
@@ -40,7 +40,7 @@ export async function ask(client: KvClient, key: string, call: Call, how?: Consi
   }
 }
 
-export function readOutcome(response: ClientResponse): Outcome {
+export function readOutcome(response: ClientResponse): KvOutcome {
   if (response.type === "error") return { type: "refused", code: response.code };
   const result = decodeResult(response.result);
   if (result?.type === "absent") return { type: "read", value: null, revision: null };

@@ -1,20 +1,20 @@
 /** Whether a condition holds. Law: it is asked of one view, of one moment; nothing is remembered from another. */
 
-import type { Answer, HeldMessage, NodeView, View } from "./backend.ts";
+import type { ClusterView, HeldMessage, NodeView, ScenarioAnswer } from "./backend.ts";
 import { MESSAGE_KINDS } from "./language/kinds.ts";
-import type { Compare, Condition, Filter, Role, TermName, WriteAnswer } from "./language/syntax.ts";
+import type { Compare, Condition, Filter, ScenarioRole, TermName, WriteAnswer } from "./language/syntax.ts";
 
 /** What names stand for. */
-export interface Meanings {
+export interface Bindings {
   /** @throws Unnamed where nobody is meant */
   node(name: string): string;
   term(name: TermName): number;
   /** Of the last write to this key; undefined: there was none. null: no answer yet. */
-  answer(key: string): Answer | null | undefined;
+  answer(key: string): ScenarioAnswer | null | undefined;
 }
 
 /** A name stands for nobody now: nobody leads, or follows. */
-export class Unnamed extends Error {
+export class UnresolvedName extends Error {
   readonly node: string;
 
   constructor(node: string) {
@@ -24,27 +24,27 @@ export class Unnamed extends Error {
   }
 }
 
-export const leaderOf = ({ nodes }: View): NodeView | undefined =>
+export const leaderOf = ({ nodes }: ClusterView): NodeView | undefined =>
   nodes.filter(({ role, isRival }) => role === "leader" && isRival !== true).sort((a, b) => b.term - a.term)[0];
 
-export function holds(condition: Condition, view: View, meanings: Meanings): boolean {
+export function holds(condition: Condition, view: ClusterView, bindings: Bindings): boolean {
   try {
-    return isTrue(condition, view, meanings);
+    return isTrue(condition, view, bindings);
   } catch (error) {
-    if (error instanceof Unnamed) return false;
+    if (error instanceof UnresolvedName) return false;
     throw error;
   }
 }
 
-function isTrue(condition: Condition, view: View, meanings: Meanings): boolean {
-  const nodeOf = (name: string): NodeView => found(view, meanings.node(name));
+function isTrue(condition: Condition, view: ClusterView, bindings: Bindings): boolean {
+  const nodeOf = (name: string): NodeView => found(view, bindings.node(name));
   switch (condition.type) {
     case "led":
       return (leaderOf(view) !== undefined) === condition.is;
     case "leader":
-      return isLeader(view, meanings.node(condition.node), condition.compare);
+      return isLeader(view, bindings.node(condition.node), condition.compare);
     case "term":
-      return compares(termOf(condition.node, view, nodeOf), condition.compare, meanings.term(condition.term));
+      return compares(termOf(condition.node, view, nodeOf), condition.compare, bindings.term(condition.term));
     case "role":
       return plays(nodeOf(condition.node), condition.role) === condition.is;
     case "applied":
@@ -54,9 +54,9 @@ function isTrue(condition: Condition, view: View, meanings: Meanings): boolean {
     case "member":
       return isMember(nodeOf(condition.node), condition.as) === condition.is;
     case "vote":
-      return hasVoted(condition, view, meanings) === condition.is;
+      return hasVoted(condition, view, bindings) === condition.is;
     case "forming":
-      return isForming(nodeOf(condition.node), condition.how, meanings.node(condition.other));
+      return isForming(nodeOf(condition.node), condition.how, bindings.node(condition.other));
     case "crossed":
       return nodeOf(condition.node).isCrossed === condition.is;
     case "leases":
@@ -66,25 +66,25 @@ function isTrue(condition: Condition, view: View, meanings: Meanings): boolean {
     case "snapshot":
       return nodeOf(condition.node).snapshotIndex > 0 === condition.is;
     case "held":
-      return isHeld(condition.filter, view, meanings) === condition.is;
+      return isHeld(condition.filter, view, bindings) === condition.is;
     case "answered":
-      return answers(meanings.answer(condition.key), condition.answer);
+      return answers(bindings.answer(condition.key), condition.answer);
   }
 }
 
-function found({ nodes }: View, id: string): NodeView {
+function found({ nodes }: ClusterView, id: string): NodeView {
   const node = nodes.find((one) => one.id === id);
-  if (node === undefined) throw new Unnamed(id);
+  if (node === undefined) throw new UnresolvedName(id);
   return node;
 }
 
 /** Whoever leads now; where nobody does, it is not `id` either, but nobody is another. */
-function isLeader(view: View, id: string, compare: "=" | "!="): boolean {
+function isLeader(view: ClusterView, id: string, compare: "=" | "!="): boolean {
   const leader = leaderOf(view);
   return leader !== undefined && (leader.id === id) === (compare === "=");
 }
 
-function termOf(name: string | null, { nodes }: View, nodeOf: (name: string) => NodeView): number {
+function termOf(name: string | null, { nodes }: ClusterView, nodeOf: (name: string) => NodeView): number {
   if (name !== null) return nodeOf(name).term;
   return Math.max(
     0,
@@ -103,7 +103,7 @@ const COMPARISONS: Readonly<Record<Compare, (a: number, b: number) => boolean>> 
 
 const compares = (a: number, compare: Compare, b: number): boolean => COMPARISONS[compare](a, b);
 
-function plays({ isRunning, role }: NodeView, wanted: Role): boolean {
+function plays({ isRunning, role }: NodeView, wanted: ScenarioRole): boolean {
   switch (wanted) {
     case "running":
       return isRunning;
@@ -121,10 +121,10 @@ function plays({ isRunning, role }: NodeView, wanted: Role): boolean {
 const isForming = ({ boundTo, waitsFor }: NodeView, how: "bound" | "waits", other: string): boolean =>
   how === "bound" ? boundTo === other : waitsFor.includes(other);
 
-const hasApplied = ({ committedIndex }: View, { isRunning, appliedIndex }: NodeView): boolean =>
+const hasApplied = ({ committedIndex }: ClusterView, { isRunning, appliedIndex }: NodeView): boolean =>
   isRunning && appliedIndex >= committedIndex;
 
-function allApplied(view: View): boolean {
+function allApplied(view: ClusterView): boolean {
   const voters = view.nodes.filter(({ isRunning, membership }) => isRunning && membership === "voter");
   return voters.length > 0 && voters.every((node) => hasApplied(view, node));
 }
@@ -137,19 +137,19 @@ const isMember = ({ membership }: NodeView, as: "voter" | "learner" | "member"):
 
 function hasVoted(
   { voter, candidate, term }: Extract<Condition, { type: "vote" }>,
-  { votes }: View,
-  meanings: Meanings,
+  { votes }: ClusterView,
+  bindings: Bindings,
 ): boolean {
-  const [by, inTerm] = [meanings.node(voter), meanings.term(term)];
-  const forWhom = candidate === null ? null : meanings.node(candidate);
+  const [by, inTerm] = [bindings.node(voter), bindings.term(term)];
+  const forWhom = candidate === null ? null : bindings.node(candidate);
   return votes.some((one) => one.voter === by && one.term === inTerm && (forWhom ?? one.candidate) === one.candidate);
 }
 
-function isHeld({ kind, from, to }: Filter<string>, { held }: View, meanings: Meanings): boolean {
+function isHeld({ kind, from, to }: Filter<string>, { held }: ClusterView, bindings: Bindings): boolean {
   const filter = {
     kind,
-    from: from === null ? null : meanings.node(from),
-    to: to === null ? null : meanings.node(to),
+    from: from === null ? null : bindings.node(from),
+    to: to === null ? null : bindings.node(to),
   };
   return held.some((message) => passes(filter, message));
 }
@@ -160,7 +160,7 @@ export function passes({ kind, from, to }: Filter<string>, message: HeldMessage)
   return isOfKind && (from ?? message.from) === message.from && (to ?? message.to) === message.to;
 }
 
-function answers(answer: Answer | null | undefined, wanted: WriteAnswer): boolean {
+function answers(answer: ScenarioAnswer | null | undefined, wanted: WriteAnswer): boolean {
   if (answer === undefined) return false;
   switch (wanted) {
     case "acknowledged":

@@ -5,14 +5,14 @@
 import { byteStringOf } from "../../lib/kv/bytes.ts";
 import { decodeResult, encodeCommand, encodeQuery } from "../../lib/kv/format.ts";
 import type { ClientRequest, ClientResponse } from "../../lib/ports/client-listener.ts";
-import type { Call, Outcome } from "../checkers/history.ts";
-import type { Answer } from "./backend.ts";
+import type { Call, KvOutcome } from "../checkers/history.ts";
+import type { ScenarioAnswer } from "./backend.ts";
 import { readOutcome } from "./client-call.ts";
 
 /** A node that is asked itself. @throws GraftError NODE_STOPPED */
-export type AskNode = (request: ClientRequest) => Promise<ClientResponse>;
+export type NodeRequester = (request: ClientRequest) => Promise<ClientResponse>;
 
-export async function askNode(node: AskNode, key: string, call: Call, isStale: boolean): Promise<Outcome> {
+export async function callNode(node: NodeRequester, key: string, call: Call, isStale: boolean): Promise<KvOutcome> {
   if (call.type === "get") {
     const query = encodeQuery({ type: "get", key: byteStringOf(key) });
     return readOutcome(await node({ type: "read", consistency: isStale ? "stale" : "linearizable", query }));
@@ -22,14 +22,14 @@ export async function askNode(node: AskNode, key: string, call: Call, isStale: b
   return writeOutcome(await node({ type: "propose", clientId: 0, sequence: 0, command }));
 }
 
-export function writeOutcome(response: ClientResponse): Outcome {
+export function writeOutcome(response: ClientResponse): KvOutcome {
   if (response.type === "error")
     return response.mayHaveExecuted ? { type: "unknown" } : { type: "refused", code: response.code };
   const result = decodeResult(response.result);
   return result?.type === "written" ? { type: "done", revision: result.revision } : { type: "unknown" };
 }
 
-export function answerOf(outcome: Outcome): Answer {
+export function answerOf(outcome: KvOutcome): ScenarioAnswer {
   if (outcome.type === "refused") return outcome;
   if (outcome.type === "conflict") return { type: "refused", code: "CONFLICT" };
   if (outcome.type === "unknown") return { type: "unknown", code: "UNCERTAIN" };

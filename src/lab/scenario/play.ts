@@ -5,11 +5,18 @@
  * tells the line, what was expected and what was there. What the stage cannot do is refused before anything has begun.
  */
 
-import { type Answer, type Asked, type NodeView, Refusal, type Stage, type View } from "./backend.ts";
-import { holds, leaderOf, type Meanings, Unnamed } from "./conditions.ts";
+import {
+  type Backend,
+  type ClusterView,
+  type NodeView,
+  type ScenarioAnswer,
+  type ScenarioRequest,
+  UnsupportedAction,
+} from "./backend.ts";
+import { type Bindings, holds, leaderOf, UnresolvedName } from "./conditions.ts";
 import type { Action, Condition, Fault, NodeName, Operate, Scenario, Statement, Unfit } from "./language/syntax.ts";
-import { type Cast, oneIn, resolvedFault, severalIn } from "./resolve.ts";
-import { WriteBook } from "./write-history.ts";
+import { type NodeRoster, oneIn, resolvedFault, severalIn } from "./resolve.ts";
+import { WriteHistory } from "./write-history.ts";
 
 export type Failure = {
   readonly line: number;
@@ -21,9 +28,9 @@ export type Failure = {
   | { readonly type: "notTrue"; readonly nodes: readonly NodeView[] }
   | { readonly type: "notInTime"; readonly withinMs: number; readonly nodes: readonly NodeView[] }
   /** null: there was none in time. */
-  | { readonly type: "answer"; readonly withinMs: number; readonly answer: Answer | null }
+  | { readonly type: "answer"; readonly withinMs: number; readonly answer: ScenarioAnswer | null }
   /** It should have failed, and with this code, if any. */
-  | { readonly type: "noFailure"; readonly code: string | null; readonly answer: Answer }
+  | { readonly type: "noFailure"; readonly code: string | null; readonly answer: ScenarioAnswer }
   | {
       readonly type: "value";
       readonly key: string;
@@ -55,37 +62,37 @@ export interface PlayHandlers {
 }
 
 /** The first line that such a stage cannot play; null: it can play all. */
-export const unfitFor = (kind: Stage["kind"], { simulatorOnly }: Scenario): Unfit | null =>
+export const unfitFor = (kind: Backend["kind"], { simulatorOnly }: Scenario): Unfit | null =>
   kind === "simulator" ? null : simulatorOnly;
 
 /** null: all came out as the scenario says. */
-export async function play(scenario: Scenario, stage: Stage, handlers: PlayHandlers = {}): Promise<Failure | null> {
-  const unfit = unfitFor(stage.kind, scenario);
+export async function play(scenario: Scenario, backend: Backend, handlers: PlayHandlers = {}): Promise<Failure | null> {
+  const unfit = unfitFor(backend.kind, scenario);
   if (unfit !== null) return { line: unfit.line, text: unfit.text, atMs: 0, type: "onlySimulated" };
-  await stage.begin(scenario.cluster, scenario.nodes);
-  const failure = await new Play(stage, handlers).run(scenario.statements);
-  await stage.end();
-  return failure ?? foundAtTheEnd(scenario, stage);
+  await backend.begin(scenario.cluster, scenario.nodes);
+  const failure = await new Play(backend, handlers).run(scenario.statements);
+  await backend.end();
+  return failure ?? foundAtTheEnd(scenario, backend);
 }
 
-function foundAtTheEnd({ statements }: Scenario, stage: Stage): Failure | null {
-  const [first] = stage.found;
+function foundAtTheEnd({ statements }: Scenario, backend: Backend): Failure | null {
+  const [first] = backend.found;
   const last = statements.at(-1);
   if (first === undefined) return null;
-  return { line: last?.line ?? 1, text: last?.text ?? "", atMs: stage.nowMs, type: "found", ...first };
+  return { line: last?.line ?? 1, text: last?.text ?? "", atMs: backend.nowMs, type: "found", ...first };
 }
 
 class Play {
-  readonly #stage: Stage;
+  readonly #backend: Backend;
   readonly #handlers: PlayHandlers;
   readonly #nodes = new Map<string, string>();
   readonly #terms = new Map<string, number>();
-  readonly #book = new WriteBook();
+  readonly #writes = new WriteHistory();
   #lastMs = 0;
   #manyWritten = 0;
 
-  constructor(stage: Stage, handlers: PlayHandlers) {
-    this.#stage = stage;
+  constructor(backend: Backend, handlers: PlayHandlers) {
+    this.#backend = backend;
     this.#handlers = handlers;
   }
 
@@ -93,7 +100,7 @@ class Play {
     for (const statement of statements) {
       const problem = await this.#performed(statement);
       const { line, text } = statement;
-      if (problem !== null) return { line, text, atMs: this.#stage.nowMs, ...problem };
+      if (problem !== null) return { line, text, atMs: this.#backend.nowMs, ...problem };
     }
     return null;
   }
@@ -103,25 +110,25 @@ class Play {
     let problem: Problem | null = null;
     try {
       await this.#awaitDue(statement);
-      this.#handlers.onStatement?.(statement, this.#stage.nowMs);
-      if (this.#stage.refresh !== undefined) await this.#stage.refresh();
+      this.#handlers.onStatement?.(statement, this.#backend.nowMs);
+      if (this.#backend.refresh !== undefined) await this.#backend.refresh();
       await this.#perform(statement.action);
     } catch (error) {
       problem = problemOf(error);
     }
-    const [first] = this.#stage.found;
+    const [first] = this.#backend.found;
     return first === undefined ? problem : { type: "found", ...first };
   }
 
   async #awaitDue({ due }: Statement): Promise<void> {
-    const { nowMs } = this.#stage;
+    const { nowMs } = this.#backend;
     const atMs = due === null ? nowMs : due.type === "at" ? due.ms : this.#lastMs + due.ms;
     if (atMs > nowMs) await this.#pass(atMs - nowMs);
-    this.#lastMs = Math.max(atMs, this.#stage.nowMs);
+    this.#lastMs = Math.max(atMs, this.#backend.nowMs);
   }
 
   async #pass(forMs: number): Promise<void> {
-    await this.#stage.until(() => false, forMs);
+    await this.#backend.until(() => false, forMs);
   }
 
   async #perform(action: Action): Promise<void> {
@@ -144,40 +151,40 @@ class Play {
   }
 
   #give(name: string, value: NodeName | "term"): void {
-    const view = this.#stage.look();
+    const view = this.#backend.currentView();
     if (value === "term") this.#terms.set(name, Math.max(0, ...view.nodes.map(({ term }) => term)));
     else this.#nodes.set(name, this.#node(value, view));
   }
 
   async #wait(condition: Condition, withinMs: number): Promise<void> {
-    const isTrue = await this.#stage.until((view) => this.#holds(condition, view), withinMs);
-    if (!isTrue) throw new Failed({ type: "notInTime", withinMs, nodes: this.#stage.look().nodes });
+    const isTrue = await this.#backend.until((view) => this.#holds(condition, view), withinMs);
+    if (!isTrue) throw new Failed({ type: "notInTime", withinMs, nodes: this.#backend.currentView().nodes });
   }
 
   async #expect(condition: Condition, forMs: number | null): Promise<void> {
     let nodes: readonly NodeView[] | null = null;
-    const isBroken = (view: View): boolean => {
+    const isBroken = (view: ClusterView): boolean => {
       if (!this.#holds(condition, view)) nodes ??= view.nodes;
       return nodes !== null;
     };
-    if (!isBroken(this.#stage.look()) && forMs !== null) await this.#stage.until(isBroken, forMs);
+    if (!isBroken(this.#backend.currentView()) && forMs !== null) await this.#backend.until(isBroken, forMs);
     if (nodes !== null) throw new Failed({ type: "notTrue", nodes });
   }
 
   async #fault(named: Fault<NodeName>): Promise<void> {
-    const stage = this.#stage;
-    const view = stage.look();
+    const backend = this.#backend;
+    const view = backend.currentView();
     // Who is yet to be added can be parted from the others, but nothing else befalls it.
-    const cast = castOf(named.type === "partition" ? view : withoutReserve(view));
-    const idsOf = (name: NodeName): readonly string[] => severalIn(cast, name) ?? [this.#node(name, view)];
+    const roster = rosterOf(named.type === "partition" ? view : withoutReserve(view));
+    const idsOf = (name: NodeName): readonly string[] => severalIn(roster, name) ?? [this.#node(name, view)];
     const fault = resolvedFault(named, (name) => this.#node(name, view), idsOf);
-    await stage.fault(fault);
-    if (fault.type === "restart") await stage.until((now) => areBack(now, fault.nodes), RESTART_MS);
+    await backend.fault(fault);
+    if (fault.type === "restart") await backend.until((now) => areBack(now, fault.nodes), RESTART_MS);
   }
 
   async #operate({ operation, how, code, withinMs }: Operate): Promise<void> {
     if (operation.type === "writeMany") return this.#writeMany(operation, how, withinMs);
-    const asked = this.#ask(this.#asked(operation));
+    const asked = this.#send(this.#asked(operation));
     if (how === "begin") return;
     const answer = await this.#answerOf([asked], withinMs).then(([first = null]) => first);
     if (how === "try") return;
@@ -193,8 +200,8 @@ class Play {
     how: Operate["how"],
     withinMs: number,
   ): Promise<void> {
-    const node = on === null ? null : this.#node(on, this.#stage.look());
-    const asked: { readonly answer: Answer | null }[] = [];
+    const node = on === null ? null : this.#node(on, this.#backend.currentView());
+    const asked: { readonly answer: ScenarioAnswer | null }[] = [];
     for (let written = 0; written < count; written++) {
       asked.push(this.#writeNext(bytes, node));
       if (oneByOne && how !== "begin") await this.#answerOf(asked.slice(-1), withinMs);
@@ -206,37 +213,40 @@ class Play {
     if (bad === undefined && how === "fail") throw new Failed({ type: "noFailure", code: null, answer: DONE });
   }
 
-  #writeNext(bytes: number, on: string | null): { readonly answer: Answer | null } {
+  #writeNext(bytes: number, on: string | null): { readonly answer: ScenarioAnswer | null } {
     this.#manyWritten += 1;
     const key = `key-${String(this.#manyWritten).padStart(4, "0")}`;
-    return this.#ask({ type: "write", key, value: `v${this.#manyWritten}`.padEnd(bytes, "."), on });
+    return this.#send({ type: "write", key, value: `v${this.#manyWritten}`.padEnd(bytes, "."), on });
   }
 
-  async #answerOf(asked: readonly { readonly answer: Answer | null }[], withinMs: number): Promise<(Answer | null)[]> {
-    await this.#stage.until(() => asked.every(({ answer }) => answer !== null), withinMs);
+  async #answerOf(
+    asked: readonly { readonly answer: ScenarioAnswer | null }[],
+    withinMs: number,
+  ): Promise<(ScenarioAnswer | null)[]> {
+    await this.#backend.until(() => asked.every(({ answer }) => answer !== null), withinMs);
     return asked.map(({ answer }) => answer);
   }
 
-  #ask(asked: Asked): { readonly answer: Answer | null } {
-    const stage = this.#stage;
-    const told = this.#bookIn(asked);
-    const box: { answer: Answer | null } = { answer: null };
-    void stage.ask(asked).then((answer) => {
+  #send(asked: ScenarioRequest): { readonly answer: ScenarioAnswer | null } {
+    const backend = this.#backend;
+    const recordAnswer = this.#recordWrite(asked);
+    const box: { answer: ScenarioAnswer | null } = { answer: null };
+    void backend.request(asked).then((answer) => {
       box.answer = answer;
-      told(answer, stage.nowMs);
+      recordAnswer(answer, backend.nowMs);
     });
     return box;
   }
 
-  #bookIn(asked: Asked): (answer: Answer, nowMs: number) => void {
-    const { nowMs } = this.#stage;
-    if (asked.type === "write" || asked.type === "cas") return this.#book.begin(asked.key, asked.value, nowMs);
-    return asked.type === "delete" ? this.#book.begin(asked.key, null, nowMs) : () => undefined;
+  #recordWrite(asked: ScenarioRequest): (answer: ScenarioAnswer, nowMs: number) => void {
+    const { nowMs } = this.#backend;
+    if (asked.type === "write" || asked.type === "cas") return this.#writes.begin(asked.key, asked.value, nowMs);
+    return asked.type === "delete" ? this.#writes.begin(asked.key, null, nowMs) : () => undefined;
   }
 
   /** With ids for names. */
-  #asked(operation: Asked): Asked {
-    const view = this.#stage.look();
+  #asked(operation: ScenarioRequest): ScenarioRequest {
+    const view = this.#backend.currentView();
     const idOf = (name: NodeName | null): string | null => (name === null ? null : this.#node(name, view));
     if (operation.type === "write") return { ...operation, on: idOf(operation.on) };
     if (operation.type === "read") return { ...operation, from: idOf(operation.from) };
@@ -247,59 +257,59 @@ class Play {
 
   /** All that was acknowledged is there. */
   async #audit(): Promise<void> {
-    const keys = this.#book.keys();
-    const asked = keys.map((key) => this.#ask({ type: "read", key, from: null, isStale: false }));
+    const keys = this.#writes.keys();
+    const asked = keys.map((key) => this.#send({ type: "read", key, from: null, isStale: false }));
     const answers = await this.#answerOf(asked, AUDIT_MS);
     for (const [at, key] of keys.entries()) {
       const answer = answers[at] ?? null;
       if (answer?.type !== "done") throw new Failed({ type: "answer", withinMs: AUDIT_MS, answer });
-      const expected = this.#book.allowed(key);
+      const expected = this.#writes.allowed(key);
       if (!expected.includes(answer.value)) throw new Failed({ type: "value", key, expected, value: answer.value });
     }
   }
 
-  #holds(condition: Condition, view: View): boolean {
-    const meanings: Meanings = {
+  #holds(condition: Condition, view: ClusterView): boolean {
+    const bindings: Bindings = {
       node: (name) => this.#node(name, view),
       term: (name) => (typeof name === "number" ? name : (this.#terms.get(name.name) ?? Number.NaN) + name.plus),
-      answer: (key) => this.#book.answer(key),
+      answer: (key) => this.#writes.answer(key),
     };
-    return holds(condition, view, meanings);
+    return holds(condition, view, bindings);
   }
 
   /** @throws Unnamed */
-  #node(name: NodeName, view: View): string {
+  #node(name: NodeName, view: ClusterView): string {
     const given = this.#nodes.get(name);
     if (given !== undefined) return given;
-    const id = oneIn(castOf(view), name);
-    if (id === null) throw new Unnamed(name);
+    const id = oneIn(rosterOf(view), name);
+    if (id === null) throw new UnresolvedName(name);
     return id;
   }
 }
 
 /** Of the cluster itself: no rival of it. */
-function castOf(view: View): Cast {
+function rosterOf(view: ClusterView): NodeRoster {
   const own = view.nodes.filter(({ isRival }) => isRival !== true);
   const running = new Set(own.filter(({ isRunning }) => isRunning).map(({ id }) => id));
   return { leader: leaderOf(view)?.id ?? null, ids: own.map(({ id }) => id), isRunning: (id) => running.has(id) };
 }
 
-const withoutReserve = (view: View): View => ({
+const withoutReserve = (view: ClusterView): ClusterView => ({
   ...view,
   nodes: view.nodes.filter(({ isReserve }) => isReserve !== true),
 });
 
 /** They run again, or have refused to, or wait for somebody. */
-const areBack = ({ nodes }: View, ids: readonly string[]): boolean =>
+const areBack = ({ nodes }: ClusterView, ids: readonly string[]): boolean =>
   nodes
     .filter(({ id }) => ids.includes(id))
     .every(({ isRunning, stopCode, waitsFor }) => isRunning || stopCode !== null || waitsFor.length > 0);
 
 const AUDIT_MS = 30_000;
 const RESTART_MS = 10_000;
-const DONE: Answer = { type: "done", value: null };
+const DONE: ScenarioAnswer = { type: "done", value: null };
 
-function failed(answer: Answer | null, code: string | null): void {
+function failed(answer: ScenarioAnswer | null, code: string | null): void {
   if (answer === null && code === null) return;
   const isRight = answer !== null && answer.type !== "done" && (code === null || answer.code === code);
   if (isRight) return;
@@ -308,7 +318,7 @@ function failed(answer: Answer | null, code: string | null): void {
 
 function problemOf(error: unknown): Problem {
   if (error instanceof Failed) return error.problem;
-  if (error instanceof Unnamed) return { type: "nobody", node: error.node };
-  if (error instanceof Refusal) return { type: "refused", reason: error.message };
+  if (error instanceof UnresolvedName) return { type: "nobody", node: error.node };
+  if (error instanceof UnsupportedAction) return { type: "refused", reason: error.message };
   throw error;
 }

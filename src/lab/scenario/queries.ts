@@ -3,37 +3,37 @@
  * played; only how it is put differs.
  */
 import type { Call } from "../checkers/history.ts";
-import type { Answer, Asked } from "./backend.ts";
+import type { ScenarioAnswer, ScenarioRequest } from "./backend.ts";
 
-export interface AskDesk {
+export interface RequestTarget {
   /** `at` null: over NATS, of whoever leads. */
-  call(key: string, call: Call, at: string | null, isStale: boolean): Promise<Answer>;
-  snapshot(node: string): Promise<Answer>;
+  call(key: string, call: Call, at: string | null, isStale: boolean): Promise<ScenarioAnswer>;
+  snapshot(node: string): Promise<ScenarioAnswer>;
   /** null: to whom the leader likes. */
-  transfer(to: string | null): Promise<Answer>;
-  remove(node: string): Promise<Answer>;
+  transfer(to: string | null): Promise<ScenarioAnswer>;
+  remove(node: string): Promise<ScenarioAnswer>;
   /** It is started first where it does not run. */
-  admit(node: string): Promise<Answer>;
+  admit(node: string): Promise<ScenarioAnswer>;
 }
 
-export function askAt(desk: AskDesk, asked: Asked): Promise<Answer> {
-  switch (asked.type) {
+export function dispatchRequest(target: RequestTarget, request: ScenarioRequest): Promise<ScenarioAnswer> {
+  switch (request.type) {
     case "write":
-      return desk.call(asked.key, { type: "put", value: asked.value }, asked.on, false);
+      return target.call(request.key, { type: "put", value: request.value }, request.on, false);
     case "delete":
-      return desk.call(asked.key, { type: "delete" }, null, false);
+      return target.call(request.key, { type: "delete" }, null, false);
     case "cas":
-      return desk.call(asked.key, { type: "cas", expected: asked.expected, value: asked.value }, null, false);
+      return target.call(request.key, { type: "cas", expected: request.expected, value: request.value }, null, false);
     case "read":
-      return desk.call(asked.key, { type: "get" }, asked.from, asked.isStale);
+      return target.call(request.key, { type: "get" }, request.from, request.isStale);
     case "snapshot":
-      return desk.snapshot(asked.node);
+      return target.snapshot(request.node);
     case "transfer":
-      return desk.transfer(asked.node);
+      return target.transfer(request.node);
     case "remove":
-      return desk.remove(asked.node);
+      return target.remove(request.node);
     case "add":
     case "replace":
-      return desk.admit(asked.node);
+      return target.admit(request.node);
   }
 }

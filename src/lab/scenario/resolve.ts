@@ -1,29 +1,29 @@
 /** Puts ids in the place of names. Law: a fault says the same with ids as it did with names, at the moment at which it is due. */
-import type { Fault, Link, NodeName } from "./language/syntax.ts";
+import type { Fault, FaultLink, NodeName } from "./language/syntax.ts";
 
 type IdOf = (name: NodeName) => string;
 type IdsOf = (name: NodeName) => readonly string[];
 
 /** Those who can be meant by `leader`, `follower`, `followers` and `all`. */
-export interface Cast {
+export interface NodeRoster {
   readonly leader: string | null;
   readonly ids: readonly string[];
   isRunning(id: string): boolean;
 }
 
 /** `follower` is the first that runs and does not lead. null: nobody has that role now. */
-export function oneIn(cast: Cast, name: NodeName): string | null {
-  if (name === "leader") return cast.leader;
-  return name === "follower" ? (followersIn(cast)[0] ?? null) : name;
+export function oneIn(roster: NodeRoster, name: NodeName): string | null {
+  if (name === "leader") return roster.leader;
+  return name === "follower" ? (followersIn(roster)[0] ?? null) : name;
 }
 
 /** null: the name is of one node. */
-export function severalIn(cast: Cast, name: NodeName): readonly string[] | null {
-  if (name === "all") return cast.ids;
-  return name === "followers" ? followersIn(cast) : null;
+export function severalIn(roster: NodeRoster, name: NodeName): readonly string[] | null {
+  if (name === "all") return roster.ids;
+  return name === "followers" ? followersIn(roster) : null;
 }
 
-const followersIn = ({ leader, ids, isRunning }: Cast): readonly string[] =>
+const followersIn = ({ leader, ids, isRunning }: NodeRoster): readonly string[] =>
   ids.filter((id) => id !== leader && isRunning(id));
 
 export function resolvedFault(fault: Fault<NodeName>, idOf: IdOf, idsOf: IdsOf): Fault<string> {
@@ -44,7 +44,7 @@ function resolvedSides(
   return rest.length > 0 ? [first, ...rest] : [first, all(["all"]).filter((id) => !first.includes(id))];
 }
 
-function resolvedEnds<Ends extends Link<NodeName>>(ends: Ends, idOf: IdOf): Ends {
+function resolvedEnds<Ends extends FaultLink<NodeName>>(ends: Ends, idOf: IdOf): Ends {
   const { from, to } = ends;
   return { ...ends, from: from === null ? null : idOf(from), to: to === null ? null : idOf(to) };
 }

@@ -5,9 +5,9 @@
  *
  * The generator is sfc32 (Doty-Humphrey, PractRand): 128 bits of state, four additions and shifts a throw.
  */
-export type DicePlace = readonly [number, number, number, number];
+export type RngState = readonly [number, number, number, number];
 
-export class Dice {
+export class Rng {
   #a: number;
   #b: number;
   #c: number;
@@ -22,17 +22,17 @@ export class Dice {
   }
 
   /** Dice for a part of the world. Depends on the names alone, not on what has been thrown. */
-  fork(part: string | number): Dice {
-    return new Dice(`${this.#name}/${part}`);
+  fork(part: string | number): Rng {
+    return new Rng(`${this.#name}/${part}`);
   }
 
   /** Where it stands. */
-  get place(): DicePlace {
+  get state(): RngState {
     return [this.#a, this.#b, this.#c, this.#counter];
   }
 
   /** From now on it throws what followed when it stood at `place`. */
-  goOnFrom([a, b, c, counter]: DicePlace): void {
+  restore([a, b, c, counter]: RngState): void {
     [this.#a, this.#b, this.#c, this.#counter] = [a, b, c, counter];
   }
 

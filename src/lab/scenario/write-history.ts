@@ -1,22 +1,22 @@
 /** What a scenario has written, and what must therefore be there. Law: as in `last-values`. */
 import { lastValues } from "../chaos/last-values.ts";
-import { History, type Outcome } from "../checkers/history.ts";
-import type { Answer } from "./backend.ts";
+import { History, type KvOutcome } from "../checkers/history.ts";
+import type { ScenarioAnswer } from "./backend.ts";
 
-export class WriteBook {
+export class WriteHistory {
   readonly #history = new History();
   /** To the last write to each key that was begun. */
-  readonly #answers = new Map<string, { answer: Answer | null }>();
+  readonly #answers = new Map<string, { answer: ScenarioAnswer | null }>();
 
   /** `value` null: deletes. To be told the answer. */
-  begin(key: string, value: string | null, nowMs: number): (answer: Answer, nowMs: number) => void {
+  begin(key: string, value: string | null, nowMs: number): (answer: ScenarioAnswer, nowMs: number) => void {
     const id = this.#history.begin(
       "scenario",
       key,
       value === null ? { type: "delete" } : { type: "put", value },
       nowMs,
     );
-    const last: { answer: Answer | null } = { answer: null };
+    const last: { answer: ScenarioAnswer | null } = { answer: null };
     this.#answers.set(key, last);
     return (answer, answeredMs) => {
       last.answer = answer;
@@ -25,7 +25,7 @@ export class WriteBook {
   }
 
   /** Of the last write to `key` that was begun; undefined: there was none. null: it has no answer yet. */
-  answer(key: string): Answer | null | undefined {
+  answer(key: string): ScenarioAnswer | null | undefined {
     return this.#answers.get(key)?.answer;
   }
 
@@ -41,4 +41,5 @@ export class WriteBook {
   }
 }
 
-const outcomeOf = (answer: Answer): Outcome => (answer.type === "done" ? { type: "done", revision: null } : answer);
+const outcomeOf = (answer: ScenarioAnswer): KvOutcome =>
+  answer.type === "done" ? { type: "done", revision: null } : answer;

@@ -10,31 +10,31 @@
  * NATS cluster.
  */
 import type { LinkFrame } from "../../lib/node/open-node.ts";
-import type { Dice } from "../scenario/rng.ts";
+import type { Rng } from "../scenario/rng.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { Host } from "./host.ts";
 import { SimulatedLink } from "./link.ts";
-import type { Weather } from "./link-conditions.ts";
+import type { LinkConditions } from "./link-conditions.ts";
 import { Subscriptions } from "./subscriptions.ts";
 
-export interface BrokerOptions {
+export interface SimulatedBrokerOptions {
   readonly loop: EventLoop;
-  readonly dice: Dice;
-  readonly weather: Weather;
+  readonly rng: Rng;
+  readonly conditions: LinkConditions;
   /** Told of each frame that arrives. */
   readonly onDelivery: (from: string, to: string, bytes: Uint8Array) => void;
   /** Asked of each frame on its way: true where it goes no further by itself. Default: it never is. */
-  readonly intercept?: (passing: Passing) => boolean;
+  readonly intercept?: (transit: InTransit) => boolean;
 }
 
 /** A frame between two connections, by the names of those. */
-export interface Passing {
+export interface InTransit {
   readonly from: string;
   readonly to: string;
   readonly frame: LinkFrame;
 }
 
-export interface Subscription {
+export interface SimulatedSubscription {
   readonly link: SimulatedLink;
   readonly subject: readonly string[];
   readonly queue: string | null;
@@ -45,26 +45,26 @@ const EMPTY = new Uint8Array();
 
 /** How the server tells of connections that have ended; not every server does. */
 export interface EndedEvents {
-  readonly told: boolean;
+  readonly areSent: boolean;
   readonly lateMs: number;
 }
 
 const SERVER_ID = "SIM";
 const DISCONNECTS = "graft.disconnect";
 
-export class Broker {
-  readonly options: BrokerOptions;
-  readonly #subscriptions = new Subscriptions<Subscription>();
+export class SimulatedBroker {
+  readonly options: SimulatedBrokerOptions;
+  readonly #subscriptions = new Subscriptions<SimulatedSubscription>();
   readonly #links = new Set<SimulatedLink>();
   readonly #ended: EndedEvents;
   #inboxes = 0;
   #connections = 0;
   #isUp = true;
 
-  constructor(options: BrokerOptions) {
+  constructor(options: SimulatedBrokerOptions) {
     this.options = options;
-    const { dice } = options;
-    this.#ended = { told: !dice.chance(0.2), lateMs: dice.chance(0.2) ? 2_000 : 2 };
+    const { rng } = options;
+    this.#ended = { areSent: !rng.chance(0.2), lateMs: rng.chance(0.2) ? 2_000 : 2 };
   }
 
   get isUp(): boolean {
@@ -85,12 +85,12 @@ export class Broker {
   }
 
   /** Tells whoever listens, after a while, that `connection` has ended; or so it seems. */
-  tellEnded(connection: string): void {
-    const { loop, dice } = this.options;
-    if (!this.#ended.told) return;
+  emitDisconnect(connection: string): void {
+    const { loop, rng } = this.options;
+    if (!this.#ended.areSent) return;
     const event = { server: { id: SERVER_ID }, client: { id: Number(connection.slice(SERVER_ID.length + 1)) } };
     const bytes = new TextEncoder().encode(JSON.stringify(event));
-    loop.after(dice.scaled(0.1, this.#ended.lateMs), () => {
+    loop.after(rng.scaled(0.1, this.#ended.lateMs), () => {
       for (const { link, onFrame } of this.#subscriptions.to(DISCONNECTS).all)
         link.deliver(null, () => onFrame({ subject: DISCONNECTS, bytes, reply: "", isNoResponders: false }));
     });
@@ -107,20 +107,20 @@ export class Broker {
 
   /** Every connection ends, and can be made again after `downMs`. */
   restart(downMs: number): void {
-    const { loop, dice } = this.options;
+    const { loop, rng } = this.options;
     this.#isUp = false;
-    for (const link of this.#links) link.lose(dice.scaled(0.1, 50), downMs + dice.scaled(1, 500));
+    for (const link of this.#links) link.lose(rng.scaled(0.1, 50), downMs + rng.scaled(1, 500));
     loop.after(downMs, () => {
       this.#isUp = true;
     });
   }
 
   /** What a connection said has arrived. */
-  subscribe(subscription: Subscription): void {
+  subscribe(subscription: SimulatedSubscription): void {
     this.#subscriptions.add(subscription);
   }
 
-  unsubscribe(subscription: Subscription): void {
+  unsubscribe(subscription: SimulatedSubscription): void {
     this.#subscriptions.remove((one) => one === subscription);
   }
 
@@ -132,7 +132,7 @@ export class Broker {
   /** The connection has ended for good. */
   remove(link: SimulatedLink): void {
     this.forget(link);
-    if (this.#links.has(link)) this.tellEnded(link.connection);
+    if (this.#links.has(link)) this.emitDisconnect(link.connection);
     this.#links.delete(link);
   }
 
@@ -149,18 +149,18 @@ export class Broker {
   }
 
   /** Of each queue group one. */
-  #chosen(all: readonly Subscription[], from: SimulatedLink): readonly Subscription[] {
+  #chosen(all: readonly SimulatedSubscription[], from: SimulatedLink): readonly SimulatedSubscription[] {
     const matching = all.filter((one) => one.link !== from);
     const chosen = matching.filter(({ queue }) => queue === null);
     for (const { queue } of matching)
       if (!chosen.some((one) => one.queue === queue))
-        chosen.push(this.options.dice.pick(matching.filter((one) => one.queue === queue)));
+        chosen.push(this.options.rng.pick(matching.filter((one) => one.queue === queue)));
     return chosen;
   }
 
-  #route(from: SimulatedLink, { link, onFrame }: Subscription, frame: LinkFrame): void {
+  #route(from: SimulatedLink, { link, onFrame }: SimulatedSubscription, frame: LinkFrame): void {
     if (this.options.intercept?.({ from: from.name, to: link.name, frame }) === true) return;
-    for (const { extraMs } of this.options.weather.copies(from.name, link.name, frame.bytes.length))
+    for (const { extraMs } of this.options.conditions.copies(from.name, link.name, frame.bytes.length))
       link.deliver(extraMs, () => {
         this.options.onDelivery(from.name, link.name, frame.bytes);
         onFrame(frame);
@@ -168,7 +168,7 @@ export class Broker {
   }
 
   /** Sends on what was intercepted, to whoever has the receiver's name and subscriptions by now. */
-  pass({ from, to, frame }: Passing): void {
+  pass({ from, to, frame }: InTransit): void {
     for (const { link, onFrame } of this.#subscriptions.to(frame.subject).all.filter((one) => one.link.name === to))
       link.deliver(null, () => {
         this.options.onDelivery(from, to, frame.bytes);

@@ -8,12 +8,12 @@ import type { Index, LogPosition, Member, Timing } from "../../lib/core/types.ts
 import { textOf } from "../../lib/kv/bytes.ts";
 import { decodeCommand, decodeResult } from "../../lib/kv/format.ts";
 import type { Recovered } from "../../lib/ports/storage.ts";
-import { Backed } from "../checkers/backed.ts";
+import { MajorityBacking } from "../checkers/backed.ts";
 import { Commitment } from "../checkers/commitment.ts";
-import { Durable } from "../checkers/durable.ts";
+import { DurableState } from "../checkers/durable.ts";
 import { ElectionSafety } from "../checkers/election-safety.ts";
-import type { Operation } from "../checkers/history.ts";
-import { LastLooks } from "../checkers/last-checked.ts";
+import type { KvOperation } from "../checkers/history.ts";
+import { LastChecked } from "../checkers/last-checked.ts";
 import { LeaderAppendOnly } from "../checkers/leader-append-only.ts";
 import { LeaderCompleteness } from "../checkers/leader-completeness.ts";
 import { Leases } from "../checkers/leases.ts";
@@ -23,15 +23,15 @@ import { LogMatching } from "../checkers/log-matching.ts";
 import { OneChange } from "../checkers/one-change.ts";
 import { OneVote } from "../checkers/one-vote.ts";
 import { OwnCommitFirst } from "../checkers/own-commit-first.ts";
-import { Promises } from "../checkers/promises.ts";
+import { PersistBeforeReply } from "../checkers/promises.ts";
 import { QuorumContact } from "../checkers/quorum-contact.ts";
 import { Reads } from "../checkers/reads.ts";
-import { Remembers } from "../checkers/remembers.ts";
+import { RestartMemory } from "../checkers/remembers.ts";
 import { SameMachines } from "../checkers/same-machines.ts";
-import type { Report, ServerView } from "../checkers/server-view.ts";
+import type { ReportViolation, ServerView } from "../checkers/server-view.ts";
 import { Snapshots } from "../checkers/snapshots.ts";
-import { ToldTruth, type Write } from "../checkers/told-truth.ts";
-import { Verified } from "../checkers/verified.ts";
+import { ClientOutcomes, type ExecutedWrite } from "../checkers/told-truth.ts";
+import { VerifiedIndex } from "../checkers/verified.ts";
 
 export interface Violation {
   readonly checker: string;
@@ -39,11 +39,11 @@ export interface Violation {
   readonly what: string;
 }
 
-export class Judge {
+export class Checkers {
   readonly violations: Violation[] = [];
   readonly ledger = new Ledger();
-  readonly durable = new Durable();
-  readonly #lastLooks = new LastLooks();
+  readonly durable = new DurableState();
+  readonly #lastChecked = new LastChecked();
   readonly #nowMs: () => number;
   readonly #quorumContact: QuorumContact;
   readonly #oneVote = new OneVote(this.#as("one vote"));
@@ -54,13 +54,13 @@ export class Judge {
   readonly #completeness = new LeaderCompleteness(this.#as("leader completeness"), this.ledger);
   readonly #oneChange = new OneChange(this.#as("one change"), this.ledger);
   readonly #ownCommitFirst = new OwnCommitFirst(this.#as("own commit first"));
-  readonly #remembers = new Remembers(this.#as("remembers"));
+  readonly #remembers = new RestartMemory(this.#as("remembers"));
   readonly #machines = new SameMachines(this.#as("same machines"));
   readonly #leases = new Leases(this.#as("leases"));
-  readonly #truth = new ToldTruth(this.#as("told truth"));
-  readonly #backed = new Backed(this.#as("backed"), this.durable);
-  readonly #promises = new Promises(this.#as("promises"), this.durable);
-  readonly #verified = new Verified(this.#as("verified"));
+  readonly #truth = new ClientOutcomes(this.#as("told truth"));
+  readonly #backed = new MajorityBacking(this.#as("backed"), this.durable);
+  readonly #promises = new PersistBeforeReply(this.#as("promises"), this.durable);
+  readonly #verified = new VerifiedIndex(this.#as("verified"));
   readonly #snapshots = new Snapshots(this.#as("snapshots"), this.ledger);
   readonly #reads = new Reads(this.#as("reads"), this.ledger);
 
@@ -77,70 +77,70 @@ export class Judge {
    * After every event of a server. What it takes for durable is always compared with its disk, which may change by itself; the
    * rest only where there is something new to see. The order matters: who leads is asked what it holds before it is asked what it commits.
    */
-  look(view: ServerView): void {
-    this.#promises.look(view);
-    if (!this.#lastLooks.isNew(view)) return;
-    this.#election.look(view);
-    this.#appendOnly.look(view);
-    this.#matching.look(view);
-    this.#completeness.look(view);
-    this.#backed.look(view);
-    this.#verified.look(view);
-    this.#commitment.look(view);
-    this.#snapshots.look(view);
-    this.#oneChange.look(view);
-    this.#ownCommitFirst.look(view);
-    this.#machines.applied(view.life, view.state.appliedIndex);
+  check(view: ServerView): void {
+    this.#promises.check(view);
+    if (!this.#lastChecked.isNew(view)) return;
+    this.#election.check(view);
+    this.#appendOnly.check(view);
+    this.#matching.check(view);
+    this.#completeness.check(view);
+    this.#backed.check(view);
+    this.#verified.check(view);
+    this.#commitment.check(view);
+    this.#snapshots.check(view);
+    this.#oneChange.check(view);
+    this.#ownCommitFirst.check(view);
+    this.#machines.applied(view.instance, view.state.appliedIndex);
   }
 
   /** `state`: of the speaker, now; null: it has none yet. */
-  said(life: string, message: Message, state: ServerState | null): void {
-    this.#promises.said(life, message, state);
-    this.durable.said(message);
-    this.#quorumContact.said(life, message, state, this.#nowMs());
-    this.#oneVote.said(message);
-    this.#remembers.said(message);
+  onSend(instance: string, message: Message, state: ServerState | null): void {
+    this.#promises.onSend(instance, message, state);
+    this.durable.onSend(message);
+    this.#quorumContact.onSend(instance, message, state, this.#nowMs());
+    this.#oneVote.onSend(message);
+    this.#remembers.onSend(message);
   }
 
   /** A life begins with what its disk holds. */
-  found(life: string, member: Member, recovered: Recovered, snapshot: LogPosition): void {
+  found(instance: string, member: Member, recovered: Recovered, snapshot: LogPosition): void {
     const lost = this.durable.found(member, recovered, snapshot);
-    if (lost !== null) this.report("durability", `${life}: ${lost}`);
+    if (lost !== null) this.report("durability", `${instance}: ${lost}`);
   }
 
   /** A linearizable read is asked for now. To be told of where it was served. */
-  reads(life: string): (appliedIndex: Index) => void {
-    return this.#reads.asked(life);
+  reads(instance: string): (appliedIndex: Index) => void {
+    return this.#reads.begin(instance);
   }
 
-  starts(life: string, state: ServerState): void {
-    this.#remembers.starts(life, state);
+  starts(instance: string, state: ServerState): void {
+    this.#remembers.starts(instance, state);
   }
 
-  leads(life: string, term: ServerState["term"]): void {
-    this.#election.leads(life, term);
+  leads(instance: string, term: ServerState["term"]): void {
+    this.#election.leads(instance, term);
   }
 
-  held(life: string, fromMs: number, untilMs: number): void {
-    this.#leases.held(life, fromMs, untilMs);
+  held(instance: string, fromMs: number, untilMs: number): void {
+    this.#leases.held(instance, fromMs, untilMs);
   }
 
-  executes(life: string, index: number, command: Uint8Array, result: Uint8Array): void {
-    this.#machines.executes(life, index, command, result);
+  executes(instance: string, index: number, command: Uint8Array, result: Uint8Array): void {
+    this.#machines.executes(instance, index, command, result);
   }
 
-  restored(life: string): void {
-    this.#machines.restored(life);
+  restored(instance: string): void {
+    this.#machines.restored(instance);
   }
 
   /** Once all is over. */
-  finish(operations: readonly Operation[]): void {
+  finish(operations: readonly KvOperation[]): void {
     this.#truth.finish(operations, this.#writes());
     const problem = linearizabilityViolation(operations);
     if (problem !== null) this.report("linearizability", problem);
   }
 
-  #writes(): Write[] {
+  #writes(): ExecutedWrite[] {
     return [...this.#machines.commands()].flatMap(({ index, command, result }) => {
       const decoded = decodeCommand(command);
       if (decoded === null || !("value" in decoded) || decodeResult(result)?.type !== "written") return [];
@@ -148,7 +148,7 @@ export class Judge {
     });
   }
 
-  #as(checker: string): Report {
+  #as(checker: string): ReportViolation {
     return (what) => this.report(checker, what);
   }
 }

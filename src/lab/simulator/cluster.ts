@@ -11,21 +11,21 @@ import {
   sameMember,
 } from "../../lib/core/types.ts";
 import type { Formation } from "../../lib/ports/storage.ts";
-import type { Dice } from "../scenario/rng.ts";
-import { SimulatedNode, type Surroundings } from "./node.ts";
+import type { Rng } from "../scenario/rng.ts";
+import { type NodeSurroundings, SimulatedNode } from "./node.ts";
 
 const CLUSTER_ID_BYTES = 16;
 
 export class SimulatedCluster {
   readonly nodes: readonly SimulatedNode[];
-  readonly #around: Surroundings;
-  readonly #dice: Dice;
+  readonly #around: NodeSurroundings;
+  readonly #rng: Rng;
   #formation: Formation | null = null;
   readonly #restarting = new Set<SimulatedNode>();
   /** Nodes that got a new disk, and are not members by it yet. */
   readonly #replaced = new Set<SimulatedNode>();
   /** The lives that were asked for a change of members, and have not answered: one that sleeps may yet begin with it. */
-  readonly #asked = new Map<SimulatedNode, string>();
+  readonly #pendingChanges = new Map<SimulatedNode, string>();
   /** What its processes form themselves; null: the operator forms it. */
   #selfFormed: { readonly size: number; readonly leaseMs: number } | null = null;
   /** Who has had a turn since the last look: an event is of one process. */
@@ -34,16 +34,16 @@ export class SimulatedCluster {
   /** `nameOf`: of the process of an id; the id itself, unless somebody else has that name. */
   constructor(
     ids: readonly string[],
-    dice: Dice,
-    around: Surroundings,
+    rng: Rng,
+    around: NodeSurroundings,
     syncMs: readonly [number, number],
     nameOf: (id: string, at: number) => string = (id) => id,
   ) {
     this.#around = around;
-    this.#dice = dice.fork("operator");
+    this.#rng = rng.fork("operator");
     this.nodes = ids.map((id, at) => {
       const name = nameOf(id, at);
-      return new SimulatedNode(id, dice.fork(name), around, { syncMs, stuckUntilMs: 0 }, name);
+      return new SimulatedNode(id, rng.fork(name), around, { syncMs, stuckUntilMs: 0 }, name);
     });
     for (const node of this.nodes) node.onTurn = () => this.#touched.push(node);
   }
@@ -64,7 +64,7 @@ export class SimulatedCluster {
     const opened = await Promise.all(first.map((node) => node.open()));
     const members = opened.map(({ identity: { nodeId, incarnation } }) => ({ id: nodeId, incarnation }));
     const formation = {
-      clusterId: this.#dice.hex().slice(0, 2 * CLUSTER_ID_BYTES),
+      clusterId: this.#rng.hex().slice(0, 2 * CLUSTER_ID_BYTES),
       configuration: configurationOfVoters(members, leaseMs, featureLevel),
     };
     await Promise.all(opened.map((node) => node.form(formation)));
@@ -88,25 +88,25 @@ export class SimulatedCluster {
     this.#formation ??= formation;
     const { clusterId } = this.#formation;
     if (clusterId === formation.clusterId) return;
-    this.#around.judge.report("formation", `${node.name} is of ${formation.clusterId}, and others of ${clusterId}`);
+    this.#around.checkers.report("formation", `${node.name} is of ${formation.clusterId}, and others of ${clusterId}`);
   }
 
   /** After every event: what the nodes that did something look like now. */
-  look(): void {
-    while (this.#touched.length > 0) this.#touched.pop()?.look();
+  check(): void {
+    while (this.#touched.length > 0) this.#touched.pop()?.check();
   }
 
   /** Looks after what has died, or lost its disk; `soon`: now rather than when there is time. */
   tend(soon: boolean): void {
     if (!this.isFormed) return;
     for (const node of this.nodes) if (!node.isUp) this.#restartLater(node, soon);
-    for (const node of this.#replaced) this.#askIn(node);
+    for (const node of this.#replaced) this.#admit(node);
   }
 
   #restartLater(node: SimulatedNode, soon: boolean): void {
     if (this.#restarting.has(node)) return;
     this.#restarting.add(node);
-    this.#around.loop.after(soon ? 1 : this.#dice.scaled(5, 4_000), () => {
+    this.#around.loop.after(soon ? 1 : this.#rng.scaled(5, 4_000), () => {
       this.#restarting.delete(node);
       if (node.isUp) return;
       if (node.hasRefused) this.replaceDisk(node);
@@ -130,18 +130,18 @@ export class SimulatedCluster {
 
   /** What a new folder is told: the cluster as it began, or as its leader knows it now. */
   #formationNow(): Formation | null {
-    const now = this.#dice.chance(0.5) ? this.leader?.driver?.formation() : undefined;
+    const now = this.#rng.chance(0.5) ? this.leader?.driver?.formation() : undefined;
     return now ?? this.#formation;
   }
 
   /** What was on the disk of `node` is lost. It is down. */
   replaceDisk(node: SimulatedNode): void {
-    this.#around.trace.say(`${node.id} gets a new disk`);
+    this.#around.trace.write(`${node.id} gets a new disk`);
     node.replaceDisk();
     this.#replaced.add(node);
   }
 
-  #askIn(node: SimulatedNode): void {
+  #admit(node: SimulatedNode): void {
     const member = this.memberOf(node);
     if (member === null || node.driver === null) return;
     if (this.configuration().voters.some((voter) => sameMember(voter, member))) this.#replaced.delete(node);
@@ -157,17 +157,17 @@ export class SimulatedCluster {
   change(change: MemberChange): void {
     const { leader } = this;
     if (leader === null) return;
-    const { life } = leader;
-    this.#asked.set(leader, life);
+    const { instance } = leader;
+    this.#pendingChanges.set(leader, instance);
     const answered = (): void => {
-      if (this.#asked.get(leader) === life) this.#asked.delete(leader);
+      if (this.#pendingChanges.get(leader) === instance) this.#pendingChanges.delete(leader);
     };
     leader.host?.input(() => void leader.driver?.changeMembers(change).then(answered, answered));
   }
 
   /** The latest that is known to be committed. */
   configuration(): Configuration {
-    const { ledger } = this.#around.judge;
+    const { ledger } = this.#around.checkers;
     return ledger.configurationAt(ledger.lastIndex) ?? this.#formation?.configuration ?? configurationOfVoters([]);
   }
 
@@ -187,10 +187,10 @@ export class SimulatedCluster {
   canSpareADisk(): boolean {
     const { voters, outgoing, learners } = this.configuration();
     if (outgoing.length > 0 || learners.length > 0 || voters.length < 3 || this.#replaced.size > 0) return false;
-    if (this.nodes.some((node) => node.isDamaged || this.#asked.get(node) === node.life)) return false;
+    if (this.nodes.some((node) => node.isDamaged || this.#pendingChanges.get(node) === node.instance)) return false;
     const running = this.voters();
     if (running.length < voters.length) return false;
-    const { lastIndex } = this.#around.judge.ledger;
+    const { lastIndex } = this.#around.checkers.ledger;
     return running.every(({ state, driver }) => {
       const latest = state?.log.configurations.at(-1);
       if (driver === null || latest === undefined || latest.index > lastIndex) return false;

@@ -2,7 +2,7 @@
  * What the core is told and what it answers, as lines that a person reads. Law: a line is the same sentence in each language, and
  * Raft's own words (the names of messages and roles) stay as the paper has them. Commands are told by their number and size.
  */
-import type { Answer, Effect, Standing } from "../../lib/core/effect.ts";
+import type { Answer, Effect, RoleStatus } from "../../lib/core/effect.ts";
 import type { Entry } from "../../lib/core/entry.ts";
 import type { Event } from "../../lib/core/event.ts";
 import type { Body, Message } from "../../lib/core/message.ts";
@@ -111,7 +111,7 @@ const ids = (members: readonly Member[]): string => members.map(({ id }) => id).
 const ms = (at: number): string => at.toFixed(3);
 
 /** Lines of one node in one language. */
-export class CoreWords {
+export class CoreText {
   readonly #node: NodeId;
   readonly #language: Language;
 
@@ -123,100 +123,104 @@ export class CoreWords {
   event(event: Event): string {
     switch (event.type) {
       case "receive":
-        return this.#say("hears", { from: event.message.from.id, what: messageText(event.message) });
+        return this.#translate("hears", { from: event.message.from.id, what: messageText(event.message) });
       case "wake":
-        return this.#say("wakes", {});
+        return this.#translate("wakes", {});
       case "persisted":
-        return this.#say("persisted", { write: event.writeId });
+        return this.#translate("persisted", { write: event.writeId });
       case "propose":
-        return this.#say("propose", { count: event.proposals.length });
+        return this.#translate("propose", { count: event.proposals.length });
       case "readIndex":
-        return this.#say("readIndex", { count: event.requestIds.length });
+        return this.#translate("readIndex", { count: event.requestIds.length });
       case "applied":
-        return this.#say("applied", { index: event.index });
+        return this.#translate("applied", { index: event.index });
       case "changeMembers": {
         const { change } = event;
         const member = change.type === "add" ? change.member.id : change.id;
-        return this.#say("changeMembers", { change: change.type, member });
+        return this.#translate("changeMembers", { change: change.type, member });
       }
       case "snapshotSaved":
       case "snapshotReceived":
-        return this.#say(event.type, { position: position(event.snapshot.last) });
+        return this.#translate(event.type, { position: position(event.snapshot.last) });
       case "snapshotChunkSaved":
-        return this.#say("snapshotChunkSaved", { position: position(event.last), bytes: event.offset });
+        return this.#translate("snapshotChunkSaved", { position: position(event.last), bytes: event.offset });
       case "peerGone":
-        return this.#say("peerGone", { peer: event.id });
+        return this.#translate("peerGone", { peer: event.id });
       case "connectionEnded":
-        return this.#say("connectionEnded", { connection: event.connection });
+        return this.#translate("connectionEnded", { connection: event.connection });
       case "transferLeadership":
-        return this.#say("transferLeadership", { heir: event.to ?? this.#say("anybody", {}) });
+        return this.#translate("transferLeadership", { heir: event.to ?? this.#translate("anybody", {}) });
       default:
-        return this.#say(event.type, {});
+        return this.#translate(event.type, {});
     }
   }
 
   effect(effect: Effect): string {
     switch (effect.type) {
       case "send":
-        return this.#say("sends", { to: this.#to(effect.message), what: messageText(effect.message) });
+        return this.#translate("sends", { to: this.#to(effect.message), what: messageText(effect.message) });
       case "persist":
         return this.#persist(effect);
       case "answer":
-        return this.#say("answers", { request: effect.requestId, what: answerText(effect.answer) });
+        return this.#translate("answers", { request: effect.requestId, what: answerText(effect.answer) });
       case "apply":
-        return this.#say("applies", { what: entriesText(effect.entries) });
+        return this.#translate("applies", { what: entriesText(effect.entries) });
       case "sendSnapshot":
-        return this.#say("sendsPiece", { to: effect.to, position: position(effect.last), bytes: effect.offset });
+        return this.#translate("sendsPiece", { to: effect.to, position: position(effect.last), bytes: effect.offset });
       case "saveSnapshotChunk": {
         const { last, offset, data } = effect.chunk;
-        return this.#say("savesPiece", { position: position(last), from: offset, upTo: offset + data.length });
+        return this.#translate("savesPiece", { position: position(last), from: offset, upTo: offset + data.length });
       }
       case "restoreSnapshot":
-        return this.#say("restores", { position: position(effect.snapshot.last) });
+        return this.#translate("restores", { position: position(effect.snapshot.last) });
       case "compactLog":
-        return this.#say("forgets", { position: position(effect.base) });
+        return this.#translate("forgets", { position: position(effect.base) });
       case "setLease": {
         const { lease } = effect;
-        if (lease === null) return this.#say("noLease", {});
-        return this.#say("lease", { from: ms(lease.fromMs), upTo: ms(lease.untilMs) });
+        if (lease === null) return this.#translate("noLease", {});
+        return this.#translate("lease", { from: ms(lease.fromMs), upTo: ms(lease.untilMs) });
       }
       case "announce": {
         const { from, to, cause } = effect;
-        return this.#say("becomes", { from: this.#standing(from), to: this.#standing(to), cause });
+        return this.#translate("becomes", { from: this.#status(from), to: this.#status(to), cause });
       }
       case "probePeer":
-        return this.#say("looksFor", { peer: effect.to });
+        return this.#translate("looksFor", { peer: effect.to });
       case "reportLoss":
-        return this.#say("misses", { peer: effect.member, index: effect.index });
+        return this.#translate("misses", { peer: effect.member, index: effect.index });
       case "wakeAt":
-        return Number.isFinite(effect.atMs) ? this.#say("sleeps", { at: ms(effect.atMs) }) : this.#say("sleepsFor", {});
+        return Number.isFinite(effect.atMs)
+          ? this.#translate("sleeps", { at: ms(effect.atMs) })
+          : this.#translate("sleepsFor", {});
     }
   }
 
   hardState({ term, votedFor }: HardState): string {
-    return this.#say("voted", { term, vote: votedFor?.id ?? this.#say("nobody", {}) });
+    return this.#translate("voted", { term, vote: votedFor?.id ?? this.#translate("nobody", {}) });
   }
 
-  #standing({ role, term, leader }: Standing): string {
+  #status({ role, term, leader }: RoleStatus): string {
     return role === "follower" && leader !== null
-      ? this.#say("of", { role, leader, term })
-      : this.#say("in", { role, term });
+      ? this.#translate("of", { role, leader, term })
+      : this.#translate("in", { role, term });
   }
 
   #persist({ writeId, hardState, entries, restartFrom, release }: Extract<Effect, { type: "persist" }>): string {
-    const parts = hardState === null ? [] : [this.hardState(hardState)];
-    if (restartFrom !== null) parts.push(this.#say("beginsAfter", { position: position(restartFrom) }));
-    if (entries.length > 0) parts.push(entriesText(entries));
-    const what = parts.length === 0 ? this.#say("nothing", {}) : parts.join("; ");
-    const held = release.map((message) => this.#say("holds", { to: this.#to(message), what: messageText(message) }));
-    return this.#say("writes", { write: writeId, what }) + held.join("");
+    const clauses = hardState === null ? [] : [this.hardState(hardState)];
+    if (restartFrom !== null) clauses.push(this.#translate("beginsAfter", { position: position(restartFrom) }));
+    if (entries.length > 0) clauses.push(entriesText(entries));
+    const what = clauses.length === 0 ? this.#translate("nothing", {}) : clauses.join("; ");
+    const held = release.map((message) =>
+      this.#translate("holds", { to: this.#to(message), what: messageText(message) }),
+    );
+    return this.#translate("writes", { write: writeId, what }) + held.join("");
   }
 
   #to({ to }: Message): string {
-    return to ?? this.#say("all", {});
+    return to ?? this.#translate("all", {});
   }
 
-  #say(key: Key, values: Values): string {
+  #translate(key: Key, values: Values): string {
     const all: Values = { node: this.#node, ...values };
     const template = (this.#language === "zh" ? ZH : EN)[key];
     return template.replace(/\{([A-Za-z]+)\}/g, (_, name: string) => String(all[name] ?? ""));

@@ -5,7 +5,7 @@
  * part. A process that is gone is never answered.
  */
 import type { File, FileLock, FileSystem } from "../../lib/ports/file-system.ts";
-import type { Dice } from "../scenario/rng.ts";
+import type { Rng } from "../scenario/rng.ts";
 import type { Host } from "./host.ts";
 
 /** How a disk is doing; faults change it. */
@@ -23,14 +23,14 @@ export interface DiskState {
 export class ProcessDisk implements FileSystem {
   readonly #files: FileSystem;
   readonly #host: Host;
-  readonly #dice: Dice;
+  readonly #rng: Rng;
   readonly #state: DiskState;
   readonly #nowMs: () => number;
 
-  constructor(files: FileSystem, host: Host, dice: Dice, state: DiskState, nowMs: () => number) {
+  constructor(files: FileSystem, host: Host, rng: Rng, state: DiskState, nowMs: () => number) {
     this.#files = files;
     this.#host = host;
-    this.#dice = dice;
+    this.#rng = rng;
     this.#state = state;
     this.#nowMs = nowMs;
   }
@@ -81,7 +81,7 @@ export class ProcessDisk implements FileSystem {
       await new Promise<void>((resolve) => stuck.push(() => this.#host.input(resolve)));
     const stuckMs = Math.max(0, this.#state.stuckUntilMs - this.#nowMs());
     await new Promise<void>((resolve) => {
-      this.#host.inputAfter(stuckMs + (this.#state.slowMs ?? 0) + this.#dice.scaled(...this.#state.syncMs), resolve);
+      this.#host.inputAfter(stuckMs + (this.#state.slowMs ?? 0) + this.#rng.scaled(...this.#state.syncMs), resolve);
     });
   }
 }

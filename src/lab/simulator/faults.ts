@@ -8,52 +8,52 @@
  * The kinds are in `faults/`, by what they touch; which of them a run knows is drawn there as well (`profiles.ts`).
  */
 import type { Message } from "../../lib/core/message.ts";
-import type { DicePlace } from "../scenario/rng.ts";
+import type { RngState } from "../scenario/rng.ts";
 import { diskFaults } from "./faults/disks.ts";
 import { machineFaults } from "./faults/hosts.ts";
 import { memberFaults } from "./faults/members.ts";
 import { networkFaults } from "./faults/network.ts";
 import { drawWeights, pickWeighted } from "./faults/profiles.ts";
 import { rollbackFaults } from "./faults/rollback.ts";
-import { plots } from "./faults/sequences.ts";
-import { type FaultOptions, FaultTools, type Repertoire } from "./faults/tools.ts";
+import { faultSequences } from "./faults/sequences.ts";
+import { type FaultDeps, type FaultTable, FaultTools } from "./faults/tools.ts";
 import type { SimulatedNode } from "./node.ts";
 
-export interface PlannedFault {
+export interface RecordedFault {
   /** From 1, in the order of the run that drew it. */
   readonly number: number;
   readonly atMs: number;
   readonly kind: string;
   /** Where the dice stood as it struck, and when all that is drawn in that moment had been. */
-  readonly from: DicePlace;
-  readonly to: DicePlace;
+  readonly from: RngState;
+  readonly to: RngState;
 }
 
 export class Faults {
-  readonly #options: FaultOptions;
+  readonly #options: FaultDeps;
   readonly #tools: FaultTools;
-  readonly #repertoire: Repertoire;
+  readonly #faultTable: FaultTable;
   readonly #weights: ReadonlyMap<string, number>;
   readonly counts: Record<string, number> = {};
   /** What has been drawn so far. */
-  readonly drawn: PlannedFault[] = [];
+  readonly drawn: RecordedFault[] = [];
   /** null: drawn as the run goes. */
-  readonly #plan: readonly PlannedFault[] | null;
+  readonly #plan: readonly RecordedFault[] | null;
 
-  constructor(options: FaultOptions, profile: string, plan: readonly PlannedFault[] | null = null) {
+  constructor(options: FaultDeps, profile: string, plan: readonly RecordedFault[] | null = null) {
     this.#options = options;
     this.#plan = plan;
     const tools = new FaultTools(options);
     this.#tools = tools;
-    this.#repertoire = {
+    this.#faultTable = {
       ...machineFaults(tools),
       ...networkFaults(tools),
       ...diskFaults(tools),
       ...memberFaults(tools),
-      ...plots(tools),
+      ...faultSequences(tools),
       ...rollbackFaults(tools),
     };
-    this.#weights = drawWeights(options.dice, profile, Object.keys(this.#repertoire));
+    this.#weights = drawWeights(options.rng, profile, Object.keys(this.#faultTable));
   }
 
   start(): void {
@@ -62,8 +62,8 @@ export class Faults {
   }
 
   #later(): void {
-    const { loop, timing, dice } = this.#options;
-    loop.after(dice.scaled(timing.electionTimeoutMaxMs / 8, timing.electionTimeoutMaxMs * 4), () => {
+    const { loop, timing, rng } = this.#options;
+    loop.after(rng.scaled(timing.electionTimeoutMaxMs / 8, timing.electionTimeoutMaxMs * 4), () => {
       this.#strike(() => this.#later());
     });
   }
@@ -81,30 +81,30 @@ export class Faults {
   /** Misfortunes seldom come singly. `then`: what else is drawn in this moment. */
   #strike(then: () => void): void {
     if (this.#tools.isCalm) return;
-    const { loop, timing, dice } = this.#options;
-    const kind = pickWeighted(dice, this.#weights);
-    const from = dice.place;
+    const { loop, timing, rng } = this.#options;
+    const kind = pickWeighted(rng, this.#weights);
+    const from = rng.state;
     this.#fire(kind);
-    if (dice.chance(0.4))
-      loop.after(timing.electionTimeoutMinMs * dice.scaled(0.001, 0.7), () => this.#strike(() => undefined));
+    if (rng.chance(0.4))
+      loop.after(timing.electionTimeoutMinMs * rng.scaled(0.001, 0.7), () => this.#strike(() => undefined));
     then();
-    this.drawn.push({ number: this.drawn.length + 1, atMs: loop.nowMs, kind, from, to: dice.place });
+    this.drawn.push({ number: this.drawn.length + 1, atMs: loop.nowMs, kind, from, to: rng.state });
   }
 
-  #strikeAgain(planned: PlannedFault): void {
+  #strikeAgain(planned: RecordedFault): void {
     if (this.#tools.isCalm) return;
-    const { dice } = this.#options;
-    dice.goOnFrom(planned.from);
+    const { rng } = this.#options;
+    rng.restore(planned.from);
     this.#fire(planned.kind);
-    dice.goOnFrom(planned.to);
+    rng.restore(planned.to);
     this.drawn.push(planned);
   }
 
   #fire(kind: string): void {
     if (this.#tools.isExclusiveFaultActive) return;
-    const happened = this.#repertoire[kind]?.() ?? null;
+    const happened = this.#faultTable[kind]?.() ?? null;
     if (happened === null) return;
     this.counts[kind] = (this.counts[kind] ?? 0) + 1;
-    this.#options.trace.say(`fault ${kind}: ${happened}`);
+    this.#options.trace.write(`fault ${kind}: ${happened}`);
   }
 }

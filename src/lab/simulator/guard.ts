@@ -22,14 +22,14 @@ const FORBIDDEN: readonly Forbidden[] = [
   { owner: process, name: "hrtime" },
 ];
 
-export interface Guard {
+export interface DeterminismGuard {
   /** What was called that must not be. */
   readonly caught: readonly string[];
   lift(): void;
 }
 
 /** `reached`: called with the name of what was reached for. */
-export function forbidRealWorld(): Guard {
+export function forbidNondeterminism(): DeterminismGuard {
   const caught: string[] = [];
   const restore = FORBIDDEN.map(({ owner, name }) => {
     const before = Object.getOwnPropertyDescriptor(owner, name);

@@ -29,7 +29,7 @@ export interface HostOptions {
 export class Host {
   readonly #options: HostOptions;
   /** Where the clock's present rate began: in ms of the world, less what it has slept, and by the clock. */
-  #rateFrom: { readonly worldMs: number; readonly clockMs: number };
+  #rateFrom: { readonly trueTimeMs: number; readonly clockMs: number };
   #clockRate: number;
   readonly #waiting: Record<Phase, (() => void)[]> = { timer: [], input: [], afterInput: [] };
   #isAlive = true;
@@ -43,7 +43,7 @@ export class Host {
 
   constructor(options: HostOptions) {
     this.#options = options;
-    this.#rateFrom = { worldMs: options.loop.nowMs, clockMs: CLOCK_BEGINS_MS };
+    this.#rateFrom = { trueTimeMs: options.loop.nowMs, clockMs: CLOCK_BEGINS_MS };
     this.#clockRate = options.clockRate;
   }
 
@@ -95,14 +95,14 @@ export class Host {
   }
 
   /** The moment of the world at which the clock shows `atMs`, if it does not sleep any more. */
-  worldMs(atMs: number): number {
-    return this.#rateFrom.worldMs + this.#sleptMs + (atMs - this.#rateFrom.clockMs) / this.#clockRate;
+  trueTimeMs(atMs: number): number {
+    return this.#rateFrom.trueTimeMs + this.#sleptMs + (atMs - this.#rateFrom.clockMs) / this.#clockRate;
   }
 
   /** The clock goes faster or slower from now on. What waits for a moment may be late by as much as it was too fast for. */
   setClockRate(clockRate: number): void {
     const clockMs = this.#nowMs();
-    this.#rateFrom = { worldMs: this.#awakeMs(), clockMs };
+    this.#rateFrom = { trueTimeMs: this.#awakeMs(), clockMs };
     this.#clockRate = clockRate;
   }
 
@@ -133,7 +133,7 @@ export class Host {
   }
 
   #nowMs(): number {
-    return this.#rateFrom.clockMs + (this.#awakeMs() - this.#rateFrom.worldMs) * this.#clockRate;
+    return this.#rateFrom.clockMs + (this.#awakeMs() - this.#rateFrom.trueTimeMs) * this.#clockRate;
   }
 
   /** Now, in ms of the world, less what it has slept. */
@@ -151,7 +151,7 @@ export class Host {
     // Rounding may bring it a hair before its moment, and a timer never fires early; nor where it has slept meanwhile.
     let scheduled: Scheduled | null = null;
     const arm = (): void => {
-      scheduled = this.#options.loop.at(this.worldMs(atMs) + 1e-6, () => this.#run("timer", fire));
+      scheduled = this.#options.loop.at(this.trueTimeMs(atMs) + 1e-6, () => this.#run("timer", fire));
     };
     arm();
     return {

@@ -9,38 +9,38 @@ import type { ServerState } from "../../lib/core/state.ts";
 import type { Timing } from "../../lib/core/types.ts";
 import type { Driver } from "../../lib/driver/driver.ts";
 import { KvMachine } from "../../lib/kv/state-machine.ts";
-import type { Sizes, World } from "../../lib/node/environment.ts";
+import type { NodeEnvironment, NodeSizes } from "../../lib/node/environment.ts";
 import type { OpenNode } from "../../lib/node/open-node.ts";
 import type { FormationWait } from "../../lib/ports/formation.ts";
 import { createCodec } from "../../lib/wire/codec.ts";
 import type { ServerView } from "../checkers/server-view.ts";
 import type { MemoryFileSystem } from "../memory/memory-file-system.ts";
-import type { Dice } from "../scenario/rng.ts";
-import type { Broker } from "./broker.ts";
-import type { Judge } from "./checkers.ts";
+import type { Rng } from "../scenario/rng.ts";
+import type { SimulatedBroker } from "./broker.ts";
+import type { Checkers } from "./checkers.ts";
 import { type DiskState, ProcessDisk } from "./disk.ts";
 import type { EventLoop } from "./event-loop.ts";
 import { Host } from "./host.ts";
 import { LeaseHold } from "./lease-hold.ts";
 import type { SimulatedLink } from "./link.ts";
-import { witnessedCodec, witnessedMachine, witnessedStorage } from "./observers.ts";
+import { observedCodec, observedStateMachine, observedStorage } from "./observers.ts";
 import type { Trace } from "./trace.ts";
 
 /** What all lives of a world share. */
-export interface Setting {
+export interface SharedEnvironment {
   readonly loop: EventLoop;
-  readonly broker: Broker;
-  readonly judge: Judge;
+  readonly broker: SimulatedBroker;
+  readonly checkers: Checkers;
   readonly trace: Trace;
   readonly clusterName: string;
   readonly timing: Timing;
   readonly snapshotEvery: number;
-  readonly sizes: Required<Sizes>;
+  readonly sizes: Required<NodeSizes>;
   /** How far a clock may be off, in a second. */
   readonly driftMax: number;
 }
 
-export interface Life {
+export interface NodeInstance {
   readonly name: string;
   readonly host: Host;
   readonly lease: LeaseHold;
@@ -58,15 +58,15 @@ export interface Life {
 /** How often a clock is as far off as it may be. */
 const EXTREME_CLOCKS = 0.8;
 
-export function beginLife(name: string, dice: Dice, setting: Setting, onTurn: () => void): Life {
-  const { loop, judge, driftMax } = setting;
-  const isExtreme = dice.chance(EXTREME_CLOCKS);
-  const drift = isExtreme ? dice.pick([-driftMax, driftMax]) : dice.between(-driftMax, driftMax);
+export function createInstance(name: string, rng: Rng, shared: SharedEnvironment, onTurn: () => void): NodeInstance {
+  const { loop, checkers, driftMax } = shared;
+  const isExtreme = rng.chance(EXTREME_CLOCKS);
+  const drift = isExtreme ? rng.pick([-driftMax, driftMax]) : rng.between(-driftMax, driftMax);
   const host = new Host({ loop, clockRate: 1 + drift, onTurn });
   const lease = new LeaseHold(
     host,
     () => loop.nowMs,
-    (fromMs, untilMs) => judge.held(name, fromMs, untilMs),
+    (fromMs, untilMs) => checkers.held(name, fromMs, untilMs),
   );
   return {
     name,
@@ -77,7 +77,7 @@ export function beginLife(name: string, dice: Dice, setting: Setting, onTurn: ()
   };
 }
 
-export interface Machine {
+export interface SimulatedMachine {
   /** Of the process, and of its connection. */
   readonly name: string;
   readonly files: MemoryFileSystem;
@@ -85,43 +85,43 @@ export interface Machine {
 }
 
 /** What production code takes for the world. `onSaid`: told of every message of this life. */
-export function worldOf(
-  life: Life,
-  machine: Machine,
-  dice: Dice,
-  { loop, broker, judge }: Setting,
-  onSaid: (message: Message) => void,
-): World {
-  const { host, name } = life;
+export function environmentOf(
+  instance: NodeInstance,
+  machine: SimulatedMachine,
+  rng: Rng,
+  { loop, broker, checkers }: SharedEnvironment,
+  onSend: (message: Message) => void,
+): NodeEnvironment {
+  const { host, name } = instance;
   const { files, disk } = machine;
   return {
-    fileSystem: new ProcessDisk(files, host, dice.fork("disk"), disk, () => loop.nowMs),
+    fileSystem: new ProcessDisk(files, host, rng.fork("disk"), disk, () => loop.nowMs),
     clock: host.clock,
-    connect: () => connected(life, machine.name, broker, dice),
+    connect: () => connected(instance, machine.name, broker, rng),
     createCodec: () =>
-      witnessedCodec(createCodec(), (message) => {
-        judge.said(name, message, life.state);
-        onSaid(message);
+      observedCodec(createCodec(), (message) => {
+        checkers.onSend(name, message, instance.state);
+        onSend(message);
       }),
-    createStateMachine: () => witnessedMachine(new KvMachine(), name, judge),
-    randomHex: () => dice.hex(),
-    randomSeed: () => dice.bits(),
-    watchStorage: (storage) => witnessedStorage(storage, name, judge),
+    createStateMachine: () => observedStateMachine(new KvMachine(), name, checkers),
+    randomHex: () => rng.hex(),
+    randomSeed: () => rng.bits(),
+    watchStorage: (storage) => observedStorage(storage, name, checkers),
     onState: (state) => {
-      life.state = state;
-      judge.starts(name, state);
+      instance.state = state;
+      checkers.starts(name, state);
     },
   };
 }
 
 /** Tries until NATS is there. */
-function connected(life: Life, name: string, broker: Broker, dice: Dice): Promise<SimulatedLink> {
+function connected(instance: NodeInstance, name: string, broker: SimulatedBroker, rng: Rng): Promise<SimulatedLink> {
   return new Promise((resolve) => {
     const dial = (): void => {
-      if (!broker.isUp) return life.host.inputAfter(dice.scaled(5, 200), dial);
-      life.link = broker.connect(name, life.host);
-      resolve(life.link);
+      if (!broker.isUp) return instance.host.inputAfter(rng.scaled(5, 200), dial);
+      instance.link = broker.connect(name, instance.host);
+      resolve(instance.link);
     };
-    life.host.inputAfter(dice.scaled(0.5, 5), dial);
+    instance.host.inputAfter(rng.scaled(0.5, 5), dial);
   });
 }

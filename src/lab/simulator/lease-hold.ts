@@ -31,7 +31,9 @@ export class LeaseHold {
   get isHeld(): boolean {
     const nowMs = this.#nowMs();
     const lease = this.#lease;
-    return lease !== null && this.#host.worldMs(lease.fromMs) <= nowMs && nowMs < this.#host.worldMs(lease.untilMs);
+    return (
+      lease !== null && this.#host.trueTimeMs(lease.fromMs) <= nowMs && nowMs < this.#host.trueTimeMs(lease.untilMs)
+    );
   }
 
   set(lease: Lease | null): void {
@@ -45,8 +47,8 @@ export class LeaseHold {
   pause(): void {
     this.#wallAheadMs = this.#aheadMs();
     if (this.#lease === null) return;
-    const fromMs = Math.max(this.#openedMs, this.#host.worldMs(this.#lease.fromMs));
-    const untilMs = Math.min(this.#nowMs(), this.#host.worldMs(this.#lease.untilMs));
+    const fromMs = Math.max(this.#openedMs, this.#host.trueTimeMs(this.#lease.fromMs));
+    const untilMs = Math.min(this.#nowMs(), this.#host.trueTimeMs(this.#lease.untilMs));
     this.#held(fromMs, untilMs);
     this.#openedMs = this.#nowMs();
   }

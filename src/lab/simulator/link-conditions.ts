@@ -3,9 +3,9 @@
  * and what they do to each frame is drawn from the weather's own dice; in calm weather every frame arrives, once, and those
  * of one connection in their order, as TCP has it.
  */
-import type { Dice } from "../scenario/rng.ts";
+import type { Rng } from "../scenario/rng.ts";
 
-export interface Climate {
+export interface Latency {
   /** One way, to or from the broker. */
   readonly hopMs: readonly [min: number, max: number];
   /** How often a hop takes far longer, and up to how long. */
@@ -13,7 +13,7 @@ export interface Climate {
   readonly spikeMs: number;
 }
 
-export const CLIMATES: Readonly<Record<string, Climate>> = {
+export const LATENCIES: Readonly<Record<string, Latency>> = {
   machine: { hopMs: [0.02, 0.2], spikeChance: 0.001, spikeMs: 10 },
   lan: { hopMs: [0.1, 1], spikeChance: 0.002, spikeMs: 40 },
   cloud: { hopMs: [0.3, 8], spikeChance: 0.01, spikeMs: 150 },
@@ -21,7 +21,7 @@ export const CLIMATES: Readonly<Record<string, Climate>> = {
 };
 
 /** While it holds. `from` and `to`: null stands for anybody. */
-export interface Storm {
+export interface LinkRule {
   readonly from: string | null;
   readonly to: string | null;
   /** Of being lost; 1: the link is cut. */
@@ -41,21 +41,21 @@ export interface Copy {
 
 const IN_ORDER: readonly Copy[] = [{ extraMs: null }];
 
-export class Weather {
-  readonly #dice: Dice;
-  readonly #climate: Climate;
-  readonly #storms = new Set<Storm>();
+export class LinkConditions {
+  readonly #rng: Rng;
+  readonly #latency: Latency;
+  readonly #storms = new Set<LinkRule>();
 
-  constructor(dice: Dice, climate: Climate) {
-    this.#dice = dice;
-    this.#climate = climate;
+  constructor(rng: Rng, latency: Latency) {
+    this.#rng = rng;
+    this.#latency = latency;
   }
 
-  begin(storm: Storm): void {
+  begin(storm: LinkRule): void {
     this.#storms.add(storm);
   }
 
-  end(storm: Storm): void {
+  end(storm: LinkRule): void {
     this.#storms.delete(storm);
   }
 
@@ -64,9 +64,9 @@ export class Weather {
   }
 
   hopMs(): number {
-    const { hopMs, spikeChance, spikeMs } = this.#climate;
-    const usualMs = this.#dice.between(hopMs[0], hopMs[1]);
-    return this.#dice.chance(spikeChance) ? usualMs + this.#dice.unit() * spikeMs : usualMs;
+    const { hopMs, spikeChance, spikeMs } = this.#latency;
+    const usualMs = this.#rng.between(hopMs[0], hopMs[1]);
+    return this.#rng.chance(spikeChance) ? usualMs + this.#rng.unit() * spikeMs : usualMs;
   }
 
   /** The copies that arrive of a frame of so many bytes; none: it is lost. */
@@ -80,16 +80,16 @@ export class Weather {
     return copies;
   }
 
-  #through({ loss, duplication, reordering, reorderMs }: Storm, copy: Copy): readonly Copy[] {
-    if (this.#dice.chance(loss)) return [];
-    const extraMs = this.#dice.chance(reordering) ? (copy.extraMs ?? 0) + this.#dice.unit() * reorderMs : copy.extraMs;
-    const twin = this.#dice.chance(duplication) ? [{ extraMs: this.#dice.unit() * reorderMs }] : [];
+  #through({ loss, duplication, reordering, reorderMs }: LinkRule, copy: Copy): readonly Copy[] {
+    if (this.#rng.chance(loss)) return [];
+    const extraMs = this.#rng.chance(reordering) ? (copy.extraMs ?? 0) + this.#rng.unit() * reorderMs : copy.extraMs;
+    const twin = this.#rng.chance(duplication) ? [{ extraMs: this.#rng.unit() * reorderMs }] : [];
     return [{ extraMs }, ...twin];
   }
 }
 
 /** The link from one machine to another is cut, one way. */
-export const cutLink = (from: string | null, to: string | null): Storm => ({
+export const cutLink = (from: string | null, to: string | null): LinkRule => ({
   from,
   to,
   loss: 1,

@@ -7,7 +7,7 @@
  * nothing until it is connected again; its subscriptions are then made anew.
  */
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/node/open-node.ts";
-import type { Broker, Subscription } from "./broker.ts";
+import type { SimulatedBroker, SimulatedSubscription } from "./broker.ts";
 import type { Host } from "./host.ts";
 
 const PAYLOAD_BYTES_MAX = 1024 * 1024;
@@ -16,10 +16,10 @@ export class SimulatedLink implements NatsLink {
   readonly servers = ["nats://simulated"];
   readonly payloadBytesMax = PAYLOAD_BYTES_MAX;
   readonly name: string;
-  readonly #broker: Broker;
+  readonly #broker: SimulatedBroker;
   readonly #host: Host;
   readonly #watchers: LinkWatcher[] = [];
-  readonly #subscriptions = new Set<Subscription>();
+  readonly #subscriptions = new Set<SimulatedSubscription>();
   connection: string;
   /** Counts connections made: what belongs to an earlier one is lost. */
   #era = 1;
@@ -31,7 +31,7 @@ export class SimulatedLink implements NatsLink {
   #lastToBrokerMs = 0;
   #lastToClientMs = 0;
 
-  constructor(broker: Broker, name: string, host: Host) {
+  constructor(broker: SimulatedBroker, name: string, host: Host) {
     this.#broker = broker;
     this.name = name;
     this.#host = host;
@@ -62,11 +62,11 @@ export class SimulatedLink implements NatsLink {
   ): LinkSubscription {
     const subscription = { link: this, subject: subject.split("."), queue, onFrame };
     this.#subscriptions.add(subscription);
-    if (this.#isUp) this.#say(() => this.#broker.subscribe(subscription));
+    if (this.#isUp) this.#sendToBroker(() => this.#broker.subscribe(subscription));
     return {
       drain: () => {
         this.#subscriptions.delete(subscription);
-        if (this.#isUp) this.#say(() => this.#broker.unsubscribe(subscription));
+        if (this.#isUp) this.#sendToBroker(() => this.#broker.unsubscribe(subscription));
       },
     };
   }
@@ -77,7 +77,7 @@ export class SimulatedLink implements NatsLink {
 
   flush(): Promise<void> {
     return new Promise((resolve) => {
-      if (this.#isUp) this.#say(() => this.deliver(null, resolve));
+      if (this.#isUp) this.#sendToBroker(() => this.deliver(null, resolve));
     });
   }
 
@@ -88,7 +88,7 @@ export class SimulatedLink implements NatsLink {
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    if (this.#isUp) this.#say(() => this.#broker.remove(this));
+    if (this.#isUp) this.#sendToBroker(() => this.#broker.remove(this));
     else this.#broker.remove(this);
     this.#isUp = false;
   }
@@ -105,13 +105,13 @@ export class SimulatedLink implements NatsLink {
   /** The broker sends something; `extraMs`: out of order, and so much later. */
   deliver(extraMs: number | null, receive: () => void): void {
     if (this.#isLost) return;
-    const { loop, weather } = this.#broker.options;
+    const { loop, conditions } = this.#broker.options;
     const era = this.#era;
-    const heard = (): void => {
+    const onArrival = (): void => {
       if (this.#era === era) receive();
     };
-    const arrived = (): void => this.#host.input(heard);
-    const earliestMs = Math.max(loop.nowMs, this.#cloggedUntilMs) + weather.hopMs();
+    const arrived = (): void => this.#host.input(onArrival);
+    const earliestMs = Math.max(loop.nowMs, this.#cloggedUntilMs) + conditions.hopMs();
     if (extraMs !== null) return void loop.at(earliestMs + extraMs, arrived);
     this.#lastToClientMs = Math.max(this.#lastToClientMs, earliestMs);
     loop.at(this.#lastToClientMs, arrived);
@@ -128,7 +128,7 @@ export class SimulatedLink implements NatsLink {
     this.#isLost = true;
     this.#era += 1;
     this.#broker.forget(this);
-    this.#broker.tellEnded(this.connection);
+    this.#broker.emitDisconnect(this.connection);
     this.#host.inputAfter(noticedMs, () => {
       this.#isUp = false;
       for (const { onDown } of this.#watchers) onDown?.("the connection was lost");
@@ -139,28 +139,28 @@ export class SimulatedLink implements NatsLink {
   #reconnect(): void {
     if (this.#isClosed) return;
     if (!this.#broker.isUp)
-      return this.#host.inputAfter(this.#broker.options.dice.scaled(1, 100), () => this.#reconnect());
+      return this.#host.inputAfter(this.#broker.options.rng.scaled(1, 100), () => this.#reconnect());
     this.#isLost = false;
     this.#isUp = true;
     this.#era += 1;
     this.#cloggedUntilMs = 0;
     this.connection = this.#broker.newConnection();
-    for (const subscription of this.#subscriptions) this.#say(() => this.#broker.subscribe(subscription));
+    for (const subscription of this.#subscriptions) this.#sendToBroker(() => this.#broker.subscribe(subscription));
     for (const { onUp } of this.#watchers) onUp?.();
   }
 
-  #say(heard: () => void): void {
+  #sendToBroker(onArrival: () => void): void {
     if (this.#isLost) return;
     const era = this.#era;
     this.#broker.options.loop.at(this.#arrivalMs(), () => {
-      if (this.#era === era) heard();
+      if (this.#era === era) onArrival();
     });
   }
 
   /** When the broker hears what is said now. */
   #arrivalMs(): number {
-    const { loop, weather } = this.#broker.options;
-    const earliestMs = Math.max(loop.nowMs, this.#cloggedUntilMs) + weather.hopMs();
+    const { loop, conditions } = this.#broker.options;
+    const earliestMs = Math.max(loop.nowMs, this.#cloggedUntilMs) + conditions.hopMs();
     this.#lastToBrokerMs = Math.max(this.#lastToBrokerMs, earliestMs);
     return this.#lastToBrokerMs;
   }

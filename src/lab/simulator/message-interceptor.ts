@@ -9,11 +9,11 @@ import { createCodec } from "../../lib/wire/codec.ts";
 import type { HeldMessage } from "../scenario/backend.ts";
 import { passes } from "../scenario/conditions.ts";
 import type { Filter } from "../scenario/language/syntax.ts";
-import type { Dice } from "../scenario/rng.ts";
-import type { Broker, Passing } from "./broker.ts";
+import type { Rng } from "../scenario/rng.ts";
+import type { InTransit, SimulatedBroker } from "./broker.ts";
 import type { EventLoop } from "./event-loop.ts";
 
-export interface Delay {
+export interface LinkDelay {
   readonly from: string;
   readonly to: string;
   readonly minMs: number;
@@ -21,24 +21,24 @@ export interface Delay {
 }
 
 interface Held extends HeldMessage {
-  readonly passing: Passing;
+  readonly transit: InTransit;
 }
 
-export class Mailroom {
+export class MessageInterceptor {
   readonly #loop: EventLoop;
-  readonly #dice: Dice;
+  readonly #rng: Rng;
   readonly #codec = createCodec();
   #holds: Filter<string>[] = [];
   #blocks: Filter<string>[] = [];
-  #delays: Delay[] = [];
+  #delays: LinkDelay[] = [];
   #held: Held[] = [];
   /** By link, when the last late one is due. */
   readonly #lateUntilMs = new Map<string, number>();
-  broker: Broker | null = null;
+  broker: SimulatedBroker | null = null;
 
-  constructor(loop: EventLoop, dice: Dice) {
+  constructor(loop: EventLoop, rng: Rng) {
     this.#loop = loop;
-    this.#dice = dice;
+    this.#rng = rng;
   }
 
   get held(): readonly HeldMessage[] {
@@ -53,7 +53,7 @@ export class Mailroom {
     this.#blocks.push(filter);
   }
 
-  delay(delay: Delay): void {
+  delay(delay: LinkDelay): void {
     this.#delays.push(delay);
   }
 
@@ -73,7 +73,7 @@ export class Mailroom {
   deliver(filter: Filter<string>): number {
     const matching = this.#matching(filter);
     this.drop(filter);
-    for (const { passing } of matching) this.broker?.pass(passing);
+    for (const { transit } of matching) this.broker?.pass(transit);
     return matching.length;
   }
 
@@ -86,43 +86,43 @@ export class Mailroom {
   /** A copy goes on, and the message stays held. */
   duplicate(filter: Filter<string>): number {
     const matching = this.#matching(filter);
-    for (const { passing } of matching) this.broker?.pass(passing);
+    for (const { transit } of matching) this.broker?.pass(transit);
     return matching.length;
   }
 
   /** True: it goes no further by itself. */
-  intercept(passing: Passing): boolean {
+  intercept(transit: InTransit): boolean {
     if (this.#blocks.length + this.#holds.length > 0) {
-      const message = this.#read(passing);
+      const message = this.#read(transit);
       if (message !== null && this.#blocks.some((filter) => passes(filter, message))) return true;
       if (message !== null && this.#holds.some((filter) => passes(filter, message))) {
-        this.#held.push({ ...message, passing });
+        this.#held.push({ ...message, transit });
         return true;
       }
     }
-    return this.#isLate(passing);
+    return this.#isLate(transit);
   }
 
   #matching(filter: Filter<string>): Held[] {
     return this.#held.filter((held) => passes(filter, held));
   }
 
-  #read({ from, to, frame }: Passing): HeldMessage | null {
+  #read({ from, to, frame }: InTransit): HeldMessage | null {
     if (!frame.subject.startsWith("graft.")) return null;
     const decoded = this.#codec.decode(frame.bytes);
     if (!decoded.ok || decoded.frame.message === null) return null;
     return { type: decoded.frame.message.body.type, from, to };
   }
 
-  #isLate(passing: Passing): boolean {
-    const { from, to } = passing;
+  #isLate(transit: InTransit): boolean {
+    const { from, to } = transit;
     const delay = this.#delays.find((one) => one.from === from && one.to === to);
     if (delay === undefined) return false;
     const link = `${from} > ${to}`;
-    const dueMs = this.#loop.nowMs + this.#dice.between(delay.minMs, delay.maxMs);
+    const dueMs = this.#loop.nowMs + this.#rng.between(delay.minMs, delay.maxMs);
     const atMs = Math.max(dueMs, this.#lateUntilMs.get(link) ?? 0);
     this.#lateUntilMs.set(link, atMs);
-    this.#loop.at(atMs, () => this.broker?.pass(passing));
+    this.#loop.at(atMs, () => this.broker?.pass(transit));
     return true;
   }
 }

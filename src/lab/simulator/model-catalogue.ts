@@ -14,7 +14,7 @@ import {
   renamedMessage,
   renamedNode,
 } from "./model-node.ts";
-import { WORDS } from "./model-state.ts";
+import { MESSAGE_CELLS } from "./model-state.ts";
 
 export const PERMUTATIONS: readonly Permutation[] = [
   [0, 1, 2],
@@ -26,10 +26,10 @@ export const PERMUTATIONS: readonly Permutation[] = [
 ];
 /** Events by their codes: 0, a deadline; 1, a sync; then crashes, by how many writes are kept; then two for each message. */
 export const CRASH = 2;
-export const HEAR = 16;
+export const RECEIVE = 16;
 
 /** What an event comes to, by numbers. */
-export interface Outcome {
+export interface EventOutcome {
   /** -1: a term that is not entered, or a violation. */
   readonly next: number;
   readonly sent: readonly number[];
@@ -42,7 +42,7 @@ export class Catalogue {
   readonly messages: Message[] = [];
   readonly #messageNumbers = new Map<string, number>();
   /** By node, then by event. */
-  readonly #outcomes: (Outcome | undefined)[][] = [];
+  readonly #outcomes: (EventOutcome | undefined)[][] = [];
   /** By permutation, then by number. */
   readonly #nodeImages: number[][] = PERMUTATIONS.map(() => []);
   readonly #messageImages: number[][] = PERMUTATIONS.map(() => []);
@@ -60,7 +60,7 @@ export class Catalogue {
     return this.#conflicts[message] ?? [];
   }
 
-  outcome(node: number, code: number): Outcome {
+  outcome(node: number, code: number): EventOutcome {
     const ofNode = this.#outcomes[node] ?? [];
     const known = ofNode[code];
     if (known !== undefined) return known;
@@ -70,7 +70,7 @@ export class Catalogue {
     return outcome;
   }
 
-  #computed(number: number, code: number): Outcome {
+  #computed(number: number, code: number): EventOutcome {
     try {
       const { node: next, sent } = happen(this.node(number), this.event(code));
       if (next.state.term > this.#termMax) return { next: -1, sent: [], violation: null };
@@ -88,9 +88,9 @@ export class Catalogue {
   event(code: number): ModelEvent {
     if (code === 0) return { type: "deadline" };
     if (code === 1) return { type: "sync" };
-    if (code < HEAR) return { type: "crash", kept: code - CRASH };
-    const message = this.message((code - HEAR) >> 1);
-    return { type: "hear", message, leaderIsFresh: (code - HEAR) % 2 === 0 };
+    if (code < RECEIVE) return { type: "crash", kept: code - CRASH };
+    const message = this.message((code - RECEIVE) >> 1);
+    return { type: "hear", message, leaderIsFresh: (code - RECEIVE) % 2 === 0 };
   }
 
   nodeImage(permutation: number, number: number): number {
@@ -118,7 +118,7 @@ export class Catalogue {
     const known = this.#messageNumbers.get(key);
     if (known !== undefined) return known;
     const number = this.messages.length;
-    if (number >= WORDS * 32) throw new RangeError(`more than ${WORDS * 32} messages: raise WORDS`);
+    if (number >= MESSAGE_CELLS * 32) throw new RangeError(`more than ${MESSAGE_CELLS * 32} messages: raise WORDS`);
     this.#messageNumbers.set(key, number);
     this.#conflicts.push([]);
     this.messages.forEach((other, place) => {

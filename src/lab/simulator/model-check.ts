@@ -17,10 +17,10 @@
 
 import { StateTable } from "../../cli/commands/simulate/model-table.ts";
 import type { NodeId } from "../../lib/core/types.ts";
-import { Catalogue, CRASH, HEAR, PERMUTATIONS } from "./model-catalogue.ts";
+import { Catalogue, CRASH, PERMUTATIONS, RECEIVE } from "./model-catalogue.ts";
 import { conflictText } from "./model-invariants.ts";
 import {
-  asksForFreshness,
+  dependsOnFreshness,
   happen,
   MODEL_IDS,
   type ModelEvent,
@@ -149,9 +149,9 @@ class ModelSearch {
     for (let server = 0; server < SERVERS; server++) {
       const id = MODEL_IDS[server];
       if (id === message.from.id || (message.to !== null && message.to !== id)) continue;
-      actions.push(((HEAR + 2 * number) << SERVER_BITS) | server);
-      if (asksForFreshness(this.#nodeAt(state, server), message))
-        actions.push(((HEAR + 2 * number + 1) << SERVER_BITS) | server);
+      actions.push(((RECEIVE + 2 * number) << SERVER_BITS) | server);
+      if (dependsOnFreshness(this.#nodeAt(state, server), message))
+        actions.push(((RECEIVE + 2 * number + 1) << SERVER_BITS) | server);
     }
   }
 
@@ -207,8 +207,8 @@ class ModelSearch {
       if (mine !== least) return mine < least;
     }
     const renamed = this.#renamedMessages(state, permutation);
-    for (let word = SERVERS; word < RECORD; word++) {
-      const [mine = 0, least = 0] = [renamed[word], this.#least[word]];
+    for (let cell = SERVERS; cell < RECORD; cell++) {
+      const [mine = 0, least = 0] = [renamed[cell], this.#least[cell]];
       if (mine !== least) return mine < least;
     }
     return false;
@@ -226,9 +226,9 @@ class ModelSearch {
   #renamedMessages(state: Uint32Array, permutation: number): Uint32Array {
     const renamed = this.#renamed;
     renamed.fill(0);
-    for (let word = SERVERS; word < RECORD; word++)
-      for (let bits = state[word] ?? 0; bits !== 0; bits &= bits - 1) {
-        const number = (word - SERVERS) * 32 + 31 - Math.clz32(bits & -bits);
+    for (let cell = SERVERS; cell < RECORD; cell++)
+      for (let bits = state[cell] ?? 0; bits !== 0; bits &= bits - 1) {
+        const number = (cell - SERVERS) * 32 + 31 - Math.clz32(bits & -bits);
         add(renamed, this.#catalogue.messageImage(permutation, number));
       }
     return renamed;

@@ -15,10 +15,10 @@
 import type { Effect } from "../../lib/core/effect.ts";
 import type { Entry } from "../../lib/core/entry.ts";
 import type { Event } from "../../lib/core/event.ts";
-import { checkState, checkStep, snapshot } from "../../lib/core/invariants.ts";
+import { captureBeforeStep, checkState, checkStep } from "../../lib/core/invariants.ts";
 import type { Message } from "../../lib/core/message.ts";
 import { newProgress } from "../../lib/core/progress.ts";
-import { type Candidate, initialState, type Role, type Seeker, type ServerState } from "../../lib/core/state.ts";
+import { type Campaigner, type Candidate, initialState, type Role, type ServerState } from "../../lib/core/state.ts";
 import { step } from "../../lib/core/step.ts";
 import {
   configurationOfVoters,
@@ -107,7 +107,7 @@ export function happen(node: ModelNode, event: ModelEvent): Transition {
 
 function advanced(node: ModelNode, event: Event, nowMs: number): Transition {
   const { state } = node;
-  const before = snapshot(state);
+  const before = captureBeforeStep(state);
   const effects = step(state, event, nowMs);
   checkStep(before, state);
   checkState(state);
@@ -162,7 +162,7 @@ function diskAfter(disk: ModelNode["disk"], { hardState, entries }: Persist): Mo
 
 /** What may be of use to anybody; the log's own messages are always lost. */
 function ofElections(messages: readonly Message[], cause: Event | null): Message[] {
-  const heard = cause?.type === "receive" ? cause.message : null;
+  const received = cause?.type === "receive" ? cause.message : null;
   return messages.flatMap((message) => {
     const { body, term } = message;
     switch (body.type) {
@@ -175,7 +175,7 @@ function ofElections(messages: readonly Message[], cause: Event | null): Message
         return [{ ...message, body: { type: body.type, round: 1, commitIndex: 0 } }];
       case "heartbeatAck":
         // To a leader of this very term it says nothing that matters to an election here.
-        if (heard !== null && heard.term === term) return [];
+        if (received !== null && received.term === term) return [];
         return [{ ...message, body: { ...body, round: 1, verifiedIndex: 0, matchIndex: 0, priority: 0 } }];
       default:
         return [];
@@ -195,7 +195,7 @@ export function canonical({ state, disk, writes, crashesLeft }: ModelNode): Mode
   state.log.writes = state.log.writes.map((write) => ({ ...write, writeId: numbered(write.writeId) }));
   state.log.configurations = [{ index: 0, configuration: CONFIGURATION }];
   const hasLeader = state.role.name === "follower" && state.role.leader !== null;
-  state.heardLeaderAtMs = hasLeader ? SOON_MS : Number.NEGATIVE_INFINITY;
+  state.leaderContactAtMs = hasLeader ? SOON_MS : Number.NEGATIVE_INFINITY;
   state.lastAckAtMs = Number.NEGATIVE_INFINITY;
   state.diskBusySinceMs = Number.POSITIVE_INFINITY;
   state.wakeAtMs = DEADLINE_MS;
@@ -224,18 +224,22 @@ const byKey = ([a]: readonly [string, unknown], [b]: readonly [string, unknown])
 function canonicalRole({ self }: ServerState, role: Role, numbered: (writeId: number) => number): Role {
   const waits = { electionDeadlineMs: DEADLINE_MS, retryAtMs: DEADLINE_MS };
   const sorted = (ids: ReadonlySet<NodeId>): Set<NodeId> => new Set([...ids].sort());
-  const asking = ({ granted, refused }: Seeker) => ({ granted: sorted(granted), refused: sorted(refused), ...waits });
+  const pollingState = ({ granted, refused }: Campaigner) => ({
+    granted: sorted(granted),
+    refused: sorted(refused),
+    ...waits,
+  });
   const campaigning = (candidate: Candidate): Candidate => ({
     ...candidate,
-    ...asking(candidate),
+    ...pollingState(candidate),
     early: new Set(),
     ownVoteWriteId: numbered(candidate.ownVoteWriteId),
   });
   switch (role.name) {
     case "follower":
-      return { ...role, heir: null, electionDeadlineMs: DEADLINE_MS };
+      return { ...role, successor: null, electionDeadlineMs: DEADLINE_MS };
     case "preCandidate":
-      return { ...role, ...asking(role), candidacy: role.candidacy && campaigning(role.candidacy) };
+      return { ...role, ...pollingState(role), candidacy: role.candidacy && campaigning(role.candidacy) };
     case "candidate":
       return campaigning(role);
     case "leader": {
@@ -263,7 +267,7 @@ function canonicalRole({ self }: ServerState, role: Role, numbered: (writeId: nu
 }
 
 /** Whether it makes a difference when this server has last heard its leader. */
-export const asksForFreshness = ({ state }: ModelNode, { body }: Message): boolean =>
+export const dependsOnFreshness = ({ state }: ModelNode, { body }: Message): boolean =>
   state.role.name === "follower" &&
   state.role.leader !== null &&
   (body.type === "preVoteRequest" || body.type === "voteRequest");

@@ -6,16 +6,16 @@ import { MODEL_IDS } from "./model-node.ts";
 
 export const SERVERS = MODEL_IDS.length;
 /** Of 32 messages each. */
-export const WORDS = 12;
+export const MESSAGE_CELLS = 12;
 /** Words of a state. */
-export const RECORD = SERVERS + WORDS;
+export const RECORD = SERVERS + MESSAGE_CELLS;
 
 export const has = (state: Uint32Array, message: number): boolean =>
   (((state[SERVERS + (message >>> 5)] ?? 0) >>> (message & 31)) & 1) === 1;
 
 export function add(state: Uint32Array, message: number): void {
-  const word = SERVERS + (message >>> 5);
-  state[word] = (state[word] ?? 0) | (1 << (message & 31));
+  const cell = SERVERS + (message >>> 5);
+  state[cell] = (state[cell] ?? 0) | (1 << (message & 31));
 }
 
 /** The states of one depth, and their numbers. */

@@ -14,19 +14,19 @@ import { isGraftError } from "../../lib/errors.ts";
 import { type OpenNode, openNode } from "../../lib/node/open-node.ts";
 import type { Consistency, Respond } from "../../lib/ports/client-listener.ts";
 import type { FormationWait } from "../../lib/ports/formation.ts";
-import type { Log } from "../../lib/ports/log.ts";
+import type { Logger } from "../../lib/ports/log.ts";
 import type { Formation, Identity } from "../../lib/ports/storage.ts";
 import { type Choose, MemoryFileSystem } from "../memory/memory-file-system.ts";
-import type { Dice } from "../scenario/rng.ts";
-import type { Judge } from "./checkers.ts";
+import type { Rng } from "../scenario/rng.ts";
+import type { Checkers } from "./checkers.ts";
 import type { DiskState } from "./disk.ts";
 import type { Host } from "./host.ts";
-import { beginLife, type Life, type Setting, worldOf } from "./instance.ts";
+import { createInstance, environmentOf, type NodeInstance, type SharedEnvironment } from "./instance.ts";
 import type { SimulatedLink } from "./link.ts";
 
 /** What all nodes of a world share. */
-export interface Surroundings extends Setting {
-  readonly onSaid: (node: SimulatedNode, message: Message) => void;
+export interface NodeSurroundings extends SharedEnvironment {
+  readonly onSend: (node: SimulatedNode, message: Message) => void;
   /** Where somebody has written down what is to happen. */
   readonly scripted?: Scripted;
 }
@@ -39,9 +39,9 @@ export interface Scripted {
 }
 
 /** How a life ends from outside. "kill": the process; "power": the machine, and with it what was not synced. */
-export type Death = "kill" | "power";
+export type CrashKind = "kill" | "power";
 
-const QUIET: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
+const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
 export class SimulatedNode {
   readonly id: string;
@@ -53,13 +53,13 @@ export class SimulatedNode {
   /** Entries between two snapshots: each node may be told another number. */
   readonly #snapshotEvery: number;
   files = new MemoryFileSystem();
-  readonly #dice: Dice;
-  #around: Surroundings;
+  readonly #rng: Rng;
+  #around: NodeSurroundings;
   /** What `runOnCopy` has set aside. */
-  #original: { readonly files: MemoryFileSystem; readonly around: Surroundings } | null = null;
+  #original: { readonly files: MemoryFileSystem; readonly around: NodeSurroundings } | null = null;
   #preferences: Preferences = { featureLevel: FEATURE_LEVEL_MAX, leaseMs: 0 };
-  #lives = 0;
-  #life: Life | null = null;
+  #instanceCount = 0;
+  #instance: NodeInstance | null = null;
   #identity: Identity | null = null;
   /** The disk has been made to fail in this life: then the node may stop. */
   mayFail = false;
@@ -72,41 +72,41 @@ export class SimulatedNode {
   /** Why the latest life ended by itself, or did not begin; null: it did not. */
   stopCode: string | null = null;
 
-  constructor(id: string, dice: Dice, around: Surroundings, disk: DiskState, name = id) {
+  constructor(id: string, rng: Rng, around: NodeSurroundings, disk: DiskState, name = id) {
     this.id = id;
     this.name = name;
-    this.#dice = dice;
+    this.#rng = rng;
     this.#around = around;
     this.disk = disk;
     const { scripted, snapshotEvery } = around;
-    this.priority = scripted?.priorityOf(id) ?? dice.fork("priority").pick([0, 0, 1, 2]);
-    const times = scripted === undefined ? dice.fork("snapshots").pick([0.5, 1, 1, 3]) : 1;
+    this.priority = scripted?.priorityOf(id) ?? rng.fork("priority").pick([0, 0, 1, 2]);
+    const times = scripted === undefined ? rng.fork("snapshots").pick([0.5, 1, 1, 3]) : 1;
     this.#snapshotEvery = Math.ceil(snapshotEvery * times);
   }
 
-  get hasLived(): boolean {
-    return this.#lives > 0;
+  get hasStarted(): boolean {
+    return this.#instanceCount > 0;
   }
 
   get isUp(): boolean {
-    return this.#life !== null;
+    return this.#instance !== null;
   }
 
   /** Running, formed, and taking part. */
   get driver(): Driver | null {
-    return this.#life?.driver ?? null;
+    return this.#instance?.driver ?? null;
   }
 
   get host(): Host | null {
-    return this.#life?.host ?? null;
+    return this.#instance?.host ?? null;
   }
 
   get state(): ServerState | null {
-    return this.#life?.state ?? null;
+    return this.#instance?.state ?? null;
   }
 
-  get life(): string {
-    return this.#life?.name ?? `${this.name}#none`;
+  get instance(): string {
+    return this.#instance?.name ?? `${this.name}#none`;
   }
 
   get identity(): Identity | null {
@@ -119,11 +119,11 @@ export class SimulatedNode {
   }
 
   get holdsLease(): boolean {
-    return this.#life?.lease.isHeld === true;
+    return this.#instance?.lease.isHeld === true;
   }
 
   get link(): SimulatedLink | null {
-    return this.#life?.link ?? null;
+    return this.#instance?.link ?? null;
   }
 
   /** Sets the lease duration that the node asks for. A running node takes it at once, which spares a rolling restart. */
@@ -134,16 +134,16 @@ export class SimulatedNode {
 
   /** Opens the folder and the connection, and resolves once that is done. Rejects where the folder is refused. */
   async open(): Promise<OpenNode> {
-    this.#lives += 1;
+    this.#instanceCount += 1;
     this.mayFail = false;
     this.metFullDisk = false;
-    const { clusterName, timing, sizes, trace, onSaid } = this.#around;
-    const dice = this.#dice.fork(this.#lives);
-    const name = `${this.name}#${this.#lives}`;
+    const { clusterName, timing, sizes, trace, onSend } = this.#around;
+    const rng = this.#rng.fork(this.#instanceCount);
+    const name = `${this.name}#${this.#instanceCount}`;
     this.stopCode = null;
-    const life: Life = beginLife(name, dice, this.#around, () => this.#turn(life));
-    this.#life = life;
-    trace.say(`${name} starts`);
+    const instance: NodeInstance = createInstance(name, rng, this.#around, () => this.#turn(instance));
+    this.#instance = instance;
+    trace.write(`${name} starts`);
     const node = await openNode(
       {
         nodeId: this.id,
@@ -157,15 +157,15 @@ export class SimulatedNode {
         sizes,
         log: QUIET,
         observer: {
-          onLease: (given) => life.lease.set(given),
-          onAnnounce: (announcement) => this.#announced(life, announcement),
-          onStopped: (error) => this.#stopped(life, error),
+          onLease: (given) => instance.lease.set(given),
+          onAnnounce: (announcement) => this.#announced(instance, announcement),
+          onStopped: (error) => this.#stopped(instance, error),
         },
       },
-      worldOf(life, this, dice, this.#around, (message) => onSaid(this, message)),
+      environmentOf(instance, this, rng, this.#around, (message) => onSend(this, message)),
     );
-    life.node = node;
-    if (life === this.#life) this.isDamaged = false;
+    instance.node = node;
+    if (instance === this.#instance) this.isDamaged = false;
     this.#identity = node.identity;
     return node;
   }
@@ -173,47 +173,47 @@ export class SimulatedNode {
   /** From opening to taking part; `formation`: of a folder that is new. What goes wrong is reported. */
   async start(formation: Formation | null): Promise<void> {
     const opening = this.open();
-    const life = this.#life;
+    const instance = this.#instance;
     try {
       const node = await opening;
       if (node.formation === null && formation !== null) await node.form(formation);
       await this.join(node);
     } catch (error) {
-      if (life !== null && life === this.#life) this.#refused(life, error);
+      if (instance !== null && instance === this.#instance) this.#refused(instance, error);
     }
   }
 
   /** The same where the processes form their cluster themselves; `onFormed`: once it is of one. */
   async startAmongOthers(size: number, leaseMs: number, onFormed: (formation: Formation) => void): Promise<void> {
     const opening = this.open();
-    const life = this.#life;
-    if (life === null) return;
+    const instance = this.#instance;
+    if (instance === null) return;
     try {
       const node = await opening;
-      const onWait = (on: FormationWait): void => void Object.assign(life, { waitsOn: on });
-      life.forming = await node.openFormation({ aim: "form", size, leaseMs, onWait });
-      const formation = await life.forming.run();
-      life.waitsOn = null;
-      if (life === this.#life) onFormed(formation);
+      const onWait = (on: FormationWait): void => void Object.assign(instance, { waitsOn: on });
+      instance.forming = await node.openFormation({ aim: "form", size, leaseMs, onWait });
+      const formation = await instance.forming.run();
+      instance.waitsOn = null;
+      if (instance === this.#instance) onFormed(formation);
       await this.join(node);
     } catch (error) {
-      if (life === this.#life) this.#refused(life, error);
+      if (instance === this.#instance) this.#refused(instance, error);
     }
   }
 
   /** On whom its formation waits. */
   get waitsOn(): FormationWait | null {
-    return this.#life?.waitsOn ?? null;
+    return this.#instance?.waitsOn ?? null;
   }
 
   /** A program on the node's own machine reads there, whether the node leads or not. False: the node is down. */
   read(consistency: Consistency, query: Uint8Array, respond: Respond): boolean {
-    const life = this.#life;
-    if (life === null || life.driver === null) return false;
-    const { driver, host, name } = life;
+    const instance = this.#instance;
+    if (instance === null || instance.driver === null) return false;
+    const { driver, host, name } = instance;
     host.input(() => {
-      const served = this.#around.judge.reads(name);
-      driver.ask({ type: "read", consistency, query }, (response) => {
+      const served = this.#around.checkers.reads(name);
+      driver.request({ type: "read", consistency, query }, (response) => {
         if (response.type === "ok" && consistency === "linearizable") served(response.index);
         respond(response);
       });
@@ -222,55 +222,55 @@ export class SimulatedNode {
   }
 
   async join(node: OpenNode): Promise<void> {
-    const life = this.#life;
+    const instance = this.#instance;
     const driver = await node.start();
-    if (life !== null && life === this.#life) life.driver = driver;
+    if (instance !== null && instance === this.#instance) instance.driver = driver;
   }
 
   /** In order: says good-bye, syncs nothing anew, and is gone. */
   close(): void {
-    const life = this.#life;
-    if (life === null || life.driver === null) return;
-    const { driver } = life;
-    life.forming?.close();
-    life.host.input(() => void driver.close());
+    const instance = this.#instance;
+    if (instance === null || instance.driver === null) return;
+    const { driver } = instance;
+    instance.forming?.close();
+    instance.host.input(() => void driver.close());
   }
 
   /** The machine sleeps, and its clock with it. */
   suspend(): void {
-    this.#life?.lease.pause();
-    this.#life?.host.suspend();
+    this.#instance?.lease.pause();
+    this.#instance?.host.suspend();
   }
 
   resume(): void {
-    this.#life?.host.resume();
-    this.#life?.lease.resume();
+    this.#instance?.host.resume();
+    this.#instance?.lease.resume();
   }
 
   setWall(aheadMs: number): void {
-    this.#life?.lease.pause();
-    this.#life?.host.setWall(aheadMs);
-    this.#life?.lease.resume();
+    this.#instance?.lease.pause();
+    this.#instance?.host.setWall(aheadMs);
+    this.#instance?.lease.resume();
   }
 
   setClockRate(rate: number): void {
-    this.#life?.lease.pause();
-    this.#life?.host.setClockRate(rate);
-    this.#life?.lease.resume();
+    this.#instance?.lease.pause();
+    this.#instance?.host.setClockRate(rate);
+    this.#instance?.lease.resume();
   }
 
   /** The world ends: what is held so far is told. */
-  tellLease(): void {
-    this.#life?.lease.pause();
+  reportLease(): void {
+    this.#instance?.lease.pause();
   }
 
   /** `survives`: what of the unsynced writes; drawn. */
-  die(death: Death, survives: Choose = (bound) => this.#dice.below(bound)): void {
-    const life = this.#life;
-    if (life === null) return;
-    this.#around.trace.say(`${life.name} dies: ${death}`);
-    if (death === "kill") this.#end(life, 0.1);
-    else this.#end(life, this.#dice.scaled(100, 5_000), true);
+  die(death: CrashKind, survives: Choose = (bound) => this.#rng.below(bound)): void {
+    const instance = this.#instance;
+    if (instance === null) return;
+    this.#around.trace.write(`${instance.name} dies: ${death}`);
+    if (death === "kill") this.#end(instance, 0.1);
+    else this.#end(instance, this.#rng.scaled(100, 5_000), true);
     if (death === "power") this.files.crash(survives);
     else this.files.kill();
   }
@@ -283,10 +283,10 @@ export class SimulatedNode {
   }
 
   /** Sets the disk aside. Until `discardCopy`, the node runs on a copy of it and reports to `judge`. The node must be down. */
-  runOnCopy(judge: Judge): void {
+  runOnCopy(checkers: Checkers): void {
     this.#original = { files: this.files, around: this.#around };
     this.files = this.files.copy();
-    this.#around = { ...this.#around, judge };
+    this.#around = { ...this.#around, checkers };
   }
 
   /** Returns to the disk and the judge that `runOnCopy` set aside. The node must be down. */
@@ -298,54 +298,60 @@ export class SimulatedNode {
   }
 
   /** After each event of the process, promises and all. */
-  look(): void {
-    const life = this.#life;
-    if (life === null || life.state === null || this.#identity === null) return;
-    life.view ??= { life: life.name, id: this.id, incarnation: this.#identity.incarnation, state: life.state };
-    this.#around.judge.look(life.view);
+  check(): void {
+    const instance = this.#instance;
+    if (instance === null || instance.state === null || this.#identity === null) return;
+    instance.view ??= {
+      instance: instance.name,
+      id: this.id,
+      incarnation: this.#identity.incarnation,
+      state: instance.state,
+    };
+    this.#around.checkers.check(instance.view);
   }
 
   onTurn: () => void = () => undefined;
 
-  #turn(life: Life): void {
-    if (life === this.#life) this.onTurn();
+  #turn(instance: NodeInstance): void {
+    if (instance === this.#instance) this.onTurn();
   }
 
-  #announced(life: Life, { to, cause }: Announcement): void {
-    const { trace, judge } = this.#around;
-    trace.say(`${life.name} is ${to.role} in term ${to.term}: ${cause}`);
-    if (to.role === "leader") judge.leads(life.name, to.term);
+  #announced(instance: NodeInstance, { to, cause }: Announcement): void {
+    const { trace, checkers } = this.#around;
+    trace.write(`${instance.name} is ${to.role} in term ${to.term}: ${cause}`);
+    if (to.role === "leader") checkers.leads(instance.name, to.term);
   }
 
-  #stopped(life: Life, error: unknown): void {
-    const { trace, judge } = this.#around;
+  #stopped(instance: NodeInstance, error: unknown): void {
+    const { trace, checkers } = this.#around;
     const code = isGraftError(error) ? error.code : "none";
-    trace.say(`${life.name} has stopped: ${code}`);
-    if (life === this.#life && error !== null) this.stopCode = code;
+    trace.write(`${instance.name} has stopped: ${code}`);
+    if (instance === this.#instance && error !== null) this.stopCode = code;
     const isExpected = error === null || (code === "STORAGE_FAILED" && this.mayFail);
     if (!isExpected && this.#around.scripted?.mayStopWith.has(code) !== true)
-      judge.report("stopped", `${life.name} stops: ${String(error)}`);
-    if (life !== this.#life) return;
-    this.#end(life, 0.1);
+      checkers.report("stopped", `${instance.name} stops: ${String(error)}`);
+    if (instance !== this.#instance) return;
+    this.#end(instance, 0.1);
     this.files.kill();
   }
 
-  #refused(life: Life, error: unknown): void {
-    const { trace, judge } = this.#around;
+  #refused(instance: NodeInstance, error: unknown): void {
+    const { trace, checkers } = this.#around;
     const code = isGraftError(error) ? error.code : "none";
-    trace.say(`${life.name} does not start: ${code}`);
+    trace.write(`${instance.name} does not start: ${code}`);
     this.stopCode = code;
     if (this.isDamaged && code === "LOG_DAMAGED") this.hasRefused = true;
     else if (this.#around.scripted?.mayStopWith.has(code) === true) this.hasRefused = true;
-    else if (!this.mayFail && !this.metFullDisk) judge.report("start", `${life.name} does not start: ${String(error)}`);
-    this.#end(life, 0.1);
+    else if (!this.mayFail && !this.metFullDisk)
+      checkers.report("start", `${instance.name} does not start: ${String(error)}`);
+    this.#end(instance, 0.1);
     this.files.kill();
   }
 
-  #end(life: Life, noticedMs: number, isSilent = false): void {
-    if (!life.host.isSuspended) life.lease.pause();
-    life.host.die();
-    life.link?.abandon(noticedMs, isSilent);
-    this.#life = null;
+  #end(instance: NodeInstance, noticedMs: number, isSilent = false): void {
+    if (!instance.host.isSuspended) instance.lease.pause();
+    instance.host.die();
+    instance.link?.abandon(noticedMs, isSilent);
+    this.#instance = null;
   }
 }

@@ -8,16 +8,16 @@ import type { Codec } from "../../lib/ports/codec.ts";
 import type { SnapshotStore } from "../../lib/ports/snapshots.ts";
 import type { StateMachine } from "../../lib/ports/state-machine.ts";
 import type { Storage, StorageBatch } from "../../lib/ports/storage.ts";
-import type { Judge } from "./checkers.ts";
+import type { Checkers } from "./checkers.ts";
 
-export function witnessedStorage(storage: Storage, life: string, judge: Judge): Storage {
+export function observedStorage(storage: Storage, instance: string, checkers: Checkers): Storage {
   const { nodeId, incarnation } = storage.recovered.identity;
   const member: Member = { id: nodeId, incarnation };
-  judge.found(life, member, storage.recovered, storage.snapshots.latest?.last ?? { index: 0, term: 0 });
+  checkers.found(instance, member, storage.recovered, storage.snapshots.latest?.last ?? { index: 0, term: 0 });
   const append = (batch: StorageBatch, done: (error: Error | null) => void): void => {
-    judge.durable.writing(member, batch);
+    checkers.durable.writing(member, batch);
     storage.append(batch, (error) => {
-      if (error === null) judge.durable.written(member, batch);
+      if (error === null) checkers.durable.written(member, batch);
       done(error);
     });
   };
@@ -31,15 +31,15 @@ export function witnessedStorage(storage: Storage, life: string, judge: Judge): 
     get bytesOnDisk() {
       return storage.bytesOnDisk;
     },
-    snapshots: witnessedSnapshots(storage.snapshots, (last) => judge.durable.snapshot(member, last)),
+    snapshots: observedSnapshots(storage.snapshots, (last) => checkers.durable.snapshot(member, last)),
     append,
     forget: (base) => storage.forget(base),
-    retryRoom: () => storage.retryRoom(),
+    recheckSpace: () => storage.recheckSpace(),
     close: () => storage.close(),
   };
 }
 
-const witnessedSnapshots = (store: SnapshotStore, onCommitted: (last: LogPosition) => void): SnapshotStore => ({
+const observedSnapshots = (store: SnapshotStore, onCommitted: (last: LogPosition) => void): SnapshotStore => ({
   get latest() {
     return store.latest;
   },
@@ -62,24 +62,24 @@ const witnessedSnapshots = (store: SnapshotStore, onCommitted: (last: LogPositio
 });
 
 /** `onSaid`: told of every message as it is put into bytes. */
-export const witnessedCodec = (codec: Codec, onSaid: (message: Message) => void): Codec => ({
+export const observedCodec = (codec: Codec, onSend: (message: Message) => void): Codec => ({
   decode: (bytes) => codec.decode(bytes),
   encode: (frame) => {
-    if (frame.message !== null) onSaid(frame.message);
+    if (frame.message !== null) onSend(frame.message);
     return codec.encode(frame);
   },
 });
 
-export const witnessedMachine = (machine: StateMachine, life: string, judge: Judge): StateMachine => ({
+export const observedStateMachine = (machine: StateMachine, instance: string, checkers: Checkers): StateMachine => ({
   apply: (command, index) => {
     const result = machine.apply(command, index);
-    judge.executes(life, index, command, result);
+    checkers.executes(instance, index, command, result);
     return result;
   },
   query: (query) => machine.query(query),
   snapshot: () => machine.snapshot(),
   restore: async (chunks) => {
     await machine.restore(chunks);
-    judge.restored(life);
+    checkers.restored(instance);
   },
 });

@@ -5,13 +5,13 @@
  */
 import { byteStringOf } from "../../lib/kv/bytes.ts";
 import { encodeQuery } from "../../lib/kv/format.ts";
-import type { Dice } from "../scenario/rng.ts";
+import type { Rng } from "../scenario/rng.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { SimulatedNode } from "./node.ts";
 
 export interface ReaderOptions {
   readonly loop: EventLoop;
-  readonly dice: Dice;
+  readonly rng: Rng;
   readonly nodes: readonly SimulatedNode[];
   /** Between two reads, at most. */
   readonly pauseMs: number;
@@ -19,7 +19,7 @@ export interface ReaderOptions {
 
 const QUERY = encodeQuery({ type: "get", key: byteStringOf("k0") });
 
-export class Reader {
+export class LocalReader {
   readonly #options: ReaderOptions;
   #isOver = false;
 
@@ -28,8 +28,8 @@ export class Reader {
   }
 
   start(): void {
-    const { loop, dice, pauseMs } = this.#options;
-    loop.after(dice.scaled(pauseMs / 30, pauseMs), () => {
+    const { loop, rng, pauseMs } = this.#options;
+    loop.after(rng.scaled(pauseMs / 30, pauseMs), () => {
       if (this.#isOver) return;
       this.#readSomewhere();
       this.start();
@@ -41,9 +41,9 @@ export class Reader {
   }
 
   #readSomewhere(): void {
-    const { dice, nodes } = this.#options;
+    const { rng, nodes } = this.#options;
     const leaders = nodes.filter(({ isLeader }) => isLeader);
-    const node = dice.pick(leaders.length > 0 && dice.chance(0.6) ? leaders : nodes);
+    const node = rng.pick(leaders.length > 0 && rng.chance(0.6) ? leaders : nodes);
     node.read("linearizable", QUERY, () => undefined);
   }
 }

@@ -6,7 +6,7 @@
  * know what it knew. After a difference nothing more is said: everything could follow from it.
  */
 import type { Effect } from "../../lib/core/effect.ts";
-import { checkState, checkStep, snapshot } from "../../lib/core/invariants.ts";
+import { captureBeforeStep, checkState, checkStep } from "../../lib/core/invariants.ts";
 import type { ServerState } from "../../lib/core/state.ts";
 import { step } from "../../lib/core/step.ts";
 import { checksum } from "../../lib/diagnostics/recorder/flight-recorder.ts";
@@ -90,7 +90,7 @@ class Replay {
   }
 
   #take(state: ServerState, recorded: RecordedStep, writer: ValueWriter): void {
-    const before = snapshot(state);
+    const before = captureBeforeStep(state);
     const taken = attempt(() => step(state, recorded.event, recorded.nowMs));
     const number = this.#next++;
     this.#steps += 1;
@@ -112,7 +112,7 @@ class Replay {
   }
 }
 
-function check(before: ReturnType<typeof snapshot>, state: ServerState): void {
+function check(before: ReturnType<typeof captureBeforeStep>, state: ServerState): void {
   checkStep(before, state);
   checkState(state);
 }

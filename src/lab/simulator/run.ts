@@ -6,31 +6,31 @@
  */
 import { DEFAULT_TIMING, DRIFT_MAX, FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
 import { History } from "../checkers/history.ts";
-import { Dice } from "../scenario/rng.ts";
-import { Broker } from "./broker.ts";
-import { Judge, type Violation } from "./checkers.ts";
+import { Rng } from "../scenario/rng.ts";
+import { SimulatedBroker } from "./broker.ts";
+import { Checkers, type Violation } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
 import { EventLoop } from "./event-loop.ts";
 import { drawProfile, profileNamed } from "./faults/profiles.ts";
-import { Faults, type PlannedFault } from "./faults.ts";
-import { forbidRealWorld } from "./guard.ts";
-import { CLIMATES, Weather } from "./link-conditions.ts";
-import { Reader } from "./reader.ts";
+import { Faults, type RecordedFault } from "./faults.ts";
+import { forbidNondeterminism } from "./guard.ts";
+import { LATENCIES, LinkConditions } from "./link-conditions.ts";
+import { LocalReader } from "./reader.ts";
 import { Trace } from "./trace.ts";
 import { SimulatedClient } from "./workload.ts";
 
-export interface RunOptions {
+export interface SimulationOptions {
   readonly seed: number;
   /** Voters at the beginning; null: the seed decides. */
   readonly nodes: number | null;
   /** Of the faults, see `faults/profiles.ts`; null, the default: the seed decides. */
   readonly profile?: string | null;
   /** Instead of what the seed would draw; null, the default: that. */
-  readonly plan?: readonly PlannedFault[] | null;
+  readonly plan?: readonly RecordedFault[] | null;
   /** How long things go wrong; null, the default: the seed decides. */
   readonly faultMs?: number | null;
   /** Told in the end what has gone wrong, of how many voters. */
-  readonly onPlan?: (plan: readonly PlannedFault[], voters: number) => void;
+  readonly onPlan?: (plan: readonly RecordedFault[], voters: number) => void;
   /** Gets every line of the trace. */
   readonly onLine?: (line: string) => void;
 }
@@ -106,29 +106,29 @@ const scaledBy = (factor: number, [min, max]: readonly [number, number]): [numbe
 const CALM_MS_MAX = 180_000;
 const TEND_MS = 100;
 
-export async function simulate(options: RunOptions): Promise<Verdict> {
-  const guard = forbidRealWorld();
+export async function simulate(options: SimulationOptions): Promise<Verdict> {
+  const guard = forbidNondeterminism();
   try {
-    const world = new World(options);
-    await world.live();
-    options.onPlan?.(world.drawn, world.voters);
-    for (const name of new Set(guard.caught)) world.judge.report("real world", `${name} was called`);
-    return world.verdict();
+    const environment = new SeedRun(options);
+    await environment.live();
+    options.onPlan?.(environment.drawn, environment.voters);
+    for (const name of new Set(guard.caught)) environment.checkers.report("real world", `${name} was called`);
+    return environment.verdict();
   } finally {
     guard.lift();
   }
 }
 
-class World {
+class SeedRun {
   readonly loop = new EventLoop();
-  readonly judge: Judge;
+  readonly checkers: Checkers;
   readonly #seed: number;
   readonly #trace: Trace;
   readonly #history = new History();
   readonly #cluster: SimulatedCluster;
   readonly #faults: Faults;
   readonly #clients: readonly SimulatedClient[];
-  readonly #reader: Reader;
+  readonly #reader: LocalReader;
   readonly voters: number;
   readonly #leaseMs: number;
   /** At formation. Level 1 stands for a cluster that has just been upgraded. */
@@ -136,34 +136,34 @@ class World {
   readonly #faultMs: number;
   #recoveryMs = 0;
 
-  constructor({ seed, nodes, profile, plan, faultMs, onLine }: RunOptions) {
+  constructor({ seed, nodes, profile, plan, faultMs, onLine }: SimulationOptions) {
     this.#seed = seed;
-    const dice = new Dice(`seed ${seed}`);
+    const rng = new Rng(`seed ${seed}`);
     const { loop } = this;
     const trace = new Trace(() => loop.nowMs, onLine ?? null);
     this.#trace = trace;
-    const scale = dice.fork("scale");
-    const about = profile ?? drawProfile(dice.fork("profile"));
+    const scale = rng.fork("scale");
+    const about = profile ?? drawProfile(rng.fork("profile"));
     const { isTight, isShort } = profileNamed(about);
     const { timing, climates } = scale.pick(isTight && scale.chance(0.8) ? HARDLY_SPREAD : TIMINGS);
-    const judge = new Judge(() => loop.nowMs, timing);
-    this.judge = judge;
-    const climate = CLIMATES[scale.pick(climates)];
-    if (climate === undefined) throw new RangeError("no such climate");
-    const weather = new Weather(dice.fork("weather"), climate);
+    const checkers = new Checkers(() => loop.nowMs, timing);
+    this.checkers = checkers;
+    const latency = LATENCIES[scale.pick(climates)];
+    if (latency === undefined) throw new RangeError("no such climate");
+    const conditions = new LinkConditions(rng.fork("weather"), latency);
     const onDelivery = (from: string, to: string, bytes: Uint8Array): void => trace.frame(from, to, bytes);
-    const broker = new Broker({ loop, dice: dice.fork("broker"), weather, onDelivery });
+    const broker = new SimulatedBroker({ loop, rng: rng.fork("broker"), conditions, onDelivery });
     this.voters = nodes ?? scale.pick([3, 3, 3, 4, 5, 5, 7]);
     const spares = scale.below(3);
     const ids = Array.from({ length: this.voters + spares }, (_, at) => `n${at + 1}`);
     const clusterName = "sim";
     this.#cluster = new SimulatedCluster(
       ids,
-      dice.fork("nodes"),
+      rng.fork("nodes"),
       {
         loop,
         broker,
-        judge,
+        checkers,
         trace,
         clusterName,
         timing,
@@ -173,10 +173,10 @@ class World {
           segmentBytesMax: scale.pick([4_096, 65_536, 8_388_608]),
           batchEntries: scale.pick([1, 2, 2_048]),
           trailingEntries: isShort ? 0 : scale.pick([0, 5, 40]),
-          pieceBytes: scale.pick([100, 1_000, 262_144]),
+          chunkBytes: scale.pick([100, 1_000, 262_144]),
         },
         driftMax: isTight ? DRIFT_MAX : scale.pick([0, 0.001, DRIFT_MAX]),
-        onSaid: (node, message) => this.#faults.said(node, message),
+        onSend: (node, message) => this.#faults.said(node, message),
       },
       scaledBy(timing.electionTimeoutMinMs, scale.pick(isTight ? QUICK_SYNCS : SYNCS)),
     );
@@ -184,25 +184,31 @@ class World {
     const thinkMs = timing.electionTimeoutMaxMs * scale.scaled(0.15, 3);
     const callTimeoutMs = scale.pick([1_000, 3_000, 8_000]);
     const shared = { loop, broker, trace, history: this.#history, clusterName, nodes: this.#cluster.nodes, keys };
-    const onBug = (error: unknown): void => judge.report("client", `a client threw ${String(error)}`);
+    const onBug = (error: unknown): void => checkers.report("client", `a client threw ${String(error)}`);
     this.#clients = Array.from({ length: 2 + scale.below(5) }, (_, at) => {
       const name = `c${at + 1}`;
-      return new SimulatedClient({ ...shared, name, dice: dice.fork(name), thinkMs, callTimeoutMs, onBug });
+      return new SimulatedClient({ ...shared, name, rng: rng.fork(name), thinkMs, callTimeoutMs, onBug });
     });
-    const targets = { cluster: this.#cluster, broker, weather, clients: this.#clients, history: this.#history };
-    this.#faults = new Faults({ dice: dice.fork("faults"), loop, timing, trace, ...targets }, about, plan);
+    const targets = {
+      cluster: this.#cluster,
+      broker,
+      weather: conditions,
+      clients: this.#clients,
+      history: this.#history,
+    };
+    this.#faults = new Faults({ rng: rng.fork("faults"), loop, timing, trace, ...targets }, about, plan);
     const pauseMs = timing.electionTimeoutMinMs * scale.scaled(0.1, 5);
-    this.#reader = new Reader({ loop, dice: dice.fork("reader"), nodes: this.#cluster.nodes, pauseMs });
+    this.#reader = new LocalReader({ loop, rng: rng.fork("reader"), nodes: this.#cluster.nodes, pauseMs });
     // Below the least election timeout; 0: no leases.
     const leasePart = scale.pick(isTight ? [1] : [0, 0.5, 0.9, 1]);
     this.#leaseMs = Math.max(0, Math.ceil(timing.electionTimeoutMinMs * leasePart) - 1);
     const drawnMs = Math.max(3_000, timing.electionTimeoutMaxMs * scale.between(6, 20));
-    this.#featureLevel = dice.fork("feature level").pick([1, FEATURE_LEVEL_MAX]);
+    this.#featureLevel = rng.fork("feature level").pick([1, FEATURE_LEVEL_MAX]);
     this.#faultMs = faultMs ?? drawnMs;
-    loop.afterEvent = () => this.#cluster.look();
+    loop.afterEvent = () => this.#cluster.check();
   }
 
-  get drawn(): readonly PlannedFault[] {
+  get drawn(): readonly RecordedFault[] {
     return this.#faults.drawn;
   }
 
@@ -214,8 +220,8 @@ class World {
     this.#faults.start();
     await this.#pass(this.#faultMs, () => false);
     await this.#recover();
-    for (const node of this.#cluster.nodes) node.tellLease();
-    this.judge.finish(this.#history.operations());
+    for (const node of this.#cluster.nodes) node.reportLease();
+    this.checkers.finish(this.#history.operations());
   }
 
   async #form(): Promise<void> {
@@ -231,32 +237,33 @@ class World {
       },
     );
     await this.#pass(10_000, () => isDone);
-    if (!isDone || problem !== null) this.judge.report("formation", `the cluster was not formed: ${String(problem)}`);
+    if (!isDone || problem !== null)
+      this.checkers.report("formation", `the cluster was not formed: ${String(problem)}`);
   }
 
   async #recover(): Promise<void> {
     const { loop } = this;
     const calmAtMs = loop.nowMs;
-    this.#trace.say("calm");
+    this.#trace.write("calm");
     this.#faults.calm();
     this.#reader.end();
     for (const client of this.#clients) client.end();
     this.#tend(true);
     await this.#pass(CALM_MS_MAX, () => this.#clients.every(({ isDone }) => isDone) && this.#missing() === null);
     this.#recoveryMs = loop.nowMs - calmAtMs;
-    if (this.judge.violations.length > 0) return;
+    if (this.checkers.violations.length > 0) return;
     const unanswered = this.#clients.filter(({ isDone }) => !isDone).length;
     if (unanswered > 0)
-      this.judge.report("liveness", `${unanswered} clients have no answer in ${CALM_MS_MAX} ms of calm`);
+      this.checkers.report("liveness", `${unanswered} clients have no answer in ${CALM_MS_MAX} ms of calm`);
     const missing = this.#missing();
-    if (missing !== null) this.judge.report("liveness", `${missing} after ${CALM_MS_MAX} ms of calm`);
+    if (missing !== null) this.checkers.report("liveness", `${missing} after ${CALM_MS_MAX} ms of calm`);
   }
 
   /** What there is to wait for still; null: all is well. */
   #missing(): string | null {
     const { leader } = this.#cluster;
     if (leader === null) return "nobody leads";
-    const { lastIndex } = this.judge.ledger;
+    const { lastIndex } = this.checkers.ledger;
     const { voters } = this.#cluster.configuration();
     const behind = this.#cluster.voters().find(({ state }) => state === null || state.appliedIndex < lastIndex);
     if (behind !== undefined) return `${behind.id} has not caught up`;
@@ -266,11 +273,11 @@ class World {
 
   /** A violation ends the run: what follows may be nothing but its consequence. */
   async #pass(forMs: number, isOver: () => boolean): Promise<void> {
-    const { loop, judge } = this;
+    const { loop, checkers } = this;
     try {
-      await loop.run(loop.nowMs + forMs, () => judge.violations.length > 0 || isOver());
+      await loop.run(loop.nowMs + forMs, () => checkers.violations.length > 0 || isOver());
     } catch (error) {
-      judge.report("exception", error instanceof Error ? (error.stack ?? error.message) : String(error));
+      checkers.report("exception", error instanceof Error ? (error.stack ?? error.message) : String(error));
     }
   }
 
@@ -282,7 +289,7 @@ class World {
   verdict(): Verdict {
     return {
       seed: this.#seed,
-      violations: this.judge.violations,
+      violations: this.checkers.violations,
       simulatedMs: this.loop.nowMs,
       events: this.loop.events,
       operations: this.#history.operations().length,

@@ -4,19 +4,19 @@
  */
 import { BATCH_ENTRIES_MAX, TRAILING_ENTRIES } from "../../lib/core/state.ts";
 import { type Configuration, configurationOfVoters, DEFAULT_TIMING, sameMember } from "../../lib/core/types.ts";
-import { PIECE_BYTES } from "../../lib/driver/snapshots/snapshot-manager.ts";
+import { SNAPSHOT_CHUNK_BYTES } from "../../lib/driver/snapshots/snapshot-manager.ts";
 import type { FormationWait } from "../../lib/ports/formation.ts";
 import { History } from "../checkers/history.ts";
-import type { NodeView, SaidVote, View } from "../scenario/backend.ts";
-import type { ClusterOptions } from "../scenario/language/syntax.ts";
-import { Dice } from "../scenario/rng.ts";
-import { Broker } from "./broker.ts";
-import { Judge, type Violation } from "./checkers.ts";
+import type { ClusterView, GrantedVote, NodeView } from "../scenario/backend.ts";
+import type { ScenarioCluster } from "../scenario/language/syntax.ts";
+import { Rng } from "../scenario/rng.ts";
+import { SimulatedBroker } from "./broker.ts";
+import { Checkers, type Violation } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
 import { EventLoop } from "./event-loop.ts";
-import { CLIMATES, Weather } from "./link-conditions.ts";
-import { Mailroom } from "./message-interceptor.ts";
-import { SimulatedNode, type Surroundings } from "./node.ts";
+import { LATENCIES, LinkConditions } from "./link-conditions.ts";
+import { MessageInterceptor } from "./message-interceptor.ts";
+import { type NodeSurroundings, SimulatedNode } from "./node.ts";
 import { Trace } from "./trace.ts";
 
 export const CLUSTER_NAME = "sim";
@@ -35,51 +35,51 @@ const MAY_STOP_WITH = new Set([
   "CLUSTER_FULL",
 ]);
 
-export class ScriptWorld {
+export class ScriptEnvironment {
   readonly loop = new EventLoop();
   readonly history = new History();
-  readonly dice: Dice;
-  readonly judge: Judge;
+  readonly rng: Rng;
+  readonly checkers: Checkers;
   readonly trace: Trace;
-  readonly weather: Weather;
-  readonly broker: Broker;
-  readonly mailroom: Mailroom;
+  readonly conditions: LinkConditions;
+  readonly broker: SimulatedBroker;
+  readonly interceptor: MessageInterceptor;
   readonly cluster: SimulatedCluster;
-  readonly options: ClusterOptions;
-  readonly #around: Surroundings;
+  readonly options: ScenarioCluster;
+  readonly #around: NodeSurroundings;
   readonly #copies: SimulatedNode[] = [];
-  readonly #rivals: { readonly cluster: SimulatedCluster; readonly judge: Judge }[] = [];
-  readonly #votes: SaidVote[] = [];
+  readonly #rivals: { readonly cluster: SimulatedCluster; readonly checkers: Checkers }[] = [];
+  readonly #votes: GrantedVote[] = [];
   #configuration: Configuration = configurationOfVoters([]);
   /** How much of the ledger has been read for it. */
   #readTo = 0;
 
   /** Nodes up to number `nodes` stand ready. `onLine` gets every line of the trace. */
-  constructor(options: ClusterOptions, nodes: number, seed: number, onLine: ((line: string) => void) | null) {
+  constructor(options: ScenarioCluster, nodes: number, seed: number, onLine: ((line: string) => void) | null) {
     const { loop } = this;
     this.options = options;
-    this.dice = new Dice(`script ${seed}`);
+    this.rng = new Rng(`script ${seed}`);
     const [electionTimeoutMinMs, electionTimeoutMaxMs] = options.electionTimeoutMs;
     const timing = { ...DEFAULT_TIMING, electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs: options.heartbeatMs };
-    this.judge = new Judge(() => loop.nowMs, timing);
+    this.checkers = new Checkers(() => loop.nowMs, timing);
     this.trace = new Trace(() => loop.nowMs, onLine);
-    const climate = CLIMATES[options.network];
-    if (climate === undefined) throw new RangeError("no such network");
-    this.weather = new Weather(this.dice.fork("weather"), climate);
-    const mailroom = new Mailroom(loop, this.dice.fork("mailroom"));
-    this.mailroom = mailroom;
-    this.broker = new Broker({
+    const latency = LATENCIES[options.network];
+    if (latency === undefined) throw new RangeError("no such network");
+    this.conditions = new LinkConditions(this.rng.fork("weather"), latency);
+    const interceptor = new MessageInterceptor(loop, this.rng.fork("mailroom"));
+    this.interceptor = interceptor;
+    this.broker = new SimulatedBroker({
       loop,
-      dice: this.dice.fork("broker"),
-      weather: this.weather,
+      rng: this.rng.fork("broker"),
+      conditions: this.conditions,
       onDelivery: (from, to, bytes) => this.trace.frame(from, to, bytes),
-      intercept: (passing) => mailroom.intercept(passing),
+      intercept: (transit) => interceptor.intercept(transit),
     });
-    mailroom.broker = this.broker;
+    interceptor.broker = this.broker;
     this.#around = {
       loop,
       broker: this.broker,
-      judge: this.judge,
+      checkers: this.checkers,
       trace: this.trace,
       clusterName: CLUSTER_NAME,
       timing,
@@ -89,21 +89,21 @@ export class ScriptWorld {
         segmentBytesMax: options.segmentBytes ?? SEGMENT_BYTES,
         batchEntries: options.batchEntries ?? BATCH_ENTRIES_MAX,
         trailingEntries: options.keepEntries ?? TRAILING_ENTRIES,
-        pieceBytes: options.pieceBytes ?? PIECE_BYTES,
+        chunkBytes: options.pieceBytes ?? SNAPSHOT_CHUNK_BYTES,
       },
       driftMax: 0,
-      onSaid: ({ name }, { to, term, body }) => {
+      onSend: ({ name }, { to, term, body }) => {
         if (body.type === "voteResponse" && body.granted && to !== null)
           this.#votes.push({ voter: name, candidate: to, term });
       },
       scripted: { priorityOf: (id) => options.priorities.get(id) ?? 0, mayStopWith: MAY_STOP_WITH },
     };
     const ids = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
-    this.cluster = new SimulatedCluster(ids, this.dice.fork("nodes"), this.#around, SYNC_MS);
+    this.cluster = new SimulatedCluster(ids, this.rng.fork("nodes"), this.#around, SYNC_MS);
     loop.afterEvent = () => {
-      this.cluster.look();
-      for (const copy of this.#copies) copy.look();
-      for (const rival of this.#rivals) rival.cluster.look();
+      this.cluster.check();
+      for (const copy of this.#copies) copy.check();
+      for (const rival of this.#rivals) rival.cluster.check();
     };
   }
 
@@ -126,24 +126,24 @@ export class ScriptWorld {
     );
     await this.pass(FORMING_MS_MAX, () => outcomes.length > 0);
     const [problem = "it took too long"] = outcomes;
-    if (problem !== null) this.judge.report("formation", `the cluster was not formed: ${problem}`);
-    this.trace.say(`formed at ${loop.nowMs}`);
+    if (problem !== null) this.checkers.report("formation", `the cluster was not formed: ${problem}`);
+    this.trace.write(`formed at ${loop.nowMs}`);
   }
 
   /** Until `isOver`, or a violation: what follows may be nothing but its consequence. */
   async pass(forMs: number, isOver: () => boolean): Promise<void> {
-    const { loop, judge } = this;
+    const { loop, checkers } = this;
     try {
       await loop.run(loop.nowMs + forMs, () => this.violations.length > 0 || isOver());
     } catch (error) {
-      judge.report("exception", error instanceof Error ? (error.stack ?? error.message) : String(error));
+      checkers.report("exception", error instanceof Error ? (error.stack ?? error.message) : String(error));
     }
   }
 
   /** A second process of `node`'s id, with what `node` has on its disk now. */
   async copy(node: SimulatedNode, name: string): Promise<SimulatedNode> {
     const disk = { syncMs: SYNC_MS, stuckUntilMs: 0 };
-    const copy = new SimulatedNode(node.id, this.dice.fork(name), this.#around, disk, name);
+    const copy = new SimulatedNode(node.id, this.rng.fork(name), this.#around, disk, name);
     const folder = `/data/${node.id}`;
     await copy.files.makeFolder(folder);
     for (const file of await node.files.list(folder)) {
@@ -159,38 +159,38 @@ export class ScriptWorld {
   /** Another cluster, of the same name and ids, with laws of its own; `names`: of its processes. */
   async addRival(names: readonly string[]): Promise<void> {
     const { loop, options } = this;
-    const judge = new Judge(() => loop.nowMs, this.#around.timing);
-    const around = { ...this.#around, judge, onSaid: () => undefined };
+    const checkers = new Checkers(() => loop.nowMs, this.#around.timing);
+    const around = { ...this.#around, checkers, onSend: () => undefined };
     const ids = names.map((_, at) => `n${at + 1}`);
-    const cluster = new SimulatedCluster(ids, this.dice.fork("rival"), around, SYNC_MS, (id, at) => names[at] ?? id);
-    this.#rivals.push({ cluster, judge });
+    const cluster = new SimulatedCluster(ids, this.rng.fork("rival"), around, SYNC_MS, (id, at) => names[at] ?? id);
+    this.#rivals.push({ cluster, checkers });
     let isFormed = false;
     cluster.form(names.length, options.leaseMs).then(
       () => {
         isFormed = true;
       },
-      (error: unknown) => judge.report("formation", `the rival was not formed: ${String(error)}`),
+      (error: unknown) => checkers.report("formation", `the rival was not formed: ${String(error)}`),
     );
     await this.pass(FORMING_MS_MAX, () => isFormed);
   }
 
   /** What all checkers have found. */
   get violations(): readonly Violation[] {
-    return [this.judge, ...this.#rivals.map(({ judge }) => judge)].flatMap(({ violations }) => violations);
+    return [this.checkers, ...this.#rivals.map(({ checkers }) => checkers)].flatMap(({ violations }) => violations);
   }
 
   /** Of this moment. Asked for after each event, so the nodes are looked at only by who wants to know of them. */
-  view(): View {
-    const look = (): readonly NodeView[] => this.nodes.map((node) => this.#viewOf(node));
+  view(): ClusterView {
+    const viewNodes = (): readonly NodeView[] => this.nodes.map((node) => this.#viewOf(node));
     let nodes: readonly NodeView[] | null = null;
     return {
       get nodes() {
-        nodes ??= look();
+        nodes ??= viewNodes();
         return nodes;
       },
-      committedIndex: this.judge.ledger.lastIndex,
+      committedIndex: this.checkers.ledger.lastIndex,
       votes: this.#votes,
-      held: this.mailroom.held,
+      held: this.interceptor.held,
     };
   }
 
@@ -209,7 +209,7 @@ export class ScriptWorld {
       stopCode,
       membership: this.#membershipOf(node),
       isRival: this.#rivals.some(({ cluster }) => cluster.nodes.includes(node)),
-      isReserve: !node.hasLived,
+      isReserve: !node.hasStarted,
       get isCrossed() {
         return (driver?.report().traffic.otherCluster ?? 0) > 0;
       },
@@ -228,7 +228,7 @@ export class ScriptWorld {
 
   /** The latest configuration that is committed. */
   #decided(): Configuration {
-    const { ledger } = this.judge;
+    const { ledger } = this.checkers;
     if (this.#readTo === 0) this.#configuration = this.cluster.configuration();
     for (; this.#readTo < ledger.lastIndex; this.#readTo++) {
       const entry = ledger.at(this.#readTo + 1)?.entry;

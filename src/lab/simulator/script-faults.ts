@@ -1,10 +1,10 @@
 /** What a scenario does to its world. Law: it happens at the moment of its line, and all of it. */
 
-import { Refusal } from "../scenario/backend.ts";
-import type { DiskFault, Fault, Link, LinkWeather } from "../scenario/language/syntax.ts";
+import { UnsupportedAction } from "../scenario/backend.ts";
+import type { DiskFault, Fault, FaultLink, LinkCondition } from "../scenario/language/syntax.ts";
 import { cutLink } from "./link-conditions.ts";
 import type { SimulatedNode } from "./node.ts";
-import { CLUSTER_NAME, type ScriptWorld } from "./script-environment.ts";
+import { CLUSTER_NAME, type ScriptEnvironment } from "./script-environment.ts";
 import { SimulatedClient } from "./workload.ts";
 
 /** Without a time of their own. */
@@ -16,16 +16,16 @@ const THINK_MS = 100;
 const CALL_TIMEOUT_MS = 3_000;
 
 export class ScriptFaults {
-  readonly #world: ScriptWorld;
+  readonly #environment: ScriptEnvironment;
   #clients: SimulatedClient[] = [];
   #clientCount = 0;
 
-  constructor(world: ScriptWorld) {
-    this.#world = world;
+  constructor(environment: ScriptEnvironment) {
+    this.#environment = environment;
   }
 
   async perform(fault: Fault<string>): Promise<void> {
-    this.#world.trace.say(`scenario: ${JSON.stringify(fault)}`);
+    this.#environment.trace.write(`scenario: ${JSON.stringify(fault)}`);
     switch (fault.type) {
       case "pause":
       case "suspend":
@@ -33,7 +33,7 @@ export class ScriptFaults {
       case "disconnect":
         return this.#each(fault.nodes, (node) => this.#forAWhile(node, fault.type, fault.forMs));
       case "rival":
-        return this.#world.addRival(fault.as);
+        return this.#environment.addRival(fault.as);
       case "copy":
         return this.#copy(fault.node, fault.as);
       case "drift":
@@ -45,12 +45,12 @@ export class ScriptFaults {
       case "corrupt":
         return this.#corrupt(fault.nodes, fault.file);
       case "broker":
-        return this.#world.broker.restart(fault.downMs);
+        return this.#environment.broker.restart(fault.downMs);
       case "slowLoop":
       case "tornWrite":
       case "brokerStop":
       case "brokerPause":
-        throw new Refusal(`the simulator does not know ${fault.type}`);
+        throw new UnsupportedAction(`the simulator does not know ${fault.type}`);
       case "clients":
         return this.#load(fault.count);
       case "cut":
@@ -65,7 +65,7 @@ export class ScriptFaults {
       case "deliver":
       case "drop":
       case "duplicate":
-        return this.#mail(fault);
+        return this.#intercept(fault);
       default:
         return this.#each(fault.nodes, (node) => this.#fate(node, fault.type));
     }
@@ -76,13 +76,13 @@ export class ScriptFaults {
   }
 
   #node(name: string): SimulatedNode {
-    const node = this.#world.node(name);
-    if (node === undefined) throw new Refusal(`there is no node ${name}`);
+    const node = this.#environment.node(name);
+    if (node === undefined) throw new UnsupportedAction(`there is no node ${name}`);
     return node;
   }
 
   #fate(node: SimulatedNode, type: "crash" | "restart" | "stop" | "wipe" | "resume" | "powerLoss"): void {
-    const { cluster } = this.#world;
+    const { cluster } = this.#environment;
     if (type === "crash") node.die("kill");
     else if (type === "powerLoss") node.die("power", () => 0);
     else if (type === "stop") node.close();
@@ -95,7 +95,7 @@ export class ScriptFaults {
   }
 
   #forAWhile(node: SimulatedNode, type: "pause" | "suspend" | "clog" | "disconnect", forMs: number | null): void {
-    const { loop } = this.#world;
+    const { loop } = this.#environment;
     if (type === "clog") return node.link?.clog(forMs ?? CLOGGED_MS);
     if (type === "disconnect") return node.link?.lose(NOTICED_MS, forMs ?? CLOGGED_MS);
     const { host } = node;
@@ -108,8 +108,8 @@ export class ScriptFaults {
   }
 
   async #copy(name: string, as: string): Promise<void> {
-    const { cluster } = this.#world;
-    cluster.start(await this.#world.copy(this.#node(name), as));
+    const { cluster } = this.#environment;
+    cluster.start(await this.#environment.copy(this.#node(name), as));
   }
 
   #disk(node: SimulatedNode, how: DiskFault): void {
@@ -126,9 +126,9 @@ export class ScriptFaults {
   async #corrupt(names: readonly string[], file: "log" | "snapshot"): Promise<void> {
     for (const name of names) {
       const node = this.#node(name);
-      if (node.isUp) throw new Refusal(`${name} runs: a bit is flipped while it is down`);
+      if (node.isUp) throw new UnsupportedAction(`${name} runs: a bit is flipped while it is down`);
       const path = await pathOf(node, file);
-      if (path === null) throw new Refusal(`${name} has no ${file}`);
+      if (path === null) throw new UnsupportedAction(`${name} has no ${file}`);
       const bytes = node.files.contents(path);
       const at = Math.floor(bytes.findLastIndex((byte) => byte !== 0) / 2);
       node.files.corrupt(path, at, Uint8Array.of((bytes[at] ?? 0) ^ 1));
@@ -137,29 +137,29 @@ export class ScriptFaults {
 
   #load(count: number): void {
     for (const client of this.#clients) client.end();
-    const { dice, loop, broker, trace, history, nodes, judge } = this.#world;
+    const { rng, loop, broker, trace, history, nodes, checkers } = this.#environment;
     const keys = Array.from({ length: LOAD_KEYS }, (_, at) => `load-${at + 1}`);
-    const onBug = (error: unknown): void => judge.report("client", `a client threw ${String(error)}`);
+    const onBug = (error: unknown): void => checkers.report("client", `a client threw ${String(error)}`);
     this.#clients = Array.from({ length: count }, () => {
       this.#clientCount += 1;
       const name = `load${this.#clientCount}`;
       const shared = { loop, broker, trace, history, nodes, keys, clusterName: CLUSTER_NAME, onBug };
       const times = { thinkMs: THINK_MS, callTimeoutMs: CALL_TIMEOUT_MS };
-      return new SimulatedClient({ ...shared, ...times, name, dice: dice.fork(name) });
+      return new SimulatedClient({ ...shared, ...times, name, rng: rng.fork(name) });
     });
     for (const client of this.#clients) client.start();
   }
 
   #network(fault: Extract<Fault<string>, { type: "cut" | "partition" | "isolate" | "heal" | "link" }>): void {
-    const { weather, mailroom } = this.#world;
+    const { conditions: setCondition, interceptor } = this.#environment;
     switch (fault.type) {
       case "heal":
-        weather.clear();
-        return mailroom.heal();
+        setCondition.clear();
+        return interceptor.heal();
       case "cut":
         return this.#cut(this.#pairs(fault.links));
       case "link":
-        return this.#weather(this.#pairs(fault.links), fault.weather);
+        return this.#setCondition(this.#pairs(fault.links), fault.weather);
       case "isolate":
         return this.#cut(
           this.#pairs(
@@ -175,36 +175,36 @@ export class ScriptFaults {
   }
 
   #cut(pairs: readonly Pair[]): void {
-    for (const [from, to] of pairs) this.#world.weather.begin(cutLink(from, to));
+    for (const [from, to] of pairs) this.#environment.conditions.begin(cutLink(from, to));
   }
 
-  #weather(pairs: readonly Pair[], how: LinkWeather): void {
-    const { mailroom, weather } = this.#world;
-    if (how.type === "corrupt") throw new Refusal("the simulator does not know corrupted frames");
+  #setCondition(pairs: readonly Pair[], how: LinkCondition): void {
+    const { interceptor, conditions: setCondition } = this.#environment;
+    if (how.type === "corrupt") throw new UnsupportedAction("the simulator does not know corrupted frames");
     for (const [from, to] of pairs) {
       const usual = { from, to, loss: 0, duplication: 0, reordering: 0, reorderMs: 0 };
-      if (how.type === "delay") mailroom.delay({ from, to, minMs: how.minMs, maxMs: how.maxMs });
-      else if (how.type === "reorder") weather.begin({ ...usual, reordering: 1, reorderMs: how.maxMs });
-      else weather.begin({ ...usual, [how.type === "drop" ? "loss" : "duplication"]: how.chance });
+      if (how.type === "delay") interceptor.delay({ from, to, minMs: how.minMs, maxMs: how.maxMs });
+      else if (how.type === "reorder") setCondition.begin({ ...usual, reordering: 1, reorderMs: how.maxMs });
+      else setCondition.begin({ ...usual, [how.type === "drop" ? "loss" : "duplication"]: how.chance });
     }
   }
 
   /** Between nodes; clients reach whom they want. */
-  #pairs(links: readonly Link<string>[]): Pair[] {
-    const all = this.#world.nodes.map(({ name }) => name);
+  #pairs(links: readonly FaultLink<string>[]): Pair[] {
+    const all = this.#environment.nodes.map(({ name }) => name);
     const ends = (name: string | null): readonly string[] => (name === null ? all : [name]);
     return links.flatMap(({ from, to }) =>
       ends(from).flatMap((one) => ends(to).flatMap((other): Pair[] => (one === other ? [] : [[one, other]]))),
     );
   }
 
-  #mail(
+  #intercept(
     fault: Extract<Fault<string>, { type: "block" | "hold" | "release" | "deliver" | "drop" | "duplicate" }>,
   ): void {
-    const { mailroom } = this.#world;
-    if (fault.type === "release") return mailroom.release();
-    if (fault.type === "block" || fault.type === "hold") return mailroom[fault.type](fault.filter);
-    if (mailroom[fault.type](fault.filter) === 0) throw new Refusal("nothing of the kind is held");
+    const { interceptor } = this.#environment;
+    if (fault.type === "release") return interceptor.release();
+    if (fault.type === "block" || fault.type === "hold") return interceptor[fault.type](fault.filter);
+    if (interceptor[fault.type](fault.filter) === 0) throw new UnsupportedAction("nothing of the kind is held");
   }
 }
 

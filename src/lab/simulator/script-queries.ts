@@ -9,28 +9,28 @@ import { isGraftError } from "../../lib/errors.ts";
 import { byteStringOf } from "../../lib/kv/bytes.ts";
 import type { KvClient } from "../../lib/kv/client.ts";
 import { encodeCommand, encodeQuery } from "../../lib/kv/format.ts";
-import type { Call, Outcome } from "../checkers/history.ts";
-import type { Answer, Asked } from "../scenario/backend.ts";
-import { ask, readOutcome, toldBy } from "../scenario/client-call.ts";
+import type { Call, KvOutcome } from "../checkers/history.ts";
+import type { ScenarioAnswer, ScenarioRequest } from "../scenario/backend.ts";
+import { callKv, outcomeOfError, readOutcome } from "../scenario/client-call.ts";
 import { answerOf, writeOutcome } from "../scenario/node-call.ts";
-import { type AskDesk, askAt } from "../scenario/queries.ts";
+import { dispatchRequest, type RequestTarget } from "../scenario/queries.ts";
 import { Host } from "./host.ts";
 import type { SimulatedNode } from "./node.ts";
-import { CLUSTER_NAME, type ScriptWorld } from "./script-environment.ts";
+import { CLUSTER_NAME, type ScriptEnvironment } from "./script-environment.ts";
 
 const CALL_TIMEOUT_MS = 9_000;
 const CONNECTIONS_MAX = 8;
-const LOOK_AGAIN_MS = 5;
+const POLL_MS = 5;
 
 interface Client {
   readonly connection: ClientConnection<KvClient>;
   waiting: number;
 }
 
-export class ScriptAsks {
-  readonly #world: ScriptWorld;
+export class ScriptRequests {
+  readonly #environment: ScriptEnvironment;
   readonly #clients: Client[] = [];
-  readonly #desk: AskDesk = {
+  readonly #target: RequestTarget = {
     call: (key, call, at, isStale) => this.#call(key, call, at, isStale),
     snapshot: (id) => this.#snapshot(id),
     transfer: (to) => this.#atLeader((leader) => leader.driver?.transferLeadership(to)),
@@ -38,29 +38,31 @@ export class ScriptAsks {
     admit: (id) => this.#admit(id),
   };
 
-  constructor(world: ScriptWorld) {
-    this.#world = world;
+  constructor(environment: ScriptEnvironment) {
+    this.#environment = environment;
   }
 
-  ask(asked: Asked): Promise<Answer> {
-    return askAt(this.#desk, asked);
+  request(request: ScenarioRequest): Promise<ScenarioAnswer> {
+    return dispatchRequest(this.#target, request);
   }
 
-  async #call(key: string, call: Call, at: string | null, isStale: boolean): Promise<Answer> {
-    const { history, loop } = this.#world;
+  async #call(key: string, call: Call, at: string | null, isStale: boolean): Promise<ScenarioAnswer> {
+    const { history, loop } = this.#environment;
     const id = history.begin("scenario", key, call, loop.nowMs, isStale);
     const outcome = at === null ? await this.#overNats(key, call) : await this.#atNode(at, key, call, isStale);
     history.end(id, outcome, loop.nowMs);
     return answerOf(outcome);
   }
 
-  async #overNats(key: string, call: Call): Promise<Outcome> {
+  async #overNats(key: string, call: Call): Promise<KvOutcome> {
     const client = this.#idleClient();
     client.waiting += 1;
     try {
-      return await ask(client.connection.client, key, call);
+      return await callKv(client.connection.client, key, call);
     } catch (error) {
-      return toldBy(error, () => this.#world.judge.report("client", `a client threw ${String(error)}`));
+      return outcomeOfError(error, () =>
+        this.#environment.checkers.report("client", `a client threw ${String(error)}`),
+      );
     } finally {
       client.waiting -= 1;
     }
@@ -70,10 +72,10 @@ export class ScriptAsks {
   #idleClient(): Client {
     const least = [...this.#clients].sort((a, b) => a.waiting - b.waiting)[0];
     if (least !== undefined && (least.waiting === 0 || this.#clients.length === CONNECTIONS_MAX)) return least;
-    const { loop, broker, dice } = this.#world;
+    const { loop, broker, rng } = this.#environment;
     const name = `client${this.#clients.length + 1}`;
     const host = new Host({ loop, clockRate: 1, onTurn: () => undefined });
-    const random = dice.fork(name);
+    const random = rng.fork(name);
     const connection = kvOver({
       cluster: CLUSTER_NAME,
       link: broker.connect(name, host),
@@ -86,8 +88,8 @@ export class ScriptAsks {
     return client;
   }
 
-  #atNode(id: string, key: string, call: Call, isStale: boolean): Promise<Outcome> {
-    const node = this.#world.node(id);
+  #atNode(id: string, key: string, call: Call, isStale: boolean): Promise<KvOutcome> {
+    const node = this.#environment.node(id);
     const bytes = byteStringOf(key);
     return new Promise((resolve) => {
       if (node === undefined || node.driver === null) return resolve({ type: "refused", code: "NODE_STOPPED" });
@@ -98,13 +100,13 @@ export class ScriptAsks {
       if (call.type !== "put") return resolve({ type: "refused", code: "INVALID_REQUEST" });
       const command = encodeCommand({ type: "put", key: bytes, value: Buffer.from(call.value) });
       const request = { type: "propose", clientId: 0, sequence: 0, command } as const;
-      node.host?.input(() => node.driver?.ask(request, (given) => resolve(writeOutcome(given))));
+      node.host?.input(() => node.driver?.request(request, (given) => resolve(writeOutcome(given))));
     });
   }
 
   /** Nothing is asked of a node that is not up: it may come up later. */
-  #atLeader(perform: (leader: SimulatedNode) => Promise<void> | undefined): Promise<Answer> {
-    const { leader } = this.#world.cluster;
+  #atLeader(perform: (leader: SimulatedNode) => Promise<void> | undefined): Promise<ScenarioAnswer> {
+    const { leader } = this.#environment.cluster;
     return new Promise((resolve) => {
       if (leader === null) return resolve({ type: "refused", code: "NO_LEADER" });
       const failed = (error: unknown): void => resolve(failureOf(error));
@@ -113,21 +115,21 @@ export class ScriptAsks {
   }
 
   /** null: there is nobody to admit. */
-  #change(changeOf: () => MemberChange | null): Promise<Answer> {
+  #change(changeOf: () => MemberChange | null): Promise<ScenarioAnswer> {
     const change = changeOf();
     if (change === null) return Promise.resolve({ type: "refused", code: "UNKNOWN_NODE" });
     return this.#atLeader((leader) => leader.driver?.changeMembers(change));
   }
 
   /** It is started first where it does not run. */
-  async #admit(id: string): Promise<Answer> {
-    const { cluster, loop } = this.#world;
-    const node = this.#world.node(id);
+  async #admit(id: string): Promise<ScenarioAnswer> {
+    const { cluster, loop } = this.#environment;
+    const node = this.#environment.node(id);
     if (node === undefined) return { type: "refused", code: "UNKNOWN_NODE" };
     if (!node.isUp) cluster.start(node);
     await new Promise<void>((resolve) => {
-      const look = (): void => void (node.driver === null ? loop.after(LOOK_AGAIN_MS, look) : resolve());
-      look();
+      const poll = (): void => void (node.driver === null ? loop.after(POLL_MS, poll) : resolve());
+      poll();
     });
     return this.#change(() => {
       const member = cluster.memberOf(node);
@@ -135,24 +137,24 @@ export class ScriptAsks {
     });
   }
 
-  #snapshot(id: string): Promise<Answer> {
-    const { loop } = this.#world;
-    const node = this.#world.node(id);
+  #snapshot(id: string): Promise<ScenarioAnswer> {
+    const { loop } = this.#environment;
+    const node = this.#environment.node(id);
     return new Promise((resolve) => {
       const state = node?.state ?? null;
       if (node === undefined || state === null) return resolve({ type: "refused", code: "NODE_STOPPED" });
       const index = state.appliedIndex;
       node.host?.input(() => node.driver?.takeSnapshot());
-      const look = (): void => {
+      const poll = (): void => {
         if ((node.state?.snapshot?.last.index ?? 0) >= index) resolve({ type: "done", value: null });
-        else loop.after(LOOK_AGAIN_MS, look);
+        else loop.after(POLL_MS, poll);
       };
-      look();
+      poll();
     });
   }
 }
 
-function failureOf(error: unknown): Answer {
+function failureOf(error: unknown): ScenarioAnswer {
   if (!isGraftError(error)) throw error;
   const { code } = error;
   return { type: code === "UNCERTAIN" || code === "TIMED_OUT" ? "unknown" : "refused", code };

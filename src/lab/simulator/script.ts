@@ -3,13 +3,13 @@
  * two runs of it with one seed have the same trace.
  */
 
-import type { Answer, Asked, Found, Stage, View } from "../scenario/backend.ts";
-import type { ClusterOptions, Fault, Scenario } from "../scenario/language/syntax.ts";
+import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../scenario/backend.ts";
+import type { Fault, Scenario, ScenarioCluster } from "../scenario/language/syntax.ts";
 import { type Failure, type PlayHandlers, play } from "../scenario/play.ts";
-import { forbidRealWorld } from "./guard.ts";
-import { ScriptWorld } from "./script-environment.ts";
+import { forbidNondeterminism } from "./guard.ts";
+import { ScriptEnvironment } from "./script-environment.ts";
 import { ScriptFaults } from "./script-faults.ts";
-import { ScriptAsks } from "./script-queries.ts";
+import { ScriptRequests } from "./script-queries.ts";
 
 export interface ScriptOptions extends PlayHandlers {
   readonly seed: number;
@@ -28,11 +28,11 @@ export interface ScriptVerdict {
 
 /** Plays `scenario` in a world of its own. */
 export async function simulateScenario(scenario: Scenario, options: ScriptOptions): Promise<ScriptVerdict> {
-  const guard = forbidRealWorld();
+  const guard = forbidNondeterminism();
   try {
-    const stage = new SimulatedStage(options);
-    const failure = await play(scenario, stage, options);
-    return { seed: options.seed, failure: failure ?? reached(guard.caught, scenario), ...stage.measured() };
+    const backend = new SimulatedBackend(options);
+    const failure = await play(scenario, backend, options);
+    return { seed: options.seed, failure: failure ?? reached(guard.caught, scenario), ...backend.measured() };
   } finally {
     guard.lift();
   }
@@ -46,11 +46,11 @@ function reached(caught: readonly string[], { statements }: Scenario): Failure |
   return { ...where, type: "found", checker: "real world", what: `${name} was called` };
 }
 
-class SimulatedStage implements Stage {
+class SimulatedBackend implements Backend {
   readonly kind = "simulator";
   readonly #options: ScriptOptions;
-  #world: ScriptWorld | null = null;
-  #asks: ScriptAsks | null = null;
+  #environment: ScriptEnvironment | null = null;
+  #requests: ScriptRequests | null = null;
   #faults: ScriptFaults | null = null;
   #beganMs = 0;
 
@@ -62,36 +62,36 @@ class SimulatedStage implements Stage {
     return this.#begun.loop.nowMs - this.#beganMs;
   }
 
-  get found(): readonly Found[] {
+  get found(): readonly Finding[] {
     return this.#begun.violations;
   }
 
-  get #begun(): ScriptWorld {
-    if (this.#world === null) throw new RangeError("the scenario has not begun");
-    return this.#world;
+  get #begun(): ScriptEnvironment {
+    if (this.#environment === null) throw new RangeError("the scenario has not begun");
+    return this.#environment;
   }
 
-  async begin(options: ClusterOptions, nodes: number): Promise<void> {
-    const world = new ScriptWorld(options, nodes, this.#options.seed, this.#options.onLine ?? null);
-    this.#world = world;
-    this.#asks = new ScriptAsks(world);
-    this.#faults = new ScriptFaults(world);
-    await world.form();
-    this.#beganMs = world.loop.nowMs;
+  async begin(options: ScenarioCluster, nodes: number): Promise<void> {
+    const environment = new ScriptEnvironment(options, nodes, this.#options.seed, this.#options.onLine ?? null);
+    this.#environment = environment;
+    this.#requests = new ScriptRequests(environment);
+    this.#faults = new ScriptFaults(environment);
+    await environment.form();
+    this.#beganMs = environment.loop.nowMs;
   }
 
-  look(): View {
+  currentView(): ClusterView {
     return this.#begun.view();
   }
 
-  async until(check: (view: View) => boolean, withinMs: number): Promise<boolean> {
-    const world = this.#begun;
-    await world.pass(withinMs, () => check(world.view()));
-    return check(world.view());
+  async until(check: (view: ClusterView) => boolean, withinMs: number): Promise<boolean> {
+    const environment = this.#begun;
+    await environment.pass(withinMs, () => check(environment.view()));
+    return check(environment.view());
   }
 
-  ask(asked: Asked): Promise<Answer> {
-    return this.#asks?.ask(asked) ?? Promise.resolve({ type: "refused", code: "NO_LEADER" });
+  request(request: ScenarioRequest): Promise<ScenarioAnswer> {
+    return this.#requests?.request(request) ?? Promise.resolve({ type: "refused", code: "NO_LEADER" });
   }
 
   async fault(fault: Fault<string>): Promise<void> {
@@ -99,9 +99,9 @@ class SimulatedStage implements Stage {
   }
 
   async end(): Promise<void> {
-    const { nodes, judge, history } = this.#begun;
-    for (const node of nodes) node.tellLease();
-    judge.finish(history.operations());
+    const { nodes, checkers, history } = this.#begun;
+    for (const node of nodes) node.reportLease();
+    checkers.finish(history.operations());
   }
 
   measured(): Pick<ScriptVerdict, "simulatedMs" | "events" | "traceHash"> {

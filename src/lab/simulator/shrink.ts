@@ -5,8 +5,8 @@
  * halves, quarters and so on (Zeller and Hildebrandt's ddmin, 2002), as long as there are runs left.
  */
 import type { SeedsTask } from "./campaign.ts";
-import type { PlannedFault } from "./faults.ts";
-import { type RunOptions, simulate, type Verdict } from "./run.ts";
+import type { RecordedFault } from "./faults.ts";
+import { type SimulationOptions, simulate, type Verdict } from "./run.ts";
 
 /** All that is needed to run it again. */
 export interface Recipe extends Pick<SeedsTask, "nodes" | "profile"> {
@@ -20,14 +20,14 @@ export interface Shrunk {
   readonly recipe: Recipe;
   readonly verdict: Verdict;
   /** What still goes wrong. */
-  readonly faults: readonly PlannedFault[];
+  readonly faults: readonly RecordedFault[];
   readonly voters: number;
   /** How many there were of them, with so many nodes. */
   readonly faultsBefore: number;
   readonly runs: number;
 }
 
-export type Run = (options: RunOptions) => Promise<Verdict>;
+export type Simulate = (options: SimulationOptions) => Promise<Verdict>;
 
 export interface ShrinkLimits {
   readonly runsMax: number;
@@ -37,24 +37,24 @@ export interface ShrinkLimits {
 /** Runs the recipe once as its seed draws it, for the plan, and then what is left of that. */
 export async function runRecipe(
   { seed, nodes, profile = null, skip, faultMs }: Recipe,
-  run: Run = simulate,
+  run: Simulate = simulate,
   onLine: ((line: string) => void) | null = null,
 ): Promise<Verdict> {
-  const told = onLine === null ? {} : { onLine };
-  if (skip.length === 0 && faultMs === null) return run({ seed, nodes, profile, ...told });
-  let plan: readonly PlannedFault[] = [];
-  const onPlan = (drawn: readonly PlannedFault[]): void => {
+  const tracing = onLine === null ? {} : { onLine };
+  if (skip.length === 0 && faultMs === null) return run({ seed, nodes, profile, ...tracing });
+  let plan: readonly RecordedFault[] = [];
+  const onPlan = (drawn: readonly RecordedFault[]): void => {
     plan = drawn;
   };
   await run({ seed, nodes, profile, onPlan });
-  return run({ seed, nodes, profile, plan: plan.filter(({ number }) => !skip.includes(number)), faultMs, ...told });
+  return run({ seed, nodes, profile, plan: plan.filter(({ number }) => !skip.includes(number)), faultMs, ...tracing });
 }
 
 /** null: it does not fail. */
 export async function shrink(
   failing: Pick<Recipe, "seed" | "nodes" | "profile">,
   limits: ShrinkLimits,
-  run: Run = simulate,
+  run: Simulate = simulate,
 ): Promise<Shrunk | null> {
   return new Shrinker(limits, run).shrink(failing);
 }
@@ -62,7 +62,7 @@ export async function shrink(
 interface Drawn {
   readonly nodes: number | null;
   readonly verdict: Verdict;
-  readonly plan: readonly PlannedFault[];
+  readonly plan: readonly RecordedFault[];
   readonly voters: number;
 }
 
@@ -70,10 +70,10 @@ const NODES_MIN = 3;
 
 class Shrinker {
   readonly #limits: ShrinkLimits;
-  readonly #run: Run;
+  readonly #run: Simulate;
   #runs = 0;
 
-  constructor(limits: ShrinkLimits, run: Run) {
+  constructor(limits: ShrinkLimits, run: Simulate) {
     this.#limits = limits;
     this.#run = run;
   }
@@ -84,7 +84,7 @@ class Shrinker {
     if (checker === undefined) return null;
     const drawn = await this.#fewerNodes(seed, profile, first, checker);
     const base = { seed, nodes: drawn.nodes, profile };
-    const fails = async (plan: readonly PlannedFault[], faultMs: number | null): Promise<Verdict | null> => {
+    const fails = async (plan: readonly RecordedFault[], faultMs: number | null): Promise<Verdict | null> => {
       const verdict = await this.#once({ ...base, plan, faultMs });
       return verdict.violations[0]?.checker === checker ? verdict : null;
     };
@@ -107,16 +107,16 @@ class Shrinker {
     return this.#runs >= this.#limits.runsMax;
   }
 
-  async #once(options: RunOptions): Promise<Verdict> {
+  async #once(options: SimulationOptions): Promise<Verdict> {
     this.#runs += 1;
     this.#limits.onRun?.(this.#runs);
     return this.#run(options);
   }
 
   async #draw(seed: number, nodes: number | null, profile: string | null): Promise<Drawn> {
-    let plan: readonly PlannedFault[] = [];
+    let plan: readonly RecordedFault[] = [];
     let voters = nodes ?? 0;
-    const onPlan = (drawn: readonly PlannedFault[], of: number): void => {
+    const onPlan = (drawn: readonly RecordedFault[], of: number): void => {
       [plan, voters] = [drawn, of];
     };
     const verdict = await this.#once({ seed, nodes, profile, onPlan });
@@ -135,28 +135,28 @@ class Shrinker {
 
   /** Leaves out one part of several after the other; where no part can be spared, smaller ones. */
   async #fewerFaults(
-    plan: readonly PlannedFault[],
-    fails: (plan: readonly PlannedFault[]) => Promise<boolean>,
-  ): Promise<readonly PlannedFault[]> {
+    plan: readonly RecordedFault[],
+    fails: (plan: readonly RecordedFault[]) => Promise<boolean>,
+  ): Promise<readonly RecordedFault[]> {
     let left = plan;
-    let parts = 2;
+    let chunkCount = 2;
     while (left.length > 0 && !this.#isOver) {
-      const size = Math.ceil(left.length / parts);
-      const smaller = await this.#withoutOnePart(left, size, fails);
+      const size = Math.ceil(left.length / chunkCount);
+      const smaller = await this.#withoutOneChunk(left, size, fails);
       if (smaller !== null) {
         left = smaller;
-        parts = Math.max(2, parts - 1);
+        chunkCount = Math.max(2, chunkCount - 1);
       } else if (size === 1) return left;
-      else parts = Math.min(left.length, parts * 2);
+      else chunkCount = Math.min(left.length, chunkCount * 2);
     }
     return left;
   }
 
-  async #withoutOnePart(
-    plan: readonly PlannedFault[],
+  async #withoutOneChunk(
+    plan: readonly RecordedFault[],
     size: number,
-    fails: (plan: readonly PlannedFault[]) => Promise<boolean>,
-  ): Promise<readonly PlannedFault[] | null> {
+    fails: (plan: readonly RecordedFault[]) => Promise<boolean>,
+  ): Promise<readonly RecordedFault[] | null> {
     for (let at = 0; at < plan.length && !this.#isOver; at += size) {
       const rest = plan.filter((_, index) => index < at || index >= at + size);
       if (await fails(rest)) return rest;

@@ -29,7 +29,7 @@ export class Trace {
     this.#keep = keep;
   }
 
-  say(line: string): void {
+  write(line: string): void {
     this.#record("", "", Buffer.from(line));
     this.#keep?.(`${this.#nowMs().toFixed(3)} ${line}`);
   }

@@ -8,21 +8,21 @@ import { type ClientConnection, kvOver } from "../../lib/client/connect.ts";
 import { byteStringOf } from "../../lib/kv/bytes.ts";
 import type { KvClient } from "../../lib/kv/client.ts";
 import { encodeQuery } from "../../lib/kv/format.ts";
-import type { Call, History, Outcome } from "../checkers/history.ts";
+import type { Call, History, KvOutcome } from "../checkers/history.ts";
 import { operationText } from "../checkers/history.ts";
-import { ask, readOutcome, toldBy } from "../scenario/client-call.ts";
-import type { Dice } from "../scenario/rng.ts";
-import type { Broker } from "./broker.ts";
+import { callKv, outcomeOfError, readOutcome } from "../scenario/client-call.ts";
+import type { Rng } from "../scenario/rng.ts";
+import type { SimulatedBroker } from "./broker.ts";
 import type { EventLoop } from "./event-loop.ts";
 import { Host } from "./host.ts";
 import type { SimulatedNode } from "./node.ts";
 import type { Trace } from "./trace.ts";
 
-export interface ClientOptions {
+export interface SimulatedClientOptions {
   readonly name: string;
-  readonly dice: Dice;
+  readonly rng: Rng;
   readonly loop: EventLoop;
-  readonly broker: Broker;
+  readonly broker: SimulatedBroker;
   readonly trace: Trace;
   readonly history: History;
   readonly clusterName: string;
@@ -38,7 +38,7 @@ export interface ClientOptions {
 const LOCAL_READ_TIMEOUT_MS = 2_000;
 
 export class SimulatedClient {
-  readonly #options: ClientOptions;
+  readonly #options: SimulatedClientOptions;
   readonly #host: Host;
   #connection: ClientConnection<KvClient>;
   #count = 0;
@@ -49,7 +49,7 @@ export class SimulatedClient {
   /** Seen last, by key: what a compare-and-set may hope for. */
   readonly #seen = new Map<string, string | null>();
 
-  constructor(options: ClientOptions) {
+  constructor(options: SimulatedClientOptions) {
     this.#options = options;
     this.#host = new Host({ loop: options.loop, clockRate: 1, onTurn: () => undefined });
     this.#connection = this.#connect();
@@ -70,29 +70,29 @@ export class SimulatedClient {
   }
 
   #connect(): ClientConnection<KvClient> {
-    const { broker, name, clusterName: cluster, dice, callTimeoutMs } = this.#options;
+    const { broker, name, clusterName: cluster, rng, callTimeoutMs } = this.#options;
     const link = broker.connect(name, this.#host);
-    return kvOver({ cluster, link, clock: this.#host.clock, random: () => dice.unit(), callTimeoutMs });
+    return kvOver({ cluster, link, clock: this.#host.clock, random: () => rng.unit(), callTimeoutMs });
   }
 
   #thenNext(): void {
     if (this.isDone) return;
-    const { dice, thinkMs } = this.#options;
-    this.#host.inputAfter(this.#isEnding ? 1 : dice.scaled(thinkMs / 30, thinkMs), () => this.#next());
+    const { rng, thinkMs } = this.#options;
+    this.#host.inputAfter(this.#isEnding ? 1 : rng.scaled(thinkMs / 30, thinkMs), () => this.#next());
   }
 
   #next(): void {
     if (this.isDone) return;
-    const { dice } = this.#options;
-    if (this.#isRestartDue || (!this.#isEnding && dice.chance(0.01))) this.#forgetSession();
-    const key = dice.pick(this.#options.keys);
+    const { rng } = this.#options;
+    if (this.#isRestartDue || (!this.#isEnding && rng.chance(0.01))) this.#forgetSession();
+    const key = rng.pick(this.#options.keys);
     if (this.#isEnding) return void this.#last(key);
-    const kind = dice.unit();
+    const kind = rng.unit();
     if (kind < 0.4) void this.#call(key, { type: "put", value: this.#newValue() });
     else if (kind < 0.55) void this.#call(key, this.#compareAndSet(key));
     else if (kind < 0.6) void this.#call(key, { type: "delete" });
     else if (kind < 0.85) void this.#call(key, { type: "get" });
-    else this.#readFromNode(key, dice.chance(0.3));
+    else this.#readFromNode(key, rng.chance(0.3));
   }
 
   /** The client's process begins anew, with another session. What it had asked for stays unknown. */
@@ -116,20 +116,22 @@ export class SimulatedClient {
     if (outcome.type === "done") this.isDone = true;
   }
 
-  async #call(key: string, call: Call): Promise<Outcome> {
+  async #call(key: string, call: Call): Promise<KvOutcome> {
     const { history, loop, name, onBug } = this.#options;
     const id = history.begin(name, key, call, loop.nowMs);
-    const outcome = await ask(this.#connection.client, key, call).catch((error: unknown) => toldBy(error, onBug));
+    const outcome = await callKv(this.#connection.client, key, call).catch((error: unknown) =>
+      outcomeOfError(error, onBug),
+    );
     this.#ended(id, key, call, outcome);
     this.#thenNext();
     return outcome;
   }
 
-  #ended(id: number, key: string, call: Call, outcome: Outcome): void {
+  #ended(id: number, key: string, call: Call, outcome: KvOutcome): void {
     const { history, loop, trace, name } = this.#options;
     history.end(id, outcome, loop.nowMs);
     const ended = { client: name, key, call, isStale: false, startMs: 0, endMs: loop.nowMs, outcome };
-    trace.say(operationText(ended));
+    trace.write(operationText(ended));
     if (outcome.type === "read") this.#seen.set(key, outcome.value);
     if (outcome.type === "done" && "value" in call) this.#seen.set(key, call.value);
     if (outcome.type === "conflict") this.#seen.delete(key);
@@ -137,14 +139,14 @@ export class SimulatedClient {
 
   /** A program on the node's own machine reads there, whether the node leads or not. */
   #readFromNode(key: string, isStale: boolean): void {
-    const { dice, nodes, history, loop, name } = this.#options;
+    const { rng, nodes, history, loop, name } = this.#options;
     const leaders = nodes.filter(({ isLeader }) => isLeader);
-    const node = dice.pick(leaders.length > 0 && dice.chance(0.4) ? leaders : nodes);
+    const node = rng.pick(leaders.length > 0 && rng.chance(0.4) ? leaders : nodes);
     if (node.driver === null) return this.#thenNext();
     const call = { type: "get" } as const;
     const id = history.begin(name, key, call, loop.nowMs, isStale);
     let isOver = false;
-    const end = (outcome: Outcome): void => {
+    const end = (outcome: KvOutcome): void => {
       if (isOver) return;
       isOver = true;
       this.#ended(id, key, call, outcome);

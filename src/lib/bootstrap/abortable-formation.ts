@@ -1,12 +1,12 @@
 /** A formation that ends early when the node can no longer take part in it, for instance because its data folder is gone. */
 import type { Formation } from "../ports/storage.ts";
-import { FormationDriver, type FormationParts } from "./formation-driver.ts";
+import { type FormationDeps, FormationDriver } from "./formation-driver.ts";
 
 export class AbortableFormation extends FormationDriver {
   readonly #signal: AbortSignal;
 
-  constructor(parts: FormationParts, signal: AbortSignal) {
-    super(parts);
+  constructor(deps: FormationDeps, signal: AbortSignal) {
+    super(deps);
     this.#signal = signal;
     signal.addEventListener("abort", () => this.close());
   }

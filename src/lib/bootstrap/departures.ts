@@ -11,7 +11,7 @@ import { supervised } from "../driver/driver-errors.ts";
 import { changeRefused } from "../driver/requests/pending-conf-changes.ts";
 import { GraftError, isGraftError } from "../errors.ts";
 import type { Clock, Timer } from "../ports/clock.ts";
-import type { FormationWord, FormedBody } from "../ports/formation.ts";
+import type { FormationMessage, FormedBody } from "../ports/formation.ts";
 
 /** The interval between two requests. The leader turns a request down while another change is under way. */
 const REQUEST_PERIOD_MS = 100;
@@ -27,7 +27,7 @@ export interface DepartureHost {
   afterDrain(action: () => Promise<void>): Promise<void>;
 }
 
-export interface DepartureParts {
+export interface DepartureDeps {
   readonly self: Member;
   readonly clusterName: string;
   /** One program runs all nodes and decides who the members are. */
@@ -40,13 +40,13 @@ export interface DepartureParts {
 }
 
 export class Departures {
-  readonly #parts: DepartureParts;
+  readonly #deps: DepartureDeps;
   /** Ends this node's own departure, with null if it has left. Null while it is not leaving. */
   #settle: ((error: GraftError | null) => void) | null = null;
   #isClosed = false;
 
-  constructor(parts: DepartureParts) {
-    this.#parts = parts;
+  constructor(deps: DepartureDeps) {
+    this.#deps = deps;
   }
 
   /**
@@ -54,14 +54,14 @@ export class Departures {
    * @throws GraftError LAST_VOTER, TOO_FEW_VOTERS, CLUSTER_SUPERVISED, NO_LEADER: it is still a member; UNCERTAIN, NODE_STOPPED: it may be
    */
   async leave(timeoutMs: number): Promise<void> {
-    const host = this.#parts.host();
+    const host = this.#deps.host();
     if (host === null) throw this.#stopped();
     await host.afterDrain(() => this.#requestUntilSettled(host, timeoutMs));
   }
 
   /** Handles a message from a node of this cluster. */
-  receive({ from }: FormationWord, { isLeaving, mustStay, isClosed }: FormedBody): void {
-    const { self, clusterName } = this.#parts;
+  receive({ from }: FormationMessage, { isLeaving, mustStay, isClosed }: FormedBody): void {
+    const { self, clusterName } = this.#deps;
     if (isLeaving === true && !sameMember(from, self)) this.#dismiss(from);
     if (mustStay === self.id)
       this.#settle?.(
@@ -82,12 +82,12 @@ export class Departures {
   }
 
   #requestUntilSettled(host: DepartureHost, timeoutMs: number): Promise<void> {
-    const { clock, self } = this.#parts;
+    const { clock, self } = this.#deps;
     const deadlineMs = clock.nowMs() + timeoutMs;
     return new Promise((resolve, reject) => {
       if (this.#isClosed) return reject(this.#stopped());
       let timer: Timer | null = null;
-      let hasAsked = false;
+      let hasRequested = false;
       this.#settle = (error) => {
         this.#settle = null;
         timer?.cancel();
@@ -96,22 +96,22 @@ export class Departures {
       };
       const request = (): void => {
         const nowMs = clock.nowMs();
-        if (nowMs >= deadlineMs) return this.#settle?.((hasAsked ? unconfirmed : noLeader)(self.id, timeoutMs));
+        if (nowMs >= deadlineMs) return this.#settle?.((hasRequested ? unconfirmed : noLeader)(self.id, timeoutMs));
         timer = clock.at(Math.min(nowMs + REQUEST_PERIOD_MS, deadlineMs), request);
         const leader = host.leader();
-        hasAsked ||= leader !== null;
+        hasRequested ||= leader !== null;
         if (leader === self.id) this.#removeSelf(host);
         // Without a leader nothing is requested, but the members still answer if this node has been removed.
-        else this.#parts.announce(leader === null ? {} : { isLeaving: true });
+        else this.#deps.announce(leader === null ? {} : { isLeaving: true });
       };
       request();
     });
   }
 
   #removeSelf(host: DepartureHost): void {
-    host.removeMember(this.#parts.self, REMOVAL_MS).then(
+    host.removeMember(this.#deps.self, REMOVAL_MS).then(
       () => {
-        this.#parts.announce({});
+        this.#deps.announce({});
         this.confirm();
       },
       (error: unknown) => {
@@ -122,20 +122,20 @@ export class Departures {
 
   /** The member repeats its request, so only success and a final refusal are announced. */
   #dismiss(member: Member): void {
-    const { self, isSupervised } = this.#parts;
-    const host = this.#parts.host();
+    const { self, isSupervised } = this.#deps;
+    const host = this.#deps.host();
     if (host === null || host.leader() !== self.id) return;
-    if (isSupervised) return this.#parts.announce({ mustStay: member.id });
+    if (isSupervised) return this.#deps.announce({ mustStay: member.id });
     host.removeMember(member, REMOVAL_MS).then(
-      () => this.#parts.announce({}),
+      () => this.#deps.announce({}),
       (error: unknown) => {
-        if (isFinalRefusal(error)) this.#parts.announce({ mustStay: member.id });
+        if (isFinalRefusal(error)) this.#deps.announce({ mustStay: member.id });
       },
     );
   }
 
   #stopped(): GraftError {
-    const { id: node } = this.#parts.self;
+    const { id: node } = this.#deps.self;
     return new GraftError("NODE_STOPPED", `${node} stopped before it had left the cluster`, { node });
   }
 }

@@ -8,39 +8,39 @@ import { supervised } from "../driver/driver-errors.ts";
 import { GraftError } from "../errors.ts";
 import type { Clock, Timer } from "../ports/clock.ts";
 import type {
-  FormationAsked,
+  FormationMessage,
+  FormationRequest,
   FormationStore,
   FormationTransport,
   FormationWait,
-  FormationWord,
   FormedBody,
 } from "../ports/formation.ts";
-import type { Log } from "../ports/log.ts";
+import type { Logger } from "../ports/log.ts";
 import type { Formation } from "../ports/storage.ts";
 import { type DepartureHost, Departures } from "./departures.ts";
 import {
+  type CommittedMembership,
   type FormationEffect,
   type FormationEvent,
   type FormationState,
   formationWakesAtMs,
   initialFormation,
-  type Membership,
-  stanceOf,
+  statusMessageOf,
   stepFormation,
 } from "./formation.ts";
-import { latestClusterOf, memberIdsOf, VOTERS_RECOMMENDED_MAX, WORD_PERIOD_MS } from "./formation-peers.ts";
+import { ANNOUNCE_PERIOD_MS, latestClusterOf, memberIdsOf, VOTERS_RECOMMENDED_MAX } from "./formation-peers.ts";
 
 /** The node itself, once it takes part. */
 export interface Participant {
   /** Who the members are, as is committed; and the index of the entry that made them so. */
-  readonly membership: Membership;
+  readonly membership: CommittedMembership;
   /** `member` asks to be one of them. It asks again until it is, so nobody waits for an answer. */
   admit(member: Member, featureLevel: number): void;
   /** Default: members cannot leave by themselves. */
   readonly departureHost?: DepartureHost;
 }
 
-export interface FormationParts extends FormationAsked {
+export interface FormationDeps extends FormationRequest {
   readonly clusterName: string;
   readonly self: Member;
   /** null: the folder is new. */
@@ -49,7 +49,7 @@ export interface FormationParts extends FormationAsked {
   readonly transport: FormationTransport;
   readonly clock: Clock;
   /** Takes the warning about a join that makes too many voters. */
-  readonly log?: Log;
+  readonly log?: Logger;
   /** 16 random bytes in hex. */
   readonly makeId: () => string;
   /** null: it does not run yet. */
@@ -61,7 +61,7 @@ export interface FormationParts extends FormationAsked {
 }
 
 export class FormationDriver {
-  readonly #parts: FormationParts;
+  readonly #deps: FormationDeps;
   readonly #state: FormationState;
   readonly #departures: Departures;
   #timer: Timer | null = null;
@@ -69,15 +69,15 @@ export class FormationDriver {
   #hasWarnedOfVoters = false;
   #settle: { resolve(formation: Formation): void; reject(error: unknown): void } | null = null;
 
-  constructor(parts: FormationParts) {
-    this.#parts = parts;
-    const { self, size, leaseMs, aim, formation, store } = parts;
-    const stance = formation === null ? store.record : ({ type: "formed", formation } as const);
-    this.#state = initialFormation(self, { size: size ?? 0, leaseMs, aim }, stance);
+  constructor(deps: FormationDeps) {
+    this.#deps = deps;
+    const { self, size, leaseMs, aim, formation, store } = deps;
+    const status = formation === null ? store.record : ({ type: "formed", formation } as const);
+    this.#state = initialFormation(self, { size: size ?? 0, leaseMs, aim }, status);
     this.#departures = new Departures({
-      ...parts,
+      ...deps,
       isSupervised: aim === "answer",
-      host: () => parts.participant()?.departureHost ?? null,
+      host: () => deps.participant()?.departureHost ?? null,
       announce: (extra) => this.#announce(extra),
     });
   }
@@ -93,16 +93,16 @@ export class FormationDriver {
    * where it is closed before
    */
   async run(): Promise<Formation> {
-    await this.#parts.transport.start(
-      (word) => this.#receive(word),
+    await this.#deps.transport.start(
+      (message) => this.#receive(message),
       (error) => this.#onRefused(error),
     );
     if (this.#isClosed) throw this.#stopped();
-    const { formation } = this.#parts;
+    const { formation } = this.#deps;
     const formed = new Promise<Formation>((resolve, reject) => {
       this.#settle = { resolve, reject };
     });
-    this.#take({ type: "wake" });
+    this.#step({ type: "wake" });
     if (formation !== null) this.#settle?.resolve(formation);
     return formed;
   }
@@ -112,52 +112,52 @@ export class FormationDriver {
     this.#isClosed = true;
     this.#timer?.cancel();
     this.#departures.close();
-    this.#parts.transport.close();
+    this.#deps.transport.close();
     this.#settle?.reject(this.#stopped());
   }
 
   #stopped(): GraftError {
-    const { id: node } = this.#parts.self;
+    const { id: node } = this.#deps.self;
     return new GraftError("NODE_STOPPED", `${node} was closed before it was in a cluster`, { node });
   }
 
-  #receive(word: FormationWord): void {
-    this.#take({ type: "heard", word });
-    const { stance } = this.#state;
-    const { body } = word;
-    if (this.#isClosed || stance.type !== "formed" || body.type !== "formed") return;
-    if (body.clusterId === stance.formation.clusterId) this.#departures.receive(word, body);
+  #receive(message: FormationMessage): void {
+    this.#step({ type: "heard", message });
+    const { status } = this.#state;
+    const { body } = message;
+    if (this.#isClosed || status.type !== "formed" || body.type !== "formed") return;
+    if (body.clusterId === status.formation.clusterId) this.#departures.receive(message, body);
   }
 
   #announce(extra: Partial<FormedBody>): void {
     // A step takes up the latest committed members.
-    this.#take({ type: "wake" });
-    const word = stanceOf(this.#state);
-    if (!this.#isClosed && word.body.type === "formed")
-      this.#parts.transport.say({ ...word, body: { ...word.body, ...extra } });
+    this.#step({ type: "wake" });
+    const message = statusMessageOf(this.#state);
+    if (!this.#isClosed && message.body.type === "formed")
+      this.#deps.transport.send({ ...message, body: { ...message.body, ...extra } });
   }
 
-  #take(event: FormationEvent): void {
+  #step(event: FormationEvent): void {
     if (this.#isClosed) return;
-    const { clock, makeId, participant } = this.#parts;
-    const moment = { nowMs: clock.nowMs(), freshId: makeId(), membership: participant()?.membership ?? null };
-    const effects = stepFormation(this.#state, event, moment);
+    const { clock, makeId, participant } = this.#deps;
+    const context = { nowMs: clock.nowMs(), freshId: makeId(), membership: participant()?.membership ?? null };
+    const effects = stepFormation(this.#state, event, context);
     for (const effect of effects) this.#perform(effect);
     if (this.#isClosed) return;
     this.#timer?.cancel();
     const atMs = formationWakesAtMs(this.#state);
-    this.#timer = atMs === Number.POSITIVE_INFINITY ? null : clock.at(atMs, () => this.#take({ type: "wake" }));
+    this.#timer = atMs === Number.POSITIVE_INFINITY ? null : clock.at(atMs, () => this.#step({ type: "wake" }));
   }
 
   #perform(effect: FormationEffect): void {
-    const { store, transport, participant, onWait, onRemoved, self } = this.#parts;
+    const { store, transport, participant, onWait, onRemoved, self } = this.#deps;
     switch (effect.type) {
       case "say":
-        return transport.say(effect.word);
+        return transport.send(effect.message);
       case "save":
-        return this.#afterwards(store.save(effect.record));
+        return this.#stepWhenSaved(store.save(effect.record));
       case "form":
-        return this.#afterwards(store.form(effect.formation));
+        return this.#stepWhenSaved(store.form(effect.formation));
       case "formed":
         return this.#settle?.resolve(effect.formation);
       case "admit":
@@ -178,7 +178,7 @@ export class FormationDriver {
 
   /** Who asks to join is refused only where one program runs all the nodes. */
   #refusal(members: readonly Member[]): GraftError {
-    const { aim, clusterName, self } = this.#parts;
+    const { aim, clusterName, self } = this.#deps;
     if (aim === "join") return supervised(clusterName);
     const cluster = latestClusterOf(this.#state);
     if (cluster?.isClosed === true) return clusterFull(clusterName, self.id, members, "supervised");
@@ -189,22 +189,22 @@ export class FormationDriver {
   #warnOfTooManyVoters(on: FormationWait): void {
     if (on.type !== "admission" || on.tooManyVoters === undefined || this.#hasWarnedOfVoters) return;
     this.#hasWarnedOfVoters = true;
-    this.#parts.log?.warn(
+    this.#deps.log?.warn(
       { voters: on.tooManyVoters, recommendedMax: VOTERS_RECOMMENDED_MAX },
       "this join makes more than seven voters: a stopped node counts towards the majority until it is removed, so remove members before scaling down",
     );
   }
 
-  #afterwards(write: Promise<void>): void {
+  #stepWhenSaved(write: Promise<void>): void {
     write.then(
-      () => this.#take({ type: "saved" }),
+      () => this.#step({ type: "saved" }),
       (error: unknown) => this.#fail(error),
     );
   }
 
   /** Who is formed only answers others, and can do without. */
   #onRefused(error: Error): void {
-    if (this.#state.stance.type !== "formed") this.#fail(error);
+    if (this.#state.status.type !== "formed") this.#fail(error);
   }
 
   #fail(error: unknown): void {
@@ -219,21 +219,21 @@ export class FormationDriver {
  * @throws GraftError CLUSTER_EXISTS where there is; NATS_REFUSED, NATS_UNREACHABLE
  */
 export async function refuseSecondCluster(
-  parts: Pick<FormationParts, "clusterName" | "self" | "transport" | "clock" | "leaseMs"> & { readonly size: number },
+  deps: Pick<FormationDeps, "clusterName" | "self" | "transport" | "clock" | "leaseMs"> & { readonly size: number },
 ): Promise<void> {
-  const { clusterName, self, transport, clock, leaseMs, size } = parts;
-  let over: (members: readonly Member[] | null) => void = () => undefined;
+  const { clusterName, self, transport, clock, leaseMs, size } = deps;
+  let finish: (members: readonly Member[] | null) => void = () => undefined;
   let fail: (error: Error) => void = () => undefined;
   const answered = new Promise<readonly Member[] | null>((resolve, reject) => {
-    over = resolve;
+    finish = resolve;
     fail = reject;
   });
   answered.catch(() => undefined); // a refusal may come before anybody waits
   let timer: Timer | null = null;
   try {
-    await transport.start(({ body }) => (body.type === "formed" ? over(body.members) : undefined), fail);
-    timer = clock.at(clock.nowMs() + WORD_PERIOD_MS, () => over(null));
-    transport.say({ from: self, size, leaseMs, body: { type: "free" } });
+    await transport.start(({ body }) => (body.type === "formed" ? finish(body.members) : undefined), fail);
+    timer = clock.at(clock.nowMs() + ANNOUNCE_PERIOD_MS, () => finish(null));
+    transport.send({ from: self, size, leaseMs, body: { type: "free" } });
     const members = await answered;
     if (members !== null) throw clusterExists(clusterName, members);
   } finally {

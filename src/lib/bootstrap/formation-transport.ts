@@ -7,10 +7,10 @@ import type { NodeId } from "../core/types.ts";
 import type { GraftError } from "../errors.ts";
 import { natsRefused, natsUnreachable } from "../nats/errors.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
-import { formationSpeaker, formationWords, subscriptionToFormation } from "../nats/subjects.ts";
+import { formationSender, formationSubject, subscriptionToFormation } from "../nats/subjects.ts";
 import { within } from "../platform/deadline.ts";
 import type { Clock } from "../ports/clock.ts";
-import type { FormationTransport, FormationWord } from "../ports/formation.ts";
+import type { FormationMessage, FormationTransport } from "../ports/formation.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../transport/link-transport.ts";
 import { createFormationCodec, type FormationCodec } from "../wire/formation-codec.ts";
 import type { KeySource } from "../wire/signature.ts";
@@ -46,7 +46,7 @@ class LinkFormationTransport implements FormationTransport {
     this.#logOnce = onceLog(options.log);
   }
 
-  async start(onWord: (word: FormationWord) => void, onRefused: (error: Error) => void): Promise<void> {
+  async start(onMessage: (message: FormationMessage) => void, onRefused: (error: Error) => void): Promise<void> {
     if (this.#isClosed) return;
     const { link, clusterName, nodeId, timeoutMs = START_TIMEOUT_MS } = this.#options;
     link.watch({
@@ -54,13 +54,13 @@ class LinkFormationTransport implements FormationTransport {
         if (!this.#isClosed) onRefused(error);
       },
       onPublicationRefused: (subject, reason) => {
-        if (!this.#isClosed && subject === formationWords(clusterName, nodeId))
+        if (!this.#isClosed && subject === formationSubject(clusterName, nodeId))
           onRefused(natsRefused(link.servers, "a publication", reason));
       },
     });
     this.#subscription = link.subscribe(
       subscriptionToFormation(clusterName),
-      (frame) => this.#receive(frame, onWord),
+      (frame) => this.#receive(frame, onMessage),
       (reason) => {
         if (this.#refused !== null) return; // the link asks again
         this.#refused = natsRefused(link.servers, "a subscription", reason);
@@ -73,10 +73,10 @@ class LinkFormationTransport implements FormationTransport {
     if (flushed === "late") throw natsUnreachable(link.servers);
   }
 
-  say(word: FormationWord): void {
+  send(message: FormationMessage): void {
     if (this.#isClosed) return;
     const { link, clusterName, nodeId } = this.#options;
-    if (link.isUp) link.publish(formationWords(clusterName, nodeId), this.#codec.encode(word));
+    if (link.isUp) link.publish(formationSubject(clusterName, nodeId), this.#codec.encode(message));
   }
 
   close(): void {
@@ -85,15 +85,15 @@ class LinkFormationTransport implements FormationTransport {
     this.#subscription?.drain();
   }
 
-  #receive({ subject, bytes }: LinkFrame, onWord: (word: FormationWord) => void): void {
+  #receive({ subject, bytes }: LinkFrame, onMessage: (message: FormationMessage) => void): void {
     if (this.#isClosed) return;
     const decoded = this.#codec.decode(bytes);
-    if (!decoded.ok) return this.#complain(subject, decoded.problem);
-    if (decoded.word.from.id !== formationSpeaker(subject)) return this.#complain(subject, "misaddressed");
-    onWord(decoded.word);
+    if (!decoded.ok) return this.#logInvalid(subject, decoded.problem);
+    if (decoded.message.from.id !== formationSender(subject)) return this.#logInvalid(subject, "misaddressed");
+    onMessage(decoded.message);
   }
 
-  #complain(subject: string, problem: string): void {
+  #logInvalid(subject: string, problem: string): void {
     this.#logOnce("a word about the forming of a cluster was not understood", problem, { subject, problem });
   }
 }

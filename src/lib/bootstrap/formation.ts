@@ -33,78 +33,78 @@ import {
 import type {
   FormationAim,
   FormationBody,
+  FormationMessage,
   FormationProposal,
   FormationRecord,
   FormationWait,
-  FormationWord,
 } from "../ports/formation.ts";
 import type { Formation } from "../ports/storage.ts";
 import {
+  ANNOUNCE_PERIOD_MS,
   byId,
   type FormedPeer,
   formedOf,
   freePeers,
-  type Heard,
-  hasSaidYes,
-  heardLately,
+  hasAccepted,
   inDoubt,
   isAmong,
   latestChangeOf,
-  proposalsHeard,
-  WORD_PERIOD_MS,
+  type PeerView,
+  recentMessages,
+  recentProposals,
   waitForAdmission,
   waitForMembers,
   waitForProposer,
 } from "./formation-peers.ts";
 
 /** Between two words of a formed one: whoever knows that it has no place any more answers. */
-export const MEMBER_WORD_PERIOD_MS = 4_000;
+export const MEMBER_ANNOUNCE_PERIOD_MS = 4_000;
 /** A proposal that not all have said yes to is abandoned after this. */
 export const PROPOSAL_MS = 5_000;
 
-export type FormationStance = FormationRecord | { readonly type: "formed"; readonly formation: Formation };
+export type FormationStatus = FormationRecord | { readonly type: "formed"; readonly formation: Formation };
 
-export interface FormationState extends Heard {
+export interface FormationState extends PeerView {
   readonly aim: FormationAim;
   /** As the disk has it. */
-  stance: FormationStance;
+  status: FormationStatus;
   /** Of the latest change of members that is committed; 0: this node does not run yet. */
   changeIndex: Index;
   /** The highest known at which what is committed had a place for this node; null: none is known. */
-  placeIndex: Index | null;
+  memberAtIndex: Index | null;
   /** What is being written. */
-  saving: FormationStance | null;
-  sayAtMs: number;
+  saving: FormationStatus | null;
+  announceAtMs: number;
   /** When it first said where it stands. */
-  askedAtMs: number;
+  firstAnnouncedAtMs: number;
   proposedAtMs: number;
   /** A refusal ends it. */
-  over: boolean;
+  isEnded: boolean;
   waitsOn: FormationWait | null;
 }
 
-export interface Membership {
+export interface CommittedMembership {
   /** Of the entry that made it so. It only grows while the node runs; who leads has committed, and so knows the latest. */
   readonly index: Index;
   readonly configuration: Configuration;
 }
 
 /** `freshId`: 16 random bytes in hex, never given twice; a proposal that is made now takes it. */
-export interface FormationMoment {
+export interface FormationContext {
   readonly nowMs: number;
   readonly freshId: string;
   /** Who the members are by now, as is committed; null: this node does not run yet. */
-  readonly membership: Membership | null;
+  readonly membership: CommittedMembership | null;
 }
 
 export type FormationEvent =
   | { readonly type: "wake" }
-  | { readonly type: "heard"; readonly word: FormationWord }
+  | { readonly type: "heard"; readonly message: FormationMessage }
   /** What was to be saved, or formed, is durable. */
   | { readonly type: "saved" };
 
 export type FormationEffect =
-  | { readonly type: "say"; readonly word: FormationWord }
+  | { readonly type: "say"; readonly message: FormationMessage }
   | { readonly type: "save"; readonly record: FormationRecord }
   /** Into the log; answered by `saved`, as `save` is. */
   | { readonly type: "form"; readonly formation: Formation }
@@ -121,53 +121,58 @@ export type FormationEffect =
 export const initialFormation = (
   self: Member,
   { size, leaseMs, aim }: Pick<FormationState, "size" | "leaseMs" | "aim">,
-  stance: FormationStance,
+  status: FormationStatus,
 ): FormationState => ({
   self,
   size,
   leaseMs,
   aim,
-  stance,
+  status,
   changeIndex: 0,
-  placeIndex: stance.type === "formed" ? firstPlaceIndex(stance.formation, self) : null,
+  memberAtIndex: status.type === "formed" ? firstMemberAtIndex(status.formation, self) : null,
   saving: null,
   peers: new Map(),
-  sayAtMs: Number.NEGATIVE_INFINITY,
-  askedAtMs: Number.POSITIVE_INFINITY,
+  announceAtMs: Number.NEGATIVE_INFINITY,
+  firstAnnouncedAtMs: Number.POSITIVE_INFINITY,
   proposedAtMs: Number.POSITIVE_INFINITY,
-  over: false,
+  isEnded: false,
   waitsOn: null,
 });
 
 /** A founder has had its place from the beginning. The log of one that has joined may end before the entry that took it in. */
-const firstPlaceIndex = ({ configuration, admittedIndex }: Formation, self: Member): Index | null =>
+const firstMemberAtIndex = ({ configuration, admittedIndex }: Formation, self: Member): Index | null =>
   isAmong(configuration.voters, self) ? 0 : (admittedIndex ?? null);
 
 /** When to wake it, at the latest; Infinity: only a word can change anything. */
-export const formationWakesAtMs = ({ stance, aim, over, sayAtMs }: FormationState): number =>
-  over || (stance.type === "formed" && aim === "answer") ? Number.POSITIVE_INFINITY : sayAtMs;
+export const formationWakesAtMs = ({ status, aim, isEnded, announceAtMs }: FormationState): number =>
+  isEnded || (status.type === "formed" && aim === "answer") ? Number.POSITIVE_INFINITY : announceAtMs;
 
 export function stepFormation(
   state: FormationState,
   event: FormationEvent,
-  moment: FormationMoment,
+  context: FormationContext,
 ): FormationEffect[] {
   const effects: FormationEffect[] = [];
-  if (state.over) return effects;
-  const { stance } = state;
-  if (stance.type === "formed" && moment.membership !== null) takeUp(state, stance.formation, moment.membership);
-  if (event.type === "saved") settle(state, moment, effects);
-  if (event.type === "heard") hear(state, event.word, moment, effects);
-  if (state.saving === null && !state.over && state.stance.type !== "formed") decide(state, moment, effects);
-  if (event.type === "wake" && moment.nowMs >= state.sayAtMs) sayStance(state, moment, effects);
+  if (state.isEnded) return effects;
+  const { status } = state;
+  if (status.type === "formed" && context.membership !== null)
+    updateMembership(state, status.formation, context.membership);
+  if (event.type === "saved") settle(state, context, effects);
+  if (event.type === "heard") handleMessage(state, event.message, context, effects);
+  if (state.saving === null && !state.isEnded && state.status.type !== "formed") decide(state, context, effects);
+  if (event.type === "wake" && context.nowMs >= state.announceAtMs) announceStatus(state, context, effects);
   return effects;
 }
 
-function takeUp(state: FormationState, formation: Formation, { index, configuration }: Membership): void {
-  state.stance = { type: "formed", formation: { ...formation, configuration } };
+function updateMembership(
+  state: FormationState,
+  formation: Formation,
+  { index, configuration }: CommittedMembership,
+): void {
+  state.status = { type: "formed", formation: { ...formation, configuration } };
   state.changeIndex = index;
   // The log of one that joined begins with those who took it in, and itself; that was committed later than at 0.
-  if (index > 0 || isAmong(configuration.voters, state.self)) notePlace(state, index, membersOf(configuration));
+  if (index > 0 || isAmong(configuration.voters, state.self)) noteMembership(state, index, membersOf(configuration));
 }
 
 interface Members {
@@ -175,11 +180,11 @@ interface Members {
   readonly learners: readonly Member[];
 }
 
-const hasPlace = ({ members, learners }: Members, one: Member): boolean =>
+const includesMember = ({ members, learners }: Members, one: Member): boolean =>
   isAmong(members, one) || isAmong(learners, one);
 
-function notePlace(state: FormationState, index: Index, members: Members): void {
-  if (hasPlace(members, state.self)) state.placeIndex = Math.max(state.placeIndex ?? 0, index);
+function noteMembership(state: FormationState, index: Index, members: Members): void {
+  if (includesMember(members, state.self)) state.memberAtIndex = Math.max(state.memberAtIndex ?? 0, index);
 }
 
 /** While the voters change, those before: the vote of one that goes may be needed until it is done. */
@@ -189,95 +194,100 @@ function membersOf({ voters, outgoing, learners }: Configuration): Members {
   return { members: outgoing, learners: coming };
 }
 
-function settle(state: FormationState, moment: FormationMoment, effects: FormationEffect[]): void {
-  const { stance: before, saving } = state;
+function settle(state: FormationState, context: FormationContext, effects: FormationEffect[]): void {
+  const { status: before, saving } = state;
   if (saving === null) throw new Error("nothing was being saved");
-  state.stance = saving;
+  state.status = saving;
   state.saving = null;
   if (before.type === "proposing" && saving.type !== "formed")
-    effects.push(say(state, { type: "abandoned", clusterId: before.proposal.clusterId }));
-  if (saving.type === "proposing") state.proposedAtMs = moment.nowMs;
-  sayStance(state, moment, effects);
+    effects.push(broadcast(state, { type: "abandoned", clusterId: before.proposal.clusterId }));
+  if (saving.type === "proposing") state.proposedAtMs = context.nowMs;
+  announceStatus(state, context, effects);
   if (saving.type === "formed") effects.push({ type: "formed", formation: saving.formation });
 }
 
-function hear(
+function handleMessage(
   state: FormationState,
-  word: FormationWord,
-  { nowMs }: FormationMoment,
+  message: FormationMessage,
+  { nowMs }: FormationContext,
   effects: FormationEffect[],
 ): void {
-  const { self, stance, peers } = state;
-  if (sameMember(word.from, self)) return;
-  if (word.from.id === self.id && stance.type !== "formed") return end(state, { type: "duplicateId" }, effects);
-  answer(state, word, effects);
-  if (stance.type === "formed") return hearMember(state, stance.formation, word, effects);
-  if (word.body.type === "abandoned") return release(state, word, effects);
-  const known = peers.get(word.from.id);
-  const knowsFormed = known?.word.body.type === "formed" && sameMember(known.word.from, word.from);
-  if (!knowsFormed || word.body.type === "formed") peers.set(word.from.id, { word, heardAtMs: nowMs });
+  const { self, status, peers } = state;
+  if (sameMember(message.from, self)) return;
+  if (message.from.id === self.id && status.type !== "formed") return end(state, { type: "duplicateId" }, effects);
+  answer(state, message, effects);
+  if (status.type === "formed") return handleAsMember(state, status.formation, message, effects);
+  if (message.body.type === "abandoned") return release(state, message, effects);
+  const known = peers.get(message.from.id);
+  const knowsFormed = known?.message.body.type === "formed" && sameMember(known.message.from, message.from);
+  if (!knowsFormed || message.body.type === "formed") peers.set(message.from.id, { message, receivedAtMs: nowMs });
   // Whoever is new has not heard us.
-  if (known === undefined && state.saving === null) effects.push(say(state, bodyOf(state)));
+  if (known === undefined && state.saving === null) effects.push(broadcast(state, bodyOf(state)));
 }
 
 /** Of another member, what has become of this node's place; a stranger may not end it. */
-function hearMember(
+function handleAsMember(
   state: FormationState,
   { clusterId, configuration }: Formation,
-  { from, body }: FormationWord,
+  { from, body }: FormationMessage,
   effects: FormationEffect[],
 ): void {
   if (body.type !== "formed" || body.clusterId !== clusterId || state.aim === "answer") return;
-  if (!hasPlace(membersOf(configuration), from)) return;
-  notePlace(state, body.changeIndex, body);
-  const { placeIndex, self } = state;
-  if (placeIndex !== null && body.changeIndex > placeIndex && !hasPlace(body, self))
+  if (!includesMember(membersOf(configuration), from)) return;
+  noteMembership(state, body.changeIndex, body);
+  const { memberAtIndex, self } = state;
+  if (memberAtIndex !== null && body.changeIndex > memberAtIndex && !includesMember(body, self))
     end(state, { type: "removed" }, effects);
 }
 
 /** It says that it is of this cluster, and does not know that it was removed: or its word would be of a later change than ours. */
-const isForgotten = (state: FormationState, { clusterId, configuration }: Formation, { from, body }: FormationWord) =>
+const isUnawareOfRemoval = (
+  state: FormationState,
+  { clusterId, configuration }: Formation,
+  { from, body }: FormationMessage,
+) =>
   body.type === "formed" &&
   body.clusterId === clusterId &&
   body.changeIndex < state.changeIndex &&
-  !hasPlace(membersOf(configuration), from);
+  !includesMember(membersOf(configuration), from);
 
 /** What only we can say: what has become of a proposal of ours, and that there is a cluster. */
-function answer(state: FormationState, word: FormationWord, effects: FormationEffect[]): void {
-  const { from, body } = word;
-  const { self, stance, saving, aim } = state;
+function answer(state: FormationState, message: FormationMessage, effects: FormationEffect[]): void {
+  const { from, body } = message;
+  const { self, status, saving, aim } = state;
   if (saving !== null) return;
-  if (stance.type === "formed") {
+  if (status.type === "formed") {
     const isFormed = body.type === "formed" || body.type === "abandoned";
-    if (!isFormed || isForgotten(state, stance.formation, word)) effects.push(say(state, bodyOf(state)));
+    if (!isFormed || isUnawareOfRemoval(state, status.formation, message))
+      effects.push(broadcast(state, bodyOf(state)));
     if (body.type === "joining" && aim !== "answer" && body.changeIndex >= state.changeIndex)
       effects.push({ type: "admit", member: from, featureLevel: body.featureLevel ?? 1 });
   }
   if (body.type !== "bound" || !sameMember(body.proposer, self)) return;
-  const held = stance.type === "formed" ? stance.formation.clusterId : clusterIdOf(stance);
-  if (held !== body.clusterId) effects.push(say(state, { type: "abandoned", clusterId: body.clusterId }));
+  const held = status.type === "formed" ? status.formation.clusterId : clusterIdOf(status);
+  if (held !== body.clusterId) effects.push(broadcast(state, { type: "abandoned", clusterId: body.clusterId }));
 }
 
-function release(state: FormationState, { from, body }: FormationWord, effects: FormationEffect[]): void {
-  const { stance, saving } = state;
-  if (saving !== null || stance.type !== "bound" || body.type !== "abandoned") return;
-  const { clusterId, proposer } = stance.proposal;
+function release(state: FormationState, { from, body }: FormationMessage, effects: FormationEffect[]): void {
+  const { status, saving } = state;
+  if (saving !== null || status.type !== "bound" || body.type !== "abandoned") return;
+  const { clusterId, proposer } = status.proposal;
   if (clusterId === body.clusterId && sameMember(proposer, from)) save(state, { type: "free" }, effects);
 }
 
-function decide(state: FormationState, moment: FormationMoment, effects: FormationEffect[]): void {
-  switch (state.stance.type) {
+function decide(state: FormationState, context: FormationContext, effects: FormationEffect[]): void {
+  switch (state.status.type) {
     case "free":
-      return decideFree(state, moment, effects);
+      return decideFree(state, context, effects);
     case "bound":
-      return decideBound(state, state.stance.proposal, moment, effects);
+      return decideBound(state, state.status.proposal, context, effects);
     case "proposing":
-      return decideProposing(state, state.stance.proposal, moment, effects);
+      return decideProposing(state, state.status.proposal, context, effects);
     case "formed":
   }
 }
 
-function decideFree(state: FormationState, moment: FormationMoment, effects: FormationEffect[]): void {
+function decideFree(state: FormationState, context: FormationContext, effects: FormationEffect[]): void {
   const clusters = formedOf(state);
   const own = clusters.find(({ learners }) => isAmong(learners, state.self));
   if (own !== undefined) return form(state, joined(own), effects);
@@ -285,25 +295,25 @@ function decideFree(state: FormationState, moment: FormationMoment, effects: For
   if (state.aim === "join" && !clusters.some(({ isClosed }) => isClosed))
     return wait(state, waitForAdmission(state), effects);
   if (cluster !== undefined) return end(state, { type: "full", members: cluster.members }, effects);
-  const offers = proposalsHeard(state, moment.nowMs);
+  const offers = recentProposals(state, context.nowMs);
   const offer = offers.find((proposal) => canTake(state, proposal));
   if (offer !== undefined) return save(state, { type: "bound", proposal: offer }, effects);
   const underWay = offers[0]?.proposer ?? inDoubt(state);
-  if (underWay !== undefined) return wait(state, waitForProposer(state, underWay, moment.nowMs), effects);
-  const free = [state.self, ...freePeers(state, moment.nowMs)].sort(byId);
-  if (free.length < state.size) return wait(state, waitForMembers(state, free, moment.nowMs), effects);
+  if (underWay !== undefined) return wait(state, waitForProposer(state, underWay, context.nowMs), effects);
+  const free = [state.self, ...freePeers(state, context.nowMs)].sort(byId);
+  if (free.length < state.size) return wait(state, waitForMembers(state, free, context.nowMs), effects);
   const [proposer = state.self] = free;
-  if (proposer !== state.self) return wait(state, waitForProposer(state, proposer, moment.nowMs), effects);
-  if (moment.nowMs - state.askedAtMs < WORD_PERIOD_MS) return;
+  if (proposer !== state.self) return wait(state, waitForProposer(state, proposer, context.nowMs), effects);
+  if (context.nowMs - state.firstAnnouncedAtMs < ANNOUNCE_PERIOD_MS) return;
   const members = free.slice(0, state.size);
-  const proposal = { clusterId: moment.freshId, proposer, members, leaseMs: state.leaseMs };
+  const proposal = { clusterId: context.freshId, proposer, members, leaseMs: state.leaseMs };
   save(state, { type: "proposing", proposal }, effects);
 }
 
 function decideBound(
   state: FormationState,
   proposal: FormationProposal,
-  { nowMs }: FormationMoment,
+  { nowMs }: FormationContext,
   effects: FormationEffect[],
 ): void {
   for (const { clusterId, from } of formedOf(state)) {
@@ -312,21 +322,21 @@ function decideBound(
     // Who is of another cluster has said yes to that; so not to this one, or this one was abandoned before.
     return save(state, { type: "free" }, effects);
   }
-  const heard = heardLately(state, nowMs).some(({ from }) => sameMember(from, proposal.proposer));
-  wait(state, { type: "proposer", proposer: proposal.proposer.id, bound: true, heard }, effects);
+  const isResponsive = recentMessages(state, nowMs).some(({ from }) => sameMember(from, proposal.proposer));
+  wait(state, { type: "proposer", proposer: proposal.proposer.id, bound: true, heard: isResponsive }, effects);
 }
 
 function decideProposing(
   state: FormationState,
   proposal: FormationProposal,
-  { nowMs }: FormationMoment,
+  { nowMs }: FormationContext,
   effects: FormationEffect[],
 ): void {
   if (formedOf(state).length > 0) return save(state, { type: "free" }, effects);
-  const lower = proposalsHeard(state, nowMs).find(({ proposer }) => proposer.id < state.self.id);
+  const lower = recentProposals(state, nowMs).find(({ proposer }) => proposer.id < state.self.id);
   if (lower !== undefined)
     return save(state, canTake(state, lower) ? { type: "bound", proposal: lower } : { type: "free" }, effects);
-  const silent = proposal.members.filter((member) => !hasSaidYes(state, proposal, member));
+  const silent = proposal.members.filter((member) => !hasAccepted(state, proposal, member));
   if (silent.length === 0) return form(state, proposed(proposal), effects);
   if (state.proposedAtMs === Number.POSITIVE_INFINITY) state.proposedAtMs = nowMs;
   if (nowMs - state.proposedAtMs >= PROPOSAL_MS) return save(state, { type: "free" }, effects);
@@ -355,13 +365,13 @@ const joined = ({ clusterId, members, learners, leaseMs, changeIndex }: FormedPe
 });
 
 function form(state: FormationState, formation: Formation, effects: FormationEffect[]): void {
-  state.placeIndex = firstPlaceIndex(formation, state.self);
+  state.memberAtIndex = firstMemberAtIndex(formation, state.self);
   state.saving = { type: "formed", formation };
   effects.push({ type: "form", formation });
 }
 
 function end(state: FormationState, refusal: FormationEffect, effects: FormationEffect[]): void {
-  state.over = true;
+  state.isEnded = true;
   effects.push(refusal);
 }
 
@@ -372,39 +382,39 @@ function wait(state: FormationState, on: FormationWait, effects: FormationEffect
   effects.push({ type: "waits", on });
 }
 
-function sayStance(state: FormationState, { nowMs }: FormationMoment, effects: FormationEffect[]): void {
-  state.sayAtMs = nowMs + (state.stance.type === "formed" ? MEMBER_WORD_PERIOD_MS : WORD_PERIOD_MS);
-  if (state.saving !== null || state.over) return;
-  state.askedAtMs = Math.min(state.askedAtMs, nowMs);
-  effects.push(say(state, bodyOf(state)));
+function announceStatus(state: FormationState, { nowMs }: FormationContext, effects: FormationEffect[]): void {
+  state.announceAtMs = nowMs + (state.status.type === "formed" ? MEMBER_ANNOUNCE_PERIOD_MS : ANNOUNCE_PERIOD_MS);
+  if (state.saving !== null || state.isEnded) return;
+  state.firstAnnouncedAtMs = Math.min(state.firstAnnouncedAtMs, nowMs);
+  effects.push(broadcast(state, bodyOf(state)));
 }
 
 /** The message that states this node's current stance. */
-export const stanceOf = (state: FormationState): FormationWord => say(state, bodyOf(state)).word;
+export const statusMessageOf = (state: FormationState): FormationMessage => broadcast(state, bodyOf(state)).message;
 
-function say(
-  { self, size, leaseMs: asked, stance }: FormationState,
+function broadcast(
+  { self, size, leaseMs: configuredLeaseMs, status }: FormationState,
   body: FormationBody,
 ): Extract<FormationEffect, { type: "say" }> {
-  const leaseMs = stance.type === "formed" ? stance.formation.configuration.leaseMs : asked;
-  return { type: "say", word: { from: self, size, leaseMs, body } };
+  const leaseMs = status.type === "formed" ? status.formation.configuration.leaseMs : configuredLeaseMs;
+  return { type: "say", message: { from: self, size, leaseMs, body } };
 }
 
 function bodyOf(state: FormationState): FormationBody {
-  const { stance, aim, changeIndex } = state;
-  switch (stance.type) {
+  const { status, aim, changeIndex } = state;
+  switch (status.type) {
     case "free":
-      if (aim !== "join") return stance;
+      if (aim !== "join") return status;
       return { type: "joining", changeIndex: latestChangeOf(state), featureLevel: FEATURE_LEVEL_MAX };
     case "bound":
-      return { type: "bound", clusterId: stance.proposal.clusterId, proposer: stance.proposal.proposer };
+      return { type: "bound", clusterId: status.proposal.clusterId, proposer: status.proposal.proposer };
     case "proposing":
-      return stance;
+      return status;
     case "formed":
       return {
         type: "formed",
-        clusterId: stance.formation.clusterId,
-        ...membersOf(stance.formation.configuration),
+        clusterId: status.formation.clusterId,
+        ...membersOf(status.formation.configuration),
         isClosed: aim === "answer",
         changeIndex,
       };
@@ -412,5 +422,5 @@ function bodyOf(state: FormationState): FormationBody {
 }
 
 /** Of the proposal that is its own. */
-const clusterIdOf = (stance: FormationRecord): string | null =>
-  stance.type === "proposing" ? stance.proposal.clusterId : null;
+const clusterIdOf = (status: FormationRecord): string | null =>
+  status.type === "proposing" ? status.proposal.clusterId : null;

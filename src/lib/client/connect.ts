@@ -55,7 +55,7 @@ export interface ClientConnection<Client> {
   close(): Promise<void>;
 }
 
-export interface ClientParts extends Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs" | "concurrency"> {
+export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs" | "concurrency"> {
   /** Closed with the client. */
   readonly link: NatsLink;
   readonly clock: Clock;
@@ -68,18 +68,18 @@ export interface ClientParts extends Pick<ClientConnectionOptions, "cluster" | "
  * @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION
  */
 export const connectKv = async (options: ClientConnectionOptions): Promise<ClientConnection<KvClient>> =>
-  kvOver(await connected(options));
+  kvOver(await openLink(options));
 
 /**
  * A client of whatever machine the cluster runs: commands executed exactly once, and reads.
  * @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION
  */
 export const connectClient = async (options: ClientConnectionOptions): Promise<ClientConnection<CommandClient>> =>
-  clientOver(await connected(options), (commands) => commands);
+  clientOver(await openLink(options), (commands) => commands);
 
 /** A client of the key-value store over a link that is there. */
-export const kvOver = (parts: ClientParts): ClientConnection<KvClient> =>
-  clientOver(parts, (commands) => new KvClient(commands));
+export const kvOver = (deps: ClientDeps): ClientConnection<KvClient> =>
+  clientOver(deps, (commands) => new KvClient(commands));
 
 /** A change of members is two commits, and may come while another leader is being elected. */
 const MEMBERS_TIMEOUT_MS = 10_000;
@@ -91,7 +91,7 @@ const MEMBERS_TIMEOUT_MS = 10_000;
 export async function connectMembers(
   options: Omit<ClientConnectionOptions, "concurrency">,
 ): Promise<ClientConnection<MembersClient>> {
-  const { link, cluster, callTimeoutMs: timeoutMs = MEMBERS_TIMEOUT_MS } = await connected(options);
+  const { link, cluster, callTimeoutMs: timeoutMs = MEMBERS_TIMEOUT_MS } = await openLink(options);
   const client = new MembersClient({ link, cluster, timeoutMs });
   return {
     client,
@@ -102,8 +102,8 @@ export async function connectMembers(
   };
 }
 
-async function connected(options: ClientConnectionOptions): Promise<ClientParts> {
-  check(options);
+async function openLink(options: ClientConnectionOptions): Promise<ClientDeps> {
+  checkOptions(options);
   const { cluster, callTimeoutMs, concurrency, ...nats } = options;
   const own = { cluster, link: await connectNats(nats), clock: realClock, random: Math.random };
   return {
@@ -114,7 +114,7 @@ async function connected(options: ClientConnectionOptions): Promise<ClientParts>
 }
 
 /** Checks types at run time too, for JavaScript callers. `connectNats` checks the options of the connection. */
-function check(options: ClientConnectionOptions): void {
+function checkOptions(options: ClientConnectionOptions): void {
   if (typeof options !== "object" || options === null || Array.isArray(options))
     throw invalid(
       "options",
@@ -137,22 +137,22 @@ function check(options: ClientConnectionOptions): void {
 }
 
 /** A client of whatever machine the cluster runs, over a link that is there. */
-export const commandsOver = (parts: ClientParts): ClientConnection<ProposalClient> =>
-  clientOver(parts, (commands) => commands);
+export const commandsOver = (deps: ClientDeps): ClientConnection<ProposalClient> =>
+  clientOver(deps, (commands) => commands);
 
 function clientOver<Client>(
-  { cluster, link, clock, random, callTimeoutMs, concurrency = 1 }: ClientParts,
+  { cluster, link, clock, random, callTimeoutMs, concurrency = 1 }: ClientDeps,
   make: (commands: ProposalClient) => Client,
 ): ClientConnection<Client> {
   const subjects = { propose: proposals(cluster), read: reads(cluster) };
   const requester = createRequester({ link, clusterName: cluster, clock });
-  const parts = {
+  const deps = {
     transport: {
       propose: (bytes: Uint8Array, timeoutMs: number) => requester.request(subjects.propose, bytes, timeoutMs),
       read: (bytes: Uint8Array, timeoutMs: number) => requester.request(subjects.read, bytes, timeoutMs),
-      onLeader: (told: () => void) => requester.onLeader(told),
-      get leadersHeard() {
-        return requester.leadersHeard;
+      onLeader: (callback: () => void) => requester.onLeader(callback),
+      get leaderAnnouncements() {
+        return requester.leaderAnnouncements;
       },
     },
     codec: createClientCodec(),
@@ -160,7 +160,7 @@ function clientOver<Client>(
     random,
     ...(callTimeoutMs === undefined ? {} : { timeoutMs: callTimeoutMs }),
   };
-  const client = make(concurrency === 1 ? new SessionClient(parts) : new SessionPool(parts, concurrency));
+  const client = make(concurrency === 1 ? new SessionClient(deps) : new SessionPool(deps, concurrency));
   return {
     client,
     async close() {

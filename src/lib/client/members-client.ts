@@ -11,14 +11,14 @@ import { members } from "../nats/subjects.ts";
 import { within } from "../platform/deadline.ts";
 import type { MembersReport, MembersRequest } from "../ports/members.ts";
 import type { LinkFrame, NatsLink } from "../transport/link-transport.ts";
-import { answerFrom, encodeWord, errorOf, type MembersAnswer } from "../wire/members-messages.ts";
+import { answerFrom, encodeMembersMessage, errorOf, type MembersAnswer } from "../wire/members-messages.ts";
 import { isName } from "../wire/names.ts";
 import { invalid } from "./arguments.ts";
 
 /** Of a leader that hangs there is no answer; the next one is asked then. */
 const LIST_WAIT_MS = 1000;
 /** Also for the answer of another, where one has said that it does not lead. */
-const AGAIN_MS = 250;
+const RETRY_MS = 250;
 /** How often a call that gets no answer asks whether the leader is draining. */
 const DRAIN_POLL_MS = 500;
 
@@ -50,7 +50,7 @@ export class MembersClient {
 
   /** Who the members are, and how they do. @throws GraftError NO_LEADER, NATS_REFUSED, CLIENT_CLOSED */
   async list(): Promise<MembersReport> {
-    const answer = await this.#ask({ type: "list" });
+    const answer = await this.#request({ type: "list" });
     if (answer.type !== "members") throw new GraftError("INVALID_REQUEST", "it was not understood", { reason: "list" });
     const { cluster, term, members: all } = answer;
     return { cluster, term, members: all };
@@ -63,7 +63,7 @@ export class MembersClient {
    */
   async remove(id: NodeId): Promise<void> {
     if (!isName(id)) throw invalid("id", id, "1 to 64 letters, digits, _ or -");
-    await this.#ask({ type: "remove", id });
+    await this.#request({ type: "remove", id });
   }
 
   /**
@@ -74,7 +74,7 @@ export class MembersClient {
    */
   async lead(id: NodeId | null = null): Promise<void> {
     if (id !== null && !isName(id)) throw invalid("id", id, "1 to 64 letters, digits, _ or -");
-    await this.#ask({ type: "lead", id });
+    await this.#request({ type: "lead", id });
   }
 
   /** What is under way, or comes later, is refused at once. For who has opened the link, and is about to close it. @internal */
@@ -83,30 +83,30 @@ export class MembersClient {
     for (const call of this.#calls) call.fail(call.mayBeDone ? uncertain(CLOSED) : closed());
   }
 
-  async #ask(request: MembersRequest): Promise<Done> {
+  async #request(request: MembersRequest): Promise<Done> {
     if (this.#isClosed) throw closed();
     const { link, cluster, timeoutMs } = this.#options;
     const call = new Call(performance.now() + timeoutMs);
     const inbox = link.newInbox();
     const answers = link.subscribe(
       inbox,
-      (frame) => call.take(frame),
+      (frame) => call.handleFrame(frame),
       (reason) => call.fail(natsRefused(link.servers, "an inbox", reason)),
     );
     this.#calls.add(call);
     try {
       for (;;) {
-        const isSent = link.publish(members(cluster), encodeWord(request), inbox);
+        const isSent = link.publish(members(cluster), encodeMembersMessage(request), inbox);
         call.mayBeDone = request.type !== "list" && (isSent || call.isInDoubt);
         const answer = isSent ? await this.#answerTo(request, call) : "nobody";
         if (typeof answer === "object") return answer;
         // There must be time to hear of the next one as well.
-        const isOver = call.leftMs <= 2 * AGAIN_MS;
+        const isOver = call.leftMs <= 2 * RETRY_MS;
         if (request.type !== "list" && (answer === "late" || (isOver && call.isInDoubt)))
           throw uncertain(`no answer within ${timeoutMs} ms`);
         if (isOver) throw noLeader(cluster);
         if (answer === "nobody") call.mayBeDone &&= call.isInDoubt;
-        const meanwhile = answer === "nobody" ? await within(call.answered, AGAIN_MS) : answer;
+        const meanwhile = answer === "nobody" ? await within(call.answered, RETRY_MS) : answer;
         if (meanwhile !== "late") return meanwhile;
       }
     } finally {
@@ -131,7 +131,7 @@ export class MembersClient {
       for (;;) {
         const answer = await within(next, Math.min(call.leftMs, timeoutMs / 2, DRAIN_POLL_MS));
         if (answer !== "late" || call.leftMs <= 0) return answer;
-        if (!call.isExtended) link.publish(members(cluster), encodeWord({ type: "list" }), inbox);
+        if (!call.isExtended) link.publish(members(cluster), encodeMembersMessage({ type: "list" }), inbox);
       }
     } finally {
       reports.drain();
@@ -151,7 +151,7 @@ class Call {
   /** The deadline was moved because of a drain. */
   isExtended = false;
   #endsAtMs: number;
-  #again: () => void = () => undefined;
+  #retry: () => void = () => undefined;
   #settle: (done: Done) => void = () => undefined;
   #fail: (error: GraftError) => void = () => undefined;
   /** @throws GraftError of the leader's */
@@ -179,26 +179,26 @@ class Call {
 
   /** "nobody": it may be sent again. */
   next(): Promise<Done | "nobody"> {
-    const again = new Promise<"nobody">((resolve) => {
-      this.#again = () => resolve("nobody");
+    const retry = new Promise<"nobody">((resolve) => {
+      this.#retry = () => resolve("nobody");
     });
-    return Promise.race([this.answered, again]);
+    return Promise.race([this.answered, retry]);
   }
 
-  take(frame: LinkFrame): void {
+  handleFrame(frame: LinkFrame): void {
     const answer = frame.isNoResponders ? null : answerFrom(frame.bytes);
-    if (frame.isNoResponders) this.#again();
+    if (frame.isNoResponders) this.#retry();
     else if (answer === null) return;
     else if (answer.type !== "error") this.#settle(answer);
-    else if (answer.code === "NOT_LEADER") setTimeout(() => this.#doubt(), AGAIN_MS);
-    else if (answer.code === "CHANGE_UNDER_WAY" && this.isInDoubt) this.#again();
+    else if (answer.code === "NOT_LEADER") setTimeout(() => this.#retryInDoubt(), RETRY_MS);
+    else if (answer.code === "CHANGE_UNDER_WAY" && this.isInDoubt) this.#retry();
     else this.#fail(errorOf(answer));
   }
 
   /** Another may lead, and answer as well; but it has had its time. */
-  #doubt(): void {
+  #retryInDoubt(): void {
     this.isInDoubt = true;
-    this.#again();
+    this.#retry();
   }
 }
 

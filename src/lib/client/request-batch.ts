@@ -10,8 +10,8 @@ const MESSAGE_BYTES_MAX = 64 * 1024;
 /** What a batch adds to a request: a tag and a length, and its share of the batch's. */
 const REQUEST_OVERHEAD_BYTES = 16;
 
-export class Gathered<Asked extends { readonly bytes: Uint8Array }> {
-  readonly all: Asked[] = [];
+export class RequestBatch<QueuedRequest extends { readonly bytes: Uint8Array }> {
+  readonly all: QueuedRequest[] = [];
   readonly #bytesMax: number;
   #bytes = 0;
 
@@ -20,14 +20,14 @@ export class Gathered<Asked extends { readonly bytes: Uint8Array }> {
     this.#bytesMax = Math.min(MESSAGE_BYTES_MAX, payloadBytesMax);
   }
 
-  hasRoomFor({ bytes }: Asked): boolean {
+  hasSpaceFor({ bytes }: QueuedRequest): boolean {
     return (
       this.all.length < BATCH_REQUESTS_MAX && this.#bytes + bytes.length + REQUEST_OVERHEAD_BYTES <= this.#bytesMax
     );
   }
 
-  add(asked: Asked): void {
-    this.all.push(asked);
-    this.#bytes += asked.bytes.length + REQUEST_OVERHEAD_BYTES;
+  add(request: QueuedRequest): void {
+    this.all.push(request);
+    this.#bytes += request.bytes.length + REQUEST_OVERHEAD_BYTES;
   }
 }

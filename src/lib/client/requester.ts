@@ -19,14 +19,14 @@
  */
 import type { GraftError } from "../errors.ts";
 import { natsRefused } from "../nats/errors.ts";
-import { atDoorOf, eventSpeaker, subscriptionToEvents, whoListens } from "../nats/subjects.ts";
+import { directSubject, eventSender, subscriptionToEvents, whoListens } from "../nats/subjects.ts";
 import { realClock } from "../platform/real-clock.ts";
 import type { Clock, Timer } from "../ports/clock.ts";
 import { type LinkFrame, type LinkSubscription, type NatsLink, RETRY_WAIT_MS } from "../transport/link-transport.ts";
 import { answersFrom, encodeBatch } from "../wire/client-batches.ts";
 import { tooLarge } from "../wire/client-codec.ts";
 import { listenerIn } from "../wire/listener-events.ts";
-import { Gathered } from "./request-batch.ts";
+import { RequestBatch } from "./request-batch.ts";
 
 export type RequestOutcome =
   /** A ClientResponse. */
@@ -50,11 +50,11 @@ export interface Requester {
    */
   request(subject: string, bytes: Uint8Array, timeoutMs: number): Promise<RequestOutcome>;
   /** As `request`, and throws where that rejects. The bytes of a reply are not to be used once `settle` has returned. */
-  ask(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle): void;
+  submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle): void;
   /** Calls `told` once, when a node next says that it listens to clients, or when this is closed. Returns what calls that off. */
-  onLeader(told: () => void): () => void;
+  onLeader(callback: () => void): () => void;
   /** How often one has said so. */
-  readonly leadersHeard: number;
+  readonly leaderAnnouncements: number;
   /** Requests that are not settled yet. */
   readonly waiting: number;
   /** Settles what waits, and all that is asked later, as closed; leaves the link open. */
@@ -64,28 +64,28 @@ export interface Requester {
 /** Called once, perhaps before `ask` returns. */
 export type Settle = (outcome: RequestOutcome) => void;
 
-interface Asked {
+interface QueuedRequest {
   readonly bytes: Uint8Array;
   readonly deadlineMs: number;
   readonly settle: Settle;
 }
 
 /** What was sent in one message. */
-interface Sent {
+interface SentMessage {
   /** As it was asked for: any leader's. */
   readonly subject: string;
   /** The node that alone gets it; null: any leader. */
   readonly to: string | null;
   /** null: settled. */
-  readonly all: (Asked | null)[];
+  readonly all: (QueuedRequest | null)[];
   left: number;
 }
 
 /** What waits to be sent. */
-interface Held {
+interface HeldMessage {
   readonly subject: string;
   /** null: settled. */
-  readonly all: (Asked | null)[];
+  readonly all: (QueuedRequest | null)[];
 }
 
 interface Refusal {
@@ -95,7 +95,7 @@ interface Refusal {
 }
 
 /** How long requests wait to hear who listens. Far more than an answer takes; far less than it costs to ask one that hangs. */
-const WHO_LISTENS_MS = 500;
+const DISCOVERY_TIMEOUT_MS = 500;
 
 export interface RequesterOptions {
   readonly link: NatsLink;
@@ -115,20 +115,20 @@ class LinkRequester implements Requester {
   readonly #inbox: string;
   #answers: LinkSubscription;
   readonly #events: LinkSubscription;
-  readonly #awaitLeader = new Set<() => void>();
+  readonly #leaderWaiters = new Set<() => void>();
   /** By the token of the inbox that the answers come to. */
-  readonly #sent = new Map<string, Sent>();
+  readonly #sent = new Map<string, SentMessage>();
   /** Of this turn, by subject. */
-  readonly #gathered = new Map<string, Gathered<Asked>>();
+  readonly #batches = new Map<string, RequestBatch<QueuedRequest>>();
   /** What waits to hear who listens, in its order. null: that is not being asked. */
-  #held: Held[] | null = null;
+  #held: HeldMessage[] | null = null;
   /** With the question who listens, while that is open. */
   #waiting = 0;
-  #leadersHeard = 0;
+  #leaderAnnouncements = 0;
   /** The last node that said it listens; null: none, or it may no longer. */
   #listener: string | null = null;
   /** As far as this connection knows, the server lets us publish to one node alone. */
-  #mayAddress = true;
+  #mayRequestDirectly = true;
   #tokens = 0;
   #timer: Timer | null = null;
   #timerAtMs = Number.POSITIVE_INFINITY;
@@ -151,23 +151,23 @@ class LinkRequester implements Requester {
     link.watch({
       onDown: () => {
         this.#listener = null;
-        this.#mayAddress = true;
+        this.#mayRequestDirectly = true;
         this.#settleAll({ kind: "disconnected", wasSent: true });
       },
-      onUp: () => this.#askWhoListens(),
+      onUp: () => this.#discoverListener(),
       onPublicationRefused: (subject, reason) => this.#onPublicationRefused(subject, reason),
     });
-    this.#askWhoListens();
+    this.#discoverListener();
   }
 
   /** All answers. */
-  get #answersTo(): string {
+  get #inboxPattern(): string {
     return `${this.#inbox}*`;
   }
 
   #listen(): LinkSubscription {
     return this.#link.subscribe(
-      this.#answersTo,
+      this.#inboxPattern,
       (frame) => this.#receive(frame),
       (reason) => this.#onInboxRefused(reason),
     );
@@ -177,33 +177,33 @@ class LinkRequester implements Requester {
     return this.#held === null ? this.#waiting : this.#waiting - 1;
   }
 
-  get leadersHeard(): number {
-    return this.#leadersHeard;
+  get leaderAnnouncements(): number {
+    return this.#leaderAnnouncements;
   }
 
   async request(subject: string, bytes: Uint8Array, timeoutMs: number): Promise<RequestOutcome> {
     return new Promise((resolve) => {
-      this.ask(subject, bytes, timeoutMs, (outcome) => resolve(kept(outcome)));
+      this.submit(subject, bytes, timeoutMs, (outcome) => resolve(withCopiedBytes(outcome)));
     });
   }
 
-  ask(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle): void {
+  submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle): void {
     if (this.#isClosed) return settle(CLOSED);
     if (!this.#link.isUp) return settle(NOT_SENT);
-    if (this.#refusals.size > 0) this.#tryAgain(subject);
+    if (this.#refusals.size > 0) this.#checkRefusals(subject);
     if (bytes.length > this.#link.payloadBytesMax) throw tooLarge(bytes.length, this.#link.payloadBytesMax);
-    const asked = { bytes, deadlineMs: this.#clock.nowMs() + timeoutMs, settle };
+    const request = { bytes, deadlineMs: this.#clock.nowMs() + timeoutMs, settle };
     const isAlone = this.#waiting === 0;
     this.#waiting += 1;
-    this.#wakeAt(asked.deadlineMs);
-    if (isAlone) this.#send(subject, [asked]);
-    else this.#gather(subject, asked);
+    this.#wakeAt(request.deadlineMs);
+    if (isAlone) this.#send(subject, [request]);
+    else this.#addToBatch(subject, request);
   }
 
-  onLeader(told: () => void): () => void {
-    if (this.#isClosed) told();
-    else this.#awaitLeader.add(told);
-    return () => this.#awaitLeader.delete(told);
+  onLeader(callback: () => void): () => void {
+    if (this.#isClosed) callback();
+    else this.#leaderWaiters.add(callback);
+    return () => this.#leaderWaiters.delete(callback);
   }
 
   close(): void {
@@ -212,41 +212,41 @@ class LinkRequester implements Requester {
     this.#answers.drain();
     this.#events.drain();
     this.#settleAll({ kind: "closed", wasSent: true }, CLOSED);
-    this.#tellWaiting();
+    this.#notifyLeaderWaiters();
   }
 
-  #gather(subject: string, asked: Asked): void {
-    let gathered = this.#gathered.get(subject);
-    if (gathered?.hasRoomFor(asked) === false) this.#flush(subject);
-    gathered = this.#gathered.get(subject);
-    if (gathered === undefined) {
-      gathered = new Gathered(this.#link.payloadBytesMax);
-      this.#gathered.set(subject, gathered);
-      if (this.#gathered.size === 1) this.#clock.afterInput(() => this.#flushAll());
+  #addToBatch(subject: string, request: QueuedRequest): void {
+    let batch = this.#batches.get(subject);
+    if (batch?.hasSpaceFor(request) === false) this.#flush(subject);
+    batch = this.#batches.get(subject);
+    if (batch === undefined) {
+      batch = new RequestBatch(this.#link.payloadBytesMax);
+      this.#batches.set(subject, batch);
+      if (this.#batches.size === 1) this.#clock.afterInput(() => this.#flushAll());
     }
-    gathered.add(asked);
+    batch.add(request);
   }
 
   #flushAll(): void {
-    for (const subject of [...this.#gathered.keys()]) this.#flush(subject);
+    for (const subject of [...this.#batches.keys()]) this.#flush(subject);
   }
 
   #flush(subject: string): void {
-    const gathered = this.#gathered.get(subject);
-    this.#gathered.delete(subject);
-    if (gathered !== undefined) this.#send(subject, gathered.all);
+    const batch = this.#batches.get(subject);
+    this.#batches.delete(subject);
+    if (batch !== undefined) this.#send(subject, batch.all);
   }
 
-  #send(subject: string, all: readonly Asked[]): void {
+  #send(subject: string, all: readonly QueuedRequest[]): void {
     if (this.#held === null) this.#sendTo(this.#listener, subject, all);
     else this.#held.push({ subject, all: [...all] });
   }
 
-  #askWhoListens(): void {
-    if (this.#held !== null || this.#isClosed || !this.#link.isUp || !this.#mayAddress) return;
+  #discoverListener(): void {
+    if (this.#held !== null || this.#isClosed || !this.#link.isUp || !this.#mayRequestDirectly) return;
     this.#held = [];
     this.#waiting += 1;
-    const deadlineMs = this.#clock.nowMs() + WHO_LISTENS_MS;
+    const deadlineMs = this.#clock.nowMs() + DISCOVERY_TIMEOUT_MS;
     this.#wakeAt(deadlineMs);
     const settle: Settle = (outcome) => this.#onListener(outcome.kind === "reply" ? listenerIn(outcome.bytes) : null);
     this.#sendTo(null, whoListens(this.#clusterName), [{ bytes: NOTHING, deadlineMs, settle }]);
@@ -260,10 +260,10 @@ class LinkRequester implements Requester {
     for (const { subject, all } of held) this.#send(subject, unsettled(all));
   }
 
-  #sendTo(to: string | null, subject: string, all: readonly Asked[]): void {
+  #sendTo(to: string | null, subject: string, all: readonly QueuedRequest[]): void {
     const [first] = all;
     if (first === undefined) return;
-    const bytes = all.length === 1 ? first.bytes : encodeBatch(all.map((asked) => asked.bytes));
+    const bytes = all.length === 1 ? first.bytes : encodeBatch(all.map((request) => request.bytes));
     this.#tokens += 1;
     const token = this.#tokens.toString(36);
     const sent = { subject, to, all: [...all], left: all.length };
@@ -273,8 +273,8 @@ class LinkRequester implements Requester {
   }
 
   /** Nobody got it: that node listens no more. Another may have said meanwhile that it does. */
-  #sendAnew(token: string, { subject, to, all }: Sent): void {
-    this.#doubt(to);
+  #resend(token: string, { subject, to, all }: SentMessage): void {
+    this.#forgetListener(to);
     this.#sent.delete(token);
     this.#send(subject, unsettled(all));
   }
@@ -283,7 +283,7 @@ class LinkRequester implements Requester {
     const token = subject.slice(this.#inbox.length);
     const sent = this.#sent.get(token);
     if (sent === undefined) return;
-    if (isNoResponders && sent.to !== null) return this.#sendAnew(token, sent);
+    if (isNoResponders && sent.to !== null) return this.#resend(token, sent);
     if (isNoResponders) return this.#settleMessage(token, sent, { kind: "noResponders" });
     const answers = sent.all.length === 1 ? null : answersFrom(bytes);
     // What is no list of answers is said of all of them: so does a node that knows no batches.
@@ -292,47 +292,47 @@ class LinkRequester implements Requester {
       this.#settleOne(token, sent, position, { kind: "reply", bytes: response });
   }
 
-  #settleMessage(token: string, sent: Sent, outcome: RequestOutcome): void {
+  #settleMessage(token: string, sent: SentMessage, outcome: RequestOutcome): void {
     for (let position = 0; position < sent.all.length; position += 1) this.#settleOne(token, sent, position, outcome);
   }
 
   /** The message is forgotten with the last of its requests. */
-  #settleOne(token: string, sent: Sent, position: number, outcome: RequestOutcome): void {
-    const asked = sent.all[position];
-    if (asked === null || asked === undefined) return;
+  #settleOne(token: string, sent: SentMessage, position: number, outcome: RequestOutcome): void {
+    const request = sent.all[position];
+    if (request === null || request === undefined) return;
     sent.all[position] = null;
     sent.left -= 1;
     if (sent.left === 0) this.#sent.delete(token);
-    this.#settle(asked, outcome);
+    this.#settle(request, outcome);
   }
 
-  #settle(asked: Asked, outcome: RequestOutcome): void {
+  #settle(request: QueuedRequest, outcome: RequestOutcome): void {
     this.#waiting -= 1;
-    if (this.#waiting === 0) this.#sleep();
-    asked.settle(outcome);
+    if (this.#waiting === 0) this.#cancelTimer();
+    request.settle(outcome);
   }
 
   #settleAll(outcome: RequestOutcome, unsent = NOT_SENT): void {
     const held = this.#held?.splice(0) ?? [];
-    const waiting = [...held, ...this.#gathered.values()].flatMap(({ all }) => unsettled(all));
-    this.#gathered.clear();
+    const waiting = [...held, ...this.#batches.values()].flatMap(({ all }) => unsettled(all));
+    this.#batches.clear();
     for (const [token, sent] of [...this.#sent]) this.#settleMessage(token, sent, outcome);
-    for (const asked of waiting) this.#settle(asked, unsent);
+    for (const request of waiting) this.#settle(request, unsent);
   }
 
   /** What has been sent was heard by who listened before, or by nobody, or is about to be answered. */
   #onEvent({ subject, bytes }: LinkFrame): void {
     if (listenerIn(bytes) === null) return;
-    this.#leadersHeard += 1;
-    if (this.#mayAddress) this.#listener = eventSpeaker(subject);
+    this.#leaderAnnouncements += 1;
+    if (this.#mayRequestDirectly) this.#listener = eventSender(subject);
     for (const [token, sent] of [...this.#sent]) this.#settleMessage(token, sent, { kind: "leaderChanged" });
-    this.#tellWaiting();
+    this.#notifyLeaderWaiters();
   }
 
-  #tellWaiting(): void {
-    const waiting = [...this.#awaitLeader];
-    this.#awaitLeader.clear();
-    for (const told of waiting) told();
+  #notifyLeaderWaiters(): void {
+    const waiting = [...this.#leaderWaiters];
+    this.#leaderWaiters.clear();
+    for (const callback of waiting) callback();
   }
 
   #wakeAt(atMs: number): void {
@@ -343,7 +343,7 @@ class LinkRequester implements Requester {
     this.#timer = this.#clock.at(atMs, () => this.#clock.afterInput(() => this.#expire(atMs)));
   }
 
-  #sleep(): void {
+  #cancelTimer(): void {
     this.#timer?.cancel();
     this.#timer = null;
     this.#timerAtMs = Number.POSITIVE_INFINITY;
@@ -351,38 +351,38 @@ class LinkRequester implements Requester {
 
   #expire(untilMs: number): void {
     if (untilMs !== this.#timerAtMs) return;
-    this.#sleep();
+    this.#cancelTimer();
     for (const [token, sent] of [...this.#sent])
-      for (const [position, asked] of sent.all.entries())
-        if (asked !== null && asked.deadlineMs <= untilMs) this.#timeOut(token, sent, position);
-    for (const { all } of this.#held ?? []) this.#forgetLate(all, untilMs);
+      for (const [position, request] of sent.all.entries())
+        if (request !== null && request.deadlineMs <= untilMs) this.#timeOut(token, sent, position);
+    for (const { all } of this.#held ?? []) this.#expireHeld(all, untilMs);
     // What was asked for since the timer fired may not have been sent yet.
-    for (const { all } of [...this.#sent.values(), ...(this.#held ?? []), ...this.#gathered.values()])
-      for (const asked of all) if (asked !== null) this.#wakeAt(asked.deadlineMs);
+    for (const { all } of [...this.#sent.values(), ...(this.#held ?? []), ...this.#batches.values()])
+      for (const request of all) if (request !== null) this.#wakeAt(request.deadlineMs);
   }
 
-  #forgetLate(all: (Asked | null)[], untilMs: number): void {
-    for (const [position, asked] of all.entries()) {
-      if (asked === null || asked.deadlineMs > untilMs) continue;
+  #expireHeld(all: (QueuedRequest | null)[], untilMs: number): void {
+    for (const [position, request] of all.entries()) {
+      if (request === null || request.deadlineMs > untilMs) continue;
       all[position] = null;
-      this.#settle(asked, { kind: "timedOut" });
+      this.#settle(request, { kind: "timedOut" });
     }
   }
 
   /** Perhaps that node hangs, and another leads that was not heard. */
-  #timeOut(token: string, sent: Sent, position: number): void {
-    this.#doubt(sent.to);
+  #timeOut(token: string, sent: SentMessage, position: number): void {
+    this.#forgetListener(sent.to);
     this.#settleOne(token, sent, position, { kind: "timedOut" });
   }
 
-  #doubt(node: string | null): void {
+  #forgetListener(node: string | null): void {
     if (this.#listener !== node) return;
     this.#listener = null;
-    this.#askWhoListens();
+    this.#discoverListener();
   }
 
   #onInboxRefused(reason: string): void {
-    this.#refuse(this.#answersTo, "an inbox", reason);
+    this.#refuse(this.#inboxPattern, "an inbox", reason);
     this.#settleAll({ kind: "timedOut" });
   }
 
@@ -390,13 +390,13 @@ class LinkRequester implements Requester {
   #onPublicationRefused(subject: string, reason: string): void {
     const refused = [...this.#sent].filter(([, sent]) => addressOf(sent) === subject);
     if (refused.some(([, { to }]) => to === null)) this.#refuse(subject, "a request", reason);
-    else if (refused.length > 0) this.#addressNobody();
+    else if (refused.length > 0) this.#disableDirectRequests();
     for (const [token, sent] of refused) this.#settleMessage(token, sent, { kind: "timedOut" });
   }
 
   /** As long as this connection lasts. Any leader may still be asked. */
-  #addressNobody(): void {
-    this.#mayAddress = false;
+  #disableDirectRequests(): void {
+    this.#mayRequestDirectly = false;
     this.#listener = null;
   }
 
@@ -406,8 +406,8 @@ class LinkRequester implements Requester {
   }
 
   /** @throws GraftError NATS_REFUSED, while it is too early for that */
-  #tryAgain(subject: string): void {
-    for (const needed of [subject, this.#answersTo]) {
+  #checkRefusals(subject: string): void {
+    for (const needed of [subject, this.#inboxPattern]) {
       const refusal = this.#refusals.get(needed);
       if (refusal === undefined) continue;
       if (this.#clock.nowMs() < refusal.untilMs) throw refusal.error;
@@ -419,13 +419,14 @@ class LinkRequester implements Requester {
   }
 }
 
-const addressOf = ({ subject, to }: Sent): string => (to === null ? subject : atDoorOf(to, subject));
+const addressOf = ({ subject, to }: SentMessage): string => (to === null ? subject : directSubject(to, subject));
 
-const unsettled = (all: readonly (Asked | null)[]): Asked[] => all.filter((asked) => asked !== null);
+const unsettled = (all: readonly (QueuedRequest | null)[]): QueuedRequest[] =>
+  all.filter((request) => request !== null);
 
 const NOTHING = new Uint8Array();
 const NOT_SENT: RequestOutcome = { kind: "disconnected", wasSent: false };
 const CLOSED: RequestOutcome = { kind: "closed", wasSent: false };
 
-const kept = (outcome: RequestOutcome): RequestOutcome =>
+const withCopiedBytes = (outcome: RequestOutcome): RequestOutcome =>
   outcome.kind === "reply" ? { kind: "reply", bytes: new Uint8Array(outcome.bytes) } : outcome;

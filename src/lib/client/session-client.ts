@@ -13,13 +13,13 @@ import { type ErrorCode, GraftError, reasonOf } from "../errors.ts";
 import type { ClientRequest, ClientResponse, Consistency } from "../ports/client-listener.ts";
 import type { Clock } from "../ports/clock.ts";
 import { proposalOf } from "../wire/client-codec.ts";
-import type { Proposal } from "../wire/proposal.ts";
+import type { ClientProposal } from "../wire/proposal.ts";
 import { checkedConsistency } from "./arguments.ts";
-import type { ClientCodec, ClientTransport, Reply } from "./transport.ts";
+import type { ClientTransport, Reply, SessionCodec } from "./transport.ts";
 
-export interface SessionClientParts {
+export interface SessionClientDeps {
   readonly transport: ClientTransport;
-  readonly codec: ClientCodec;
+  readonly codec: SessionCodec;
   readonly clock: Clock;
   /** From 0 to 1, exclusive: spreads the retries of many clients. */
   readonly random: () => number;
@@ -43,7 +43,7 @@ export interface CommandClient {
 /** Also for who has a command before there is a client to execute it. */
 export interface ProposalClient extends CommandClient {
   /** As `execute`. */
-  submit(proposal: Proposal): Promise<Outcome>;
+  submit(proposal: ClientProposal): Promise<Outcome>;
 }
 
 const TIMEOUT_MS = 5_000;
@@ -76,51 +76,51 @@ interface Attempts {
 }
 
 export class SessionClient implements ProposalClient {
-  readonly #parts: SessionClientParts;
+  readonly #deps: SessionClientDeps;
   #session: Session | null = null;
   /** Settles when all commands before have been answered or given up. */
-  #before: Promise<unknown> = Promise.resolve();
+  #queueTail: Promise<unknown> = Promise.resolve();
 
-  constructor(parts: SessionClientParts) {
-    this.#parts = parts;
+  constructor(deps: SessionClientDeps) {
+    this.#deps = deps;
   }
 
   async execute(command: Uint8Array): Promise<Outcome> {
     return this.submit(proposalOf(command));
   }
 
-  submit(proposal: Proposal): Promise<Outcome> {
+  submit(proposal: ClientProposal): Promise<Outcome> {
     const attempts = this.#attempts();
-    const outcome = this.#before.then(() => this.#inSession(proposal, attempts));
-    this.#before = outcome.catch(() => undefined);
+    const outcome = this.#queueTail.then(() => this.#inSession(proposal, attempts));
+    this.#queueTail = outcome.catch(() => undefined);
     return outcome;
   }
 
   async query(query: Uint8Array, consistency: Consistency): Promise<Outcome> {
-    const bytes = this.#parts.codec.encodeRequest({
+    const bytes = this.#deps.codec.encodeRequest({
       type: "read",
       consistency: checkedConsistency(consistency),
       query,
     });
-    return this.#until(this.#attempts(), "read", bytes);
+    return this.#retry(this.#attempts(), "read", bytes);
   }
 
   #attempts(): Attempts {
-    const { clock, timeoutMs = TIMEOUT_MS } = this.#parts;
+    const { clock, timeoutMs = TIMEOUT_MS } = this.#deps;
     return { deadlineMs: clock.nowMs() + timeoutMs, count: 0, inDoubt: false };
   }
 
-  async #inSession(proposal: Proposal, attempts: Attempts): Promise<Outcome> {
+  async #inSession(proposal: ClientProposal, attempts: Attempts): Promise<Outcome> {
     for (;;) {
       const session = this.#session ?? (await this.#register(attempts.deadlineMs));
       const { clientId } = session;
       session.lastSequence += 1;
       try {
-        return await this.#until(attempts, "propose", proposal.inSession(clientId, session.lastSequence));
+        return await this.#retry(attempts, "propose", proposal.inSession(clientId, session.lastSequence));
       } catch (error) {
         if (!isExpired(error)) throw error;
         this.#session = null;
-        if (attempts.deadlineMs <= this.#parts.clock.nowMs()) throw error;
+        if (attempts.deadlineMs <= this.#deps.clock.nowMs()) throw error;
       }
     }
   }
@@ -128,26 +128,26 @@ export class SessionClient implements ProposalClient {
   /** A registration of unknown outcome harms nobody: it is made again, and the forgotten session expires. */
   async #register(deadlineMs: number): Promise<Session> {
     const attempts = { deadlineMs, count: 0, inDoubt: false };
-    const { index } = await this.#until(attempts, "register", this.#parts.codec.encodeRequest({ type: "register" }));
+    const { index } = await this.#retry(attempts, "register", this.#deps.codec.encodeRequest({ type: "register" }));
     this.#session = { clientId: index, lastSequence: 0 };
     return this.#session;
   }
 
   /** Sends a request until it is done, refused for good, or late. */
-  async #until(attempts: Attempts, type: ClientRequest["type"], bytes: Uint8Array): Promise<Outcome> {
-    const { clock, transport } = this.#parts;
+  async #retry(attempts: Attempts, type: ClientRequest["type"], bytes: Uint8Array): Promise<Outcome> {
+    const { clock, transport } = this.#deps;
     let failure: Failure = NOT_SENT;
     for (let leftMs = attempts.deadlineMs - clock.nowMs(); leftMs > 0; leftMs = attempts.deadlineMs - clock.nowMs()) {
       const timeoutMs = Math.min(leftMs, doubled(ATTEMPT_MS_MIN, attempts.count, ATTEMPT_MS_MAX));
-      const { leadersHeard } = transport;
-      const answer = this.#judge(await this.#send(type, bytes, timeoutMs, attempts));
+      const { leaderAnnouncements } = transport;
+      const answer = this.#classify(await this.#send(type, bytes, timeoutMs, attempts));
       if ("result" in answer) return answer;
       failure = answer;
       attempts.count += 1;
       attempts.inDoubt ||= failure.inDoubt && type === "propose";
       if (failure.final) break;
       // Who has begun to listen since then, perhaps in the same turn as the refusal came, need not be waited for.
-      if (transport.leadersHeard === leadersHeard) await this.#pause(attempts);
+      if (transport.leaderAnnouncements === leaderAnnouncements) await this.#backOff(attempts);
     }
     throw errorOf(failure, attempts.inDoubt);
   }
@@ -158,7 +158,7 @@ export class SessionClient implements ProposalClient {
     timeoutMs: number,
     { inDoubt }: Attempts,
   ): Promise<Reply> {
-    const { transport } = this.#parts;
+    const { transport } = this.#deps;
     try {
       return await (type === "read" ? transport.read(bytes, timeoutMs) : transport.propose(bytes, timeoutMs));
     } catch (error) {
@@ -167,16 +167,16 @@ export class SessionClient implements ProposalClient {
     }
   }
 
-  #judge(reply: Reply): Outcome | Failure {
+  #classify(reply: Reply): Outcome | Failure {
     if (reply.kind !== "reply") return unanswered(reply);
-    const decoded = this.#parts.codec.decodeResponse(reply.bytes);
+    const decoded = this.#deps.codec.decodeResponse(reply.bytes);
     if (!decoded.ok) return GARBLED;
     return decoded.response.type === "ok" ? decoded.response : refusal(decoded.response);
   }
 
   /** Not beyond the deadline, and between half of it and all of it by chance; and no longer than there is no leader. */
-  #pause({ count, deadlineMs }: Attempts): Promise<void> {
-    const { clock, random, transport } = this.#parts;
+  #backOff({ count, deadlineMs }: Attempts): Promise<void> {
+    const { clock, random, transport } = this.#deps;
     const fullMs = doubled(BACKOFF_MS_MIN, count - 1, BACKOFF_MS_MAX);
     const untilMs = Math.min(deadlineMs, clock.nowMs() + fullMs * (0.5 + random() / 2));
     return new Promise((resolve) => {
@@ -204,17 +204,17 @@ const failing = (code: ErrorCode, reason: string, inDoubt: boolean, final = fals
 const NOT_SENT = failing("TIMED_OUT", "the time was up before it could be sent", false);
 const GARBLED = failing("TIMED_OUT", "the answer was not understood", true);
 
-const NOBODY = failing("NO_LEADER", "nobody leads the cluster", false);
-const SILENCE = failing("TIMED_OUT", "no answer in time", true);
+const NO_RESPONDERS = failing("NO_LEADER", "nobody leads the cluster", false);
+const NO_ANSWER = failing("TIMED_OUT", "no answer in time", true);
 /** Whoever leads now listens: no reason to wait. */
 const LEADER_CHANGED = failing("TIMED_OUT", "the leader changed before it answered", true);
 
 function unanswered(reply: Exclude<Reply, { kind: "reply" }>): Failure {
   switch (reply.kind) {
     case "noResponders":
-      return NOBODY;
+      return NO_RESPONDERS;
     case "timedOut":
-      return SILENCE;
+      return NO_ANSWER;
     case "leaderChanged":
       return LEADER_CHANGED;
     case "disconnected":

@@ -5,24 +5,24 @@
  */
 import type { Consistency } from "../ports/client-listener.ts";
 import { proposalOf } from "../wire/client-codec.ts";
-import type { Proposal } from "../wire/proposal.ts";
-import { type Outcome, type ProposalClient, SessionClient, type SessionClientParts } from "./session-client.ts";
+import type { ClientProposal } from "../wire/proposal.ts";
+import { type Outcome, type ProposalClient, SessionClient, type SessionClientDeps } from "./session-client.ts";
 
-interface Lane {
+interface Slot {
   readonly client: SessionClient;
   /** Commands that were given to it and are not settled. */
-  underWay: number;
+  inFlight: number;
 }
 
 export class SessionPool implements ProposalClient {
-  readonly #parts: SessionClientParts;
+  readonly #deps: SessionClientDeps;
   readonly #sessionsMax: number;
   /** One at first: a session costs an entry of the log, and a place among those that the cluster keeps. */
-  readonly #lanes: Lane[] = [];
+  readonly #slots: Slot[] = [];
 
   /** `sessionsMax`: at least 1. */
-  constructor(parts: SessionClientParts, sessionsMax: number) {
-    this.#parts = parts;
+  constructor(deps: SessionClientDeps, sessionsMax: number) {
+    this.#deps = deps;
     this.#sessionsMax = sessionsMax;
   }
 
@@ -30,32 +30,32 @@ export class SessionPool implements ProposalClient {
     return this.submit(proposalOf(command));
   }
 
-  async submit(proposal: Proposal): Promise<Outcome> {
-    const lane = this.#leastBusy();
-    lane.underWay += 1;
+  async submit(proposal: ClientProposal): Promise<Outcome> {
+    const slot = this.#leastBusy();
+    slot.inFlight += 1;
     try {
-      return await lane.client.submit(proposal);
+      return await slot.client.submit(proposal);
     } finally {
-      lane.underWay -= 1;
+      slot.inFlight -= 1;
     }
   }
 
   query(query: Uint8Array, consistency: Consistency): Promise<Outcome> {
-    return (this.#lanes[0] ?? this.#open()).client.query(query, consistency);
+    return (this.#slots[0] ?? this.#open()).client.query(query, consistency);
   }
 
-  #leastBusy(): Lane {
-    let least: Lane | null = null;
-    for (const lane of this.#lanes) {
-      if (lane.underWay === 0) return lane;
-      if (least === null || lane.underWay < least.underWay) least = lane;
+  #leastBusy(): Slot {
+    let least: Slot | null = null;
+    for (const slot of this.#slots) {
+      if (slot.inFlight === 0) return slot;
+      if (least === null || slot.inFlight < least.inFlight) least = slot;
     }
-    return least === null || this.#lanes.length < this.#sessionsMax ? this.#open() : least;
+    return least === null || this.#slots.length < this.#sessionsMax ? this.#open() : least;
   }
 
-  #open(): Lane {
-    const lane = { client: new SessionClient(this.#parts), underWay: 0 };
-    this.#lanes.push(lane);
-    return lane;
+  #open(): Slot {
+    const slot = { client: new SessionClient(this.#deps), inFlight: 0 };
+    this.#slots.push(slot);
+    return slot;
   }
 }

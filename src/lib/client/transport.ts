@@ -16,9 +16,9 @@ export interface ClientTransport {
   /** To `graft.<cluster>.read`. */
   read(bytes: Uint8Array, timeoutMs: number): Promise<Reply>;
   /** Calls `told` once, when a node next says that it listens to clients, or when this is closed. Returns what calls that off. */
-  onLeader(told: () => void): () => void;
+  onLeader(callback: () => void): () => void;
   /** How often one has said so. */
-  readonly leadersHeard: number;
+  readonly leaderAnnouncements: number;
 }
 
-export type ClientCodec = Pick<WholeCodec, "encodeRequest" | "decodeResponse">;
+export type SessionCodec = Pick<WholeCodec, "encodeRequest" | "decodeResponse">;

@@ -17,7 +17,7 @@ import { decodeBallot, encodeBallot } from "./state-file.ts";
 
 export const STATE_FILE = "graft-state.json";
 const IDENTITY_FILE = "graft-node.json";
-const ASIDE = ".next";
+const TEMPORARY_SUFFIX = ".next";
 /** Of the log of a node of protocol raft. */
 const SEGMENT_NAME = /^segment-\d+\.log$/;
 const FILE_BYTES_MAX = 64 * 1024;
@@ -156,15 +156,15 @@ class SavedFiles {
   async replace(name: string, bytes: Uint8Array): Promise<void> {
     if (this.#failed !== null) throw this.#failed;
     const path = join(this.#folder, name);
-    const aside = path + ASIDE;
-    await this.#unlessSaved(name, this.#writeAside(aside, bytes));
-    await this.#unlessSaved(name, this.#fileSystem.rename(aside, path));
+    const temporaryPath = path + TEMPORARY_SUFFIX;
+    await this.#unlessSaved(name, this.#writeTemporary(temporaryPath, bytes));
+    await this.#unlessSaved(name, this.#fileSystem.rename(temporaryPath, path));
     await this.#orFail(this.#fileSystem.syncFolder(this.#folder));
   }
 
-  async #writeAside(path: string, bytes: Uint8Array): Promise<void> {
+  async #writeTemporary(path: string, bytes: Uint8Array): Promise<void> {
     // Left by one that failed, or was killed.
-    await this.#fileSystem.remove(path).catch((error: unknown) => passOver("ENOENT", error));
+    await this.#fileSystem.remove(path).catch((error: unknown) => ignoreCode("ENOENT", error));
     await opened(await this.#fileSystem.open(path, "create"), async (file) => {
       await file.write(bytes, 0);
       await this.#orFail(file.sync());
@@ -192,7 +192,7 @@ class SavedFiles {
   }
 }
 
-function passOver(code: string, error: unknown): void {
+function ignoreCode(code: string, error: unknown): void {
   if (codeOf(error) !== code) throw error;
 }
 

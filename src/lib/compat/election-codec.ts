@@ -61,13 +61,13 @@ function encoded(message: ElectionMessage): Uint8Array {
 export function decodeElection(
   kind: Kind,
   bytes: Uint8Array,
-  subjectOf: string,
+  subjectCandidate: string,
   lastTerm: Term = TERM_MAX,
 ): DecodedElection {
   if (bytes.length > ELECTION_BYTES_MAX) return { ok: false, problem: "tooLarge" };
   const problem = boundsProblem(bytes, SHAPES[kind]);
   if (problem !== null) return { ok: false, problem };
-  const message = attempted(() => decoded(kind, copyOf(bytes), subjectOf));
+  const message = attempted(() => decoded(kind, copyOf(bytes), subjectCandidate));
   if (typeof message === "string") return { ok: false, problem: message };
   return message.term <= lastTerm ? { ok: true, message } : { ok: false, problem: "outOfRange" };
 }
@@ -86,7 +86,7 @@ function attempted(decode: () => ElectionMessage | DecodeProblem): ElectionMessa
   }
 }
 
-function decoded(kind: Kind, bytes: Uint8Array, subjectOf: string): ElectionMessage | DecodeProblem {
+function decoded(kind: Kind, bytes: Uint8Array, subjectCandidate: string): ElectionMessage | DecodeProblem {
   switch (kind) {
     case "voteRequest": {
       const { Term, Candidate, CurrentState } = GoVoteRequest.decode(bytes);
@@ -99,7 +99,13 @@ function decoded(kind: Kind, bytes: Uint8Array, subjectOf: string): ElectionMess
       const { Term, Granted, voter } = GoVoteResponse.decode(bytes);
       if (!isCount(Term)) return "outOfRange";
       if (voter !== "" && !isName(voter)) return "malformed";
-      return { type: kind, term: Term, candidate: subjectOf, granted: Granted, voter: voter === "" ? null : voter };
+      return {
+        type: kind,
+        term: Term,
+        candidate: subjectCandidate,
+        granted: Granted,
+        voter: voter === "" ? null : voter,
+      };
     }
     case "heartbeat": {
       const { Term, Leader } = GoHeartbeat.decode(bytes);

@@ -8,15 +8,15 @@
  * The application's hooks are asked here, not in the core: `grantVote` when a request is heard, `currentState` when one leaves.
  * A hook that throws costs a vote, never the node.
  */
-import type { Cause, Standing } from "../core/effect.ts";
+import type { Cause, RoleStatus } from "../core/effect.ts";
 import type { NodeId } from "../core/types.ts";
-import { coded, duplicateId } from "../driver/driver-errors.ts";
+import { duplicateId, withErrorCode } from "../driver/driver-errors.ts";
 import { type Drained, Inbox } from "../driver/inbox.ts";
 import { GraftError } from "../errors.ts";
 import type { Clock } from "../ports/clock.ts";
-import { restsOnNamedVotes, standingOf, step } from "./election.ts";
+import { electionStatusOf, restsOnNamedVotes, stepElection } from "./election.ts";
 import type { GraftReport } from "./election-report.ts";
-import { BallotKeeper } from "./hard-state-writer.ts";
+import { BallotWriter } from "./hard-state-writer.ts";
 import { brokenInvariant, electionSnapshot } from "./invariants.ts";
 import type { Ballot, BallotStore, ElectionMessage, ElectionTransport } from "./ports.ts";
 import type { ElectionEffect, ElectionEvent } from "./protocol.ts";
@@ -31,14 +31,14 @@ export interface PositionHooks {
 }
 
 export interface ElectionObserver {
-  onStanding(from: Standing, to: Standing, cause: Cause): void;
+  onStatusChange(from: RoleStatus, to: RoleStatus, cause: Cause): void;
   /** The node goes on. */
   onError(error: GraftError): void;
   /** The node has stopped, and let go of its folder and connection. `error` null: it was closed. Called once. */
   onStopped(error: GraftError | null): void;
 }
 
-export interface ElectionParts {
+export interface ElectionDeps {
   readonly state: ElectionState;
   readonly clusterName: string;
   readonly ballot: Ballot;
@@ -50,33 +50,33 @@ export interface ElectionParts {
 }
 
 export class ElectionDriver {
-  readonly #parts: ElectionParts;
-  readonly #keeper: BallotKeeper;
+  readonly #deps: ElectionDeps;
+  readonly #writer: BallotWriter;
   readonly #startedAtMs: number;
   readonly #tally = { sent: 0, heard: 0, electionsWon: 0, anonymousVotes: 0, rivalries: 0 };
-  #told: Standing;
+  #announced: RoleStatus;
   #lastCause: Cause | null = null;
   readonly #inbox: Inbox<ElectionEvent>;
   /** Known at once, before the core hears of it. */
   #connected = false;
   #stopping: Promise<void> | null = null;
 
-  constructor(parts: ElectionParts) {
-    this.#parts = parts;
-    this.#inbox = new Inbox(parts.clock, (drained) => this.#drain(drained));
-    this.#startedAtMs = parts.clock.nowMs();
-    this.#told = standingOf(parts.state);
-    this.#keeper = new BallotKeeper(parts.store, parts.ballot, {
+  constructor(deps: ElectionDeps) {
+    this.#deps = deps;
+    this.#inbox = new Inbox(deps.clock, (drained) => this.#drain(drained));
+    this.#startedAtMs = deps.clock.nowMs();
+    this.#announced = electionStatusOf(deps.state);
+    this.#writer = new BallotWriter(deps.store, deps.ballot, {
       release: (message) => this.#send(message),
       saved: (writeId, ballot) => this.#push({ type: "persisted", writeId, ballot }),
       notSaved: (error) => this.#notSaved(error),
-      failed: (error) => this.#fail(coded(error, "STORAGE_FAILED")),
+      failed: (error) => this.#fail(withErrorCode(error, "STORAGE_FAILED")),
     });
   }
 
   /** Resolves once the node hears others. */
   async start(): Promise<void> {
-    await this.#parts.transport.start({
+    await this.#deps.transport.start({
       onMessage: (message) => this.#receive(message),
       onConnected: () => {
         this.#connected = true;
@@ -84,17 +84,17 @@ export class ElectionDriver {
       },
       onDisconnected: (reason) => {
         this.#connected = false;
-        this.#parts.observer.onError(new GraftError("NATS_LOST", `lost NATS: ${reason}`, { reason }));
+        this.#deps.observer.onError(new GraftError("NATS_LOST", `lost NATS: ${reason}`, { reason }));
         this.#push({ type: "disconnected" });
       },
-      onEnded: (error) => this.#fail(coded(error, "INVARIANT_BROKEN")),
+      onEnded: (error) => this.#fail(withErrorCode(error, "INVARIANT_BROKEN")),
     });
-    this.#parts.store.onLost?.((error) => this.#fail(coded(error, "STORAGE_FAILED")));
+    this.#deps.store.onLost?.((error) => this.#fail(withErrorCode(error, "STORAGE_FAILED")));
   }
 
   /** As it was last told: never a term that is not on disk. */
-  get standing(): Standing {
-    return this.#told;
+  get status(): RoleStatus {
+    return this.#announced;
   }
 
   /**
@@ -102,24 +102,24 @@ export class ElectionDriver {
    * has sent no heartbeat for the shortest election timeout: the others may have elected another meanwhile.
    */
   isLeader(): boolean {
-    const { role, timing } = this.#parts.state;
-    if (!this.#connected || role.name !== "leader" || this.#told.role !== "leader") return false;
-    return this.#parts.clock.nowMs() < role.heartbeatSentAtMs + timing.electionTimeoutMinMs;
+    const { role, timing } = this.#deps.state;
+    if (!this.#connected || role.name !== "leader" || this.#announced.role !== "leader") return false;
+    return this.#deps.clock.nowMs() < role.heartbeatSentAtMs + timing.electionTimeoutMinMs;
   }
 
   report(): Omit<GraftReport, "eventsDropped"> {
-    const { state, clusterName, transport, clock } = this.#parts;
+    const { state, clusterName, transport, clock } = this.#deps;
     const { role, self: id, size } = state;
     const { sent, heard, ...tally } = this.#tally;
-    const leads = role.name === "leader" && this.#connected && this.#told.role === "leader" ? role : null;
-    const contactMs = clock.nowMs() - state.heardLeaderAtMs;
+    const leads = role.name === "leader" && this.#connected && this.#announced.role === "leader" ? role : null;
+    const contactMs = clock.nowMs() - state.leaderContactAtMs;
     return {
       protocol: "graft",
       id,
       clusterName,
       size,
-      ...this.#told,
-      votedFor: this.#keeper.durable.votedFor,
+      ...this.#announced,
+      votedFor: this.#writer.durable.votedFor,
       connected: this.#connected,
       guardsOff: ["preVote", "checkQuorum", "lease", "namedVotes"],
       promise: leads === null ? null : restsOnNamedVotes(size, leads) ? "onePerTerm" : "nothing",
@@ -128,7 +128,7 @@ export class ElectionDriver {
       heartbeats: { sent, heard },
       lastContactMs: leads === null && Number.isFinite(contactMs) ? contactMs : null,
       lastCause: this.#lastCause,
-      saves: this.#keeper.saves,
+      saves: this.#writer.saves,
       traffic: { ...transport.counters },
       uptimeMs: clock.nowMs() - this.#startedAtMs,
     };
@@ -151,39 +151,39 @@ export class ElectionDriver {
 
   #drain({ events, nowMs, firedAtMs }: Drained<ElectionEvent>): void {
     try {
-      for (const event of events) this.#step(this.#judged(event), nowMs);
-      if (firedAtMs !== null && this.#parts.state.wakeAtMs <= firedAtMs) this.#step({ type: "wake" }, nowMs);
-      this.#inbox.wakeAt(this.#parts.state.wakeAtMs, nowMs);
-      this.#keeper.flush();
+      for (const event of events) this.#step(this.#withVoteDecision(event), nowMs);
+      if (firedAtMs !== null && this.#deps.state.wakeAtMs <= firedAtMs) this.#step({ type: "wake" }, nowMs);
+      this.#inbox.wakeAt(this.#deps.state.wakeAtMs, nowMs);
+      this.#writer.flush();
     } catch (error) {
-      this.#fail(coded(error, "INVARIANT_BROKEN"));
+      this.#fail(withErrorCode(error, "INVARIANT_BROKEN"));
     }
   }
 
   /** Only where it can matter: of an old term, or in our own name, a request is refused whatever its position. */
-  #judged(event: ElectionEvent): ElectionEvent {
+  #withVoteDecision(event: ElectionEvent): ElectionEvent {
     if (event.type !== "receive" || event.message.type !== "voteRequest") return event;
     const { term, candidate, position } = event.message;
-    const { state, hooks } = this.#parts;
+    const { state, hooks } = this.#deps;
     if (term < state.term || candidate === state.self) return event;
-    return { ...event, acceptable: this.#hooked(() => hooks.grantVote(position)) === true };
+    return { ...event, acceptable: this.#callHook(() => hooks.grantVote(position)) === true };
   }
 
   /** null: it threw, which was told. */
-  #hooked<T>(hook: () => T): T | null {
+  #callHook<T>(hook: () => T): T | null {
     try {
       return hook();
     } catch (error) {
-      this.#parts.observer.onError(coded(error, "HOOK_FAILED"));
+      this.#deps.observer.onError(withErrorCode(error, "HOOK_FAILED"));
       return null;
     }
   }
 
   #step(event: ElectionEvent, nowMs: number): void {
-    const { state } = this.#parts;
+    const { state } = this.#deps;
     if (this.#stopping !== null) return;
     const before = electionSnapshot(state);
-    const effects = step(state, event, nowMs);
+    const effects = stepElection(state, event, nowMs);
     const broken = brokenInvariant(before, state);
     if (broken !== null) throw new Error(`invariant ${broken} is broken in term ${state.term}`);
     for (const effect of effects) this.#perform(effect);
@@ -194,48 +194,48 @@ export class ElectionDriver {
       case "send":
         return this.#send(effect.message);
       case "persist":
-        return this.#keeper.add(effect.writeId, effect.ballot, effect.release);
+        return this.#writer.add(effect.writeId, effect.ballot, effect.release);
       case "announce":
-        return this.#keeper.tellWhenDurable(() => this.#tell(effect.to, effect.cause));
+        return this.#writer.runWhenDurable(() => this.#announce(effect.to, effect.cause));
       case "twoLeaders":
-        return this.#tellRivals(effect.term, effect.leader, effect.other);
+        return this.#reportTwoLeaders(effect.term, effect.leader, effect.other);
       case "duplicateId":
-        return this.#fail(duplicateId(this.#parts.state.self));
+        return this.#fail(duplicateId(this.#deps.state.self));
     }
   }
 
-  #tellRivals(term: number, leader: NodeId, other: NodeId): void {
+  #reportTwoLeaders(term: number, leader: NodeId, other: NodeId): void {
     this.#tally.rivalries += 1;
     const message = `${leader} and ${other} both lead term ${term}: a node has voted twice, or more run than the size says`;
-    this.#parts.observer.onError(new GraftError("TWO_LEADERS", message, { term, leader, other }));
+    this.#deps.observer.onError(new GraftError("TWO_LEADERS", message, { term, leader, other }));
   }
 
   /** After a save that failed the core is ahead of the disk: of a term that is not there nobody is told. */
-  #tell(now: Standing, cause: Cause): void {
-    const { term } = this.#keeper.durable;
+  #announce(now: RoleStatus, cause: Cause): void {
+    const { term } = this.#writer.durable;
     const to = now.term <= term ? now : { role: now.role, term, leader: null };
-    const from = this.#told;
+    const from = this.#announced;
     if (from.role === to.role && from.term === to.term && from.leader === to.leader) return;
-    this.#told = to;
+    this.#announced = to;
     this.#lastCause = cause;
     if (to.role === "leader" && from.role !== "leader") this.#tally.electionsWon += 1;
-    this.#parts.observer.onStanding(from, to, cause);
+    this.#deps.observer.onStatusChange(from, to, cause);
   }
 
   #send(message: ElectionMessage): void {
-    const { transport, hooks } = this.#parts;
+    const { transport, hooks } = this.#deps;
     if (message.type === "heartbeat") this.#tally.sent += 1;
     if (message.type !== "voteRequest") return transport.send(message);
-    const position = this.#hooked(() => bytesOnly(hooks.currentState()));
+    const position = this.#callHook(() => bytesOnly(hooks.currentState()));
     // Without a position a request could win the vote of somebody who is further: this election is let go by.
-    if (position !== null) this.#hooked(() => transport.send({ ...message, position }));
+    if (position !== null) this.#callHook(() => transport.send({ ...message, position }));
   }
 
   /** It may have been a leader that had to give way: that is told, with the term that the disk knows. */
   #notSaved(error: unknown): void {
-    this.#parts.observer.onError(coded(error, "STATE_NOT_SAVED"));
+    this.#deps.observer.onError(withErrorCode(error, "STATE_NOT_SAVED"));
     this.#push({ type: "persistFailed" });
-    this.#tell({ role: "follower", term: this.#parts.state.term, leader: null }, "diskFailed");
+    this.#announce({ role: "follower", term: this.#deps.state.term, leader: null }, "diskFailed");
   }
 
   #fail(error: GraftError): void {
@@ -244,20 +244,20 @@ export class ElectionDriver {
 
   #stop(error: GraftError | null): Promise<void> {
     if (this.#stopping !== null) return this.#stopping;
-    this.#stopping = Promise.resolve().then(() => this.#letGo(error));
+    this.#stopping = Promise.resolve().then(() => this.#releaseResources(error));
     this.#inbox.stop();
-    const { state, clock } = this.#parts;
-    for (const effect of step(state, { type: "stop" }, clock.nowMs()))
-      if (effect.type === "announce") this.#tell(effect.to, effect.cause);
+    const { state, clock } = this.#deps;
+    for (const effect of stepElection(state, { type: "stop" }, clock.nowMs()))
+      if (effect.type === "announce") this.#announce(effect.to, effect.cause);
     return this.#stopping;
   }
 
   /** A write under way is waited for: the folder is not given to another before that. */
-  async #letGo(error: GraftError | null): Promise<void> {
-    const { transport, store, observer } = this.#parts;
-    const ends = [transport.close(), this.#keeper.stop().then(() => store.close())];
+  async #releaseResources(error: GraftError | null): Promise<void> {
+    const { transport, store, observer } = this.#deps;
+    const ends = [transport.close(), this.#writer.stop().then(() => store.close())];
     for (const end of await Promise.allSettled(ends))
-      if (end.status === "rejected") observer.onError(coded(end.reason, "STORAGE_FAILED"));
+      if (end.status === "rejected") observer.onError(withErrorCode(end.reason, "STORAGE_FAILED"));
     observer.onStopped(error);
   }
 }

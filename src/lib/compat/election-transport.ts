@@ -31,7 +31,7 @@ export interface ElectionTransportOptions {
   /** Default: the machine's time. */
   readonly clock?: Clock;
   /** Default: the machine's. */
-  readonly calendar?: WallClock;
+  readonly wallClock?: WallClock;
 }
 
 const START_TIMEOUT_MS = 2500;
@@ -71,9 +71,9 @@ class LinkElectionTransport implements ElectionTransport {
     link.watch({
       onDown: (reason) => this.#down(reason),
       onEnded: (error) => this.#handlers?.onEnded(error),
-      onUp: () => this.#rise(),
+      onUp: () => this.#onLinkUp(),
       onPublicationRefused: (subject, reason) => {
-        if (this.#speaksAt(subject)) this.#onRefused("a publication", reason);
+        if (this.#publishesTo(subject)) this.#onRefused("a publication", reason);
       },
     });
     const established = link.isUp ? await within(this.#establish(), timeoutMs) : "late";
@@ -98,26 +98,26 @@ class LinkElectionTransport implements ElectionTransport {
 
   #subscribe(): void {
     const { clusterName, nodeId } = this.#options;
-    this.#hear(heartbeats(clusterName), "heartbeat");
-    this.#hear(voteRequests(clusterName), "voteRequest");
-    this.#hear(voteResponses(nodeId), "voteResponse");
+    this.#subscribeTo(heartbeats(clusterName), "heartbeat");
+    this.#subscribeTo(voteRequests(clusterName), "voteRequest");
+    this.#subscribeTo(voteResponses(nodeId), "voteResponse");
   }
 
-  #hear(subject: string, kind: ElectionMessage["type"]): void {
-    const { link, nodeId, calendar = realClock } = this.#options;
+  #subscribeTo(subject: string, kind: ElectionMessage["type"]): void {
+    const { link, nodeId, wallClock = realClock } = this.#options;
     const receive = ({ bytes }: LinkFrame): void =>
-      this.#receive(decodeElection(kind, bytes, nodeId, lastTermAt(calendar.wallMs())));
+      this.#receive(decodeElection(kind, bytes, nodeId, lastTermAt(wallClock.wallMs())));
     const subscription = link.subscribe(subject, receive, (reason) => {
       this.#refused.set(subject, () => {
         subscription.drain();
-        this.#hear(subject, kind);
+        this.#subscribeTo(subject, kind);
       });
       this.#onRefused("a subscription", reason);
     });
   }
 
   /** A borrowed connection also says what others say. */
-  #speaksAt(subject: string): boolean {
+  #publishesTo(subject: string): boolean {
     const { clusterName } = this.#options;
     return [heartbeats(clusterName), voteRequests(clusterName)].includes(subject) || isVoteResponses(subject);
   }
@@ -128,7 +128,7 @@ class LinkElectionTransport implements ElectionTransport {
     else this.counters.malformed += 1;
   }
 
-  #rise(): void {
+  #onLinkUp(): void {
     if (this.#handlers === null) return;
     this.counters.reconnects += 1;
     void this.#establish();

@@ -19,13 +19,13 @@
  * Not here, since the messages of the protocol cannot carry them: PreVote, CheckQuorum, leases. A leader that is cut off by
  * the network behind a living connection does not find out.
  */
-import type { Cause, Standing } from "../core/effect.ts";
+import type { Cause, RoleStatus } from "../core/effect.ts";
 import type { NodeId, Term } from "../core/types.ts";
 import type { Ballot, ElectionMessage } from "./ports.ts";
 import type { ElectionEffect, ElectionEvent } from "./protocol.ts";
 import {
-  type Candidate,
   drawTimeoutMs,
+  type ElectionCandidate,
   type ElectionState,
   leaderKnownTo,
   quorumOf,
@@ -38,31 +38,31 @@ interface Turn {
   readonly nowMs: number;
   readonly effects: ElectionEffect[];
   /** Said in this turn; whether at once or behind a write is decided at its end. */
-  readonly said: ElectionMessage[];
+  readonly outbox: ElectionMessage[];
   ballotChanged: boolean;
   cause: Cause;
 }
 
 /** Changes `state`, and says what is to be done. */
-export function step(state: ElectionState, event: ElectionEvent, nowMs: number): readonly ElectionEffect[] {
+export function stepElection(state: ElectionState, event: ElectionEvent, nowMs: number): readonly ElectionEffect[] {
   if (state.role.name === "stopped") return [];
-  const before = standingOf(state);
-  const turn: Turn = { state, nowMs, effects: [], said: [], ballotChanged: false, cause: "started" };
-  hear(turn, event);
-  speak(turn);
-  const after = standingOf(state);
-  if (!sameStanding(before, after)) turn.effects.push({ type: "announce", from: before, to: after, cause: turn.cause });
+  const before = electionStatusOf(state);
+  const turn: Turn = { state, nowMs, effects: [], outbox: [], ballotChanged: false, cause: "started" };
+  handle(turn, event);
+  flushOutbox(turn);
+  const after = electionStatusOf(state);
+  if (!sameStatus(before, after)) turn.effects.push({ type: "announce", from: before, to: after, cause: turn.cause });
   state.wakeAtMs = wakeAtMs(state);
   return turn.effects;
 }
 
-export const standingOf = (state: ElectionState): Standing => ({
+export const electionStatusOf = (state: ElectionState): RoleStatus => ({
   role: state.role.name,
   term: state.term,
   leader: leaderKnownTo(state),
 });
 
-const sameStanding = (a: Standing, b: Standing): boolean =>
+const sameStatus = (a: RoleStatus, b: RoleStatus): boolean =>
   a.role === b.role && a.term === b.term && a.leader === b.leader;
 
 function wakeAtMs({ role, connected }: ElectionState): number {
@@ -70,7 +70,7 @@ function wakeAtMs({ role, connected }: ElectionState): number {
   return role.name === "leader" ? role.heartbeatAtMs : role.electionAtMs;
 }
 
-function hear(turn: Turn, event: ElectionEvent): void {
+function handle(turn: Turn, event: ElectionEvent): void {
   switch (event.type) {
     case "wake":
       return wake(turn);
@@ -78,11 +78,11 @@ function hear(turn: Turn, event: ElectionEvent): void {
       return receive(turn, event.message, event.acceptable);
     case "connected":
       turn.state.connected = true;
-      return follow(turn, turn.state.term, null, "connected");
+      return becomeFollower(turn, turn.state.term, null, "connected");
     case "disconnected":
       turn.state.connected = false;
       turn.state.ownTerm = 0;
-      return follow(turn, turn.state.term, null, "disconnected");
+      return becomeFollower(turn, turn.state.term, null, "disconnected");
     case "persisted":
       return persisted(turn, event.writeId, event.ballot);
     case "persistFailed":
@@ -97,21 +97,21 @@ function wake(turn: Turn): void {
   const { state, nowMs } = turn;
   const { role } = state;
   if (nowMs < state.wakeAtMs) return;
-  if (role.name === "leader") beat(turn);
+  if (role.name === "leader") sendHeartbeat(turn);
   else if (state.connected) campaign(turn);
 }
 
-function beat({ state, said, nowMs }: Turn): void {
+function sendHeartbeat({ state, outbox, nowMs }: Turn): void {
   if (state.role.name !== "leader") return;
   state.role.heartbeatSentAtMs = nowMs;
   state.role.heartbeatAtMs = nowMs + state.timing.heartbeatMs;
-  said.push({ type: "heartbeat", term: state.term, leader: state.self });
+  outbox.push({ type: "heartbeat", term: state.term, leader: state.self });
 }
 
 const electionAtMs = ({ state, nowMs }: Turn): number => nowMs + drawTimeoutMs(state);
 
 function campaign(turn: Turn): void {
-  const { state, said } = turn;
+  const { state, outbox } = turn;
   setBallot(turn, state.term + 1, state.self);
   state.ownTerm = state.term;
   state.role = {
@@ -122,7 +122,7 @@ function campaign(turn: Turn): void {
     ownVoteWriteId: state.writeId + 1,
   };
   turn.cause = "electionTimeout";
-  said.push({ type: "voteRequest", term: state.term, candidate: state.self, position: new Uint8Array() });
+  outbox.push({ type: "voteRequest", term: state.term, candidate: state.self, position: new Uint8Array() });
 }
 
 function setBallot(turn: Turn, term: Term, votedFor: NodeId | null): void {
@@ -133,31 +133,31 @@ function setBallot(turn: Turn, term: Term, votedFor: NodeId | null): void {
 }
 
 /** Of this or a higher term. A vote of this term stays. */
-function follow(turn: Turn, term: Term, leader: NodeId | null, cause: Cause): void {
+function becomeFollower(turn: Turn, term: Term, leader: NodeId | null, cause: Cause): void {
   const { state } = turn;
   if (term > state.term) setBallot(turn, term, null);
   state.role = { name: "follower", leader, electionAtMs: electionAtMs(turn) };
   turn.cause = cause;
-  if (leader !== null) state.heardLeaderAtMs = turn.nowMs;
+  if (leader !== null) state.leaderContactAtMs = turn.nowMs;
 }
 
 function receive(turn: Turn, message: ElectionMessage, acceptable: boolean): void {
   const { state } = turn;
   if (!state.connected) return;
-  if (message.type !== "voteResponse" && speakerOf(message) === state.self) return hearOwnName(turn, message.term);
+  if (message.type !== "voteResponse" && senderOf(message) === state.self) return handleOwnId(turn, message.term);
   const leader = message.type === "heartbeat" ? message.leader : null;
-  if (message.term > state.term) follow(turn, message.term, leader, "heardHigherTerm");
+  if (message.term > state.term) becomeFollower(turn, message.term, leader, "heardHigherTerm");
   switch (message.type) {
     case "voteRequest":
       return decideVote(turn, message.term, message.candidate, acceptable);
     case "voteResponse":
-      return count(turn, message);
+      return countVote(turn, message);
     case "heartbeat":
-      return hearLeader(turn, message.term, message.leader);
+      return handleHeartbeat(turn, message.term, message.leader);
   }
 }
 
-const speakerOf = (message: Exclude<ElectionMessage, { type: "voteResponse" }>): NodeId =>
+const senderOf = (message: Exclude<ElectionMessage, { type: "voteResponse" }>): NodeId =>
   message.type === "heartbeat" ? message.leader : message.candidate;
 
 /**
@@ -165,26 +165,26 @@ const speakerOf = (message: Exclude<ElectionMessage, { type: "voteResponse" }>):
  * only where the connection echoes. Anything else may be late word of our former life, or of our former connection: a server that
  * stood still, or was cut off from the others, passes it on when it can.
  */
-function hearOwnName({ state, effects }: Turn, term: Term): void {
+function handleOwnId({ state, effects }: Turn, term: Term): void {
   if (term > state.term || (!state.echoes && term === state.ownTerm)) effects.push({ type: "duplicateId" });
 }
 
 function decideVote(turn: Turn, term: Term, candidate: NodeId, acceptable: boolean): void {
-  const { state, said } = turn;
+  const { state, outbox } = turn;
   // The vote was sent when it was given. The candidate may be one that counts each copy.
   if (term === state.term && state.votedFor === candidate) return;
   const { role } = state;
   if (term < state.term || role.name !== "follower" || state.votedFor !== null || !acceptable) {
-    said.push(answer(state, candidate, state.term, false));
+    outbox.push(voteResponse(state, candidate, state.term, false));
     return;
   }
   setBallot(turn, term, candidate);
   state.awaitsVote = candidate;
   role.electionAtMs = electionAtMs(turn);
-  said.push(answer(state, candidate, term, true));
+  outbox.push(voteResponse(state, candidate, term, true));
 }
 
-const answer = ({ self }: ElectionState, candidate: NodeId, term: Term, granted: boolean): ElectionMessage => ({
+const voteResponse = ({ self }: ElectionState, candidate: NodeId, term: Term, granted: boolean): ElectionMessage => ({
   type: "voteResponse",
   term,
   candidate,
@@ -192,46 +192,46 @@ const answer = ({ self }: ElectionState, candidate: NodeId, term: Term, granted:
   voter: self,
 });
 
-function count(turn: Turn, { term, granted, voter }: Extract<ElectionMessage, { type: "voteResponse" }>): void {
+function countVote(turn: Turn, { term, granted, voter }: Extract<ElectionMessage, { type: "voteResponse" }>): void {
   const { state } = turn;
   const { role } = state;
   if (role.name !== "candidate" || term !== state.term || !granted || voter === state.self) return;
   if (voter === null) role.anonymous += 1;
   else role.named.add(voter);
-  decide(turn, role);
+  becomeLeaderIfElected(turn, role);
 }
 
 /** A majority without our own vote waits for it. */
-function decide(turn: Turn, candidate: Candidate): void {
+function becomeLeaderIfElected(turn: Turn, candidate: ElectionCandidate): void {
   const { state, nowMs } = turn;
   const { named, anonymous } = candidate;
   if (!named.has(state.self) || votesOf(candidate) < quorumOf(state.size)) return;
   state.role = { name: "leader", named, anonymous, heartbeatAtMs: nowMs, heartbeatSentAtMs: nowMs };
   turn.cause = "electionWon";
-  beat(turn);
+  sendHeartbeat(turn);
 }
 
-function hearLeader(turn: Turn, term: Term, leader: NodeId): void {
+function handleHeartbeat(turn: Turn, term: Term, leader: NodeId): void {
   const { state, nowMs } = turn;
   const { role } = state;
   if (term < state.term) return;
   if (role.name !== "follower") {
-    if (role.name === "leader") tellRivals(turn, state.self, leader);
-    return follow(turn, term, leader, "heardLeader");
+    if (role.name === "leader") reportTwoLeaders(turn, state.self, leader);
+    return becomeFollower(turn, term, leader, "heardLeader");
   }
-  if (role.leader !== null && role.leader !== leader) return tellRivals(turn, role.leader, leader);
+  if (role.leader !== null && role.leader !== leader) return reportTwoLeaders(turn, role.leader, leader);
   if (role.leader === null) turn.cause = "heardLeader";
   role.leader = leader;
   role.electionAtMs = electionAtMs(turn);
-  state.heardLeaderAtMs = nowMs;
+  state.leaderContactAtMs = nowMs;
   // A follower has nothing to say that would bring the ballot to the disk, and of a term that is not there nobody is told.
   if (state.unsaved && state.saveAgainAtMs !== null && nowMs >= state.saveAgainAtMs) turn.ballotChanged = true;
 }
 
 /** Once a term. Whom we follow stays the one that we heard first. */
-function tellRivals({ state, effects }: Turn, leader: NodeId, other: NodeId): void {
-  if (state.rivalryTerm === state.term) return;
-  state.rivalryTerm = state.term;
+function reportTwoLeaders({ state, effects }: Turn, leader: NodeId, other: NodeId): void {
+  if (state.twoLeadersTerm === state.term) return;
+  state.twoLeadersTerm = state.term;
   effects.push({ type: "twoLeaders", term: state.term, leader, other });
 }
 
@@ -242,17 +242,17 @@ function persisted(turn: Turn, writeId: number, ballot: Ballot): void {
   if (state.durableWriteId < state.writeId) return;
   state.unsaved = false;
   state.awaitsVote = null;
-  if (state.saveAgainAtMs !== null) tellAgain(turn);
+  if (state.saveAgainAtMs !== null) announceAgain(turn);
   if (state.role.name !== "candidate") return;
   state.role.named.add(state.self);
-  decide(turn, state.role);
+  becomeLeaderIfElected(turn, state.role);
 }
 
 /** What was to be told behind a save that failed was dropped with it. */
-function tellAgain({ state, effects }: Turn): void {
+function announceAgain({ state, effects }: Turn): void {
   state.saveAgainAtMs = null;
   if (state.role.name !== "follower") return;
-  const now = standingOf(state);
+  const now = electionStatusOf(state);
   effects.push({
     type: "announce",
     from: now,
@@ -268,23 +268,24 @@ function persistFailed(turn: Turn): void {
   state.saveAgainAtMs = nowMs + state.timing.electionTimeoutMinMs;
   const { awaitsVote: candidate } = state;
   state.awaitsVote = null;
-  if (candidate !== null) effects.push({ type: "send", message: answer(state, candidate, state.durableTerm, false) });
-  if (state.role.name !== "follower") follow(turn, state.term, null, "diskFailed");
+  if (candidate !== null)
+    effects.push({ type: "send", message: voteResponse(state, candidate, state.durableTerm, false) });
+  if (state.role.name !== "follower") becomeFollower(turn, state.term, null, "diskFailed");
 }
 
 /** What was said leaves at once where all that it may rest on is on disk, else behind a write. */
-function speak(turn: Turn): void {
-  const { state, said, effects } = turn;
-  const writes = turn.ballotChanged || (state.unsaved && said.length > 0);
+function flushOutbox(turn: Turn): void {
+  const { state, outbox, effects } = turn;
+  const writes = turn.ballotChanged || (state.unsaved && outbox.length > 0);
   if (!writes && state.durableWriteId === state.writeId) {
-    for (const message of said) effects.push({ type: "send", message });
+    for (const message of outbox) effects.push({ type: "send", message });
     return;
   }
-  if (!writes && said.length === 0) return;
+  if (!writes && outbox.length === 0) return;
   if (writes) state.writeId += 1;
   if (writes) state.unsaved = false;
   const ballot = writes ? { term: state.term, votedFor: state.votedFor } : null;
-  effects.push({ type: "persist", writeId: state.writeId, ballot, release: said });
+  effects.push({ type: "persist", writeId: state.writeId, ballot, release: outbox });
 }
 
 /** Whether a leader's votes suffice without those that name nobody: then no second leader of its term can exist among `size`. */

@@ -4,7 +4,7 @@
  */
 import { randomBytes, randomInt } from "node:crypto";
 import { resolve } from "node:path";
-import type { Cause, RoleName, Standing } from "../core/effect.ts";
+import type { Cause, RoleName, RoleStatus } from "../core/effect.ts";
 import { DEFAULT_TIMING, filledTiming, type NodeId, type Term, type Timing, timingProblem } from "../core/types.ts";
 import { type GraftError, invalidOption, numberIfNumeric, optionalOptions } from "../errors.ts";
 import { adoptNats, connectNats } from "../nats/connection.ts";
@@ -71,7 +71,7 @@ export interface GraftNodeEvents {
 }
 
 /** What a node has of the outside: the machine's own, unless a test hands in another. */
-export interface GraftWorld {
+export interface GraftEnvironment {
   readonly fileSystem: FileSystem;
   readonly clock: Clock;
   transport(options: GraftNodeOptions, id: NodeId): Promise<ElectionTransport>;
@@ -80,7 +80,7 @@ export interface GraftWorld {
   randomSeed(): number;
 }
 
-const realWorld: GraftWorld = {
+const realEnvironment: GraftEnvironment = {
   fileSystem: realFileSystem,
   clock: realClock,
   transport: connectTransport,
@@ -104,27 +104,39 @@ export class GraftNode {
   };
 
   /** Use `startNode`. */
-  constructor(options: GraftNodeOptions, world: GraftWorld, folder: ElectionFolder, transport: ElectionTransport) {
+  constructor(
+    options: GraftNodeOptions,
+    environment: GraftEnvironment,
+    folder: ElectionFolder,
+    transport: ElectionTransport,
+  ) {
     const { cluster, hooks = NO_HOOKS } = options;
     const { id, ballot } = folder;
     this.id = id;
     const { echoes } = transport;
     const timing = timingOf(options);
-    const state = initialElection({ self: id, size: cluster.size, ballot, seed: world.randomSeed(), timing, echoes });
+    const state = initialElection({
+      self: id,
+      size: cluster.size,
+      ballot,
+      seed: environment.randomSeed(),
+      timing,
+      echoes,
+    });
     this.#driver = new ElectionDriver({
       state,
       clusterName: cluster.name,
       ballot,
       store: folder,
       transport,
-      clock: world.clock,
+      clock: environment.clock,
       hooks,
       observer: {
-        onStanding: (from, to, cause) => this.#tell(from, to, cause),
-        onError: (error) => this.#tellError(error),
+        onStatusChange: (from, to, cause) => this.#emitChanges(from, to, cause),
+        onError: (error) => this.#emitError(error),
         onStopped: (error) => {
-          if (error !== null) this.#tellError(error);
-          this.#listeners.stopped.tell({ error });
+          if (error !== null) this.#emitError(error);
+          this.#listeners.stopped.emit({ error });
         },
       },
     });
@@ -132,17 +144,17 @@ export class GraftNode {
 
   /** "follower", "candidate", "leader" or "stopped", as it was last told. */
   get state(): RoleName {
-    return this.#driver.standing.role;
+    return this.#driver.status.role;
   }
 
   /** null: it knows none. */
   get leader(): NodeId | null {
-    return this.#driver.standing.leader;
+    return this.#driver.status.leader;
   }
 
   /** Durable. */
   get term(): Term {
-    return this.#driver.standing.term;
+    return this.#driver.status.term;
   }
 
   /**
@@ -184,15 +196,15 @@ export class GraftNode {
     return this.#driver.close();
   }
 
-  #tell(from: Standing, to: Standing, cause: Cause): void {
+  #emitChanges(from: RoleStatus, to: RoleStatus, cause: Cause): void {
     const { stateChange, leaderChange } = this.#listeners;
-    if (from.role !== to.role) stateChange.tell({ from: from.role, to: to.role, term: to.term, cause });
-    if (from.leader !== to.leader) leaderChange.tell({ leader: to.leader, term: to.term, cause });
+    if (from.role !== to.role) stateChange.emit({ from: from.role, to: to.role, term: to.term, cause });
+    if (from.leader !== to.leader) leaderChange.emit({ leader: to.leader, term: to.term, cause });
   }
 
-  #tellError(error: GraftError): void {
+  #emitError(error: GraftError): void {
     if (this.#listeners.error.count === 0) process.emitWarning(error);
-    else this.#listeners.error.tell(error);
+    else this.#listeners.error.emit(error);
   }
 }
 
@@ -200,20 +212,23 @@ export class GraftNode {
  * Starts a node; resolves once it hears others.
  * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, STATE_*, STORAGE_FAILED: then nothing is left open.
  */
-export async function startGraftNode(options: GraftNodeOptions, world: GraftWorld = realWorld): Promise<GraftNode> {
+export async function startGraftNode(
+  options: GraftNodeOptions,
+  environment: GraftEnvironment = realEnvironment,
+): Promise<GraftNode> {
   checkGraftOptions(options);
   const folder = await openElectionFolder({
-    fileSystem: world.fileSystem,
+    fileSystem: environment.fileSystem,
     folder: resolve(options.dataDir),
     clusterName: options.cluster.name,
     id: options.id ?? null,
-    makeId: world.makeId,
+    makeId: environment.makeId,
   });
-  const transport = await world.transport(options, folder.id).catch(async (error: unknown) => {
+  const transport = await environment.transport(options, folder.id).catch(async (error: unknown) => {
     await folder.close();
     throw error;
   });
-  const node = new GraftNode(options, world, folder, transport);
+  const node = new GraftNode(options, environment, folder, transport);
   try {
     await node.start();
     return node;
@@ -235,12 +250,12 @@ async function connectTransport({ cluster, nats }: GraftNodeOptions, nodeId: Nod
     ...(pingIntervalMs ? { pingIntervalMs: Number(pingIntervalMs) } : {}),
   };
   const name = `graft-${clusterName}-${nodeId}`;
-  const link = await connectNats({ ...rest, ...located(securityFor(nodeId, rest)), servers, name });
+  const link = await connectNats({ ...rest, ...withAbsolutePaths(securityFor(nodeId, rest)), servers, name });
   return createElectionTransport({ link, clusterName, nodeId, echoes: false });
 }
 
 /** With its files by paths that mean the same wherever the process works when they are read again. */
-function located({ tls, ...security }: NatsSecurity): NatsSecurity {
+function withAbsolutePaths({ tls, ...security }: NatsSecurity): NatsSecurity {
   return { ...absolute(security), ...(tls === undefined ? {} : { tls: absolute(tls) }) };
 }
 

@@ -19,15 +19,15 @@ export interface BallotHandlers {
 interface Waiting {
   readonly writeId: number;
   readonly ballot: Ballot | null;
-  readonly letGo: () => void;
+  readonly onDurable: () => void;
 }
 
-export class BallotKeeper {
+export class BallotWriter {
   readonly #store: BallotStore;
   readonly #handlers: BallotHandlers;
   #waiting: Waiting[] = [];
   #writing: Promise<void> | null = null;
-  #over = false;
+  #isStopped = false;
   durable: Ballot;
   /** Since the start. */
   saves = 0;
@@ -39,21 +39,21 @@ export class BallotKeeper {
   }
 
   add(writeId: number, ballot: Ballot | null, release: readonly ElectionMessage[]): void {
-    const letGo = (): void => {
+    const onDurable = (): void => {
       for (const message of release) this.#handlers.release(message);
     };
-    this.#waiting.push({ writeId, ballot, letGo });
+    this.#waiting.push({ writeId, ballot, onDurable });
   }
 
   /** At once where nothing waits for the disk. */
-  tellWhenDurable(tell: () => void): void {
-    if (this.#writing === null && this.#waiting.length === 0) tell();
-    else this.#waiting.push({ writeId: 0, ballot: null, letGo: tell });
+  runWhenDurable(callback: () => void): void {
+    if (this.#writing === null && this.#waiting.length === 0) callback();
+    else this.#waiting.push({ writeId: 0, ballot: null, onDurable: callback });
   }
 
   /** Starts on what waits, unless a write is under way: then that one's end does. */
   flush(): void {
-    if (this.#writing !== null || this.#over || this.#waiting.length === 0) return;
+    if (this.#writing !== null || this.#isStopped || this.#waiting.length === 0) return;
     const batch = this.#waiting;
     this.#waiting = [];
     this.#writing = this.#write(batch).finally(() => {
@@ -64,7 +64,7 @@ export class BallotKeeper {
 
   /** For good; resolves when no write is under way any more. */
   async stop(): Promise<void> {
-    this.#over = true;
+    this.#isStopped = true;
     await this.#writing;
   }
 
@@ -73,18 +73,18 @@ export class BallotKeeper {
     try {
       if (ballot !== null) await this.#save(ballot);
     } catch (error) {
-      if (this.#over) return;
-      this.#dropWhatRestsOnIt();
+      if (this.#isStopped) return;
+      this.#dropDependents();
       if (isGraftError(error) && error.code === "STATE_NOT_SAVED") return this.#handlers.notSaved(error);
       return this.#handlers.failed(error);
     }
-    if (this.#over) return;
-    for (const { letGo } of batch) letGo();
+    if (this.#isStopped) return;
+    for (const { onDurable } of batch) onDurable();
     if (ballot !== null) this.#handlers.saved(Math.max(...batch.map(({ writeId }) => writeId)), ballot);
   }
 
   /** A later ballot holds all of an earlier one, so what waits for a later write may go on waiting. */
-  #dropWhatRestsOnIt(): void {
+  #dropDependents(): void {
     const next = this.#waiting.findIndex(({ ballot }) => ballot !== null);
     this.#waiting = next < 0 ? [] : this.#waiting.slice(next);
   }

@@ -6,7 +6,7 @@
  * position that the application gives when it leaves: the one it carries here is empty. `announce` is told once the term that
  * it names is durable.
  */
-import type { Cause, Standing } from "../core/effect.ts";
+import type { Cause, RoleStatus } from "../core/effect.ts";
 import type { NodeId, Term } from "../core/types.ts";
 import type { Ballot, ElectionMessage } from "./ports.ts";
 
@@ -32,7 +32,7 @@ export type ElectionEffect =
       readonly ballot: Ballot | null;
       readonly release: readonly ElectionMessage[];
     }
-  | { readonly type: "announce"; readonly from: Standing; readonly to: Standing; readonly cause: Cause }
+  | { readonly type: "announce"; readonly from: RoleStatus; readonly to: RoleStatus; readonly cause: Cause }
   /** Two servers claim to lead one term: somebody has voted twice, or there are more servers than the size says. */
   | { readonly type: "twoLeaders"; readonly term: Term; readonly leader: NodeId; readonly other: NodeId }
   /** Somebody else speaks as this server: it must stop. */

@@ -5,7 +5,7 @@
 import { DEFAULT_TIMING, type NodeId, type Term, type Timing, timingProblem } from "../core/types.ts";
 import type { Ballot } from "./ports.ts";
 
-export interface Follower {
+export interface ElectionFollower {
   readonly name: "follower";
   /** null: none has been heard in this term. */
   leader: NodeId | null;
@@ -19,24 +19,24 @@ export interface Votes {
   anonymous: number;
 }
 
-export interface Candidate extends Votes {
+export interface ElectionCandidate extends Votes {
   readonly name: "candidate";
   readonly electionAtMs: number;
   /** The write that makes its own vote durable. */
   ownVoteWriteId: number;
 }
 
-export interface Leader extends Votes {
+export interface ElectionLeader extends Votes {
   readonly name: "leader";
   heartbeatAtMs: number;
   heartbeatSentAtMs: number;
 }
 
-export interface Stopped {
+export interface ElectionStopped {
   readonly name: "stopped";
 }
 
-export type Role = Follower | Candidate | Leader | Stopped;
+export type ElectionRole = ElectionFollower | ElectionCandidate | ElectionLeader | ElectionStopped;
 
 export interface ElectionState {
   readonly self: NodeId;
@@ -47,7 +47,7 @@ export interface ElectionState {
   readonly echoes: boolean;
   term: Term;
   votedFor: NodeId | null;
-  role: Role;
+  role: ElectionRole;
   connected: boolean;
   /** Of the latest write that was asked for, and of the latest that is on disk. */
   writeId: number;
@@ -62,8 +62,8 @@ export interface ElectionState {
   /** The newest term that it has campaigned in over its present connection; 0: none. */
   ownTerm: Term;
   /** The newest term in which it has seen two leaders; 0: none. */
-  rivalryTerm: Term;
-  heardLeaderAtMs: number;
+  twoLeadersTerm: Term;
+  leaderContactAtMs: number;
   /** Never 0. */
   random: number;
   /** When it next wants to be woken; Infinity: not at all. */
@@ -108,8 +108,8 @@ export function initialElection({
     saveAgainAtMs: null,
     awaitsVote: null,
     ownTerm: 0,
-    rivalryTerm: 0,
-    heardLeaderAtMs: Number.NEGATIVE_INFINITY,
+    twoLeadersTerm: 0,
+    leaderContactAtMs: Number.NEGATIVE_INFINITY,
     random: seed | 0 || 1,
     wakeAtMs: Number.POSITIVE_INFINITY,
   };

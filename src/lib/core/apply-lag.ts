@@ -12,7 +12,7 @@ import type { Index } from "./types.ts";
 export interface ApplyLag {
   /** A commit index of the leader, and when this server heard of it. */
   targetIndex: Index;
-  heardAtMs: number;
+  targetSetAtMs: number;
   isReplaying: boolean;
 }
 
@@ -21,13 +21,13 @@ const LAG_MS_MIN = 1_000;
 
 /** Called with each heartbeat. A server that has just started counts as replaying until it has applied what was committed. */
 export function measureApplyLag(state: ServerState, leaderCommit: Index, nowMs: number): ApplyLag {
-  state.applyLag ??= { targetIndex: 0, heardAtMs: Number.NEGATIVE_INFINITY, isReplaying: true };
+  state.applyLag ??= { targetIndex: 0, targetSetAtMs: Number.NEGATIVE_INFINITY, isReplaying: true };
   const { applyLag: lag, appliedIndex } = state;
-  const isLate = nowMs - lag.heardAtMs > Math.max(LAG_MS_MIN, state.timing.electionTimeoutMinMs);
+  const isLate = nowMs - lag.targetSetAtMs > Math.max(LAG_MS_MIN, state.timing.electionTimeoutMinMs);
   if (appliedIndex >= lag.targetIndex) {
     lag.isReplaying = isLate;
     lag.targetIndex = leaderCommit;
-    lag.heardAtMs = nowMs;
+    lag.targetSetAtMs = nowMs;
   } else if (isLate) lag.isReplaying = true;
   if (appliedIndex >= leaderCommit) lag.isReplaying = false;
   return lag;

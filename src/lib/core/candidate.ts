@@ -18,16 +18,16 @@ import { isEarly } from "./lease.ts";
 import { lastPosition } from "./log.ts";
 import type { Message, PreVoteResponse, VoteResponse } from "./message.ts";
 import { isLost, isQuorum, isVoter } from "./quorum.ts";
-import { nextBetween, nextLot } from "./random.ts";
+import { nextBetween, nextUint32 } from "./random.ts";
 import {
+  type Campaigner,
   type Candidate,
   candidacyOf,
   configurationIn,
   type PreCandidate,
-  type Seeker,
   type ServerState,
 } from "./state.ts";
-import { say, type Turn, writeIdOfThisTurn } from "./turn.ts";
+import { send, type Turn, writeIdOfThisTurn } from "./turn.ts";
 
 const FEW_VOTERS_MAX = 9;
 
@@ -35,15 +35,15 @@ const FEW_VOTERS_MAX = 9;
  * By how much a large cluster waits longer before it asks again. Where all ask all, messages grow with the square of the voters;
  * once their answers take longer than the wait, asking again only makes them later.
  */
-const crowding = (state: ServerState): number =>
+const clusterSizeFactor = (state: ServerState): number =>
   Math.max(1, configurationIn(state).voters.length / FEW_VOTERS_MAX) ** 2;
 
 /** Soon where a hint made it ask: others may have to look for the leader first. */
-function planNextRequest({ nowMs, state }: Turn, role: Seeker): void {
+function planNextRequest({ nowMs, state }: Turn, role: Campaigner): void {
   const { heartbeatMs, earlyStartStepMs } = state.timing;
-  const soonMs = role.isHinted ? earlyStartStepMs * (1 << Math.min(role.asked, 20)) : heartbeatMs;
-  role.retryAtMs = nowMs + crowding(state) * Math.min(heartbeatMs, soonMs);
-  role.asked += 1;
+  const backoffMs = role.isHinted ? earlyStartStepMs * (1 << Math.min(role.requestCount, 20)) : heartbeatMs;
+  role.retryAtMs = nowMs + clusterSizeFactor(state) * Math.min(heartbeatMs, backoffMs);
+  role.requestCount += 1;
 }
 
 /** The timeout has run out: would anybody vote for us? The leader known so far is forgotten. */
@@ -55,26 +55,32 @@ export function startPreVote(turn: Turn, cause: Cause): void {
     refused: new Set(),
     isHinted: cause === "leaderGone",
     electionDeadlineMs: drawElectionDeadlineMs(turn),
-    lot: nextLot(state.random),
+    tiebreaker: nextUint32(state.random),
     candidacy: candidacyOf(state.role),
     retryAtMs: Number.POSITIVE_INFINITY,
-    asked: 0,
+    requestCount: 0,
   };
   turn.cause = cause;
   if (isQuorum(configurationIn(state), state.role.granted)) campaign(turn, "preVoteWon");
-  else askForPreVotes(turn, state.role);
+  else requestPreVotes(turn, state.role);
 }
 
-function askForPreVotes(turn: Turn, role: PreCandidate): void {
+function requestPreVotes(turn: Turn, role: PreCandidate): void {
   const { state } = turn;
-  const { isHinted, lot } = role;
+  const { isHinted, tiebreaker } = role;
   planNextRequest(turn, role);
-  say(turn, null, { type: "preVoteRequest", nextTerm: state.term + 1, last: lastPosition(state.log), isHinted, lot });
+  send(turn, null, {
+    type: "preVoteRequest",
+    nextTerm: state.term + 1,
+    last: lastPosition(state.log),
+    isHinted,
+    tiebreaker,
+  });
 }
 
 /** To another who asks, for the time that its election takes: should nobody have won by then, this server asks anew. */
-export function giveWay(turn: Turn, role: PreCandidate): void {
-  const electionDeadlineMs = soonMs(turn, role.electionDeadlineMs);
+export function yieldToRival(turn: Turn, role: PreCandidate): void {
+  const electionDeadlineMs = retryDeadlineMs(turn, role.electionDeadlineMs);
   becomeFollower(turn, "votedForOther").electionDeadlineMs = electionDeadlineMs;
 }
 
@@ -93,48 +99,48 @@ export function campaign(turn: Turn, cause: Cause): void {
     isHinted: cause === "leaderGone",
     electionDeadlineMs: drawElectionDeadlineMs(turn),
     retryAtMs: Number.POSITIVE_INFINITY,
-    asked: 0,
+    requestCount: 0,
   };
   state.role = candidate;
-  askForVotes(turn, candidate);
+  requestVotes(turn, candidate);
 }
 
-function askForVotes(turn: Turn, role: Candidate): void {
+function requestVotes(turn: Turn, role: Candidate): void {
   planNextRequest(turn, role);
-  say(turn, null, { type: "voteRequest", last: lastPosition(turn.state.log), transfer: role.transfer });
+  send(turn, null, { type: "voteRequest", last: lastPosition(turn.state.log), transfer: role.transfer });
 }
 
 /**
  * A deadline has come of one that seeks the lead. Who cannot write gives up: its own vote would never count, while each request
  * has the voters wait for it anew.
  */
-export function seekerWakes(turn: Turn, role: Seeker): void {
+export function wakeCampaigner(turn: Turn, role: Campaigner): void {
   const { state, nowMs } = turn;
   if (diskIsStalled(state, nowMs)) becomeFollower(turn, "diskStalled");
-  else if (nowMs >= role.electionDeadlineMs) electionTimesOut(turn, role);
-  else if (nowMs >= role.retryAtMs) askAgain(turn, role);
+  else if (nowMs >= role.electionDeadlineMs) handleElectionTimeout(turn, role);
+  else if (nowMs >= role.retryAtMs) retryRequests(turn, role);
 }
 
 /**
  * "…start a new election by incrementing its term" (§5.2), once it has asked again. Not while its own vote is on the way to the disk and
  * nobody has refused: a new term would wait behind that write, and throw away the votes that are there.
  */
-function electionTimesOut(turn: Turn, role: Seeker): void {
+function handleElectionTimeout(turn: Turn, role: Campaigner): void {
   const isRefused = role.name === "candidate" && role.refused.size > 0;
   if (role.name === "preCandidate" || isRefused || role.granted.has(turn.state.self.id))
     return startPreVote(turn, isRefused ? "electionLost" : "electionTimeout");
   role.electionDeadlineMs = drawElectionDeadlineMs(turn);
-  askAgain(turn, role);
+  retryRequests(turn, role);
 }
 
 /** Requests may be lost: ask again; who has answered answers the same (§5.1). */
-function askAgain(turn: Turn, role: Seeker): void {
-  if (role.name === "preCandidate") askForPreVotes(turn, role);
-  else askForVotes(turn, role);
+function retryRequests(turn: Turn, role: Campaigner): void {
+  if (role.name === "preCandidate") requestPreVotes(turn, role);
+  else requestVotes(turn, role);
 }
 
 /** By distinct, named voter: an answer that comes twice counts once, another incarnation's not at all. */
-function count(turn: Turn, role: Seeker, message: Message, granted: boolean): void {
+function recordVote(turn: Turn, role: Campaigner, message: Message, granted: boolean): void {
   if (!isVoter(configurationIn(turn.state), message.from)) return;
   const { id } = message.from;
   if (granted) role.refused.delete(id);
@@ -145,7 +151,7 @@ export function countPreVote(turn: Turn, message: Message, response: PreVoteResp
   const { state } = turn;
   const { role } = state;
   if (role.name !== "preCandidate" || response.nextTerm !== state.term + 1) return;
-  count(turn, role, message, response.granted);
+  recordVote(turn, role, message, response.granted);
   if (isQuorum(configurationIn(state), role.granted)) campaign(turn, "preVoteWon");
   else if (isLost(configurationIn(state), role.refused)) becomeFollower(turn, "electionLost");
 }
@@ -155,19 +161,22 @@ export function countVote(turn: Turn, message: Message, response: VoteResponse):
   const role = candidacyOf(turn.state.role);
   if (role === null) return;
   const wasRefused = role.refused.size > 0;
-  count(turn, role, message, response.granted);
-  if (!wasRefused && role.refused.size > 0) role.electionDeadlineMs = soonMs(turn, role.electionDeadlineMs);
+  recordVote(turn, role, message, response.granted);
+  if (!wasRefused && role.refused.size > 0) role.electionDeadlineMs = retryDeadlineMs(turn, role.electionDeadlineMs);
   // Of several answers the last counts: it left later, and nothing was acknowledged since to any leader of an older term.
   if (response.early) role.early.add(message.from.id);
   else role.early.delete(message.from.id);
-  decide(turn, role);
+  decideElection(turn, role);
 }
 
 /** When to ask anew after a refusal, where that was to be at `deadlineMs`; Infinity: not at all. */
-function soonMs({ state, nowMs }: Turn, deadlineMs: number): number {
+function retryDeadlineMs({ state, nowMs }: Turn, deadlineMs: number): number {
   if (deadlineMs === Number.POSITIVE_INFINITY) return deadlineMs;
   const { heartbeatMs } = state.timing;
-  return Math.min(deadlineMs, nowMs + crowding(state) * nextBetween(state.random, heartbeatMs, 2 * heartbeatMs));
+  return Math.min(
+    deadlineMs,
+    nowMs + clusterSizeFactor(state) * nextBetween(state.random, heartbeatMs, 2 * heartbeatMs),
+  );
 }
 
 /** The disk has confirmed writes: perhaps our own vote. */
@@ -177,14 +186,14 @@ export function countOwnVote(turn: Turn): void {
   if (role === null || state.durableWriteId < role.ownVoteWriteId) return;
   if (role.granted.has(state.self.id)) return;
   role.granted.add(state.self.id);
-  decide(turn, role);
+  decideElection(turn, role);
 }
 
 /**
  * A quorum without our own vote waits for it: a leader's own promise to its term is durable before it leads. Who has lost waits for no
  * longer than it would have; one that asks for the next term already goes on with that.
  */
-function decide(turn: Turn, role: Candidate): void {
+function decideElection(turn: Turn, role: Candidate): void {
   const { state } = turn;
   const own = role.granted.has(state.self.id);
   if (own && isQuorum(configurationIn(state), role.granted)) becomeLeader(turn, role);

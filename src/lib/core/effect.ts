@@ -32,7 +32,7 @@ export type Cause =
 export type RoleName = "follower" | "preCandidate" | "candidate" | "leader" | "stopped";
 
 /** What a server takes itself for. `leader` is null where it knows none. */
-export interface Standing {
+export interface RoleStatus {
   readonly role: RoleName;
   readonly term: Term;
   readonly leader: NodeId | null;
@@ -102,7 +102,7 @@ export type Effect =
   | { readonly type: "answer"; readonly requestId: number; readonly answer: Answer }
   /** null: none any more, which must be known before anything else of this step is done. */
   | { readonly type: "setLease"; readonly lease: Lease | null }
-  | { readonly type: "announce"; readonly from: Standing; readonly to: Standing; readonly cause: Cause }
+  | { readonly type: "announce"; readonly from: RoleStatus; readonly to: RoleStatus; readonly cause: Cause }
   /** Find out whether anybody listens where `to` would; the event `peerGone`, if nobody does. */
   | { readonly type: "probePeer"; readonly to: NodeId }
   /** `member` has lost entries that it had acknowledged, up to `index`: whoever looks after it should know. */

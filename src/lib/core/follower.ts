@@ -10,11 +10,11 @@ import { broken } from "./invariants.ts";
 import { raiseLastAck } from "./lease.ts";
 import type { Message } from "./message.ts";
 import { nextBetween } from "./random.ts";
-import { type Follower, following, isSeeker, maySeekLead, type ServerState } from "./state.ts";
+import { type Follower, isCampaigning, isElectable, newFollower, type ServerState } from "./state.ts";
 import type { Turn } from "./turn.ts";
 import { type Index, type Member, sameMember, type Term } from "./types.ts";
 
-const mayCampaign = (state: ServerState): boolean => state.connected && maySeekLead(state);
+const mayCampaign = (state: ServerState): boolean => state.connected && isElectable(state);
 
 /** A fresh randomized timeout; Infinity for a server that must not campaign. */
 export function drawElectionDeadlineMs(turn: Turn): number {
@@ -41,8 +41,8 @@ export function enterTerm(turn: Turn, term: Term, votedFor: Member | null): void
 /** Follows `leader`; null: nobody yet. */
 export function becomeFollower(turn: Turn, cause: Cause, leader: Member | null = null): Follower {
   const { state } = turn;
-  const follower = following(leader, drawElectionDeadlineMs(turn));
-  if (leader !== null) state.heardLeaderAtMs = turn.nowMs;
+  const follower = newFollower(leader, drawElectionDeadlineMs(turn));
+  if (leader !== null) state.leaderContactAtMs = turn.nowMs;
   if (leader !== null) follower.probeAtMs = probeDueMs(turn);
   state.role = follower;
   turn.cause = cause;
@@ -50,11 +50,11 @@ export function becomeFollower(turn: Turn, cause: Cause, leader: Member | null =
 }
 
 /** The configuration has changed, and with it perhaps whether this server may campaign: who seeks the lead and may not gives up. */
-export function waitAnew(turn: Turn): void {
+export function resetElectionTimer(turn: Turn): void {
   const { state } = turn;
   const { role } = state;
   if (role.name === "follower") role.electionDeadlineMs = drawElectionDeadlineMs(turn);
-  if (isSeeker(role) && !maySeekLead(state)) becomeFollower(turn, "removed");
+  if (isCampaigning(role) && !isElectable(state)) becomeFollower(turn, "removed");
 }
 
 /**
@@ -65,11 +65,11 @@ export function commitThrough(turn: Turn, index: Index): void {
   const { state } = turn;
   if (index <= state.commitIndex) return;
   state.commitIndex = index;
-  if (!maySeekLead(state)) waitAnew(turn);
+  if (!isElectable(state)) resetElectionTimer(turn);
 }
 
 /** A leader of the current term speaks: "if the leader's term is at least as large, the candidate recognises it" (§5.2). */
-export function hearLeader(turn: Turn, { from, body }: Message): void {
+export function recordLeaderContact(turn: Turn, { from, body }: Message): void {
   const { state } = turn;
   const { role } = state;
   raiseLastAck(state, turn.nowMs);
@@ -83,5 +83,5 @@ export function hearLeader(turn: Turn, { from, body }: Message): void {
   role.electionDeadlineMs = drawElectionDeadlineMs(turn);
   if (body.type === "heartbeat") role.probeAtMs = probeDueMs(turn);
   role.isLeaderGone = false;
-  state.heardLeaderAtMs = turn.nowMs;
+  state.leaderContactAtMs = turn.nowMs;
 }

@@ -13,9 +13,9 @@
  */
 import { campaign, startPreVote } from "./candidate.ts";
 import type { Cause } from "./effect.ts";
-import { waitAnew } from "./follower.ts";
+import { resetElectionTimer } from "./follower.ts";
 import { diskIsStalled } from "./leader.ts";
-import { type Follower, maySeekLead } from "./state.ts";
+import { type Follower, isElectable } from "./state.ts";
 import { placeInSuccession } from "./succession.ts";
 import type { Turn } from "./turn.ts";
 import type { NodeId } from "./types.ts";
@@ -34,19 +34,19 @@ export function connectionEnded(turn: Turn, connection: string): void {
 }
 
 /** `seekLead`: how the first in the succession does it; the others wait for it, and ask. */
-function leaderGone(turn: Turn, role: Follower, seekLead: (turn: Turn, cause: Cause) => void): void {
+function leaderGone(turn: Turn, role: Follower, startElection: (turn: Turn, cause: Cause) => void): void {
   const { state, nowMs } = turn;
   if (role.leader === null || role.isLeaderGone) return;
   role.isLeaderGone = true;
-  if (!state.connected || !maySeekLead(state)) return;
+  if (!state.connected || !isElectable(state)) return;
   const waitMs = placeInSuccession(state, role) * state.timing.earlyStartStepMs;
   role.electionDeadlineMs = Math.min(role.electionDeadlineMs, nowMs + waitMs);
-  if (waitMs === 0 && !diskIsStalled(state, nowMs)) seekLead(turn, "leaderGone");
+  if (waitMs === 0 && !diskIsStalled(state, nowMs)) startElection(turn, "leaderGone");
 }
 
 /** The election timeout has run out, or a hint has cut it short. */
-export function followerTimesOut(turn: Turn, role: Follower): void {
-  if (diskIsStalled(turn.state, turn.nowMs)) waitAnew(turn);
+export function handleFollowerTimeout(turn: Turn, role: Follower): void {
+  if (diskIsStalled(turn.state, turn.nowMs)) resetElectionTimer(turn);
   else startPreVote(turn, role.isLeaderGone ? "leaderGone" : "electionTimeout");
 }
 

@@ -4,7 +4,7 @@
  */
 import { lastPosition } from "./log.ts";
 import { isQuorum } from "./quorum.ts";
-import { candidacyOf, configurationIn, maySeekLead, type ServerState } from "./state.ts";
+import { candidacyOf, configurationIn, isElectable, type ServerState } from "./state.ts";
 import { type Index, type Member, sameMember, type Term } from "./types.ts";
 
 export type Invariant =
@@ -39,7 +39,7 @@ function must(holds: boolean, invariant: Invariant, state: ServerState): void {
 }
 
 /** What one step is compared with: taken before it. */
-export interface Snapshot {
+export interface StateBeforeStep {
   readonly term: Term;
   readonly votedFor: Member | null;
   readonly role: ServerState["role"]["name"];
@@ -48,7 +48,7 @@ export interface Snapshot {
   readonly commitIndex: Index;
 }
 
-export const snapshot = (state: ServerState): Snapshot => ({
+export const captureBeforeStep = (state: ServerState): StateBeforeStep => ({
   term: state.term,
   votedFor: state.votedFor,
   role: state.role.name,
@@ -69,7 +69,7 @@ export function checkState(state: ServerState): void {
     return;
   }
   must(state.connected, "disconnectedFollows", state);
-  must(role.name === "leader" || maySeekLead(state), "onlyVotersSeekTheLead", state);
+  must(role.name === "leader" || isElectable(state), "onlyVotersSeekTheLead", state);
   const votes = role.name === "leader" ? role : candidacyOf(role);
   if (votes === null) return;
   must(state.votedFor !== null && sameMember(state.votedFor, self), "campaignsForItself", state);
@@ -81,15 +81,15 @@ export function checkState(state: ServerState): void {
 }
 
 function checkLog(state: ServerState): void {
-  const { log, commitIndex, handedIndex, appliedIndex } = state;
+  const { log, commitIndex, applyingIndex, appliedIndex } = state;
   const lastIndex = lastPosition(log).index;
   must(log.durableIndex >= log.base.index && log.durableIndex <= lastIndex, "writesAreConfirmedInOrder", state);
   must(commitIndex >= log.base.index && commitIndex <= lastIndex, "committedIsKept", state);
-  must(appliedIndex <= handedIndex && handedIndex <= commitIndex, "appliedIsCommitted", state);
+  must(appliedIndex <= applyingIndex && applyingIndex <= commitIndex, "appliedIsCommitted", state);
 }
 
 /** @throws InvariantBroken */
-export function checkStep(before: Snapshot, state: ServerState): void {
+export function checkStep(before: StateBeforeStep, state: ServerState): void {
   must(state.term >= before.term, "termNeverGoesBack", state);
   must(state.durableWriteId >= before.durableWriteId, "writesAreConfirmedInOrder", state);
   must(state.commitIndex >= before.commitIndex, "committedIsKept", state);

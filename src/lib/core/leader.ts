@@ -9,16 +9,16 @@ import { entryBytes } from "./entry.ts";
 import { becomeFollower } from "./follower.ts";
 import { heartbeatIntervalMs, leaseFromMs, renewLease } from "./lease.ts";
 import { lastPosition, slice } from "./log.ts";
-import { followMembership } from "./membership.ts";
+import { advanceMembership } from "./membership.ts";
 import type { HeartbeatAck, Message } from "./message.ts";
 import { newProgress } from "./progress.ts";
 import { allMembers } from "./quorum.ts";
-import { admitReads, confirmReads, holdsReads, readsRideOn } from "./read-index.ts";
-import { advanceCommit, noticeLoss } from "./replication.ts";
+import { assignReadIndexes, assignReadRound, confirmReads, needsReadRound } from "./read-index.ts";
+import { advanceCommit, detectLostEntries } from "./replication.ts";
 import { type Candidate, configurationIn, type Leader, progressOf, quorumProgress, type ServerState } from "./state.ts";
-import { heirOf } from "./succession.ts";
-import { driveTransfer, layDownLead, offerLead } from "./transfer.ts";
-import { appendToLog, say, type Turn } from "./turn.ts";
+import { successorOf } from "./succession.ts";
+import { driveTransfer, offerLeadership, stepDown } from "./transfer.ts";
+import { appendToLog, send, type Turn } from "./turn.ts";
 
 /** "Once a candidate wins an election, it … sends heartbeat messages to all of the other servers" (§5.2): at once. */
 export function becomeLeader(turn: Turn, { granted, early }: Candidate): void {
@@ -65,15 +65,15 @@ export function sendHeartbeat(turn: Turn, leader: Leader): void {
   while (leader.rounds.length > 1 && nowMs - (leader.rounds[0]?.sentAtMs ?? 0) > state.timing.electionTimeoutMaxMs)
     leader.rounds.shift();
   leader.heartbeatAtMs = nowMs + heartbeatIntervalMs(state);
-  readsRideOn(leader);
+  assignReadRound(leader);
   renewLease(state, leader);
-  const heir = heirOf(state, leader, nowMs);
+  const successor = successorOf(state, leader, nowMs);
   const { connection } = state;
-  say(turn, null, {
+  send(turn, null, {
     type: "heartbeat",
     round: leader.round,
     commitIndex: state.commitIndex,
-    ...(heir === null ? {} : { heir }),
+    ...(successor === null ? {} : { successor }),
     ...(connection === "" ? {} : { connection }),
   });
 }
@@ -83,12 +83,12 @@ export const quorumContactMs = (state: ServerState, leader: Leader, nowMs: numbe
   quorumProgress(state, leader, nowMs, ({ answeredMs }) => answeredMs);
 
 /** A deadline of the leader's has come. */
-export function leaderWakes(turn: Turn, leader: Leader): void {
+export function wakeLeader(turn: Turn, leader: Leader): void {
   const { state, nowMs } = turn;
   if (leader.transfer !== null && nowMs >= leader.transfer.deadlineMs) leader.transfer = null;
   if (nowMs - quorumContactMs(state, leader, nowMs) > state.timing.electionTimeoutMaxMs)
     becomeFollower(turn, "lostQuorum");
-  else if (diskIsStalled(state, nowMs)) layDownLead(turn, leader, "diskStalled");
+  else if (diskIsStalled(state, nowMs)) stepDown(turn, leader, "diskStalled");
   else if (nowMs >= leader.heartbeatAtMs) sendHeartbeat(turn, leader);
 }
 
@@ -106,27 +106,27 @@ export function countHeartbeatAck(turn: Turn, leader: Leader, { from }: Message,
   if (ack.status !== undefined) progress.status = ack.status;
   else if (progress.status !== undefined && ack.round > 0) delete progress.status;
   renewLease(turn.state, leader);
-  noticeLoss(turn, leader, progress, ack);
+  detectLostEntries(turn, leader, progress, ack);
 }
 
 /** Whatever happened in this step: what follows from it for the commit, the members, the reads and a hand-over. */
-export function followUp(turn: Turn, leader: Leader): void {
+export function advanceLeader(turn: Turn, leader: Leader): void {
   advanceCommit(turn.state, leader);
-  followMembership(turn, leader);
+  advanceMembership(turn, leader);
   if (turn.state.role !== leader) return;
   driveReads(turn, leader);
   if (turn.state.role !== leader) return;
-  offerLead(turn, leader);
+  offerLeadership(turn, leader);
   driveTransfer(turn, leader);
 }
 
 function driveReads(turn: Turn, leader: Leader): void {
   if (leader.reads.length === 0) return;
-  admitReads(turn.state, leader);
+  assignReadIndexes(turn.state, leader);
   confirmReads(turn, leader);
-  if (!holdsReads(leader)) return;
+  if (!needsReadRound(leader)) return;
   // Each round puts off the deadline at which `leaderWakes` looks at the disk: while clients keep reading, that never comes.
-  if (diskIsStalled(turn.state, turn.nowMs)) return layDownLead(turn, leader, "diskStalled");
+  if (diskIsStalled(turn.state, turn.nowMs)) return stepDown(turn, leader, "diskStalled");
   sendHeartbeat(turn, leader);
   confirmReads(turn, leader);
 }

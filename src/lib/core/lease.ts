@@ -18,7 +18,7 @@ export function raiseLastAck(state: ServerState, nowMs: number): void {
 }
 
 /** Its former life may have acknowledged a leader until this very start. */
-export function startsNow(state: ServerState, nowMs: number): void {
+export function initializeLastAck(state: ServerState, nowMs: number): void {
   if (state.lastAckAtMs === Number.POSITIVE_INFINITY) state.lastAckAtMs = nowMs;
 }
 
@@ -62,7 +62,7 @@ export function suspended({ state }: Turn): void {
 }
 
 /** Says what has become of the lease in this step: its end first of all. */
-export function tellLease({ state, effects }: Turn): void {
+export function emitLeaseChange({ state, effects }: Turn): void {
   const lease = state.role.name === "leader" ? state.role.lease : null;
   if (lease === state.lease) return;
   state.lease = lease;

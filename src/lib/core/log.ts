@@ -119,12 +119,12 @@ export function slice(
 }
 
 /** A write has been asked for that brings the disk to where the log ends now. */
-export function writing(log: Log, writeId: number): void {
+export function recordPendingWrite(log: Log, writeId: number): void {
   log.writes.push({ writeId, last: lastPosition(log) });
 }
 
 /** Writes up to `writeId` are on disk; those since overwritten count for nothing. */
-export function written(log: Log, writeId: number): void {
+export function confirmWrites(log: Log, writeId: number): void {
   while (log.writes[0] !== undefined && log.writes[0].writeId <= writeId) {
     const { last } = log.writes[0];
     log.writes.shift();

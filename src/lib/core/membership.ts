@@ -18,7 +18,7 @@ import { configurationAt, configurationIndex, lastPosition } from "./log.ts";
 import { newProgress } from "./progress.ts";
 import { allMembers } from "./quorum.ts";
 import { configurationIn, type Leader, progressOf, type ServerState } from "./state.ts";
-import { layDownLead } from "./transfer.ts";
+import { stepDown } from "./transfer.ts";
 import { answer, appendToLog, refuse, type Turn } from "./turn.ts";
 import { type Configuration, isJoint, type Member, type NodeId, sameMember } from "./types.ts";
 
@@ -28,7 +28,7 @@ export function changeMembers(turn: Turn, requestId: number, change: MemberChang
   if (role.name !== "leader") return refuse(turn, requestId, "notLeader");
   const refusal = refusalOf(state, role, change, turn.nowMs);
   if (refusal !== null) return refuse(turn, requestId, refusal);
-  const index = enter(turn, role, changed(configurationIn(state), change));
+  const index = appendConfiguration(turn, role, applyChange(configurationIn(state), change));
   answer(turn, requestId, { type: "accepted", index, term: state.term });
 }
 
@@ -95,21 +95,21 @@ const sameMembers = (some: readonly Member[], others: readonly Member[]): boolea
 
 const without = (members: readonly Member[], id: NodeId): Member[] => members.filter((member) => member.id !== id);
 
-function changed(before: Configuration, change: MemberChange): Configuration {
+function applyChange(before: Configuration, change: MemberChange): Configuration {
   const { voters, learners } = before;
   const id = idOf(change);
   const learning = change.type === "add" ? [...without(learners, id), change.member] : without(learners, id);
-  return towards(before, without(voters, id), learning);
+  return transitionTo(before, without(voters, id), learning);
 }
 
 /** Joint where the voters change; at once where they stay. */
-function towards(before: Configuration, voters: readonly Member[], learners: readonly Member[]): Configuration {
+function transitionTo(before: Configuration, voters: readonly Member[], learners: readonly Member[]): Configuration {
   const same = sameMembers(before.voters, voters);
   return { ...before, voters, outgoing: same ? [] : before.voters, learners };
 }
 
 /** In force from now on: "a server always uses the latest configuration in its log" (§6). */
-function enter(turn: Turn, leader: Leader, configuration: Configuration): number {
+function appendConfiguration(turn: Turn, leader: Leader, configuration: Configuration): number {
   const { state, nowMs } = turn;
   const { index } = lastPosition(state.log);
   const entry: Entry = { type: "configuration", index: index + 1, term: state.term, configuration };
@@ -123,19 +123,19 @@ function enter(turn: Turn, leader: Leader, configuration: Configuration): number
 }
 
 /** The next stage of a change, once the last one is committed. */
-export function followMembership(turn: Turn, leader: Leader): void {
+export function advanceMembership(turn: Turn, leader: Leader): void {
   const { state } = turn;
   const configuration = configurationIn(state);
   if (state.commitIndex < leader.firstIndex || configurationIndex(state.log) > state.commitIndex) return;
   if (isJoint(configuration)) {
-    enter(turn, leader, { ...configuration, outgoing: [] });
+    appendConfiguration(turn, leader, { ...configuration, outgoing: [] });
     return;
   }
-  if (!configuration.voters.some((voter) => sameMember(voter, state.self))) return layDownLead(turn, leader, "removed");
+  if (!configuration.voters.some((voter) => sameMember(voter, state.self))) return stepDown(turn, leader, "removed");
   if (leader.transfer !== null) return;
   const settings = raiseFeatureLevel(state, leader) ?? changeLease(state, leader, turn.nowMs);
   if (settings === null) promote(turn, leader, configuration);
-  else enter(turn, leader, settings);
+  else appendConfiguration(turn, leader, settings);
 }
 
 /**
@@ -158,5 +158,5 @@ function promote(turn: Turn, leader: Leader, configuration: Configuration): void
     return progress.mode === "stream" && progress.matchIndex >= Math.max(held, configurationIndex(log));
   });
   if (ready === undefined) return;
-  enter(turn, leader, towards(configuration, [...voters, ready], without(learners, ready.id)));
+  appendConfiguration(turn, leader, transitionTo(configuration, [...voters, ready], without(learners, ready.id)));
 }

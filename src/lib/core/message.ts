@@ -24,7 +24,7 @@ export interface PreVoteRequest {
   /** A hint has told the asker that its leader is gone: who has not got it may look for itself. */
   readonly isHinted: boolean;
   /** Drawn by the asker for this attempt: of two who ask each other, the one with the smaller gives way. */
-  readonly lot: number;
+  readonly tiebreaker: number;
 }
 
 export interface PreVoteResponse {
@@ -57,7 +57,7 @@ export interface Heartbeat {
   /** The leader's commitIndex; the follower takes no more of it than it has verified. */
   readonly commitIndex: Index;
   /** Who should follow this leader; absent: nobody in particular. */
-  readonly heir?: NodeId;
+  readonly successor?: NodeId;
   /** NATS' name for the leader's connection; absent: it has none. */
   readonly connection?: string;
 }

@@ -90,7 +90,7 @@ export function maySend(progress: Progress): boolean {
   }
 }
 
-export function sent(progress: Progress, lastIndex: Index, bytes: number, round: number, nowMs: number): void {
+export function recordSent(progress: Progress, lastIndex: Index, bytes: number, round: number, nowMs: number): void {
   progress.inFlight.push({ lastIndex, bytes });
   progress.inFlightBytes += bytes;
   progress.sentInRound = round;
@@ -101,7 +101,7 @@ export function sent(progress: Progress, lastIndex: Index, bytes: number, round:
 }
 
 /** All up to `matchIndex` is durable there. */
-export function matched(progress: Progress, matchIndex: Index): void {
+export function recordMatch(progress: Progress, matchIndex: Index): void {
   while (progress.inFlight[0] !== undefined && progress.inFlight[0].lastIndex <= matchIndex) {
     progress.inFlightBytes -= progress.inFlight[0].bytes;
     progress.inFlight.shift();
@@ -112,7 +112,7 @@ export function matched(progress: Progress, matchIndex: Index): void {
 }
 
 /** It no longer has all that it had acknowledged, but at most this. */
-export function lost(progress: Progress, matchIndex: Index): void {
+export function lowerMatchIndex(progress: Progress, matchIndex: Index): void {
   progress.matchIndex = matchIndex;
 }
 
@@ -134,10 +134,10 @@ function startStream(progress: Progress): void {
   progress.mode = "stream";
   progress.snapshot = null;
   progress.nextIndex = progress.matchIndex + 1;
-  forget(progress);
+  clearInFlight(progress);
 }
 
-function forget(progress: Progress): void {
+function clearInFlight(progress: Progress): void {
   progress.inFlight = [];
   progress.inFlightBytes = 0;
   if (progress.window !== undefined) progress.window.data = null;
@@ -147,7 +147,7 @@ function forget(progress: Progress): void {
 export function startSnapshot(progress: Progress, last: LogPosition): void {
   progress.mode = "snapshot";
   progress.snapshot = { last, offset: 0 };
-  forget(progress);
+  clearInFlight(progress);
 }
 
 /** Ask again from `nextIndex` on, never at or below what has matched. */
@@ -155,6 +155,6 @@ export function probeFrom(progress: Progress, nextIndex: Index): void {
   progress.mode = "probe";
   progress.snapshot = null;
   progress.nextIndex = Math.max(nextIndex, progress.matchIndex + 1);
-  forget(progress);
+  clearInFlight(progress);
   if (progress.window !== undefined) restartWindow(progress.window);
 }

@@ -15,7 +15,7 @@ export function nextRandom(random: RandomState): number {
 }
 
 /** A whole number, uniform in [0, 2^32). */
-export const nextLot = (random: RandomState): number => nextRandom(random) * 2 ** 32;
+export const nextUint32 = (random: RandomState): number => nextRandom(random) * 2 ** 32;
 
 /** Uniform in [low, high). */
 export const nextBetween = (random: RandomState, low: number, high: number): number =>

@@ -7,7 +7,7 @@
  */
 import { memberOf } from "./quorum.ts";
 import { configurationIn, type Leader, quorumProgress, type Read, type ServerState } from "./state.ts";
-import { answer, refuse, say, type Turn } from "./turn.ts";
+import { answer, refuse, send, type Turn } from "./turn.ts";
 import type { NodeId } from "./types.ts";
 
 /** Reads that a leader keeps waiting for a majority. */
@@ -24,7 +24,7 @@ export function readIndex(turn: Turn, requestIds: readonly number[]): void {
     if (role.name === "leader") {
       if (!addRead(role, requestId, null)) refuse(turn, requestId, "overloaded");
     } else if (role.name === "follower" && role.leader !== null && isMember)
-      say(turn, role.leader.id, { type: "readIndexRequest", requestId });
+      send(turn, role.leader.id, { type: "readIndexRequest", requestId });
     else refuse(turn, requestId, "notLeader");
   }
 }
@@ -37,18 +37,18 @@ export function addRead(leader: Leader, requestId: number, from: NodeId | null):
 }
 
 /** Once the leader has committed in its term, its commitIndex is the cluster's. */
-export function admitReads(state: ServerState, leader: Leader): void {
+export function assignReadIndexes(state: ServerState, leader: Leader): void {
   if (state.commitIndex < leader.firstIndex) return;
   for (const read of leader.reads) read.index ??= state.commitIndex;
 }
 
 /** The round about to be sent serves all that have an index and wait for one. */
-export function readsRideOn(leader: Leader): void {
+export function assignReadRound(leader: Leader): void {
   for (const read of leader.reads) if (read.index !== null) read.round ??= leader.round;
 }
 
 /** Whether a round should go out for reads: some wait for one, and none that was sent for reads is still out. */
-export const holdsReads = (leader: Leader): boolean =>
+export const needsReadRound = (leader: Leader): boolean =>
   leader.reads.some(({ index, round }) => index !== null && round === null) &&
   !leader.reads.some(({ round }) => round !== null);
 
@@ -63,5 +63,5 @@ export function confirmReads(turn: Turn, leader: Leader): void {
 function serve(turn: Turn, { requestId, from, index }: Read): void {
   if (index === null) return;
   if (from === null) answer(turn, requestId, { type: "readAt", index });
-  else say(turn, from, { type: "readIndexResponse", requestId, index });
+  else send(turn, from, { type: "readIndexResponse", requestId, index });
 }

@@ -8,11 +8,11 @@
 import { type Entry, entryBytes } from "./entry.ts";
 import { entryAt, lastIndexWithTermAtMost, lastPosition, slice, termAt } from "./log.ts";
 import type { AppendAck, AppendRefusal, HeartbeatAck, Message } from "./message.ts";
-import { lost, matched, maySend, type Progress, pace, probeFrom, sent } from "./progress.ts";
+import { lowerMatchIndex, maySend, type Progress, pace, probeFrom, recordMatch, recordSent } from "./progress.ts";
 import { dataAcknowledged, heartbeatAcknowledged, messageBytes, newWindow } from "./send-window.ts";
 import { beginSnapshot, resumeSnapshot } from "./snapshot.ts";
 import { configurationIn, type Leader, progressOf, quorumProgress, type ServerState } from "./state.ts";
-import { say, type Turn } from "./turn.ts";
+import { send, type Turn } from "./turn.ts";
 import { type LogPosition, sameMember } from "./types.ts";
 
 export const BATCH_BYTES_MAX = 256 * 1024;
@@ -95,9 +95,9 @@ function sendEntries(
   prev: LogPosition,
   entries: readonly Entry[],
 ): Batch {
-  say(turn, progress.member.id, { type: "appendEntries", prev, entries, commitIndex: turn.state.commitIndex });
+  send(turn, progress.member.id, { type: "appendEntries", prev, entries, commitIndex: turn.state.commitIndex });
   const bytes = entries.reduce((sum, entry) => sum + entryBytes(entry), 0);
-  sent(progress, prev.index + entries.length, bytes, leader.round, turn.nowMs);
+  recordSent(progress, prev.index + entries.length, bytes, leader.round, turn.nowMs);
   return { count: entries.length, bytes };
 }
 
@@ -106,7 +106,7 @@ export function countAppendAck(turn: Turn, leader: Leader, { from }: Message, ac
   if (progress === undefined || ack.matchIndex > lastPosition(turn.state.log).index) return;
   if (progress.window !== undefined && progress.mode !== "snapshot")
     dataAcknowledged(progress.window, ack.matchIndex, turn.nowMs, turn.state.timing);
-  matched(progress, ack.matchIndex);
+  recordMatch(progress, ack.matchIndex);
 }
 
 /**
@@ -115,7 +115,12 @@ export function countAppendAck(turn: Turn, leader: Leader, { from }: Message, ac
  * Who refuses, asked anew, what it had acknowledged has lost it: its disk has not kept it, or its folder was put back from a
  * copy. It gets that again, and counts for no more than it has.
  */
-export function hearRefusal(turn: Turn, leader: Leader, { from }: Message, { prevIndex, hint }: AppendRefusal): void {
+export function handleAppendRefusal(
+  turn: Turn,
+  leader: Leader,
+  { from }: Message,
+  { prevIndex, hint }: AppendRefusal,
+): void {
   const progress = progressOf(leader, from);
   if (progress === undefined) return;
   const { mode, matchIndex, nextIndex } = progress;
@@ -123,7 +128,7 @@ export function hearRefusal(turn: Turn, leader: Leader, { from }: Message, { pre
   const agreedIndex = lastIndexWithTermAtMost(turn.state.log, hint.index, hint.term);
   if (agreedIndex < matchIndex) {
     turn.effects.push({ type: "reportLoss", member: from.id, index: matchIndex });
-    lost(progress, agreedIndex);
+    lowerMatchIndex(progress, agreedIndex);
   }
   probeFrom(progress, agreedIndex + 1);
 }
@@ -137,13 +142,13 @@ export function hearRefusal(turn: Turn, leader: Leader, { from }: Message, { pre
  * What was sent again for that is repeated at the pace of heartbeats, not of rounds: reads have those follow each other within a
  * millisecond, and a follower whose disk is full takes no entries for as long as that lasts.
  */
-export function noticeLoss(turn: Turn, leader: Leader, progress: Progress, ack: HeartbeatAck): void {
+export function detectLostEntries(turn: Turn, leader: Leader, progress: Progress, ack: HeartbeatAck): void {
   if (progress.window !== undefined) heartbeatAcknowledged(progress.window, ack.round, turn.nowMs, turn.state.timing);
-  if (ack.matchIndex > progress.matchIndex) matched(progress, ack.matchIndex);
+  if (ack.matchIndex > progress.matchIndex) recordMatch(progress, ack.matchIndex);
   if (progress.mode === "snapshot") return resumeSnapshot(turn, leader, progress, ack.round);
   const lastSent = progress.inFlight.at(-1)?.lastIndex ?? progress.matchIndex;
   if (ack.round <= progress.sentInRound) return;
-  if (ack.verifiedIndex >= lastSent) return takeForAnswer(progress, ack);
+  if (ack.verifiedIndex >= lastSent) return treatAsAppendAck(progress, ack);
   if (progress.mode === "probe" && turn.nowMs - progress.sentAtMs < turn.state.timing.heartbeatMs / 2) return;
   const known = progress.mode === "probe" ? progress.nextIndex : progress.matchIndex + 1;
   probeFrom(progress, ack.verifiedIndex > 0 ? ack.verifiedIndex + 1 : known);
@@ -153,9 +158,9 @@ export function noticeLoss(turn: Turn, leader: Leader, progress: Progress, ack: 
  * What was sent has arrived. Who is asked by a probe that brought nothing new answers it in an acknowledgement that may be lost:
  * nothing would then ever be sent again.
  */
-function takeForAnswer(progress: Progress, { matchIndex }: HeartbeatAck): void {
-  const [asked] = progress.inFlight;
-  if (asked !== undefined && matchIndex >= asked.lastIndex) matched(progress, matchIndex);
+function treatAsAppendAck(progress: Progress, { matchIndex }: HeartbeatAck): void {
+  const [oldest] = progress.inFlight;
+  if (oldest !== undefined && matchIndex >= oldest.lastIndex) recordMatch(progress, matchIndex);
 }
 
 /** "If there exists an N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm" (Figure 2). */

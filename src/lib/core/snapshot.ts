@@ -7,17 +7,17 @@
  * the start; the driver keeps as many under way as the follower's send window allows.
  */
 import { entryBytes } from "./entry.ts";
-import { commitThrough, hearLeader, waitAnew } from "./follower.ts";
+import { commitThrough, recordLeaderContact, resetElectionTimer } from "./follower.ts";
 import { compactTo, entryAt, resetTo, termAt } from "./log.ts";
 import type { InstallSnapshot, Message, SnapshotAck } from "./message.ts";
-import { matched, type Progress, probeFrom, startSnapshot } from "./progress.ts";
+import { type Progress, probeFrom, recordMatch, startSnapshot } from "./progress.ts";
 import { dataAcknowledged, restartWindow, timeData } from "./send-window.ts";
 import { type Leader, progressOf, type ServerState, TRAILING_BYTES_MAX } from "./state.ts";
-import { acknowledge, reply, type Turn } from "./turn.ts";
+import { sendAfterAppend, sendAfterHardState, type Turn } from "./turn.ts";
 import type { Index, LogPosition, NodeId, SnapshotMeta } from "./types.ts";
 
 /** Rounds of heartbeats answered without news of a piece before it is sent again; not of those that reads add. */
-const PATIENCE_ROUNDS = 3;
+const RESEND_AFTER_ROUNDS = 3;
 
 /** This server's own snapshot is durable. */
 export function snapshotSaved(turn: Turn, snapshot: SnapshotMeta): void {
@@ -45,10 +45,10 @@ export function beginSnapshot(turn: Turn, leader: Leader, progress: Progress): v
   const { snapshot } = turn.state;
   if (snapshot === null) return;
   startSnapshot(progress, snapshot.last);
-  sendPiece(turn, leader, progress);
+  sendChunk(turn, leader, progress);
 }
 
-function sendPiece(turn: Turn, leader: Leader, progress: Progress): void {
+function sendChunk(turn: Turn, leader: Leader, progress: Progress): void {
   if (progress.snapshot === null) return;
   const { last, offset } = progress.snapshot;
   progress.sentInRound = leader.round;
@@ -58,10 +58,11 @@ function sendPiece(turn: Turn, leader: Leader, progress: Progress): void {
 
 /** A piece or its answer may be lost; a newer snapshot may have taken the place of the one that was being sent. */
 export function resumeSnapshot(turn: Turn, leader: Leader, progress: Progress, answeredRound: number): void {
-  const patienceMs = (PATIENCE_ROUNDS - 1) * turn.state.timing.heartbeatMs;
-  if (answeredRound < progress.sentInRound + PATIENCE_ROUNDS || turn.nowMs - progress.sentAtMs < patienceMs) return;
+  const resendAfterMs = (RESEND_AFTER_ROUNDS - 1) * turn.state.timing.heartbeatMs;
+  if (answeredRound < progress.sentInRound + RESEND_AFTER_ROUNDS || turn.nowMs - progress.sentAtMs < resendAfterMs)
+    return;
   if (progress.window !== undefined) restartWindow(progress.window);
-  if (progress.snapshot?.last.index === turn.state.snapshot?.last.index) sendPiece(turn, leader, progress);
+  if (progress.snapshot?.last.index === turn.state.snapshot?.last.index) sendChunk(turn, leader, progress);
   else beginSnapshot(turn, leader, progress);
 }
 
@@ -70,13 +71,13 @@ export function countSnapshotAck(turn: Turn, leader: Leader, { from }: Message, 
   if (progress === undefined || progress.snapshot?.last.index !== ack.lastIndex) return;
   if (ack.installed) {
     probeFrom(progress, ack.lastIndex + 1);
-    matched(progress, ack.lastIndex);
+    recordMatch(progress, ack.lastIndex);
     return;
   }
   if (ack.offset === progress.snapshot.offset) return;
   if (ack.offset > progress.snapshot.offset) timeChunks(turn, leader, progress, ack.offset);
   progress.snapshot.offset = ack.offset;
-  sendPiece(turn, leader, progress);
+  sendChunk(turn, leader, progress);
 }
 
 /** The follower has the snapshot up to `offset`, and the driver is about to fill the window from there. */
@@ -87,14 +88,14 @@ function timeChunks({ state, nowMs }: Turn, { round }: Leader, { window }: Progr
 }
 
 /** Figure 13, receiver. A follower that has the snapshot's last entry needs no snapshot: all before it is the same (§5.3). */
-export function hearInstallSnapshot(turn: Turn, message: Message, chunk: InstallSnapshot): void {
-  hearLeader(turn, message);
+export function handleInstallSnapshot(turn: Turn, message: Message, chunk: InstallSnapshot): void {
+  recordLeaderContact(turn, message);
   const { state } = turn;
-  if (holds(state, chunk.last)) return confirm(turn, message.from.id, chunk.last);
+  if (containsPosition(state, chunk.last)) return confirm(turn, message.from.id, chunk.last);
   turn.effects.push({ type: "saveSnapshotChunk", chunk });
 }
 
-const holds = (state: ServerState, last: LogPosition): boolean =>
+const containsPosition = (state: ServerState, last: LogPosition): boolean =>
   last.index <= state.commitIndex || termAt(state.log, last.index) === last.term;
 
 /** What a snapshot holds is committed, and verified by the leader that sent it (DESIGN 3.4). */
@@ -102,27 +103,27 @@ function confirm(turn: Turn, leader: NodeId, last: LogPosition): void {
   const { state } = turn;
   state.verifiedIndex = Math.max(state.verifiedIndex, last.index);
   commitThrough(turn, last.index);
-  acknowledge(turn, leader, { type: "snapshotAck", lastIndex: last.index, offset: 0, installed: true });
+  sendAfterAppend(turn, leader, { type: "snapshotAck", lastIndex: last.index, offset: 0, installed: true });
 }
 
 export function snapshotChunkSaved(turn: Turn, last: LogPosition, offset: number): void {
   const { role } = turn.state;
   if (role.name !== "follower" || role.leader === null) return;
-  reply(turn, role.leader.id, { type: "snapshotAck", lastIndex: last.index, offset, installed: false });
+  sendAfterHardState(turn, role.leader.id, { type: "snapshotAck", lastIndex: last.index, offset, installed: false });
 }
 
 /** "Discard the entire log; reset state machine using snapshot contents" (Figure 13, 7 and 8). */
 export function installSnapshot(turn: Turn, snapshot: SnapshotMeta): void {
   const { state } = turn;
   const { last, configuration } = snapshot;
-  if (!holds(state, last)) {
+  if (!containsPosition(state, last)) {
     resetTo(state.log, last, configuration);
     state.snapshot = snapshot;
-    state.handedIndex = last.index;
+    state.applyingIndex = last.index;
     state.commitIndex = last.index;
     turn.restartFrom = last;
     turn.effects.push({ type: "restoreSnapshot", snapshot });
-    waitAnew(turn);
+    resetElectionTimer(turn);
   } else {
     // Whoever leads now: what a leader has put into a snapshot is committed. And this is the one on disk.
     commitThrough(turn, last.index);

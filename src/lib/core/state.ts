@@ -4,7 +4,7 @@
  * Maps and Sets, so `structuredClone` copies it and two copies can be compared.
  */
 import type { ApplyLag } from "./apply-lag.ts";
-import type { Lease, RoleName, Standing } from "./effect.ts";
+import type { Lease, RoleName, RoleStatus } from "./effect.ts";
 import type { Entry } from "./entry.ts";
 import { configurationIndex, configurationOf, type Log, recoveredLog } from "./log.ts";
 import type { Progress } from "./progress.ts";
@@ -34,12 +34,12 @@ export interface Follower {
   /** A hint says that the leader is gone, and it has not been heard since. */
   isLeaderGone: boolean;
   /** Who should follow the leader, and the leader's connection to NATS, as its last heartbeat has them; "": not said. */
-  heir: NodeId | null;
+  successor: NodeId | null;
   leaderConnection: string;
 }
 
 /** What a server keeps that asks the others: whether they would vote for it, or for their votes. */
-interface Asking {
+interface VoteTally {
   /** A candidate's holds its own id only once its own vote is durable (`ownVoteWriteId`). */
   readonly granted: Set<NodeId>;
   readonly refused: Set<NodeId>;
@@ -49,19 +49,19 @@ interface Asking {
   /** When to ask those again who have not answered (§5.1: "servers retry RPCs"). */
   retryAtMs: number;
   /** How often it has asked. */
-  asked: number;
+  requestCount: number;
 }
 
 /** Asks whether an election could be won, before it disturbs anybody with a new term (thesis 9.6). It knows no leader. */
-export interface PreCandidate extends Asking {
+export interface PreCandidate extends VoteTally {
   readonly name: "preCandidate";
   /** Against others who ask at the same time (`PreVoteRequest`). */
-  readonly lot: number;
+  readonly tiebreaker: number;
   /** Its own of the current term, whose time has run out; votes for it may still arrive. null: there was none. */
   readonly candidacy: Candidate | null;
 }
 
-export interface Candidate extends Asking {
+export interface Candidate extends VoteTally {
   readonly name: "candidate";
   /** Whose vote was given less than a lease after it had acknowledged a leader. */
   readonly early: Set<NodeId>;
@@ -71,7 +71,7 @@ export interface Candidate extends Asking {
 }
 
 /** Who seeks the lead. */
-export type Seeker = PreCandidate | Candidate;
+export type Campaigner = PreCandidate | Candidate;
 
 export interface HeartbeatRound {
   readonly round: number;
@@ -128,7 +128,7 @@ export interface Transfer {
   readonly to: NodeId;
   readonly deadlineMs: number;
   /** Whether TimeoutNow has gone out: not before the heir has the whole log (thesis 3.10). */
-  asked: boolean;
+  timeoutNowSent: boolean;
 }
 
 /** Closed, or its disk failed (DESIGN 3.6): nothing more is done. */
@@ -136,9 +136,10 @@ export interface Stopped {
   readonly name: "stopped";
 }
 
-export type Role = Follower | Seeker | Leader | Stopped;
+export type Role = Follower | Campaigner | Leader | Stopped;
 
-export const isSeeker = (role: Role): role is Seeker => role.name === "preCandidate" || role.name === "candidate";
+export const isCampaigning = (role: Role): role is Campaigner =>
+  role.name === "preCandidate" || role.name === "candidate";
 
 /** What the votes of the current term count for; null: for nothing. */
 export function candidacyOf(role: Role): Candidate | null {
@@ -165,7 +166,7 @@ export interface ServerState {
   /** The highest index that an AppendEntries of this term has matched; 0 at the start and in every new term (DESIGN 3.4). */
   verifiedIndex: Index;
   /** Handed to the state machine, and applied by it: applied <= handed <= min(commitIndex, durableIndex). */
-  handedIndex: Index;
+  applyingIndex: Index;
   appliedIndex: Index;
   /** Absent until the first heartbeat. */
   applyLag?: ApplyLag;
@@ -174,7 +175,7 @@ export interface ServerState {
   /** NATS' name for this server's connection; "": there is none, and NATS cannot be asked whether others are there. */
   connection: string;
   /** When a leader of the current term was last heard; -Infinity: never. */
-  heardLeaderAtMs: number;
+  leaderContactAtMs: number;
   /**
    * No leader was acknowledged later than this, itself included while it leads; never goes back. -Infinity: none ever.
    * Infinity until it has its first connection: it may have acknowledged one in a former life, up to its start.
@@ -232,13 +233,13 @@ export const TRAILING_ENTRIES = 4_096;
 /** And no more than this, however few entries that are. */
 export const TRAILING_BYTES_MAX = 32 * 1024 * 1024;
 
-export const following = (leader: Member | null, electionDeadlineMs: number): Follower => ({
+export const newFollower = (leader: Member | null, electionDeadlineMs: number): Follower => ({
   name: "follower",
   leader,
   electionDeadlineMs,
   probeAtMs: Number.POSITIVE_INFINITY,
   isLeaderGone: false,
-  heir: null,
+  successor: null,
   leaderConnection: "",
 });
 
@@ -259,12 +260,12 @@ export function initialState(options: ServerOptions): ServerState {
     snapshot,
     commitIndex: appliedIndex,
     verifiedIndex: 0,
-    handedIndex: appliedIndex,
+    applyingIndex: appliedIndex,
     appliedIndex,
-    role: following(null, Number.POSITIVE_INFINITY),
+    role: newFollower(null, Number.POSITIVE_INFINITY),
     connected: false,
     connection: "",
-    heardLeaderAtMs: Number.NEGATIVE_INFINITY,
+    leaderContactAtMs: Number.NEGATIVE_INFINITY,
     lastAckAtMs: options.isNew === true ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY,
     lease: null,
     priority: options.priority ?? 0,
@@ -287,7 +288,7 @@ export const configurationIn = (state: ServerState): Configuration => configurat
  * of the one before. It may be the only one that has the newest configuration: who must win it over is still short of it, and
  * gets no vote for a shorter log (thesis 4.2.2).
  */
-export function maySeekLead({ log, self, commitIndex }: ServerState): boolean {
+export function isElectable({ log, self, commitIndex }: ServerState): boolean {
   if (isVoter(configurationOf(log), self)) return true;
   const before = log.configurations.at(-2);
   return before !== undefined && configurationIndex(log) > commitIndex && isVoter(before.configuration, self);
@@ -318,7 +319,7 @@ export function knownLeader(state: ServerState): Member | null {
   return state.role.name === "follower" ? state.role.leader : null;
 }
 
-export function standing(state: ServerState): Standing {
+export function roleStatus(state: ServerState): RoleStatus {
   const role: RoleName = state.role.name;
   return { role, term: state.term, leader: knownLeader(state)?.id ?? null };
 }

@@ -23,47 +23,47 @@
  * `step` is pure but for the state it is given, which it changes: same state, event and time, same effects. What the effects
  * oblige the caller to is written above `Effect`.
  */
-import { followCommit, hearAppendEntries } from "./append.ts";
+import { followCommit, handleAppendEntries } from "./append.ts";
 import { measureApplyLag } from "./apply-lag.ts";
-import { campaign, countOwnVote, countPreVote, countVote, seekerWakes } from "./candidate.ts";
+import { campaign, countOwnVote, countPreVote, countVote, wakeCampaigner } from "./candidate.ts";
 import type { Cause, Effect } from "./effect.ts";
 import type { Event } from "./event.ts";
-import { becomeFollower, hearLeader } from "./follower.ts";
-import { connectionEnded, followerTimesOut, peerGone, probeLeader } from "./hint.ts";
-import { countHeartbeatAck, followUp, leaderWakes } from "./leader.ts";
-import { isEarly, startsNow, suspended } from "./lease.ts";
-import { slice, written } from "./log.ts";
+import { becomeFollower, recordLeaderContact } from "./follower.ts";
+import { connectionEnded, handleFollowerTimeout, peerGone, probeLeader } from "./hint.ts";
+import { advanceLeader, countHeartbeatAck, wakeLeader } from "./leader.ts";
+import { initializeLastAck, isEarly, suspended } from "./lease.ts";
+import { confirmWrites, slice } from "./log.ts";
 import { changeMembers } from "./membership.ts";
 import type { Heartbeat, HeartbeatAck, Message } from "./message.ts";
 import { propose } from "./propose.ts";
 import { memberOf, rank } from "./quorum.ts";
 import { addRead, readIndex } from "./read-index.ts";
-import { countAppendAck, hearRefusal, replicate } from "./replication.ts";
+import { countAppendAck, handleAppendRefusal, replicate } from "./replication.ts";
 import {
   countSnapshotAck,
-  hearInstallSnapshot,
+  handleInstallSnapshot,
   installSnapshot,
   snapshotChunkSaved,
   snapshotSaved,
 } from "./snapshot.ts";
-import { configurationIn, type Leader, maySeekLead, progressOf, type ServerState } from "./state.ts";
+import { configurationIn, isElectable, type Leader, progressOf, type ServerState } from "./state.ts";
 import { transferLeadership } from "./transfer.ts";
-import { answer, beginTurn, endTurn, reply, type Turn } from "./turn.ts";
+import { answer, beginTurn, endTurn, sendAfterHardState, type Turn } from "./turn.ts";
 import { sameMember } from "./types.ts";
-import { answerPreVote, answerVote, ignoreCandidate, isDisruptive, mayTakeOver, takeUpTerm } from "./vote.ts";
+import { adoptTerm, answerPreVote, answerVote, ignoreCandidate, isDisruptive, mayTakeOver } from "./vote.ts";
 
 /** Takes one event at `nowMs` (monotonic, of any origin). @throws InvariantBroken where a peer proves that safety is lost. */
 export function step(state: ServerState, event: Event, nowMs: number): Effect[] {
   const turn = beginTurn(state, nowMs);
   if (state.role.name !== "stopped") handle(turn, event);
-  if (state.role.name === "leader") lead(turn, state.role);
-  handToMachine(turn);
+  if (state.role.name === "leader") runLeaderDuties(turn, state.role);
+  applyCommitted(turn);
   return endTurn(turn);
 }
 
 /** What a leader does after every event: see what it means, and send what there is to send. */
-function lead(turn: Turn, leader: Leader): void {
-  followUp(turn, leader);
+function runLeaderDuties(turn: Turn, leader: Leader): void {
+  advanceLeader(turn, leader);
   if (turn.state.role === leader) replicate(turn, leader);
 }
 
@@ -71,12 +71,12 @@ function lead(turn: Turn, leader: Leader): void {
 const APPLY_AHEAD_MAX = 8_192;
 
 /** Committed entries that are durable here go to the state machine, in order, each once. */
-function handToMachine(turn: Turn): void {
+function applyCommitted(turn: Turn): void {
   const { state } = turn;
   const upTo = Math.min(state.commitIndex, state.log.durableIndex, state.appliedIndex + APPLY_AHEAD_MAX);
-  if (upTo <= state.handedIndex || state.role.name === "stopped") return;
-  const entries = slice(state.log, state.handedIndex + 1, Number.POSITIVE_INFINITY, upTo - state.handedIndex);
-  state.handedIndex = upTo;
+  if (upTo <= state.applyingIndex || state.role.name === "stopped") return;
+  const entries = slice(state.log, state.applyingIndex + 1, Number.POSITIVE_INFINITY, upTo - state.applyingIndex);
+  state.applyingIndex = upTo;
   turn.effects.push({ type: "apply", entries });
 }
 
@@ -101,7 +101,7 @@ function handle(turn: Turn, event: Event): void {
     case "applied":
       state.appliedIndex = Math.max(state.appliedIndex, event.index);
       // A snapshot that came behind the one that was to be taken up has taken the state further than the entries did: so far, no further.
-      state.handedIndex = Math.max(state.handedIndex, Math.min(event.index, state.snapshot?.last.index ?? 0));
+      state.applyingIndex = Math.max(state.applyingIndex, Math.min(event.index, state.snapshot?.last.index ?? 0));
       return;
     case "propose":
       return propose(turn, event.proposals);
@@ -130,9 +130,9 @@ function connect(turn: Turn, connection: string): void {
   const { state } = turn;
   state.connected = true;
   state.connection = connection;
-  startsNow(state, turn.nowMs);
+  initializeLastAck(state, turn.nowMs);
   const follower = becomeFollower(turn, "connected");
-  if (!maySeekLead(state)) return;
+  if (!isElectable(state)) return;
   follower.electionDeadlineMs =
     turn.nowMs + rank(configurationIn(state), state.self.id) * state.timing.earlyStartStepMs;
 }
@@ -141,7 +141,7 @@ function persisted(turn: Turn, writeId: number): void {
   const { state } = turn;
   state.durableWriteId = Math.max(state.durableWriteId, writeId);
   state.diskBusySinceMs = state.durableWriteId === state.writeId ? Number.POSITIVE_INFINITY : turn.nowMs;
-  written(state.log, writeId);
+  confirmWrites(state.log, writeId);
   countOwnVote(turn);
 }
 
@@ -161,14 +161,14 @@ function wake(turn: Turn): void {
   const { role } = turn.state;
   switch (role.name) {
     case "leader":
-      return leaderWakes(turn, role);
+      return wakeLeader(turn, role);
     case "follower":
-      if (nowMs >= role.electionDeadlineMs) followerTimesOut(turn, role);
+      if (nowMs >= role.electionDeadlineMs) handleFollowerTimeout(turn, role);
       else if (nowMs >= role.probeAtMs) probeLeader(turn, role);
       return;
     case "preCandidate":
     case "candidate":
-      return seekerWakes(turn, role);
+      return wakeCampaigner(turn, role);
   }
 }
 
@@ -178,16 +178,16 @@ function wake(turn: Turn): void {
  * the leader by its answer to a heartbeat. Another incarnation of a member's id is such a stranger (DESIGN 3.8): it may have
  * taken the member's place, and lead, while this server was away, and nobody else will tell of that change.
  */
-function isHeard(state: ServerState, { from, body }: Message): boolean {
+function acceptsSender(state: ServerState, { from, body }: Message): boolean {
   if (from.id === state.self.id) return false;
   const member = memberOf(configurationIn(state), from.id);
   if (member !== undefined && sameMember(member, from)) return true;
   if (member === undefined) state.ignored.notMember += 1;
   else state.ignored.otherIncarnation += 1;
-  return !ANSWERS.has(body.type);
+  return !RESPONSE_TYPES.has(body.type);
 }
 
-const ANSWERS: ReadonlySet<Message["body"]["type"]> = new Set([
+const RESPONSE_TYPES: ReadonlySet<Message["body"]["type"]> = new Set([
   "preVoteResponse",
   "voteResponse",
   "heartbeatAck",
@@ -198,7 +198,7 @@ const ANSWERS: ReadonlySet<Message["body"]["type"]> = new Set([
 
 function receive(turn: Turn, message: Message): void {
   const { state } = turn;
-  if (!state.connected || !isHeard(state, message)) return;
+  if (!state.connected || !acceptsSender(state, message)) return;
   if (message.body.type === "preVoteRequest") return answerPreVote(turn, message, message.body);
   if (message.body.type === "preVoteResponse" && message.term <= state.term)
     return countPreVote(turn, message, message.body);
@@ -206,9 +206,9 @@ function receive(turn: Turn, message: Message): void {
   if (message.term > state.term) {
     if (message.body.type === "voteRequest" && isDisruptive(state, message.body, turn.nowMs))
       return ignoreCandidate(turn);
-    takeUpTerm(turn, message);
+    adoptTerm(turn, message);
   }
-  return receiveOfThisTerm(turn, message);
+  return receiveInCurrentTerm(turn, message);
 }
 
 /**
@@ -217,14 +217,18 @@ function receive(turn: Turn, message: Message): void {
  */
 function refuseOldTerm(turn: Turn, { from, body }: Message): void {
   if (body.type === "voteRequest")
-    reply(turn, from.id, { type: "voteResponse", granted: false, early: isEarly(turn.state, turn.nowMs) });
+    sendAfterHardState(turn, from.id, { type: "voteResponse", granted: false, early: isEarly(turn.state, turn.nowMs) });
   if (body.type === "heartbeat")
-    reply(turn, from.id, { type: "heartbeatAck", round: 0, verifiedIndex: 0, matchIndex: 0, priority: 0 });
+    sendAfterHardState(turn, from.id, { type: "heartbeatAck", round: 0, verifiedIndex: 0, matchIndex: 0, priority: 0 });
   if (body.type === "appendEntries")
-    reply(turn, from.id, { type: "appendRefusal", prevIndex: body.prev.index, hint: { index: 0, term: 0 } });
+    sendAfterHardState(turn, from.id, {
+      type: "appendRefusal",
+      prevIndex: body.prev.index,
+      hint: { index: 0, term: 0 },
+    });
 }
 
-function receiveOfThisTerm(turn: Turn, message: Message): void {
+function receiveInCurrentTerm(turn: Turn, message: Message): void {
   const { body } = message;
   const { role } = turn.state;
   switch (body.type) {
@@ -233,22 +237,22 @@ function receiveOfThisTerm(turn: Turn, message: Message): void {
     case "voteResponse":
       return countVote(turn, message, body);
     case "heartbeat":
-      return hearHeartbeat(turn, message, body);
+      return handleHeartbeat(turn, message, body);
     case "appendEntries":
-      return hearAppendEntries(turn, message, body);
+      return handleAppendEntries(turn, message, body);
     case "installSnapshot":
-      return hearInstallSnapshot(turn, message, body);
+      return handleInstallSnapshot(turn, message, body);
     case "readIndexResponse":
       return answer(turn, body.requestId, { type: "readAt", index: body.index });
     case "timeoutNow":
       if (mayTakeOver(turn.state, message.from, turn.nowMs)) campaign(turn, "timeoutNow");
       return;
     default:
-      if (role.name === "leader") leaderReceives(turn, role, message);
+      if (role.name === "leader") receiveAsLeader(turn, role, message);
   }
 }
 
-function leaderReceives(turn: Turn, leader: Leader, message: Message): void {
+function receiveAsLeader(turn: Turn, leader: Leader, message: Message): void {
   const { body } = message;
   switch (body.type) {
     case "heartbeatAck":
@@ -256,7 +260,7 @@ function leaderReceives(turn: Turn, leader: Leader, message: Message): void {
     case "appendAck":
       return countAppendAck(turn, leader, message, body);
     case "appendRefusal":
-      return hearRefusal(turn, leader, message, body);
+      return handleAppendRefusal(turn, leader, message, body);
     case "snapshotAck":
       return countSnapshotAck(turn, leader, message, body);
     case "readIndexRequest":
@@ -265,20 +269,20 @@ function leaderReceives(turn: Turn, leader: Leader, message: Message): void {
   }
 }
 
-function hearHeartbeat(turn: Turn, message: Message, { round, commitIndex, heir, connection }: Heartbeat): void {
+function handleHeartbeat(turn: Turn, message: Message, { round, commitIndex, successor, connection }: Heartbeat): void {
   const { state } = turn;
-  hearLeader(turn, message);
+  recordLeaderContact(turn, message);
   if (state.role.name === "follower") {
-    state.role.heir = heir ?? null;
+    state.role.successor = successor ?? null;
     state.role.leaderConnection = connection ?? "";
   }
   followCommit(turn, commitIndex);
   const { verifiedIndex, priority, preferences } = state;
   const matchIndex = Math.min(verifiedIndex, state.log.durableIndex);
   const ack: HeartbeatAck = { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
-  if (preferences === undefined) return reply(turn, message.from.id, ack);
+  if (preferences === undefined) return sendAfterHardState(turn, message.from.id, ack);
   const { isReplaying } = measureApplyLag(state, commitIndex, turn.nowMs);
   const { featureLevel, leaseMs } = preferences;
   const status = { featureLevel, leaseMs, appliedIndex: state.appliedIndex, isReplaying };
-  reply(turn, message.from.id, { ...ack, status });
+  sendAfterHardState(turn, message.from.id, { ...ack, status });
 }

@@ -8,36 +8,36 @@ import { configurationIn, type Follower, type Leader, progressOf, type ServerSta
 import type { Index, NodeId } from "./types.ts";
 
 /** Of this server behind a leader that is gone, from 0. */
-export function placeInSuccession(state: ServerState, { leader, heir }: Follower): number {
+export function placeInSuccession(state: ServerState, { leader, successor }: Follower): number {
   const { id } = state.self;
-  if (id === heir) return 0;
+  if (id === successor) return 0;
   const before = configurationIn(state).voters.filter((voter) => voter.id < id && voter.id !== leader?.id);
-  return before.filter((voter) => voter.id !== heir).length + (heir === null ? 0 : 1);
+  return before.filter((voter) => voter.id !== successor).length + (successor === null ? 0 : 1);
 }
 
 /** Who should follow this leader: of the voters that it hears, the one that leads soonest; of equals, the first. */
-export function heirOf(state: ServerState, leader: Leader, nowMs: number): NodeId | null {
-  let heir: Progress | null = null;
+export function successorOf(state: ServerState, leader: Leader, nowMs: number): NodeId | null {
+  let successor: Progress | null = null;
   for (const voter of configurationIn(state).voters) {
     const progress = progressOf(leader, voter);
     if (progress === undefined || nowMs - progress.answeredMs >= state.timing.electionTimeoutMinMs) continue;
-    if (heir === null || isReadier(progress, heir, state.commitIndex)) heir = progress;
+    if (successor === null || isBetterSuccessor(progress, successor, state.commitIndex)) successor = progress;
   }
-  return heir?.member.id ?? null;
+  return successor?.member.id ?? null;
 }
 
 /**
  * First, who is not replaying its log; then, who has all that is committed, and need not be caught up; then, who was heard of last: others may be down. Just after
  * an election nobody has answered yet, and those who voted for this leader are up: they are streamed to from the beginning.
  */
-function isReadier(one: Progress, other: Progress, commitIndex: Index): boolean {
-  const isInStep = ({ matchIndex }: Progress): number => (matchIndex >= commitIndex ? 1 : 0);
+function isBetterSuccessor(one: Progress, other: Progress, commitIndex: Index): boolean {
+  const isCaughtUp = ({ matchIndex }: Progress): number => (matchIndex >= commitIndex ? 1 : 0);
   const isStreamedTo = ({ mode }: Progress): number => (mode === "stream" ? 1 : 0);
-  const lead =
+  const advantage =
     Number(canServe(one)) - Number(canServe(other)) ||
-    isInStep(one) - isInStep(other) ||
+    isCaughtUp(one) - isCaughtUp(other) ||
     one.answeredMs - other.answeredMs ||
     isStreamedTo(one) - isStreamedTo(other) ||
     one.priority - other.priority;
-  return lead > 0;
+  return advantage > 0;
 }

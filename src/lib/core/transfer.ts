@@ -9,8 +9,8 @@ import { lastPosition } from "./log.ts";
 import type { Progress } from "./progress.ts";
 import { memberOf } from "./quorum.ts";
 import { configurationIn, type Leader, progressOf, type ServerState, type Transfer } from "./state.ts";
-import { heirOf } from "./succession.ts";
-import { answer, refuse, say, type Turn } from "./turn.ts";
+import { successorOf } from "./succession.ts";
+import { answer, refuse, send, type Turn } from "./turn.ts";
 import type { NodeId } from "./types.ts";
 
 /** Election timeouts between two offers of the lead by priority. */
@@ -21,32 +21,32 @@ export function transferLeadership(turn: Turn, requestId: number, to: NodeId | n
   const { role } = state;
   if (role.name !== "leader") return refuse(turn, requestId, "notLeader");
   if (to === state.self.id) return answer(turn, requestId, { type: "done" });
-  const heir = to ?? heirOf(state, role, nowMs);
-  if (heir === null) return refuse(turn, requestId, "nobodyToTakeOver");
+  const successor = to ?? successorOf(state, role, nowMs);
+  if (successor === null) return refuse(turn, requestId, "nobodyToTakeOver");
   const { voters } = configurationIn(state);
-  if (!voters.some(({ id }) => id === heir))
+  if (!voters.some(({ id }) => id === successor))
     return refuse(
       turn,
       requestId,
-      memberOf(configurationIn(state), heir) === undefined ? "unknownMember" : "notAVoter",
+      memberOf(configurationIn(state), successor) === undefined ? "unknownMember" : "notAVoter",
     );
-  role.transfer = handOver(state, heir, nowMs);
+  role.transfer = newTransfer(state, successor, nowMs);
   answer(turn, requestId, { type: "started" });
 }
 
 /** A server of higher priority that keeps up is handed the lead; one that does not take it is asked again after a while. */
-export function offerLead(turn: Turn, leader: Leader): void {
+export function offerLeadership(turn: Turn, leader: Leader): void {
   const { state, nowMs } = turn;
   if (nowMs < leader.offerAtMs || leader.transfer !== null || state.commitIndex < leader.firstIndex) return;
-  let heir: Progress | null = null;
+  let successor: Progress | null = null;
   for (const voter of configurationIn(state).voters) {
     const progress = progressOf(leader, voter);
-    if (progress === undefined || progress.priority <= (heir ?? state).priority) continue;
-    if (keepsUp(turn, leader, progress) && canServe(progress)) heir = progress;
+    if (progress === undefined || progress.priority <= (successor ?? state).priority) continue;
+    if (keepsUp(turn, leader, progress) && canServe(progress)) successor = progress;
   }
-  if (heir === null) return;
-  if (state.defersOffers === true) leader.offeredTo = heir.member.id;
-  else leader.transfer = handOver(state, heir.member.id, nowMs);
+  if (successor === null) return;
+  if (state.defersOffers === true) leader.offeredTo = successor.member.id;
+  else leader.transfer = newTransfer(state, successor.member.id, nowMs);
   leader.offerAtMs = nowMs + OFFER_PAUSE_TIMEOUTS * state.timing.electionTimeoutMaxMs;
 }
 
@@ -55,34 +55,34 @@ export function offerLead(turn: Turn, leader: Leader): void {
  * since no command is taken meanwhile. While clients write, it always lacks something, and the more the farther away it is.
  */
 function keepsUp({ state, nowMs }: Turn, { rounds }: Leader, { mode, matchIndex, answeredMs }: Progress): boolean {
-  const latelyMs = nowMs - state.timing.electionTimeoutMinMs;
-  if (mode !== "stream" || answeredMs < latelyMs) return false;
-  const held = rounds.findLast(({ sentAtMs }) => sentAtMs <= latelyMs)?.lastIndex ?? Number.POSITIVE_INFINITY;
+  const cutoffMs = nowMs - state.timing.electionTimeoutMinMs;
+  if (mode !== "stream" || answeredMs < cutoffMs) return false;
+  const held = rounds.findLast(({ sentAtMs }) => sentAtMs <= cutoffMs)?.lastIndex ?? Number.POSITIVE_INFINITY;
   return matchIndex >= Math.min(state.commitIndex, held);
 }
 
-const handOver = ({ timing }: ServerState, to: NodeId, nowMs: number): Transfer => ({
+const newTransfer = ({ timing }: ServerState, to: NodeId, nowMs: number): Transfer => ({
   to,
   deadlineMs: nowMs + timing.electionTimeoutMinMs,
-  asked: false,
+  timeoutNowSent: false,
 });
 
 /** The heir has been told to campaign: it leads soon, unless the wish is given up. */
-export const isGivenAway = ({ role }: ServerState): boolean =>
-  role.name === "leader" && role.transfer !== null && role.transfer.asked;
+export const hasSentTimeoutNow = ({ role }: ServerState): boolean =>
+  role.name === "leader" && role.transfer !== null && role.transfer.timeoutNowSent;
 
 /** Ends its own lead, and has its heir take over: else all would have to miss this leader first, for an election timeout. */
-export function layDownLead(turn: Turn, leader: Leader, cause: Cause): void {
+export function stepDown(turn: Turn, leader: Leader, cause: Cause): void {
   const { state, nowMs } = turn;
-  const heir = isGivenAway(state) ? null : heirOf(state, leader, nowMs);
-  if (heir !== null) say(turn, heir, { type: "timeoutNow" });
+  const successor = hasSentTimeoutNow(state) ? null : successorOf(state, leader, nowMs);
+  if (successor !== null) send(turn, successor, { type: "timeoutNow" });
   becomeFollower(turn, cause);
 }
 
 export function driveTransfer(turn: Turn, leader: Leader): void {
   const { transfer } = leader;
-  if (transfer === null || transfer.asked) return;
+  if (transfer === null || transfer.timeoutNowSent) return;
   if (leader.progress.get(transfer.to)?.matchIndex !== lastPosition(turn.state.log).index) return;
-  transfer.asked = true;
-  say(turn, transfer.to, { type: "timeoutNow" });
+  transfer.timeoutNowSent = true;
+  send(turn, transfer.to, { type: "timeoutNow" });
 }

@@ -7,25 +7,25 @@
  * promise nothing: a VoteRequest may travel while the candidate's own vote is being synced, and entries while the leader's
  * own copy is, since neither is counted before.
  */
-import type { Answer, Cause, Effect, Refusal, Standing } from "./effect.ts";
+import type { Answer, Cause, Effect, Refusal, RoleStatus } from "./effect.ts";
 import type { Entry } from "./entry.ts";
-import { raiseLastAck, tellLease } from "./lease.ts";
-import { append, slice, writing } from "./log.ts";
+import { emitLeaseChange, raiseLastAck } from "./lease.ts";
+import { append, recordPendingWrite, slice } from "./log.ts";
 import type { Body, Message } from "./message.ts";
-import { type ServerState, standing } from "./state.ts";
+import { roleStatus, type ServerState } from "./state.ts";
 import type { Index, LogPosition, NodeId, Term } from "./types.ts";
 
-interface Held {
+interface HeldMessage {
   readonly message: Message;
-  readonly restsOn: "term" | "entries";
+  readonly dependsOn: "term" | "entries";
 }
 
 export interface Turn {
   readonly state: ServerState;
   readonly nowMs: number;
   readonly effects: Effect[];
-  readonly held: Held[];
-  readonly before: Standing;
+  readonly held: HeldMessage[];
+  readonly before: RoleStatus;
   hardStateChanged: boolean;
   /** The log begins anew behind this position. */
   restartFrom: LogPosition | null;
@@ -42,7 +42,7 @@ export function beginTurn(state: ServerState, nowMs: number): Turn {
     nowMs,
     effects: [],
     held: [],
-    before: standing(state),
+    before: roleStatus(state),
     hardStateChanged: false,
     restartFrom: null,
     appendedFrom: null,
@@ -58,18 +58,18 @@ const compose = (turn: Turn, to: NodeId | null, body: Body, term: Term): Message
 });
 
 /** A request or a heartbeat: leaves at once. `to` null: to all. */
-export function say(turn: Turn, to: NodeId | null, body: Body): void {
+export function send(turn: Turn, to: NodeId | null, body: Body): void {
   turn.effects.push({ type: "send", message: compose(turn, to, body, turn.state.term) });
 }
 
 /** An answer that promises a term or a vote: leaves once that is durable. */
-export function reply(turn: Turn, to: NodeId, body: Body): void {
-  turn.held.push({ message: compose(turn, to, body, turn.state.term), restsOn: "term" });
+export function sendAfterHardState(turn: Turn, to: NodeId, body: Body): void {
+  turn.held.push({ message: compose(turn, to, body, turn.state.term), dependsOn: "term" });
 }
 
 /** An answer that promises entries as well: leaves once all that is in the log is durable. */
-export function acknowledge(turn: Turn, to: NodeId, body: Body): void {
-  turn.held.push({ message: compose(turn, to, body, turn.state.term), restsOn: "entries" });
+export function sendAfterAppend(turn: Turn, to: NodeId, body: Body): void {
+  turn.held.push({ message: compose(turn, to, body, turn.state.term), dependsOn: "entries" });
 }
 
 /** To who asked this server. */
@@ -94,14 +94,14 @@ export const writeIdOfThisTurn = (turn: Turn): number => turn.state.writeId + 1;
 function persistOrSend(turn: Turn): void {
   const release: Message[] = [];
   const writes = turn.hardStateChanged || turn.appendedFrom !== null || turn.restartFrom !== null;
-  for (const { message, restsOn } of turn.held)
-    if (writes || !isDurable(turn.state, restsOn)) release.push(message);
+  for (const { message, dependsOn } of turn.held)
+    if (writes || !isDurable(turn.state, dependsOn)) release.push(message);
     else turn.effects.push({ type: "send", message });
   if (writes || release.length > 0) persist(turn, release);
 }
 
-const isDurable = (state: ServerState, restsOn: Held["restsOn"]): boolean =>
-  state.durableWriteId >= (restsOn === "term" ? state.hardStateWriteId : state.writeId);
+const isDurable = (state: ServerState, dependsOn: HeldMessage["dependsOn"]): boolean =>
+  state.durableWriteId >= (dependsOn === "term" ? state.hardStateWriteId : state.writeId);
 
 function persist(turn: Turn, release: readonly Message[]): void {
   const { state, appendedFrom } = turn;
@@ -110,14 +110,14 @@ function persist(turn: Turn, release: readonly Message[]): void {
   const hardState = turn.hardStateChanged ? { term: state.term, votedFor: state.votedFor } : null;
   if (turn.hardStateChanged) state.hardStateWriteId = state.writeId;
   const entries = appendedFrom === null ? [] : slice(state.log, appendedFrom);
-  if (appendedFrom !== null) writing(state.log, state.writeId);
+  if (appendedFrom !== null) recordPendingWrite(state.log, state.writeId);
   const { restartFrom } = turn;
   turn.effects.push({ type: "persist", writeId: state.writeId, hardState, entries, restartFrom, release });
 }
 
 function announceChange(turn: Turn): void {
   const from = turn.before;
-  const to = standing(turn.state);
+  const to = roleStatus(turn.state);
   if (from.role === to.role && from.term === to.term && from.leader === to.leader) return;
   turn.effects.push({ type: "announce", from, to, cause: turn.cause });
 }
@@ -141,7 +141,7 @@ export function deadlineMs(state: ServerState): number {
 export function endTurn(turn: Turn): Effect[] {
   persistOrSend(turn);
   announceChange(turn);
-  tellLease(turn);
+  emitLeaseChange(turn);
   const atMs = deadlineMs(turn.state);
   if (atMs !== turn.state.wakeAtMs) {
     turn.state.wakeAtMs = atMs;

@@ -17,30 +17,30 @@ import type { ServerState } from "../core/state.ts";
 import type { Index, LogPosition } from "../core/types.ts";
 import type { ClientResponse } from "../ports/client-listener.ts";
 import type { Clock, Timer } from "../ports/clock.ts";
-import type { Log } from "../ports/log.ts";
+import type { Logger } from "../ports/log.ts";
 import type { Storage } from "../ports/storage.ts";
-import type { LeadOffers } from "./leadership-offers.ts";
+import type { LeadershipOffers } from "./leadership-offers.ts";
 import type { Persister } from "./persist.ts";
 import { failure } from "./requests/pending-proposals.ts";
-import type { SnapshotKeeper } from "./snapshots/snapshot-manager.ts";
+import type { SnapshotManager } from "./snapshots/snapshot-manager.ts";
 
-const NO_ROOM = "the disk is full, or no more files may be opened: commands are refused until that is over";
+const DISK_FULL = "the disk is full, or no more files may be opened: commands are refused until that is over";
 
-export interface DiskRoomParts {
+export interface DiskSpaceDeps {
   readonly state: ServerState;
   readonly storage: Storage;
   readonly clock: Clock;
-  readonly log: Log;
+  readonly log: Logger;
 }
 
 /** A snapshot makes room, and needs some. */
-type Snapshots = Pick<SnapshotKeeper, "isTaking" | "takeNow" | "retry">;
+type Snapshots = Pick<SnapshotManager, "isTaking" | "takeNow" | "retry">;
 
-export class DiskRoom {
-  readonly #parts: DiskRoomParts;
+export class DiskSpace {
+  readonly #deps: DiskSpaceDeps;
   readonly #persister: Persister;
   readonly #snapshots: Snapshots;
-  readonly #offers: LeadOffers;
+  readonly #offers: LeadershipOffers;
   /** Set while there is no room. */
   #timer: Timer | null = null;
   /** Up to where the log on disk may go. */
@@ -49,17 +49,17 @@ export class DiskRoom {
   #forgot = false;
   /** What was applied when a snapshot was last taken to make room. */
   #takenAt: Index = 0;
-  #over = false;
+  #isStopped = false;
 
-  constructor(parts: DiskRoomParts, persister: Persister, snapshots: Snapshots, offers: LeadOffers) {
-    this.#parts = parts;
+  constructor(deps: DiskSpaceDeps, persister: Persister, snapshots: Snapshots, offers: LeadershipOffers) {
+    this.#deps = deps;
     this.#persister = persister;
     this.#snapshots = snapshots;
     this.#offers = offers;
   }
 
   get full(): boolean {
-    return this.#parts.storage.full || this.#persister.withholds;
+    return this.#deps.storage.full || this.#persister.withholds;
   }
 
   refusal(leader: string | null): ClientResponse {
@@ -67,56 +67,56 @@ export class DiskRoom {
   }
 
   /** Whether to act as if `message` had been lost. */
-  turnsAway({ body }: Message): boolean {
-    const needsRoom = body.type === "timeoutNow" || (body.type === "appendEntries" && body.entries.length > 0);
-    return needsRoom && this.full;
+  shouldDrop({ body }: Message): boolean {
+    const needsSpace = body.type === "timeoutNow" || (body.type === "appendEntries" && body.entries.length > 0);
+    return needsSpace && this.full;
   }
 
   forget(base: LogPosition): void {
     if (base.index <= this.#forgettable) return;
     this.#forgettable = base.index;
     this.#forgot = true;
-    this.#parts.storage.forget(base);
+    this.#deps.storage.forget(base);
   }
 
   /** Looks again after a while, where there is no room now. */
   watch(): void {
-    if (this.#timer !== null || this.#over || !this.full) return;
-    this.#parts.log.warn({}, NO_ROOM);
-    this.#lookLater();
+    if (this.#timer !== null || this.#isStopped || !this.full) return;
+    this.#deps.log.warn({}, DISK_FULL);
+    this.#schedulePoll();
   }
 
   stop(): void {
-    this.#over = true;
+    this.#isStopped = true;
     this.#timer?.cancel();
   }
 
-  #lookLater(): void {
-    const { state, storage, clock } = this.#parts;
-    this.#timer = clock.at(clock.nowMs() + state.timing.heartbeatMs, () => this.#look());
+  #schedulePoll(): void {
+    const { state, storage, clock } = this.#deps;
+    this.#timer = clock.at(clock.nowMs() + state.timing.heartbeatMs, () => this.#poll());
     this.#takeSnapshot();
-    this.#offers.look(clock.nowMs());
-    if (!this.#snapshots.isTaking) storage.retryRoom();
+    this.#offers.poll(clock.nowMs());
+    if (!this.#snapshots.isTaking) storage.recheckSpace();
   }
 
   /** Once for what is applied: if that makes no room, the same once more does not, either. */
   #takeSnapshot(): void {
-    const { appliedIndex, snapshot } = this.#parts.state;
+    const { appliedIndex, snapshot } = this.#deps.state;
     if (this.#snapshots.isTaking || appliedIndex <= Math.max(this.#takenAt, snapshot?.last.index ?? 0)) return;
     this.#takenAt = appliedIndex;
     this.#snapshots.takeNow();
   }
 
-  #look(): void {
-    const { state, storage, log } = this.#parts;
+  #poll(): void {
+    const { state, storage, log } = this.#deps;
     if (storage.full && state.snapshot !== null) this.forget(state.snapshot.last);
-    if (storage.full && this.#forgot) this.#forgot = !this.#persister.touch();
+    if (storage.full && this.#forgot) this.#forgot = !this.#persister.writeEmptyBatch();
     if (this.full) {
       if (!storage.full) this.#persister.retry();
-      return this.#lookLater();
+      return this.#schedulePoll();
     }
     this.#timer = null;
-    this.#offers.hasRoom();
+    this.#offers.reset();
     log.info({}, "the disk has room again");
     this.#snapshots.retry();
   }

@@ -1,13 +1,13 @@
 /** What a driver is put together from, and whom it tells. Law: everything of the outside that a driver knows is here. */
 import type { Effect, Lease } from "../core/effect.ts";
 import type { ServerState } from "../core/state.ts";
-import type { WitnessParts } from "../diagnostics/leader-change/recorder.ts";
+import type { LeaderChangeDeps } from "../diagnostics/leader-change/recorder.ts";
 import type { FlightRecorder } from "../diagnostics/recorder/flight-recorder.ts";
 import type { GraftError } from "../errors.ts";
 import type { AppliedBlock } from "../ports/applied.ts";
-import type { ClientDoor } from "../ports/client-listener.ts";
+import type { ClientListener } from "../ports/client-listener.ts";
 import type { Clock, WallClock } from "../ports/clock.ts";
-import type { Log } from "../ports/log.ts";
+import type { Logger } from "../ports/log.ts";
 import type { Storage } from "../ports/storage.ts";
 import type { Transport, TransportIdentity } from "../ports/transport.ts";
 import type { Sessions } from "./apply/sessions.ts";
@@ -35,26 +35,26 @@ export interface DriverObserver {
   onStopped(error: GraftError | null): void;
 }
 
-export interface DriverParts {
+export interface DriverDeps {
   readonly state: ServerState;
   readonly identity: TransportIdentity;
   readonly storage: Storage;
-  readonly door: ClientDoor;
-  readonly machine: Sessions;
+  readonly listener: ClientListener;
+  readonly stateMachine: Sessions;
   /** Entries between two snapshots; fewer where they are large. */
   readonly snapshotEvery: number;
   /** Of a piece of a snapshot, as it is sent. Default PIECE_BYTES. */
-  readonly pieceBytes?: number;
+  readonly chunkBytesMax?: number;
   readonly transport: Transport;
   readonly clock: Clock & WallClock;
   /** Returns 16 random bytes in hex. */
   readonly randomHex: () => string;
-  readonly log: Log;
+  readonly log: Logger;
   readonly observer: DriverObserver;
   /** Told of each block of entries that was applied here from its first to its last. Default: nobody is. */
   readonly onBlock?: ((block: AppliedBlock) => void) | undefined;
   /** Default: nothing is recorded. */
   readonly recorder?: FlightRecorder | undefined;
   /** Default: nobody says why the lead has changed. */
-  readonly witness?: WitnessParts | undefined;
+  readonly leaderChanges?: LeaderChangeDeps | undefined;
 }

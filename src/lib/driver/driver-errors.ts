@@ -3,7 +3,7 @@ import type { NodeId } from "../core/types.ts";
 import { GraftError, isGraftError, reasonOf } from "../errors.ts";
 
 /** What was caught, with a code: its own, or else `code`. */
-export function coded(
+export function withErrorCode(
   error: unknown,
   code: "STORAGE_FAILED" | "INVARIANT_BROKEN" | "HOOK_FAILED" | "STATE_NOT_SAVED",
 ): GraftError {

@@ -9,20 +9,20 @@
  */
 
 import type { DepartureHost } from "../bootstrap/departures.ts";
-import type { Effect, Standing } from "../core/effect.ts";
+import type { Effect, RoleStatus } from "../core/effect.ts";
 import type { Entry } from "../core/entry.ts";
 import type { Event, MemberChange } from "../core/event.ts";
 import { withFeatureLevel } from "../core/feature-level.ts";
-import { checkState, checkStep, snapshot } from "../core/invariants.ts";
+import { captureBeforeStep, checkState, checkStep } from "../core/invariants.ts";
 import { changeAt } from "../core/log.ts";
 import { mayJoin } from "../core/membership.ts";
 import type { Message } from "../core/message.ts";
-import { configurationIn, standing } from "../core/state.ts";
+import { configurationIn, roleStatus } from "../core/state.ts";
 import { step } from "../core/step.ts";
-import { isGivenAway } from "../core/transfer.ts";
+import { hasSentTimeoutNow } from "../core/transfer.ts";
 import { type Configuration, heldLeaseMs, type Index, leaseMarginMs, type Member, type NodeId } from "../core/types.ts";
 import type { TransferBy } from "../diagnostics/leader-change/observation.ts";
-import { Witness } from "../diagnostics/leader-change/recorder.ts";
+import { LeaderChangeRecorder } from "../diagnostics/leader-change/recorder.ts";
 import type { GraftError } from "../errors.ts";
 import type { ClientRequest, Respond } from "../ports/client-listener.ts";
 import type { MembersReport } from "../ports/members.ts";
@@ -30,120 +30,121 @@ import type { Formation, Storage } from "../ports/storage.ts";
 import type { Transport } from "../ports/transport.ts";
 import { AppliedBlocks } from "./apply/applied-blocks.ts";
 import { hashOf, type StateHash } from "./apply/state-hash.ts";
-import { MachineHost } from "./apply/state-machine-host.ts";
-import { DiskRoom } from "./disk-space.ts";
-import type { Announcement, DriverParts } from "./driver-deps.ts";
-import { coded, duplicateId, notLeader, notRecording } from "./driver-errors.ts";
+import { StateMachineHost } from "./apply/state-machine-host.ts";
+import { DiskSpace } from "./disk-space.ts";
+import type { Announcement, DriverDeps } from "./driver-deps.ts";
+import { duplicateId, notLeader, notRecording, withErrorCode } from "./driver-errors.ts";
 import { Handovers } from "./handovers.ts";
 import { type Drained, Inbox } from "./inbox.ts";
-import { LeadOffers } from "./leadership-offers.ts";
+import { LeadershipOffers } from "./leadership-offers.ts";
 import { reportOfMembers } from "./members-report.ts";
 import { Persister } from "./persist.ts";
-import { type NodeReport, NodeTally } from "./report.ts";
-import { Intake } from "./requests/admission.ts";
+import { NodeCounters, type NodeReport } from "./report.ts";
+import { Admission } from "./requests/admission.ts";
 import { ClientIds } from "./requests/client-ids.ts";
-import { RequestDesk, STOPPED } from "./requests/pending-proposals.ts";
+import { PendingProposals, STOPPED } from "./requests/pending-proposals.ts";
 import { SettingsLog } from "./settings-log.ts";
 import { SleepWatch } from "./sleep-watch.ts";
-import { SnapshotKeeper } from "./snapshots/snapshot-manager.ts";
+import { SnapshotManager } from "./snapshots/snapshot-manager.ts";
 
-const NO_ROOM_FOR_SNAPSHOT =
+const NO_SPACE_FOR_SNAPSHOT =
   "the disk has no room for a snapshot, of this node or from its leader: the log grows, or the node lags, until there is some";
 
 const LOST_ENTRIES =
   "a member has lost entries that it had acknowledged, and gets them again: its disk does not keep what it syncs, or its data folder was put back from a copy";
 
-const LEAD_NOT_TAKEN = "the disk is full, and another node, which may have room, did not take the lead";
+const LEADERSHIP_NOT_TAKEN = "the disk is full, and another node, which may have room, did not take the lead";
 
 /** A new member has this long to be caught up, unless it is given another time. */
 const CHANGE_MEMBERS_MS = 60_000;
 
 export class Driver {
-  readonly #parts: DriverParts;
+  readonly #deps: DriverDeps;
   readonly #persister: Persister;
-  readonly #tally: NodeTally;
+  readonly #counters: NodeCounters;
   readonly #handovers: Handovers;
   readonly #nextRequestId: () => number;
   /** What the world was told last. */
-  #told: Standing;
-  readonly #requests: RequestDesk;
-  readonly #intake: Intake;
-  readonly #host: MachineHost;
-  readonly #snapshots: SnapshotKeeper;
-  readonly #room: DiskRoom;
+  #announced: RoleStatus;
+  readonly #requests: PendingProposals;
+  readonly #admission: Admission;
+  readonly #host: StateMachineHost;
+  readonly #snapshots: SnapshotManager;
+  readonly #diskSpace: DiskSpace;
   readonly #inbox: Inbox<Event>;
-  readonly #witness: Witness | null;
+  readonly #leaderChanges: LeaderChangeRecorder | null;
   readonly #sleep: SleepWatch;
   readonly #settings: SettingsLog;
-  #isDoorOpen = false;
+  #isListening = false;
   /** The state machine has been given entries, and the core does not know yet that it is done with them. */
   #hasApplied = false;
   #stopping: Promise<void> | null = null;
   /** What it has stopped of. */
   #failure: GraftError | null = null;
 
-  constructor(parts: DriverParts) {
-    this.#parts = parts;
-    this.#inbox = new Inbox(parts.clock, (drained) => this.#drain(drained));
-    this.#tally = new NodeTally(parts.clock.nowMs());
-    this.#sleep = new SleepWatch(parts.clock);
-    this.#settings = new SettingsLog(parts.state, parts.log);
+  constructor(deps: DriverDeps) {
+    this.#deps = deps;
+    this.#inbox = new Inbox(deps.clock, (drained) => this.#drain(drained));
+    this.#counters = new NodeCounters(deps.clock.nowMs());
+    this.#sleep = new SleepWatch(deps.clock);
+    this.#settings = new SettingsLog(deps.state, deps.log);
     // Starts elsewhere in each life: the leader's late answer to a read of a former life must not allow one of this life.
-    let lastRequestId = (parts.state.random.seed >>> 0) * 2 ** 20;
+    let lastRequestId = (deps.state.random.seed >>> 0) * 2 ** 20;
     const nextRequestId = (): number => ++lastRequestId;
     this.#nextRequestId = nextRequestId;
-    const onTransfer = (by: TransferBy): void => this.#witness?.transferAsked(by);
-    this.#handovers = new Handovers(parts, { nextRequestId, onTransfer, push: (event) => this.#push(event) });
-    this.#requests = new RequestDesk(parts.state.appliedIndex, nextRequestId);
-    const { appliedIndex } = parts.state;
-    const blocks = parts.onBlock === undefined ? null : new AppliedBlocks(appliedIndex, parts.onBlock);
-    this.#host = new MachineHost(parts.machine, this.#requests, appliedIndex, parts.clock, blocks);
-    const { state, storage, snapshotEvery, pieceBytes } = parts;
+    const onTransfer = (by: TransferBy): void => this.#leaderChanges?.transferRequested(by);
+    this.#handovers = new Handovers(deps, { nextRequestId, onTransfer, push: (event) => this.#push(event) });
+    this.#requests = new PendingProposals(deps.state.appliedIndex, nextRequestId);
+    const { appliedIndex } = deps.state;
+    const blocks = deps.onBlock === undefined ? null : new AppliedBlocks(appliedIndex, deps.onBlock);
+    this.#host = new StateMachineHost(deps.stateMachine, this.#requests, appliedIndex, deps.clock, blocks);
+    const { state, storage, snapshotEvery, chunkBytesMax } = deps;
     const handlers = {
       push: (event: Event) => this.#push(event),
       send: (message: Message) => this.#send(message),
-      failed: (error: unknown) => this.#fail(coded(error, "STORAGE_FAILED")),
-      missed: (error: GraftError) => parts.log.error({ code: error.code, err: error }, error.message),
-      noRoom: (error: GraftError) => parts.log.warn({ code: error.code, err: error }, NO_ROOM_FOR_SNAPSHOT),
-      afterInput: (callback: () => void) => parts.clock.afterInput(callback),
+      failed: (error: unknown) => this.#fail(withErrorCode(error, "STORAGE_FAILED")),
+      missed: (error: GraftError) => deps.log.error({ code: error.code, err: error }, error.message),
+      noSpace: (error: GraftError) => deps.log.warn({ code: error.code, err: error }, NO_SPACE_FOR_SNAPSHOT),
+      afterInput: (callback: () => void) => deps.clock.afterInput(callback),
     };
-    this.#snapshots = new SnapshotKeeper(state, storage.snapshots, this.#host, snapshotEvery, handlers, pieceBytes);
-    this.#told = standing(parts.state);
-    const { term, votedFor } = parts.state;
+    this.#snapshots = new SnapshotManager(state, storage.snapshots, this.#host, snapshotEvery, handlers, chunkBytesMax);
+    this.#announced = roleStatus(deps.state);
+    const { term, votedFor } = deps.state;
     this.#persister = new Persister(
-      parts.storage,
+      deps.storage,
       { term, votedFor },
       {
         release: (message) => this.#send(message),
         persisted: (writeId) => this.#push({ type: "persisted", writeId }),
-        failed: (error) => this.#fail(coded(error, "STORAGE_FAILED")),
-        broken: (error) => this.#fail(coded(error, "INVARIANT_BROKEN")),
-        withheld: () => this.#room.watch(),
+        failed: (error) => this.#fail(withErrorCode(error, "STORAGE_FAILED")),
+        broken: (error) => this.#fail(withErrorCode(error, "INVARIANT_BROKEN")),
+        withheld: () => this.#diskSpace.watch(),
       },
     );
-    const offers = new LeadOffers(state, (to) => {
-      this.transferLeadership(to, "diskFull").catch((err: unknown) => parts.log.info({ err, to }, LEAD_NOT_TAKEN));
+    const offers = new LeadershipOffers(state, (to) => {
+      this.transferLeadership(to, "diskFull").catch((err: unknown) => deps.log.info({ err, to }, LEADERSHIP_NOT_TAKEN));
     });
-    this.#room = new DiskRoom(parts, this.#persister, this.#snapshots, offers);
-    this.#intake = new Intake({
+    this.#diskSpace = new DiskSpace(deps, this.#persister, this.#snapshots, offers);
+    this.#admission = new Admission({
       state,
-      clock: parts.clock,
+      clock: deps.clock,
       requests: this.#requests,
-      clientIds: new ClientIds(parts.identity.clusterId, parts.randomHex),
+      clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
       host: this.#host,
-      room: this.#room,
+      diskSpace: this.#diskSpace,
       snapshots: this.#snapshots,
-      leader: () => this.#told.leader,
-      onWaiting: () => this.#inbox.askForDrain(),
+      leader: () => this.#announced.leader,
+      onWaiting: () => this.#inbox.requestDrain(),
     });
-    const surroundings = () => ({ diskFull: this.#room.full, reconnects: parts.transport.counters.reconnects });
-    const { witness, clock } = parts;
-    this.#witness = witness === undefined ? null : new Witness(witness, state, clock, surroundings);
+    const conditions = () => ({ diskFull: this.#diskSpace.full, reconnects: deps.transport.counters.reconnects });
+    const { leaderChanges, clock } = deps;
+    this.#leaderChanges =
+      leaderChanges === undefined ? null : new LeaderChangeRecorder(leaderChanges, state, clock, conditions);
   }
 
   /** Resolves once the node hears others, and they it. */
   async start(): Promise<void> {
-    const { transport, identity, log } = this.#parts;
+    const { transport, identity, log } = this.#deps;
     const started = transport.start(identity, {
       onMessage: (message) => this.#receive(message),
       onConnected: (connection) => this.#push({ type: "connected", connection, ...this.#handovers.offerMode }),
@@ -151,7 +152,7 @@ export class Driver {
         log.warn({ reason }, "lost NATS: stepping down until it is back");
         this.#push({ type: "disconnected" });
       },
-      onEnded: (error) => this.#fail(coded(error, "INVARIANT_BROKEN")),
+      onEnded: (error) => this.#fail(withErrorCode(error, "INVARIANT_BROKEN")),
       onDuplicateId: () => this.#fail(duplicateId(identity.nodeId)),
       onPeerGone: (id) => this.#push({ type: "peerGone", id }),
       onConnectionEnded: (connection) => this.#push({ type: "connectionEnded", connection }),
@@ -160,17 +161,17 @@ export class Driver {
       // Closed because of that, the connection only says that it was.
       throw this.#failure ?? error;
     });
-    this.#witness?.start();
+    this.#leaderChanges?.start();
   }
 
   report(): NodeReport {
-    const { state, identity, storage, transport, clock } = this.#parts;
+    const { state, identity, storage, transport, clock } = this.#deps;
     const { clusterName, clusterId } = identity;
-    return this.#tally.report(state, this.#told, this.#persister.durable, {
+    return this.#counters.report(state, this.#announced, this.#persister.durable, {
       clusterName,
       clusterId,
       syncs: this.#persister.syncs,
-      diskFull: this.#room.full,
+      diskFull: this.#diskSpace.full,
       logBytes: storage.bytesOnDisk,
       traffic: transport.counters,
       detector: transport.detector,
@@ -183,7 +184,7 @@ export class Driver {
    * @throws GraftError NOT_LEADER, UNKNOWN_NODE, NOT_A_VOTER, or TIMED_OUT when the heir did not win: this node may lead still.
    */
   transferLeadership(to: NodeId | null, by: TransferBy = "request"): Promise<void> {
-    if (this.#stopping !== null) return Promise.reject(notLeader(this.#parts.identity.nodeId));
+    if (this.#stopping !== null) return Promise.reject(notLeader(this.#deps.identity.nodeId));
     return this.#handovers.transfer(to, by);
   }
 
@@ -194,13 +195,13 @@ export class Driver {
    * nothing was changed; UNCERTAIN: the lead was lost, or `timeoutMs` (default 60,000) is over, and the change may yet commit.
    */
   changeMembers(change: MemberChange, timeoutMs = CHANGE_MEMBERS_MS): Promise<void> {
-    if (this.#stopping !== null) return Promise.reject(notLeader(this.#parts.identity.nodeId));
+    if (this.#stopping !== null) return Promise.reject(notLeader(this.#deps.identity.nodeId));
     return this.#handovers.changeMembers(change, timeoutMs);
   }
 
   /** How the members do. @throws GraftError NOT_LEADER */
   membersReport(): MembersReport {
-    const { state, identity, clock } = this.#parts;
+    const { state, identity, clock } = this.#deps;
     const report = this.#stopping === null ? reportOfMembers(state, identity.clusterName, clock.nowMs()) : null;
     if (report === null) throw notLeader(identity.nodeId);
     return { ...report, ...this.#handovers.drainReport };
@@ -208,7 +209,7 @@ export class Driver {
 
   /** Who the members are, as is committed; and the index of the entry that made them so. */
   get membership(): { readonly index: Index; readonly configuration: Configuration } {
-    const { log, commitIndex } = this.#parts.state;
+    const { log, commitIndex } = this.#deps.state;
     return changeAt(log, commitIndex);
   }
 
@@ -217,7 +218,7 @@ export class Driver {
    * whoever had its id and is silent.
    */
   admit(member: Member, featureLevel: number): void {
-    const { state, clock, log } = this.#parts;
+    const { state, clock, log } = this.#deps;
     if (this.#stopping !== null || !mayJoin(state, member, clock.nowMs())) return;
     if (!this.#settings.allowsJoin(member, featureLevel)) return;
     log.info({ member }, "takes in a node that asks to be a member");
@@ -230,7 +231,7 @@ export class Driver {
 
   /** What a node that is to join this cluster has to know: its id, and the latest configuration. */
   formation(): Formation {
-    const { state, identity } = this.#parts;
+    const { state, identity } = this.#deps;
     return { clusterId: identity.clusterId, configuration: configurationIn(state) };
   }
 
@@ -241,7 +242,7 @@ export class Driver {
 
   /** What the state machine holds, as one value: the same on all nodes that have applied the same entries. */
   stateHash(): Promise<StateHash> {
-    return hashOf(this.#host, this.#parts.clock);
+    return hashOf(this.#host, this.#deps.clock);
   }
 
   /**
@@ -250,15 +251,15 @@ export class Driver {
    * @throws GraftError NOT_RECORDING, RECORDING_NOT_WRITTEN
    */
   async dumpRecording(file: string | null): Promise<string> {
-    const { recorder, identity } = this.#parts;
+    const { recorder, identity } = this.#deps;
     if (recorder === undefined) throw notRecording(identity.nodeId);
     return recorder.dump(null, file);
   }
 
   /** A client's request, from wherever. `respond` is called once, sometimes before this returns. */
-  ask(request: ClientRequest, respond: Respond): void {
+  request(request: ClientRequest, respond: Respond): void {
     if (this.#stopping !== null) return respond(STOPPED);
-    this.#intake.ask(request, respond);
+    this.#admission.request(request, respond);
   }
 
   /** As `close`, for what is wrong with it as others say. */
@@ -272,8 +273,8 @@ export class Driver {
   }
 
   #receive(message: Message): void {
-    if (message.body.type === "heartbeat") this.#tally.heartbeats += 1;
-    if (this.#room.turnsAway(message)) return;
+    if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
+    if (this.#diskSpace.shouldDrop(message)) return;
     this.#push({ type: "receive", message });
   }
 
@@ -283,29 +284,29 @@ export class Driver {
 
   #drain({ events, nowMs, firedAtMs }: Drained<Event>): void {
     try {
-      this.#witness?.beat(nowMs);
+      this.#leaderChanges?.beat(nowMs);
       this.#host.beginTurn();
-      this.#intake.beginTurn();
+      this.#admission.beginTurn();
       if (this.#hasSlept(nowMs)) this.#step({ type: "suspended" }, nowMs);
       for (const event of events) this.#step(event, nowMs);
-      for (const event of this.#intake.take(nowMs)) this.#step(event, nowMs);
-      if (firedAtMs !== null && this.#parts.state.wakeAtMs <= firedAtMs) this.#step({ type: "wake" }, nowMs);
+      for (const event of this.#admission.take(nowMs)) this.#step(event, nowMs);
+      if (firedAtMs !== null && this.#deps.state.wakeAtMs <= firedAtMs) this.#step({ type: "wake" }, nowMs);
       this.#takeApplied(nowMs);
       // The disk works on while the rest is looked after.
       this.#persister.flush();
-      this.#turnDoor();
+      this.#updateListener();
       this.#handovers.poll();
       this.#settings.logChanges();
       this.#requests.expire(nowMs);
-      this.#inbox.wakeAt(Math.min(this.#parts.state.wakeAtMs, this.#requests.expiresAtMs), nowMs);
-      this.#room.watch();
+      this.#inbox.wakeAt(Math.min(this.#deps.state.wakeAtMs, this.#requests.expiresAtMs), nowMs);
+      this.#diskSpace.watch();
     } catch (error) {
-      this.#fail(coded(error, "INVARIANT_BROKEN"));
+      this.#fail(withErrorCode(error, "INVARIANT_BROKEN"));
     }
   }
 
   #hasSlept(nowMs: number): boolean {
-    return this.#sleep.hasSlept(nowMs, leaseMarginMs(heldLeaseMs(configurationIn(this.#parts.state))));
+    return this.#sleep.hasSlept(nowMs, leaseMarginMs(heldLeaseMs(configurationIn(this.#deps.state))));
   }
 
   /**
@@ -323,31 +324,31 @@ export class Driver {
   }
 
   #step(event: Event, nowMs: number): void {
-    const { state } = this.#parts;
-    const before = snapshot(state);
-    this.#witness?.before();
+    const { state } = this.#deps;
+    const before = captureBeforeStep(state);
+    this.#leaderChanges?.beforeStep();
     const effects = this.#coreStep(event, nowMs);
     checkStep(before, state);
     checkState(state);
-    this.#witness?.after(event, nowMs);
+    this.#leaderChanges?.afterStep(event, nowMs);
     for (const effect of effects)
       if (effect.type === "announce") this.#announceWhenDurable(effect, event, nowMs);
       else this.#perform(effect);
   }
 
   #announceWhenDurable(announcement: Announcement, event: Event, nowMs: number): void {
-    const tellWhy = this.#witness?.take(announcement, event, nowMs);
-    this.#persister.tellWhenDurable(() => {
+    const emitWhy = this.#leaderChanges?.observe(announcement, event, nowMs);
+    this.#persister.notifyWhenDurable(() => {
       this.#announce(announcement);
-      tellWhy?.();
+      emitWhy?.();
     });
   }
 
   #coreStep(event: Event, nowMs: number): Effect[] {
-    const { state, recorder } = this.#parts;
-    recorder?.takes(event, nowMs);
+    const { state, recorder } = this.#deps;
+    recorder?.recordEvent(event, nowMs);
     const effects = step(state, event, nowMs);
-    recorder?.gave(effects);
+    recorder?.recordEffects(effects);
     return effects;
   }
 
@@ -359,23 +360,23 @@ export class Driver {
         return this.#persister.add(effect);
       case "answer":
         this.#handovers.answer(effect.requestId, effect.answer);
-        return this.#requests.answer(effect.requestId, effect.answer, this.#told.leader);
+        return this.#requests.answer(effect.requestId, effect.answer, this.#announced.leader);
       case "apply":
         return this.#apply(effect.entries);
       case "sendSnapshot":
-        return this.#snapshots.sendPieces(effect.to, effect.last, effect.offset);
+        return this.#snapshots.sendChunks(effect.to, effect.last, effect.offset);
       case "saveSnapshotChunk":
-        return this.#snapshots.savePiece(effect.chunk);
+        return this.#snapshots.saveChunk(effect.chunk);
       case "restoreSnapshot":
         return this.#snapshots.restore();
       case "compactLog":
-        return this.#room.forget(effect.base);
+        return this.#diskSpace.forget(effect.base);
       case "setLease":
-        return this.#parts.observer.onLease(effect.lease);
+        return this.#deps.observer.onLease(effect.lease);
       case "probePeer":
-        return this.#parts.transport.probe(effect.to);
+        return this.#deps.transport.probe(effect.to);
       case "reportLoss":
-        return this.#parts.log.error({ member: effect.member, index: effect.index }, LOST_ENTRIES);
+        return this.#deps.log.error({ member: effect.member, index: effect.index }, LOST_ENTRIES);
       case "wakeAt":
         return; // `#drain` reads the state at its end
     }
@@ -389,38 +390,38 @@ export class Driver {
 
   /** From what was told before, which may be older than what was: a stop does not wait for the disk. */
   #announce({ to, cause }: Announcement): void {
-    const from = this.#told;
-    this.#told = to;
-    this.#tally.hear(from, to, cause);
+    const from = this.#announced;
+    this.#announced = to;
+    this.#counters.recordChange(from, to, cause);
     if (to.role !== "leader") {
       this.#handovers.leadershipLost();
-      this.#requests.lostTheLead(to.leader, this.#intake.reads);
+      this.#requests.leadershipLost(to.leader, this.#admission.reads);
     }
-    this.#parts.observer.onAnnounce({ type: "announce", from, to, cause });
+    this.#deps.observer.onAnnounce({ type: "announce", from, to, cause });
   }
 
   /** Clients are served by the leader alone; who is about to lead listens already, and who is giving the lead away no more. */
-  #turnDoor(): void {
-    const { door, state } = this.#parts;
+  #updateListener(): void {
+    const { listener, state } = this.#deps;
     const { name } = state.role;
-    const isOpen = name === "candidate" || (name === "leader" && !isGivenAway(state));
-    if (isOpen === this.#isDoorOpen) return;
-    this.#isDoorOpen = isOpen;
-    if (isOpen) door.open((request, respond) => this.ask(request, respond));
-    else door.shut();
+    const isOpen = name === "candidate" || (name === "leader" && !hasSentTimeoutNow(state));
+    if (isOpen === this.#isListening) return;
+    this.#isListening = isOpen;
+    if (isOpen) listener.open((request, respond) => this.request(request, respond));
+    else listener.close();
   }
 
   #send(message: Message): void {
     // Before it leaves: when the heir says that it listens, NATS sends clients to nobody else.
-    if (message.body.type === "timeoutNow") this.#turnDoor();
-    if (message.body.type === "heartbeat") this.#tally.heartbeats += 1;
-    this.#parts.transport.send(withFeatureLevel(this.#parts.state, message));
+    if (message.body.type === "timeoutNow") this.#updateListener();
+    if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
+    this.#deps.transport.send(withFeatureLevel(this.#deps.state, message));
   }
 
   #fail(error: GraftError): void {
     if (this.#stopping !== null) return;
     this.#failure = error;
-    this.#parts.log.error({ code: error.code, err: error }, error.message);
+    this.#deps.log.error({ code: error.code, err: error }, error.message);
     const isDiskFault = error.code === "STORAGE_FAILED" || error.code === "DATA_FOLDER_LOST";
     void this.#stop({ type: isDiskFault ? "persistFailed" : "stop" }, error);
   }
@@ -428,35 +429,35 @@ export class Driver {
   /** `#stopping` is set first: whoever is told of the stop may ask for it again. */
   #stop(event: Event, error: GraftError | null): Promise<void> {
     if (this.#stopping !== null) return this.#stopping;
-    this.#stopping = Promise.resolve().then(() => this.#letGo(error));
-    this.#takeNoPart(event, error);
+    this.#stopping = Promise.resolve().then(() => this.#release(error));
+    this.#halt(event, error);
     return this.#stopping;
   }
 
-  #takeNoPart(event: Event, error: GraftError | null): void {
-    const { clock, observer } = this.#parts;
+  #halt(event: Event, error: GraftError | null): void {
+    const { clock, observer } = this.#deps;
     const nowMs = clock.nowMs();
-    this.#witness?.before();
+    this.#leaderChanges?.beforeStep();
     this.#inbox.stop();
     this.#persister.stop();
     for (const effect of this.#coreStep(event, nowMs)) {
       if (effect.type === "setLease") observer.onLease(effect.lease);
       if (effect.type !== "announce") continue;
-      const tellWhy = this.#witness?.take(effect, event, nowMs, error?.code);
+      const emitWhy = this.#leaderChanges?.observe(effect, event, nowMs, error?.code);
       this.#announce(effect);
-      tellWhy?.();
+      emitWhy?.();
     }
-    this.#turnDoor();
-    this.#witness?.close();
-    this.#room.stop();
+    this.#updateListener();
+    this.#leaderChanges?.close();
+    this.#diskSpace.stop();
     this.#handovers.close();
     this.#requests.close();
-    this.#intake.close();
+    this.#admission.close();
   }
 
   /** Folder and connection are let go of each for itself, and the end is told, whatever becomes of either. */
-  async #letGo(error: GraftError | null): Promise<void> {
-    const { transport, storage, log, observer } = this.#parts;
+  async #release(error: GraftError | null): Promise<void> {
+    const { transport, storage, log, observer } = this.#deps;
     const closed = (part: Transport | Storage): Promise<void> =>
       part.close().catch((err: unknown) => log.warn({ err }, "did not close in order"));
     await closed(transport);
@@ -466,7 +467,7 @@ export class Driver {
   }
 
   async #keepRecording({ code, message }: GraftError): Promise<void> {
-    const { recorder, log } = this.#parts;
+    const { recorder, log } = this.#deps;
     await recorder?.dump({ code, message }, null).then(
       (recording) => log.warn({ recording }, "wrote down what the node had done before it stopped"),
       (err: unknown) => log.warn({ err }, "could not write down what the node had done before it stopped"),

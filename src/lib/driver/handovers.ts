@@ -12,15 +12,15 @@ import type { Event, MemberChange } from "../core/event.ts";
 import { idOf, refusalOf } from "../core/membership.ts";
 import { allMembers } from "../core/quorum.ts";
 import { configurationIn, knownLeader, type ServerState } from "../core/state.ts";
-import { heirOf } from "../core/succession.ts";
+import { successorOf } from "../core/succession.ts";
 import { transferLeadership } from "../core/transfer.ts";
 import { beginTurn } from "../core/turn.ts";
 import { type Member, type NodeId, sameMember } from "../core/types.ts";
 import type { TransferBy } from "../diagnostics/leader-change/observation.ts";
 import { GraftError } from "../errors.ts";
-import type { DriverParts } from "./driver-deps.ts";
-import { changeRefused, MemberDesk, PASSING_REFUSALS, problemOf } from "./requests/pending-conf-changes.ts";
-import { notTakenOver, TransferDesk, transferRefused } from "./requests/pending-transfers.ts";
+import type { DriverDeps } from "./driver-deps.ts";
+import { changeRefused, PendingConfChanges, problemOf, TRANSIENT_REFUSALS } from "./requests/pending-conf-changes.ts";
+import { notTakenOver, PendingTransfers, transferRefused } from "./requests/pending-transfers.ts";
 import { pollUntil, WorkDrain } from "./work-drain.ts";
 
 /** After a hand-over by priority has interrupted work in vain, the next one waits this many election timeouts. The wait doubles. */
@@ -41,10 +41,10 @@ export interface HandoverHooks {
 }
 
 export class Handovers implements DepartureHost {
-  readonly #parts: DriverParts;
+  readonly #deps: DriverDeps;
   readonly #hooks: HandoverHooks;
-  readonly #transfers: TransferDesk;
-  readonly #changes: MemberDesk;
+  readonly #transfers: PendingTransfers;
+  readonly #changes: PendingConfChanges;
   /** Null if no application is attached, as in the simulator. */
   readonly #drain: WorkDrain | null;
   /** The leader's `offerAtMs` at the last offer, which tells a new offer from one that was handled. */
@@ -52,15 +52,15 @@ export class Handovers implements DepartureHost {
   #ignoresOffersUntilMs = Number.NEGATIVE_INFINITY;
   #offerPause = OFFER_PAUSE_MIN;
 
-  constructor(parts: DriverParts, hooks: HandoverHooks) {
-    const { clock, observer } = parts;
-    this.#parts = parts;
+  constructor(deps: DriverDeps, hooks: HandoverHooks) {
+    const { clock, observer } = deps;
+    this.#deps = deps;
     this.#hooks = hooks;
-    this.#transfers = new TransferDesk(clock, hooks.nextRequestId);
-    this.#changes = new MemberDesk(clock, hooks.nextRequestId, (requestId, change) =>
+    this.#transfers = new PendingTransfers(clock, hooks.nextRequestId);
+    this.#changes = new PendingConfChanges(clock, hooks.nextRequestId, (requestId, change) =>
       hooks.push({ type: "changeMembers", requestId, change }),
     );
-    this.#drain = observer.work === undefined ? null : new WorkDrain(parts, observer.work);
+    this.#drain = observer.work === undefined ? null : new WorkDrain(deps, observer.work);
   }
 
   /** The part of the members report that tells clients how much longer a drain may delay their hand-over. */
@@ -81,7 +81,7 @@ export class Handovers implements DepartureHost {
 
   /** See `Driver.changeMembers`. `timeoutMs` counts from the end of the drain. */
   changeMembers(change: MemberChange, timeoutMs: number): Promise<void> {
-    const { state, clock } = this.#parts;
+    const { state, clock } = this.#deps;
     const begin = (): Promise<void> =>
       state.role.name === "stopped"
         ? Promise.reject(changeRefused("notLeader", change))
@@ -89,17 +89,17 @@ export class Handovers implements DepartureHost {
     if (this.#drain === null || problemOf(change) !== null || idOf(change) !== state.self.id) return begin();
     const refusal = state.role.name === "leader" ? refusalOf(state, state.role, change, clock.nowMs()) : "notLeader";
     // Some refusals end with the next commit, and `MemberDesk` waits for that.
-    if (refusal !== null && !PASSING_REFUSALS.has(refusal)) return Promise.reject(changeRefused(refusal, change));
+    if (refusal !== null && !TRANSIENT_REFUSALS.has(refusal)) return Promise.reject(changeRefused(refusal, change));
     return this.#drain.before(begin);
   }
 
   leader(): NodeId | null {
-    return knownLeader(this.#parts.state)?.id ?? null;
+    return knownLeader(this.#deps.state)?.id ?? null;
   }
 
   async removeMember(member: Member, timeoutMs: number): Promise<void> {
     const change = { type: "remove", id: member.id } as const;
-    const members = allMembers(configurationIn(this.#parts.state));
+    const members = allMembers(configurationIn(this.#deps.state));
     // Another incarnation may have taken over the id.
     if (!members.some((other) => sameMember(other, member))) throw changeRefused("unknownMember", change);
     await this.changeMembers(change, timeoutMs);
@@ -117,8 +117,8 @@ export class Handovers implements DepartureHost {
 
   /** Called after each batch of steps. */
   poll(): void {
-    const { state, clock } = this.#parts;
-    this.#changes.look(state);
+    const { state, clock } = this.#deps;
+    this.#changes.poll(state);
     const { role } = state;
     if (role.name !== "leader" || role.offeredTo === undefined || role.offerAtMs === this.#lastOfferAtMs) return;
     this.#lastOfferAtMs = role.offerAtMs;
@@ -126,17 +126,17 @@ export class Handovers implements DepartureHost {
   }
 
   leadershipLost(): void {
-    this.#transfers.lostTheLead();
-    this.#changes.lostTheLead(this.#parts.state);
+    this.#transfers.leadershipLost();
+    this.#changes.leadershipLost(this.#deps.state);
   }
 
   close(): void {
     this.#transfers.close();
-    this.#changes.close(this.#parts.state);
+    this.#changes.close(this.#deps.state);
   }
 
   async #drainAndTransfer(drain: WorkDrain, to: NodeId | null, by: TransferBy): Promise<void> {
-    const { state, clock } = this.#parts;
+    const { state, clock } = this.#deps;
     const answer = predictTransfer(state, to, clock.nowMs());
     if (answer.type === "done") return;
     // A shutdown stops the work in any case, and a successor may appear during the drain.
@@ -157,15 +157,15 @@ export class Handovers implements DepartureHost {
 
   /** Whether `to`, or without it the best-placed voter, could not serve clients yet. This leader serves them meanwhile. */
   #isReplaying(to: NodeId | null): boolean {
-    const { state, clock } = this.#parts;
+    const { state, clock } = this.#deps;
     if (state.role.name !== "leader") return false;
-    const successor = state.role.progress.get(to ?? heirOf(state, state.role, clock.nowMs()) ?? "");
+    const successor = state.role.progress.get(to ?? successorOf(state, state.role, clock.nowMs()) ?? "");
     return successor !== undefined && !canServe(successor);
   }
 
   /** The core accepts a transfer to a voter that is down, and lets it time out. That is no reason to interrupt the work. */
   async #untilResponsive(to: NodeId): Promise<void> {
-    const { state, clock } = this.#parts;
+    const { state, clock } = this.#deps;
     const timeoutMs = state.timing.electionTimeoutMinMs;
     const isDecided = (): boolean => {
       if (state.role.name !== "leader") return true;
@@ -175,7 +175,7 @@ export class Handovers implements DepartureHost {
   }
 
   #beginTransfer(to: NodeId | null, by: TransferBy): Promise<void> {
-    const { state } = this.#parts;
+    const { state } = this.#deps;
     if (state.role.name === "stopped") return Promise.reject(transferRefused("notLeader", to));
     this.#hooks.onTransfer(by);
     const { requestId, done } = this.#transfers.open(to, state.timing.electionTimeoutMinMs);
@@ -184,7 +184,7 @@ export class Handovers implements DepartureHost {
   }
 
   async #offer(to: NodeId): Promise<void> {
-    const { state, clock, log } = this.#parts;
+    const { state, clock, log } = this.#deps;
     const interruptsWork = this.#drain?.hasWork === true;
     let pauseMs = 0;
     this.#ignoresOffersUntilMs = Number.POSITIVE_INFINITY;

@@ -19,7 +19,7 @@ export class Inbox<Event> {
   readonly #clock: Clock;
   readonly #drain: (drained: Drained<Event>) => void;
   #events: Event[] = [];
-  #isDrainAsked = false;
+  #isDrainRequested = false;
   #firedAtMs: number | null = null;
   #timer: Timer | null = null;
   #timerAtMs = Number.POSITIVE_INFINITY;
@@ -35,12 +35,12 @@ export class Inbox<Event> {
   push(event: Event): void {
     if (this.#isStopped) return;
     this.#events.push(event);
-    this.askForDrain();
+    this.requestDrain();
   }
 
-  askForDrain(): void {
-    if (this.#isDrainAsked) return;
-    this.#isDrainAsked = true;
+  requestDrain(): void {
+    if (this.#isDrainRequested) return;
+    this.#isDrainRequested = true;
     this.#clock.afterInput(() => this.#take());
   }
 
@@ -63,7 +63,7 @@ export class Inbox<Event> {
   }
 
   #take(): void {
-    this.#isDrainAsked = false;
+    this.#isDrainRequested = false;
     if (this.#isStopped) return;
     const events = this.#events;
     this.#events = [];
@@ -88,6 +88,6 @@ export class Inbox<Event> {
       return;
     }
     this.#firedAtMs = nowMs;
-    this.askForDrain();
+    this.requestDrain();
   }
 }

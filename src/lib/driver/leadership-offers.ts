@@ -14,7 +14,7 @@ import type { NodeId } from "../core/types.ts";
 const PAUSE_MIN = 2;
 const PAUSE_MAX = 64;
 
-export class LeadOffers {
+export class LeadershipOffers {
   readonly #state: ServerState;
   readonly #offer: (to: NodeId) => void;
   /** null: it does not lead, or its disk has room. */
@@ -29,7 +29,7 @@ export class LeadOffers {
   }
 
   /** There is no room, still. */
-  look(nowMs: number): void {
+  poll(nowMs: number): void {
     const { role, timing } = this.#state;
     if (role.name !== "leader") {
       this.#dueMs = null;
@@ -37,16 +37,16 @@ export class LeadOffers {
     }
     this.#dueMs ??= nowMs + timing.electionTimeoutMaxMs;
     if (nowMs < this.#dueMs) return;
-    const heirs = inStep(this.#state, role, nowMs);
-    const heir = heirs[this.#made % heirs.length];
-    if (heir === undefined) return;
+    const successors = caughtUpVoters(this.#state, role, nowMs);
+    const successor = successors[this.#made % successors.length];
+    if (successor === undefined) return;
     this.#made += 1;
     this.#dueMs = nowMs + this.#pause * timing.electionTimeoutMaxMs;
     this.#pause = Math.min(2 * this.#pause, PAUSE_MAX);
-    this.#offer(heir);
+    this.#offer(successor);
   }
 
-  hasRoom(): void {
+  reset(): void {
     this.#dueMs = null;
     this.#made = 0;
     this.#pause = PAUSE_MIN;
@@ -54,7 +54,7 @@ export class LeadOffers {
 }
 
 /** The voters that have the whole log, and were heard within an election timeout. */
-const inStep = (state: ServerState, leader: Leader, nowMs: number): NodeId[] =>
+const caughtUpVoters = (state: ServerState, leader: Leader, nowMs: number): NodeId[] =>
   configurationIn(state)
     .voters.filter((voter) => {
       const progress = progressOf(leader, voter);

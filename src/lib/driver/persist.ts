@@ -19,7 +19,7 @@ import type { Storage, StorageBatch } from "../ports/storage.ts";
 export type PersistEffect = Extract<Effect, { type: "persist" }>;
 
 /** In the order of the core's effects. */
-type Waiting = PersistEffect | { readonly type: "tell"; readonly tell: () => void };
+type Waiting = PersistEffect | { readonly type: "tell"; readonly notify: () => void };
 
 export interface PersistHandlers {
   /** Durable now: may leave. */
@@ -41,7 +41,7 @@ export class Persister {
   /** For want of room, before what waits. As many as hold something, however long that lasts. */
   #withheld: readonly Waiting[] = [];
   #retrying = false;
-  #over = false;
+  #isStopped = false;
   /** Syncs done since the start. */
   syncs = 0;
   /** The last that is on disk. */
@@ -58,12 +58,12 @@ export class Persister {
   }
 
   /** Calls `tell` once every term and vote that was added before is durable: at once where it is. In the order of the calls. */
-  tellWhenDurable(tell: () => void): void {
+  notifyWhenDurable(notify: () => void): void {
     const mustWait = [this.#writing ?? [], this.#withheld, this.#waiting].some((queue) =>
       queue.some((before) => before.type === "tell" || before.hardState !== null),
     );
-    if (mustWait) this.#waiting.push({ type: "tell", tell });
-    else tell();
+    if (mustWait) this.#waiting.push({ type: "tell", notify });
+    else notify();
   }
 
   /** Also while what was withheld is being tried again. */
@@ -84,8 +84,8 @@ export class Persister {
    * Writes nothing, so that what `forget` was told takes effect: no other write may come while the disk is full. False: a write
    * is under way, try later.
    */
-  touch(): boolean {
-    if (this.#writing !== null || this.#over) return false;
+  writeEmptyBatch(): boolean {
+    if (this.#writing !== null || this.#isStopped) return false;
     this.#append(this.#withheld, NOTHING, () => undefined);
     return true;
   }
@@ -96,7 +96,7 @@ export class Persister {
   }
 
   #flush(): void {
-    if (this.#writing !== null || this.#over || this.#waiting.length === 0) return;
+    if (this.#writing !== null || this.#isStopped || this.#waiting.length === 0) return;
     if (this.#withheld.length > 0) return this.#flushTerms();
     const batch = this.#waiting;
     this.#waiting = [];
@@ -111,7 +111,7 @@ export class Persister {
 
   /** For good: a write under way may still become durable, but nobody hears of it, and none follows it. */
   stop(): void {
-    this.#over = true;
+    this.#isStopped = true;
   }
 
   /** Behind entries that are withheld: terms and votes alone, and what rests on no more than those. */
@@ -136,7 +136,7 @@ export class Persister {
       this.#storage.append(written, (error) => {
         this.#writing = null;
         this.#retrying = false;
-        if (this.#over) return;
+        if (this.#isStopped) return;
         if (error !== null) return this.#refused(batch, error);
         this.syncs += 1;
         this.durable = written.hardState ?? this.durable;
@@ -152,7 +152,7 @@ export class Persister {
       this.#handlers.withheld();
       return;
     }
-    this.#over = true;
+    this.#isStopped = true;
     this.#handlers.failed(error);
   }
 
@@ -161,7 +161,7 @@ export class Persister {
     try {
       work();
     } catch (error) {
-      this.#over = true;
+      this.#isStopped = true;
       this.#handlers.broken(error);
     }
   }
@@ -169,7 +169,7 @@ export class Persister {
   /** Performs what rests on terms and votes alone; gives what is left. */
   #releaseTerms(waiting: Waiting): PersistEffect[] {
     if (waiting.type === "tell") {
-      waiting.tell();
+      waiting.notify();
       return [];
     }
     for (const message of waiting.release) if (!promisesEntries(message)) this.#handlers.release(message);
@@ -179,7 +179,7 @@ export class Persister {
   #confirm(batch: readonly Waiting[]): void {
     let writeId = 0;
     for (const waiting of batch) {
-      if (waiting.type === "tell") waiting.tell();
+      if (waiting.type === "tell") waiting.notify();
       else {
         for (const message of waiting.release) this.#handlers.release(message);
         writeId = waiting.writeId;

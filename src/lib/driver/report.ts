@@ -1,5 +1,5 @@
 /** What a node says of itself. Law: a plain value, cloneable, made anew for each who asks; term and vote are the durable ones. */
-import type { Cause, RoleName, Standing } from "../core/effect.ts";
+import type { Cause, RoleName, RoleStatus } from "../core/effect.ts";
 import { enabledFeatureLevel } from "../core/feature-level.ts";
 import { quorumContactMs } from "../core/leader.ts";
 import { lastPosition } from "../core/log.ts";
@@ -53,14 +53,14 @@ export interface NodeReport {
 }
 
 /** What a report says of the node's surroundings. */
-export interface Surroundings
+export interface ReportContext
   extends Pick<NodeReport, "syncs" | "diskFull" | "logBytes" | "traffic" | "detector">,
     Pick<TransportIdentity, "clusterName" | "clusterId"> {
   readonly nowMs: number;
 }
 
 /** Counts what the core does not keep. */
-export class NodeTally {
+export class NodeCounters {
   readonly #startedAtMs: number;
   heartbeats = 0;
   #electionsWon = 0;
@@ -70,16 +70,16 @@ export class NodeTally {
     this.#startedAtMs = startedAtMs;
   }
 
-  hear(from: Standing, to: Standing, cause: Cause): void {
+  recordChange(from: RoleStatus, to: RoleStatus, cause: Cause): void {
     this.#lastCause = cause;
     if (to.role === "leader" && from.role !== "leader") this.#electionsWon += 1;
   }
 
   report(
     state: ServerState,
-    { role, leader }: Standing,
+    { role, leader }: RoleStatus,
     { term, votedFor }: HardState,
-    { clusterName, clusterId, syncs, diskFull, logBytes, traffic, detector, nowMs }: Surroundings,
+    { clusterName, clusterId, syncs, diskFull, logBytes, traffic, detector, nowMs }: ReportContext,
   ): NodeReport {
     return {
       id: state.self.id,
@@ -116,6 +116,6 @@ export class NodeTally {
 }
 
 function lastContactMs(state: ServerState, nowMs: number): number | null {
-  const atMs = state.role.name === "leader" ? quorumContactMs(state, state.role, nowMs) : state.heardLeaderAtMs;
+  const atMs = state.role.name === "leader" ? quorumContactMs(state, state.role, nowMs) : state.leaderContactAtMs;
   return Number.isFinite(atMs) ? nowMs - atMs : null;
 }

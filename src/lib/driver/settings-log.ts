@@ -1,16 +1,16 @@
 /** Writes to the node's log what an operator should know about the cluster-wide settings. */
 import { configurationIn, type ServerState } from "../core/state.ts";
 import { type Configuration, featureLevelOf, type Member, sameMember } from "../core/types.ts";
-import type { Log } from "../ports/log.ts";
+import type { Logger } from "../ports/log.ts";
 
 export class SettingsLog {
   readonly #state: ServerState;
-  readonly #log: Log;
+  readonly #log: Logger;
   #configuration: Configuration;
   /** A refused node asks again several times a second, and is logged once. */
   #lastRefused: Member | null = null;
 
-  constructor(state: ServerState, log: Log) {
+  constructor(state: ServerState, log: Logger) {
     this.#state = state;
     this.#log = log;
     this.#configuration = configurationIn(state);

@@ -7,11 +7,11 @@
  */
 import type { Clock, WallClock } from "../ports/clock.ts";
 
-const LOOKS_MAX = 10;
+const READINGS_MAX = 10;
 /** Two looks that nothing came between take less. */
-const LOOK_MS = 1;
+const READING_MS = 1;
 /** The calendar is read in whole ms, twice. */
-const CALENDAR_STEP_MS = 2;
+const WALL_CLOCK_STEP_MS = 2;
 
 export class SleepWatch {
   readonly #clock: Clock & WallClock;
@@ -20,26 +20,26 @@ export class SleepWatch {
 
   constructor(clock: Clock & WallClock) {
     this.#clock = clock;
-    this.#aheadMs = calendarAheadMs(clock);
+    this.#aheadMs = wallClockAheadMs(clock);
   }
 
   /** Whether the machine has slept for more than `marginMs` since the last call. `nowMs`: the clock, read just now. */
   hasSlept(nowMs: number, marginMs: number): boolean {
-    const glanceMs = this.#clock.wallMs() - nowMs;
-    const isAsBefore = Math.abs(glanceMs - this.#aheadMs) <= CALENDAR_STEP_MS;
-    const aheadMs = isAsBefore ? glanceMs : calendarAheadMs(this.#clock);
+    const estimateMs = this.#clock.wallMs() - nowMs;
+    const isAsBefore = Math.abs(estimateMs - this.#aheadMs) <= WALL_CLOCK_STEP_MS;
+    const aheadMs = isAsBefore ? estimateMs : wallClockAheadMs(this.#clock);
     const gainedMs = aheadMs - this.#aheadMs;
     this.#aheadMs = aheadMs;
-    return gainedMs > marginMs + CALENDAR_STEP_MS;
+    return gainedMs > marginMs + WALL_CLOCK_STEP_MS;
   }
 }
 
-function calendarAheadMs(clock: Clock & WallClock): number {
+function wallClockAheadMs(clock: Clock & WallClock): number {
   let aheadMs = 0;
-  for (let looks = 0; looks < LOOKS_MAX; looks += 1) {
+  for (let readings = 0; readings < READINGS_MAX; readings += 1) {
     const beforeMs = clock.nowMs();
     aheadMs = clock.wallMs() - beforeMs;
-    if (clock.nowMs() - beforeMs < LOOK_MS) break;
+    if (clock.nowMs() - beforeMs < READING_MS) break;
   }
   return aheadMs;
 }

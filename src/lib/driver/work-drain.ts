@@ -5,7 +5,7 @@
  * so a blocked application thread cannot extend it. Hand-overs that overlap share one drain and one deadline.
  */
 import type { Clock } from "../ports/clock.ts";
-import type { DriverParts, LeaderWork } from "./driver-deps.ts";
+import type { DriverDeps, LeaderWork } from "./driver-deps.ts";
 
 /** The work may run in another thread, so the driver polls its shared counters at this interval. */
 const POLL_MS = 2;
@@ -23,15 +23,15 @@ export async function pollUntil(clock: Clock, deadlineMs: number, condition: () 
 }
 
 export class WorkDrain {
-  readonly #parts: Pick<DriverParts, "state" | "clock" | "log">;
+  readonly #deps: Pick<DriverDeps, "state" | "clock" | "log">;
   readonly #work: LeaderWork;
   /** The number of hand-overs in progress. No work starts while it is above 0. */
   #handovers = 0;
   /** Set while the drain waits for the work. */
   #waiting: { readonly deadlineMs: number; readonly done: Promise<void> } | null = null;
 
-  constructor(parts: Pick<DriverParts, "state" | "clock" | "log">, work: LeaderWork) {
-    this.#parts = parts;
+  constructor(deps: Pick<DriverDeps, "state" | "clock" | "log">, work: LeaderWork) {
+    this.#deps = deps;
     this.#work = work;
   }
 
@@ -43,7 +43,7 @@ export class WorkDrain {
   /** How much longer the drain may wait, or null if it is not waiting. */
   get leftMs(): number | null {
     if (this.#waiting === null) return null;
-    return Math.max(0, Math.ceil(this.#waiting.deadlineMs - this.#parts.clock.nowMs()));
+    return Math.max(0, Math.ceil(this.#waiting.deadlineMs - this.#deps.clock.nowMs()));
   }
 
   /**
@@ -63,7 +63,7 @@ export class WorkDrain {
   }
 
   #begin(): void {
-    const { state, clock, log } = this.#parts;
+    const { state, clock, log } = this.#deps;
     const { drainMs } = this.#work;
     const isOver = (): boolean => !this.#work.isAwaited() || state.role.name !== "leader";
     this.#work.setDraining(true);

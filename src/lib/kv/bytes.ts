@@ -16,14 +16,14 @@ export const textOf = (key: ByteString): string => Buffer.from(key, "latin1").to
 const HIGH = 2 ** 32;
 
 /** Room that a writer begins with: enough for all results but pages and values. */
-const ROOM_BYTES = 32;
+const INITIAL_CAPACITY_BYTES = 32;
 
-export class Writer {
+export class ByteWriter {
   #bytes: Buffer;
   #length = 0;
 
   /** `bytesExpected`: where that is what comes, nothing is moved. */
-  constructor(bytesExpected = ROOM_BYTES) {
+  constructor(bytesExpected = INITIAL_CAPACITY_BYTES) {
     this.#bytes = Buffer.allocUnsafe(bytesExpected);
   }
 
@@ -102,7 +102,7 @@ let page = new ArrayBuffer(PAGE_BYTES);
 let pageUsed = 0;
 
 /** A copy of its own, of which nothing larger than a page is kept alive: memory for each would cost ten times as much. */
-export function kept(bytes: Uint8Array): Uint8Array {
+export function pooledCopy(bytes: Uint8Array): Uint8Array {
   if (bytes.length > SMALL_BYTES_MAX) return new Uint8Array(bytes);
   if (bytes.length > PAGE_BYTES - pageUsed) {
     page = new ArrayBuffer(PAGE_BYTES);
@@ -115,15 +115,15 @@ export function kept(bytes: Uint8Array): Uint8Array {
 }
 
 /** The same value, in a page with those that are moved or kept next. */
-export const moved = (value: Uint8Array): Uint8Array => (value.length > SMALL_BYTES_MAX ? value : kept(value));
+export const repacked = (value: Uint8Array): Uint8Array => (value.length > SMALL_BYTES_MAX ? value : pooledCopy(value));
 
 /** Where a key is put together: a view of each command, only to read its key, would cost more than the key. */
 const keyBytes = Buffer.alloc(2 ** 16);
 
-export class Reader {
+export class ByteReader {
   readonly #bytes: Uint8Array;
   #at = 0;
-  #sound = true;
+  #isValid = true;
 
   constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
@@ -131,7 +131,7 @@ export class Reader {
 
   /** All that was read was there, and nothing is left. */
   get finished(): boolean {
-    return this.#sound && this.#at === this.#bytes.length;
+    return this.#isValid && this.#at === this.#bytes.length;
   }
 
   u8(): number {
@@ -153,22 +153,22 @@ export class Reader {
   u64(): number {
     const value = this.u32() * HIGH + this.u32();
     if (Number.isSafeInteger(value)) return value;
-    this.#sound = false;
+    this.#isValid = false;
     return 0;
   }
 
   /** A flag: any other byte than 0 and 1 is unsound, so that one meaning has one spelling. */
   flag(): boolean {
     const value = this.u8();
-    if (value > 1) this.#sound = false;
+    if (value > 1) this.#isValid = false;
     return value === 1;
   }
 
   /** At most `bytesMax` bytes of UTF-8. */
   key(bytesMax: number): ByteString {
     const length = this.u16();
-    if (length > bytesMax) this.#sound = false;
-    if (!this.#sound || !this.#has(length)) return "";
+    if (length > bytesMax) this.#isValid = false;
+    if (!this.#isValid || !this.#has(length)) return "";
     let isAscii = true;
     for (let place = 0; place < length; place += 1) {
       const byte = this.#byte(this.#at + place);
@@ -176,7 +176,7 @@ export class Reader {
       if (byte >= 0x80) isAscii = false;
     }
     this.#at += length;
-    if (!isAscii && !isUtf8(keyBytes.subarray(0, length))) this.#sound = false;
+    if (!isAscii && !isUtf8(keyBytes.subarray(0, length))) this.#isValid = false;
     return keyBytes.toString("latin1", 0, length);
   }
 
@@ -189,7 +189,7 @@ export class Reader {
   view(bytesMax: number): Uint8Array {
     const length = this.u32();
     if (!this.#has(length)) return new Uint8Array();
-    if (length > bytesMax) this.#sound = false;
+    if (length > bytesMax) this.#isValid = false;
     this.#at += length;
     return new Uint8Array(this.#bytes.buffer, this.#bytes.byteOffset + this.#at - length, length);
   }
@@ -197,7 +197,7 @@ export class Reader {
   /** Whether there are `count` bytes more. */
   #has(count: number): boolean {
     if (count <= this.#bytes.length - this.#at) return true;
-    this.#sound = false;
+    this.#isValid = false;
     return false;
   }
 

@@ -107,7 +107,7 @@ export class KvClient {
 
   /** null: there is no such key. */
   async get(key: string, consistency: Consistency = "linearizable"): Promise<KvEntry | null> {
-    const result = await this.#ask({ type: "get", key: checkedKey(key) }, consistency);
+    const result = await this.#query({ type: "get", key: checkedKey(key) }, consistency);
     if (result.type === "absent") return null;
     if (result.type !== "found") return unexpected(result, refused);
     return { key, revision: result.revision, value: result.value };
@@ -137,37 +137,37 @@ export class KvClient {
       throw invalid("limit", limit, `1 to ${PAGE_KEYS_MAX}`);
     const range = { prefix: checkedText("prefix", prefix), after: checkedText("after", after) };
     const query = { type: "list", ...range, limit, withValues } as const;
-    const result = await this.#ask(query, consistency);
+    const result = await this.#query(query, consistency);
     if (result.type !== "page") return unexpected(result, refused);
     const items = result.items.map((item) => ({ ...item, key: textOf(item.key) }));
     return { items, next: result.more ? (items.at(-1)?.key ?? null) : null };
   }
 
   async #change(command: KvCommand): Promise<KvResult> {
-    return understood(await this.#client.execute(encodeCommand(command)), uncertain);
+    return checkedResult(await this.#client.execute(encodeCommand(command)), uncertain);
   }
 
-  async #ask(query: KvQuery, consistency: Consistency): Promise<KvResult> {
-    return understood(await this.#client.query(encodeQuery(query), checkedConsistency(consistency)), refused);
+  async #query(query: KvQuery, consistency: Consistency): Promise<KvResult> {
+    return checkedResult(await this.#client.query(encodeQuery(query), checkedConsistency(consistency)), refused);
   }
 }
 
 /** What an answer means that is none of the key-value machine (the cluster may run another one): of a read, never a doubt. */
-type Foreign = (reason: string) => GraftError;
+type ErrorFactory = (reason: string) => GraftError;
 
-function understood({ result }: { readonly result: Uint8Array }, foreign: Foreign): KvResult {
+function checkedResult({ result }: { readonly result: Uint8Array }, toError: ErrorFactory): KvResult {
   const decoded = decodeResult(result);
-  if (decoded === null) throw foreign("the answer is not of the key-value format");
+  if (decoded === null) throw toError("the answer is not of the key-value format");
   if (decoded.type === "invalid") throw refused("the machine does not know this command");
   return decoded;
 }
 
-function unexpected(result: KvResult, foreign: Foreign = uncertain): never {
-  throw foreign(`the answer "${result.type}" does not fit the request`);
+function unexpected(result: KvResult, toError: ErrorFactory = uncertain): never {
+  throw toError(`the answer "${result.type}" does not fit the request`);
 }
 
-const uncertain: Foreign = (reason) => new GraftError("UNCERTAIN", reason, { reason });
-const refused: Foreign = (reason) => new GraftError("INVALID_REQUEST", reason, { reason });
+const uncertain: ErrorFactory = (reason) => new GraftError("UNCERTAIN", reason, { reason });
+const refused: ErrorFactory = (reason) => new GraftError("INVALID_REQUEST", reason, { reason });
 
 /** Anything but a prefix or an options object is refused, because reading it as "no options" would list every key. */
 function listOptions(first: string | ListOptions = {}, second: ListOptions = {}): ListOptions {

@@ -25,7 +25,7 @@
  *
  * Numbers are big-endian. Nothing may follow the body.
  */
-import { type ByteString, Reader, Writer } from "./bytes.ts";
+import { ByteReader, type ByteString, ByteWriter } from "./bytes.ts";
 
 export const KEY_BYTES_MAX = 1024;
 export const VALUE_BYTES_MAX = 250 * 1024;
@@ -81,13 +81,13 @@ const STATUS = { written: 1, conflict: 2, invalid: 3, found: 4, absent: 5, page:
 const EXPECTATION = { absent: 0, revision: 1, value: 2 } as const;
 
 export function encodeCommand(command: KvCommand): Uint8Array {
-  const writer = new Writer().u8(VERSION).u8(KIND[command.type]).key(command.key);
+  const writer = new ByteWriter().u8(VERSION).u8(KIND[command.type]).key(command.key);
   if (command.type === "cas" || command.type === "cad") putExpectation(writer, command.expectation);
   if (command.type === "put" || command.type === "cas") writer.value(command.value);
   return writer.bytes();
 }
 
-function putExpectation(writer: Writer, expectation: Expectation): void {
+function putExpectation(writer: ByteWriter, expectation: Expectation): void {
   writer.u8(EXPECTATION[expectation.type]);
   if (expectation.type === "revision") writer.u64(expectation.revision);
   if (expectation.type === "value") writer.value(expectation.value);
@@ -95,13 +95,13 @@ function putExpectation(writer: Writer, expectation: Expectation): void {
 
 /** null: no command that this version understands, or one beyond the bounds. Values are views of `bytes`. */
 export function decodeCommand(bytes: Uint8Array): KvCommand | null {
-  const reader = new Reader(bytes);
+  const reader = new ByteReader(bytes);
   if (reader.u8() !== VERSION) return null;
   const command = commandBody(reader, reader.u8());
   return command !== null && command.key !== "" && reader.finished ? command : null;
 }
 
-function commandBody(reader: Reader, kind: number): KvCommand | null {
+function commandBody(reader: ByteReader, kind: number): KvCommand | null {
   const key = reader.key(KEY_BYTES_MAX);
   switch (kind) {
     case KIND.put:
@@ -121,7 +121,7 @@ function commandBody(reader: Reader, kind: number): KvCommand | null {
   }
 }
 
-function readExpectation(reader: Reader): Expectation | null {
+function readExpectation(reader: ByteReader): Expectation | null {
   switch (reader.u8()) {
     case EXPECTATION.absent:
       return { type: "absent" };
@@ -135,7 +135,7 @@ function readExpectation(reader: Reader): Expectation | null {
 }
 
 export function encodeQuery(query: KvQuery): Uint8Array {
-  const writer = new Writer().u8(VERSION).u8(KIND[query.type]);
+  const writer = new ByteWriter().u8(VERSION).u8(KIND[query.type]);
   if (query.type === "get") return writer.key(query.key).bytes();
   const { prefix, after, limit, withValues } = query;
   return writer
@@ -147,13 +147,13 @@ export function encodeQuery(query: KvQuery): Uint8Array {
 }
 
 export function decodeQuery(bytes: Uint8Array): KvQuery | null {
-  const reader = new Reader(bytes);
+  const reader = new ByteReader(bytes);
   if (reader.u8() !== VERSION) return null;
   const query = queryBody(reader, reader.u8());
   return reader.finished ? query : null;
 }
 
-function queryBody(reader: Reader, kind: number): KvQuery | null {
+function queryBody(reader: ByteReader, kind: number): KvQuery | null {
   if (kind === KIND.get) {
     const key = reader.key(KEY_BYTES_MAX);
     return key === "" ? null : { type: "get", key };
@@ -170,7 +170,7 @@ const REVISION_RESULT_BYTES = 10;
 
 export function encodeResult(result: KvResult): Uint8Array {
   const valueBytes = result.type === "found" ? Uint32Array.BYTES_PER_ELEMENT + result.value.length : 0;
-  const writer = new Writer(REVISION_RESULT_BYTES + valueBytes).u8(VERSION).u8(STATUS[result.type]);
+  const writer = new ByteWriter(REVISION_RESULT_BYTES + valueBytes).u8(VERSION).u8(STATUS[result.type]);
   if (result.type === "written" || result.type === "conflict") writer.u64(result.revision);
   if (result.type === "found") writer.u64(result.revision).value(result.value);
   if (result.type === "page") {
@@ -181,13 +181,13 @@ export function encodeResult(result: KvResult): Uint8Array {
 }
 
 export function decodeResult(bytes: Uint8Array): KvResult | null {
-  const reader = new Reader(bytes);
+  const reader = new ByteReader(bytes);
   if (reader.u8() !== VERSION) return null;
   const result = resultBody(reader, reader.u8());
   return reader.finished ? result : null;
 }
 
-function resultBody(reader: Reader, status: number): KvResult | null {
+function resultBody(reader: ByteReader, status: number): KvResult | null {
   switch (status) {
     case STATUS.written:
       return { type: "written", revision: reader.u64() };
@@ -206,17 +206,17 @@ function resultBody(reader: Reader, status: number): KvResult | null {
   }
 }
 
-function readPage(reader: Reader): KvResult | null {
+function readPage(reader: ByteReader): KvResult | null {
   const more = reader.flag();
   const count = reader.u16();
   if (count > PAGE_KEYS_MAX) return null;
   return { type: "page", more, items: Array.from({ length: count }, () => readItem(reader)) };
 }
 
-export const putItem = (writer: Writer, { key, revision, value }: KvItem): Writer =>
+export const putItem = (writer: ByteWriter, { key, revision, value }: KvItem): ByteWriter =>
   writer.key(key).u64(revision).value(value);
 
-export const readItem = (reader: Reader): KvItem => ({
+export const readItem = (reader: ByteReader): KvItem => ({
   key: reader.key(KEY_BYTES_MAX),
   revision: reader.u64(),
   value: reader.value(VALUE_BYTES_MAX),

@@ -8,7 +8,7 @@
  * stream that ends early, or that a newer version wrote, is refused here.
  */
 import { GraftError } from "../errors.ts";
-import { Reader, Writer } from "./bytes.ts";
+import { ByteReader, ByteWriter } from "./bytes.ts";
 import { KEY_BYTES_MAX, type KvItem, putItem, readItem, VALUE_BYTES_MAX } from "./format.ts";
 
 const VERSION = 1;
@@ -16,12 +16,12 @@ const CHUNK_BYTES = 64 * 1024;
 const RECORD_BYTES_MAX = KEY_BYTES_MAX + VALUE_BYTES_MAX + 64;
 
 export function* encodeSnapshot(count: number, items: Iterable<KvItem>): IterableIterator<Uint8Array> {
-  let chunk = new Writer().value(new Writer().u8(VERSION).u64(count).bytes());
+  let chunk = new ByteWriter().value(new ByteWriter().u8(VERSION).u64(count).bytes());
   for (const item of items) {
-    chunk.value(putItem(new Writer(), item).bytes());
+    chunk.value(putItem(new ByteWriter(), item).bytes());
     if (chunk.length < CHUNK_BYTES) continue;
     yield chunk.bytes();
-    chunk = new Writer();
+    chunk = new ByteWriter();
   }
   if (chunk.length > 0) yield chunk.bytes();
 }
@@ -35,7 +35,7 @@ export async function* decodeSnapshot(chunks: AsyncIterable<Uint8Array>): AsyncI
       expected = countOf(record);
       continue;
     }
-    const reader = new Reader(record);
+    const reader = new ByteReader(record);
     const item = readItem(reader);
     if (!reader.finished) throw unreadable(`record ${read + 1} is malformed`);
     read += 1;
@@ -45,7 +45,7 @@ export async function* decodeSnapshot(chunks: AsyncIterable<Uint8Array>): AsyncI
 }
 
 function countOf(header: Uint8Array): number {
-  const reader = new Reader(header);
+  const reader = new ByteReader(header);
   const version = reader.u8();
   const count = reader.u64();
   if (version !== VERSION || !reader.finished) throw unreadable(`its version ${version} is unknown here`);

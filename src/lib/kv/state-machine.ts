@@ -13,7 +13,7 @@
 import { createHash } from "node:crypto";
 import { GraftError } from "../errors.ts";
 import type { StateMachine } from "../ports/state-machine.ts";
-import { type ByteString, kept, moved } from "./bytes.ts";
+import { type ByteString, pooledCopy, repacked } from "./bytes.ts";
 import {
   decodeCommand,
   decodeQuery,
@@ -70,7 +70,7 @@ export class KvMachine implements StateMachine {
     const tree = new Tree<Stored>();
     const snapshots = this.#snapshots;
     for await (const { key, revision, value } of decodeSnapshot(chunks))
-      tree.set(key, { revision, value: kept(value), snapshots });
+      tree.set(key, { revision, value: pooledCopy(value), snapshots });
     this.#tree = tree;
   }
 
@@ -97,7 +97,7 @@ export class KvMachine implements StateMachine {
   #put(key: ByteString, value: Uint8Array, revision: number, stored: Stored | null): void {
     const snapshots = this.#snapshots;
     if (stored === null || stored.snapshots < snapshots || stored.value.length !== value.length)
-      return this.#tree.set(key, { revision, value: kept(value), snapshots });
+      return this.#tree.set(key, { revision, value: pooledCopy(value), snapshots });
     stored.revision = revision;
     stored.value.set(value);
   }
@@ -128,7 +128,7 @@ export const createStateMachine = (): KvMachine => new KvMachine();
 /** What has stayed until now is moved together on the way, out of pages whose other values are gone. */
 function* itemsOf(tree: Tree<Stored>): IterableIterator<KvItem> {
   for (const [key, stored] of tree.from("")) {
-    stored.value = moved(stored.value);
+    stored.value = repacked(stored.value);
     yield { key, revision: stored.revision, value: stored.value };
   }
 }

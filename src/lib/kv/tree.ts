@@ -13,28 +13,28 @@
  * kept by its hash.
  */
 interface Node<V> {
-  readonly edition: number;
+  readonly generation: number;
   readonly key: string;
   value: V;
-  left: Link<V>;
-  right: Link<V>;
+  left: Subtree<V>;
+  right: Subtree<V>;
   height: number;
 }
 
-type Link<V> = Node<V> | null;
+type Subtree<V> = Node<V> | null;
 
 /** Of all maps: no two of them share one. */
-let editions = 0;
+let generations = 0;
 
 /** A hash table grows in one step: one of millions of keys would hold up the heartbeats. */
-const FOUND_MAX = 65_536;
+const CACHE_SIZE_MAX = 65_536;
 
 export class Tree<V> {
-  #root: Link<V> = null;
+  #root: Subtree<V> = null;
   #size = 0;
-  #edition = ++editions;
+  #generation = ++generations;
   /** Some of the keys, with the values that they have in the tree. */
-  readonly #found = new Map<string, V>();
+  readonly #cache = new Map<string, V>();
 
   get size(): number {
     return this.#size;
@@ -46,30 +46,30 @@ export class Tree<V> {
   }
 
   get(key: string): V | null {
-    const found = this.#found.get(key);
+    const found = this.#cache.get(key);
     if (found !== undefined) return found;
     const node = find(this.#root, key);
     if (node === null) return null;
-    if (this.#found.size < FOUND_MAX) this.#found.set(node.key, node.value);
+    if (this.#cache.size < CACHE_SIZE_MAX) this.#cache.set(node.key, node.value);
     return node.value;
   }
 
   set(key: string, value: V): void {
-    if (this.#found.has(key)) this.#found.set(key, value);
+    if (this.#cache.has(key)) this.#cache.set(key, value);
     const node = find(this.#root, key);
-    if (node !== null && node.edition === this.#edition) {
+    if (node !== null && node.generation === this.#generation) {
       node.value = value;
       return;
     }
     if (node === null) this.#size += 1;
-    this.#root = inserted(this.#root, key, value, this.#edition);
+    this.#root = inserted(this.#root, key, value, this.#generation);
   }
 
   delete(key: string): void {
     if (find(this.#root, key) === null) return;
-    this.#found.delete(key);
+    this.#cache.delete(key);
     this.#size -= 1;
-    this.#root = removed(this.#root, key, this.#edition);
+    this.#root = removed(this.#root, key, this.#generation);
   }
 
   /** This map as it is now. */
@@ -77,8 +77,8 @@ export class Tree<V> {
     const copy = new Tree<V>();
     copy.#root = this.#root;
     copy.#size = this.#size;
-    this.#edition = ++editions;
-    this.#found.clear();
+    this.#generation = ++generations;
+    this.#cache.clear();
     return copy;
   }
 
@@ -97,23 +97,23 @@ export class Tree<V> {
   }
 }
 
-function find<V>(root: Link<V>, key: string): Link<V> {
+function find<V>(root: Subtree<V>, key: string): Subtree<V> {
   let node = root;
   while (node !== null && node.key !== key) node = key < node.key ? node.left : node.right;
   return node;
 }
 
-const heightOf = (link: Link<unknown>): number => link?.height ?? 0;
+const heightOf = (subtree: Subtree<unknown>): number => subtree?.height ?? 0;
 
 /** `node`, or where it is of another edition a copy of this one. */
-function owned<V>(node: Node<V>, edition: number): Node<V> {
-  if (node.edition === edition) return node;
+function owned<V>(node: Node<V>, generation: number): Node<V> {
+  if (node.generation === generation) return node;
   const { key, value, left, right, height } = node;
-  return { edition, key, value, left, right, height };
+  return { generation, key, value, left, right, height };
 }
 
 /** `node`, which is of this edition, with these children. */
-function joined<V>(left: Link<V>, node: Node<V>, right: Link<V>): Node<V> {
+function joined<V>(left: Subtree<V>, node: Node<V>, right: Subtree<V>): Node<V> {
   node.left = left;
   node.right = right;
   node.height = Math.max(heightOf(left), heightOf(right)) + 1;
@@ -121,48 +121,50 @@ function joined<V>(left: Link<V>, node: Node<V>, right: Link<V>): Node<V> {
 }
 
 /** As `joined`, where the heights of `left` and `right` differ by two at most. */
-function balanced<V>(left: Link<V>, node: Node<V>, right: Link<V>): Node<V> {
+function balanced<V>(left: Subtree<V>, node: Node<V>, right: Subtree<V>): Node<V> {
   const lean = heightOf(left) - heightOf(right);
-  if (lean > 1 && left !== null) return leaningLeft(owned(left, node.edition), node, right);
-  if (lean < -1 && right !== null) return leaningRight(left, node, owned(right, node.edition));
+  if (lean > 1 && left !== null) return leaningLeft(owned(left, node.generation), node, right);
+  if (lean < -1 && right !== null) return leaningRight(left, node, owned(right, node.generation));
   return joined(left, node, right);
 }
 
-function leaningLeft<V>(left: Node<V>, node: Node<V>, right: Link<V>): Node<V> {
+function leaningLeft<V>(left: Node<V>, node: Node<V>, right: Subtree<V>): Node<V> {
   if (left.right === null || heightOf(left.left) >= left.right.height)
     return joined(left.left, left, joined(left.right, node, right));
-  const inner = owned(left.right, node.edition);
+  const inner = owned(left.right, node.generation);
   const { left: innerLeft, right: innerRight } = inner;
   return joined(joined(left.left, left, innerLeft), inner, joined(innerRight, node, right));
 }
 
-function leaningRight<V>(left: Link<V>, node: Node<V>, right: Node<V>): Node<V> {
+function leaningRight<V>(left: Subtree<V>, node: Node<V>, right: Node<V>): Node<V> {
   if (right.left === null || heightOf(right.right) >= right.left.height)
     return joined(joined(left, node, right.left), right, right.right);
-  const inner = owned(right.left, node.edition);
+  const inner = owned(right.left, node.generation);
   const { left: innerLeft, right: innerRight } = inner;
   return joined(joined(left, node, innerLeft), inner, joined(innerRight, right, right.right));
 }
 
-function inserted<V>(link: Link<V>, key: string, value: V, edition: number): Node<V> {
-  if (link === null) return { edition, key, value, left: null, right: null, height: 1 };
-  const node = owned(link, edition);
+function inserted<V>(subtree: Subtree<V>, key: string, value: V, generation: number): Node<V> {
+  if (subtree === null) return { generation, key, value, left: null, right: null, height: 1 };
+  const node = owned(subtree, generation);
   if (key === node.key) {
     node.value = value;
     return node;
   }
-  if (key < node.key) return balanced(inserted(node.left, key, value, edition), node, node.right);
-  return balanced(node.left, node, inserted(node.right, key, value, edition));
+  if (key < node.key) return balanced(inserted(node.left, key, value, generation), node, node.right);
+  return balanced(node.left, node, inserted(node.right, key, value, generation));
 }
 
-function removed<V>(link: Link<V>, key: string, edition: number): Link<V> {
-  if (link === null) return null;
-  if (key < link.key) return balanced(removed(link.left, key, edition), owned(link, edition), link.right);
-  if (key > link.key) return balanced(link.left, owned(link, edition), removed(link.right, key, edition));
-  if (link.right === null) return link.left;
-  const { key: heirKey, value } = first(link.right);
-  const heir: Node<V> = { edition, key: heirKey, value, left: null, right: null, height: 1 };
-  return balanced(link.left, heir, removed(link.right, heirKey, edition));
+function removed<V>(subtree: Subtree<V>, key: string, generation: number): Subtree<V> {
+  if (subtree === null) return null;
+  if (key < subtree.key)
+    return balanced(removed(subtree.left, key, generation), owned(subtree, generation), subtree.right);
+  if (key > subtree.key)
+    return balanced(subtree.left, owned(subtree, generation), removed(subtree.right, key, generation));
+  if (subtree.right === null) return subtree.left;
+  const { key: successorKey, value } = first(subtree.right);
+  const successor: Node<V> = { generation, key: successorKey, value, left: null, right: null, height: 1 };
+  return balanced(subtree.left, successor, removed(subtree.right, successorKey, generation));
 }
 
 function first<V>(node: Node<V>): Node<V> {

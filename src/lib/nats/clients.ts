@@ -53,7 +53,7 @@ export const inboxPrefixOf = (connection: Internals): string | undefined => conn
  * Whether the server delivers the connection's own publications to it.
  * @throws GraftError INVALID_OPTION if the argument is not a connection
  */
-export function hearsItself(connection: NatsClientConnection): boolean {
+export function hasEcho(connection: NatsClientConnection): boolean {
   checkConnection(connection);
   const { options }: Internals = connection;
   return options?.noEcho !== true;

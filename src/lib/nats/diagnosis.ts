@@ -41,7 +41,7 @@ export const isTlsCode = (code: string): boolean =>
 export const WANTS_TLS_FIRST = "it wants TLS before anything else: set tls.handshakeFirst (--tlsfirst)";
 
 /** Returns the text of the first `-ERR` line that a server has sent, with its quotes, or null. */
-export const complaintIn = (text: string): string | null => /(?:^|\r\n)-ERR ([^\r\n]*)\r\n/.exec(text)?.[1] ?? null;
+export const serverErrorIn = (text: string): string | null => /(?:^|\r\n)-ERR ([^\r\n]*)\r\n/.exec(text)?.[1] ?? null;
 
 /** Splits nats://host:port. An http URL normalises the host, but does not tell port 80 from no port. */
 export function endpointOf(server: string): { readonly host: string; readonly port: number } {

@@ -19,13 +19,13 @@ export class HostResolver {
   async resolve(host: string): Promise<readonly string[]> {
     if (isIP(host) !== 0) return [host];
     const known = this.#known.get(host);
-    const fresh = this.#pending.get(host) ?? this.#lookUp(host);
+    const fresh = this.#pending.get(host) ?? this.#startLookup(host);
     if (known === undefined) return fresh;
     const answer = await within(fresh, FRESH_ANSWER_WAIT_MS);
     return answer === "late" ? known : answer;
   }
 
-  #lookUp(host: string): Promise<readonly string[]> {
+  #startLookup(host: string): Promise<readonly string[]> {
     // These are the hints that `net.connect` uses.
     const lookup = dns
       .lookup(host, { all: true, hints: process.platform === "win32" ? 0 : ADDRCONFIG })

@@ -16,7 +16,7 @@ import { codeOf, reasonOf } from "../errors.ts";
 import { realClock } from "../platform/real-clock.ts";
 import type { NatsClientConnection } from "../ports/nats-connection.ts";
 import { readSecrets } from "./credentials.ts";
-import { complaintIn, isTlsCode, LoginRefused, tlsReason } from "./diagnosis.ts";
+import { isTlsCode, LoginRefused, serverErrorIn, tlsReason } from "./diagnosis.ts";
 import type { Dialed } from "./dialer.ts";
 import type { NatsAddress, NatsOptions } from "./options.ts";
 import { type GreetedSocket, listenForRefusal, openSocket, type ServerAddress, type SocketTls } from "./socket.ts";
@@ -116,7 +116,7 @@ async function logIn(
   let failure: unknown;
   const onData = (chunk: Buffer): void => {
     text = (text + chunk.toString("latin1")).slice(-LOGIN_TEXT_KEPT);
-    if (complaintIn(text) !== null) socket.destroy();
+    if (serverErrorIn(text) !== null) socket.destroy();
   };
   const onError = (error: Error): void => {
     failure ??= error;
@@ -135,8 +135,8 @@ async function logIn(
     return client;
   } catch (error) {
     socket.destroy();
-    const complaint = complaintIn(text);
-    throw complaint === null ? (failure ?? error) : new LoginRefused(complaint);
+    const serverError = serverErrorIn(text);
+    throw serverError === null ? (failure ?? error) : new LoginRefused(serverError);
   } finally {
     socket.off("data", onData).off("error", onError);
     signal.removeEventListener("abort", abort);

@@ -6,7 +6,7 @@
 import { connect, type Socket } from "node:net";
 import { type ConnectionOptions, checkServerIdentity, connect as connectTls, type TLSSocket } from "node:tls";
 import { codeOf } from "../errors.ts";
-import { complaintIn, isTlsCode, LoginRefused, WANTS_TLS_FIRST } from "./diagnosis.ts";
+import { isTlsCode, LoginRefused, serverErrorIn, WANTS_TLS_FIRST } from "./diagnosis.ts";
 
 const LINE_BYTES_MAX = 1024 * 1024;
 /** A server that has been silent for this long is tested for whether it expects TLS first. */
@@ -69,8 +69,8 @@ export async function listenForRefusal(address: ServerAddress, tls: SocketTls, s
     ({ socket } = await openSocket(address, tls, signal));
     const timer = setTimeout(() => socket?.destroy(), REFUSAL_WAIT_MS);
     const line = await readLine(socket.resume(), signal).finally(() => clearTimeout(timer));
-    const complaint = complaintIn(line.toString());
-    return complaint === null ? null : new LoginRefused(complaint);
+    const serverError = serverErrorIn(line.toString());
+    return serverError === null ? null : new LoginRefused(serverError);
   } catch (error) {
     return error instanceof LoginRefused || isTlsCode(codeOf(error)) ? error : null;
   } finally {
@@ -136,8 +136,8 @@ async function readLine(socket: Socket, signal: AbortSignal): Promise<Buffer> {
 /** Returns whether the server offers TLS. */
 function parseGreeting(greeting: Buffer): boolean {
   const text = greeting.toString();
-  const complaint = complaintIn(text);
-  if (complaint !== null) throw new LoginRefused(complaint);
+  const serverError = serverErrorIn(text);
+  if (serverError !== null) throw new LoginRefused(serverError);
   const json = /^INFO\s+(\{.*\})\s*\r\n/i.exec(text)?.[1];
   if (json === undefined) throw new Error("unexpected response from server");
   const info: { proto?: number; tls_required?: boolean; tls_available?: boolean } = JSON.parse(json);

@@ -38,9 +38,9 @@ export const appliedBy = (cluster: string, id: string): string => `${fromOf(clus
 export const subscriptionToAllFrom = (cluster: string): string => `graft.${checkedName(cluster)}.from.>`;
 
 /** Who tells what it has applied. null: `subject` is about something else. */
-export function appliedSpeaker(subject: string): string | null {
-  const [graft, , word, id, kind, ...rest] = subject.split(".");
-  return graft === "graft" && word === "from" && kind === "applied" && rest.length === 0 && isName(id) ? id : null;
+export function appliedSender(subject: string): string | null {
+  const [graft, , token, id, kind, ...rest] = subject.split(".");
+  return graft === "graft" && token === "from" && kind === "applied" && rest.length === 0 && isName(id) ? id : null;
 }
 
 /** Broadcasts of everybody. */
@@ -51,14 +51,14 @@ export const subscriptionToOne = (cluster: string, id: string): string =>
   `graft.${checkedName(cluster)}.from.*.to.${checkedName(id)}`;
 
 /** Where `id` says how it stands to a cluster that is being formed. */
-export const formationWords = (cluster: string, id: string): string =>
+export const formationSubject = (cluster: string, id: string): string =>
   `graft.${checkedName(cluster)}.form.${checkedName(id)}`;
 
 /** What everybody says while a cluster is being formed. */
 export const subscriptionToFormation = (cluster: string): string => `graft.${checkedName(cluster)}.form.*`;
 
 /** Who speaks in a word of the formation. null: `subject` is none of it. */
-export const formationSpeaker = (subject: string): string | null => speakerOf(subject, "form");
+export const formationSender = (subject: string): string | null => senderOf(subject, "form");
 
 /** All that is sent in the name of `id`: with the echo turned off, whatever arrives here was sent by somebody else. */
 export const subscriptionToOwnName = (cluster: string, id: string): string => `${fromOf(cluster, id)}.>`;
@@ -87,10 +87,10 @@ export const events = (cluster: string, id: string): string =>
   `graft.${checkedName(cluster)}.events.${checkedName(id)}`;
 
 /** `subject` (`proposals`, `reads`) at the door of `id` alone. */
-export const atDoorOf = (id: string, subject: string): string => `${subject}.${checkedName(id)}`;
+export const directSubject = (id: string, subject: string): string => `${subject}.${checkedName(id)}`;
 
 /** Who tells it. null: `subject` is no event's. */
-export const eventSpeaker = (subject: string): string | null => speakerOf(subject, "events");
+export const eventSender = (subject: string): string | null => senderOf(subject, "events");
 
 /** What all nodes tell. */
 export const subscriptionToEvents = (cluster: string): string => `graft.${checkedName(cluster)}.events.*`;
@@ -103,16 +103,16 @@ export const isInbox = (subject: string): boolean => subject !== "" && !/^(graft
 
 /** The addresses of a frame's subject; null where `subject` is none. */
 export function parseSubject(subject: string): Addresses | null {
-  const [graft, cluster, word, from, kind, to, ...rest] = subject.split(".");
-  if (graft !== "graft" || word !== "from" || !isName(cluster) || !isName(from) || rest.length > 0) return null;
+  const [graft, cluster, token, from, kind, to, ...rest] = subject.split(".");
+  if (graft !== "graft" || token !== "from" || !isName(cluster) || !isName(from) || rest.length > 0) return null;
   if (kind === "all" && to === undefined) return { cluster, from, to: null };
   return kind === "to" && isName(to) ? { cluster, from, to } : null;
 }
 
 /** Of `graft.<cluster>.<word>.<id>`. */
-function speakerOf(subject: string, word: string): string | null {
-  const [graft, , said, id, ...rest] = subject.split(".");
-  return graft === "graft" && said === word && rest.length === 0 && isName(id) ? id : null;
+function senderOf(subject: string, token: string): string | null {
+  const [graft, , actual, id, ...rest] = subject.split(".");
+  return graft === "graft" && actual === token && rest.length === 0 && isName(id) ? id : null;
 }
 
 const fromOf = (cluster: string, id: string): string => `graft.${checkedName(cluster)}.from.${checkedName(id)}`;

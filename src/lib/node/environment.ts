@@ -5,8 +5,8 @@
 import { randomBytes, randomInt } from "node:crypto";
 import type { ServerState } from "../core/state.ts";
 import type { Preferences, Timing } from "../core/types.ts";
-import type { Told } from "../diagnostics/leader-change/history.ts";
-import type { Testimony } from "../diagnostics/leader-change/observation.ts";
+import type { WhyUpdate } from "../diagnostics/leader-change/history.ts";
+import type { Observation } from "../diagnostics/leader-change/observation.ts";
 import type { DriverObserver } from "../driver/driver-deps.ts";
 import { createStateMachine } from "../kv/state-machine.ts";
 import { connectNats } from "../nats/connection.ts";
@@ -16,7 +16,7 @@ import { openThreadMeter } from "../platform/thread-meter.ts";
 import type { Clock, WallClock } from "../ports/clock.ts";
 import type { Codec } from "../ports/codec.ts";
 import type { FileSystem } from "../ports/file-system.ts";
-import type { Log } from "../ports/log.ts";
+import type { Logger } from "../ports/log.ts";
 import type { NatsSecurity } from "../ports/nats.ts";
 import type { StateMachine, StateMachineFactory } from "../ports/state-machine.ts";
 import type { Storage } from "../ports/storage.ts";
@@ -28,7 +28,7 @@ import { createCodec } from "../wire/codec.ts";
 import type { KeySource } from "../wire/signature.ts";
 
 /** What a node has of the outside. */
-export interface World {
+export interface NodeEnvironment {
   readonly fileSystem: FileSystem;
   readonly clock: Clock & WallClock;
   connect(options: NatsOptions): Promise<NatsLink>;
@@ -45,9 +45,9 @@ export interface World {
   /** What is known of the thread that the node runs in; none: nobody measures, nor says why the lead has changed. */
   openThreadMeter?(): ThreadMeter;
   /** A node that comes back asks whether another runs on its data before it takes part (`double-check`). Default: it finds out then. */
-  readonly looksForDouble?: boolean;
+  readonly checksForDuplicate?: boolean;
   /** Nodes tell what they have applied (`AppliedBlock`), for whoever listens. Default: they do not. */
-  readonly tellsApplied?: boolean;
+  readonly publishesApplied?: boolean;
   /** Handed the state that the node is going to live in. */
   onState?(state: ServerState): void;
 }
@@ -55,7 +55,7 @@ export interface World {
 /** Put there by the bundler. */
 declare const __GRAFT_VERSION__: string | undefined;
 
-export const realWorld: World = {
+export const realEnvironment: NodeEnvironment = {
   fileSystem: realFileSystem,
   clock: realClock,
   connect: connectNats,
@@ -64,18 +64,18 @@ export const realWorld: World = {
   randomHex: () => randomBytes(16).toString("hex"),
   randomSeed: () => randomInt(2 ** 32),
   openThreadMeter,
-  looksForDouble: true,
-  tellsApplied: true,
+  checksForDuplicate: true,
+  publishesApplied: true,
   serviceVersion: typeof __GRAFT_VERSION__ === "string" ? __GRAFT_VERSION__ : "0.0.0-unbuilt",
 };
 
-export { hearsItself } from "../nats/clients.ts";
+export { hasEcho } from "../nats/clients.ts";
 export type { Nats2Connection } from "../nats/login.ts";
 /** A connection that the application holds: used, and left open. */
 export type { NatsClientConnection as NatsConnection } from "../ports/nats-connection.ts";
 
 /** Sizes that a user need not know of; a simulator makes them small, so that their edges are met often. */
-export interface Sizes {
+export interface NodeSizes {
   /** Of a log segment. */
   readonly segmentBytes?: number;
   /** To which segments grow. */
@@ -85,7 +85,7 @@ export interface Sizes {
   /** Entries in one AppendEntries, at most. */
   readonly batchEntries?: number;
   /** Of a piece of a snapshot, as it is sent. */
-  readonly pieceBytes?: number;
+  readonly chunkBytes?: number;
 }
 
 export interface NodeOptions {
@@ -106,18 +106,18 @@ export interface NodeOptions {
   readonly priority: number;
   /** The cluster-wide settings that this node asks for. Without them it behaves like a node of version 0.1. */
   readonly preferences?: Preferences;
-  readonly sizes?: Sizes;
+  readonly sizes?: NodeSizes;
   /** By what it may learn that a leader is gone. Default: all that there is. */
   readonly hints?: HintSources;
   /** Its last events are kept, so many bytes of them; `folder` null: its own. Default: they are not. */
   readonly recording?: { readonly bytes: number; readonly folder: string | null } | null;
-  readonly log: Log;
+  readonly log: Logger;
   readonly observer: NodeObserver;
 }
 
 export interface NodeObserver extends DriverObserver {
   /** Of what this node has measured when a lead began or ended. */
-  onTestimony?(testimony: Testimony): void;
+  onObservation?(observation: Observation): void;
   /** Why the lead has changed, as far as this node has heard. */
-  onWhy?(told: Told): void;
+  onWhy?(update: WhyUpdate): void;
 }

@@ -1,7 +1,7 @@
 /** Warns of options that the cluster overrides. The node starts all the same. */
 import { LEASE_CHANGE_LEVEL } from "../core/types.ts";
 import type { NodeReport } from "../driver/report.ts";
-import type { Log } from "../ports/log.ts";
+import type { Logger } from "../ports/log.ts";
 
 /** The options as the caller gave them, without defaults. */
 interface GivenOptions {
@@ -12,7 +12,7 @@ interface GivenOptions {
 }
 
 export function warnOfIneffectiveOptions(
-  log: Log,
+  log: Logger,
   { size, join, leaseMs, featureLevel }: GivenOptions,
   cluster: Pick<NodeReport, "voters" | "leaseMs" | "featureLevel">,
 ): void {

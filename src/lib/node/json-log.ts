@@ -1,18 +1,18 @@
 /** A logger for the main thread that writes the same lines of JSON as the workers' loggers. */
-import type { Log } from "../ports/log.ts";
+import type { Logger } from "../ports/log.ts";
 import { LOG_LEVELS, type LogLevel } from "./worker/protocol.ts";
 
 export const toStderr = (line: string): void => void process.stderr.write(`${line}\n`);
 
 /** `base` holds the fields of every line. */
-export function jsonLog(base: object, level: LogLevel, write: (line: string) => void): Log {
+export function jsonLog(base: object, level: LogLevel, write: (line: string) => void): Logger {
   const at = (name: "debug" | "info" | "warn" | "error") => {
     const number = 10 * (LOG_LEVELS.indexOf(name) + 1);
     return (values: object, msg: string): void => {
       if (LOG_LEVELS.indexOf(name) < LOG_LEVELS.indexOf(level)) return;
       const { err, ...rest }: { err?: unknown } = values;
-      const told = err instanceof Error ? { err: { message: err.message, stack: err.stack } } : {};
-      write(JSON.stringify({ level: number, time: Date.now(), ...base, ...rest, ...told, msg }));
+      const errorFields = err instanceof Error ? { err: { message: err.message, stack: err.stack } } : {};
+      write(JSON.stringify({ level: number, time: Date.now(), ...base, ...rest, ...errorFields, msg }));
     };
   };
   return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };

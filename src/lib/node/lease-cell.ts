@@ -16,21 +16,21 @@ const FROM_NS = 1;
 const UNTIL_NS = 2;
 const TERM = 3;
 const WALL_AHEAD_US = 4;
-const ASLEEP_US = 5;
+const SUSPEND_THRESHOLD_US = 5;
 const DRAINING = 6;
 const JOBS_RUNNING = 7;
 const JOBS_AWAITED = 8;
-const WORDS = 9;
+const SLOT_COUNT = 9;
 
 type Values = readonly (readonly [word: number, value: bigint])[];
 const NO_LEASE: Values = [[UNTIL_NS, 0n]];
 
 const READ_TRIES = 100;
 /** By so much at most, between two looks at a clock, a reader may find a lease over before its writer does. */
-const LOOK_MS = 5;
+const CLOCK_SKEW_MS = 5;
 /** Looks at both clocks that nothing came between take less. */
 const UNDISTURBED_NS = 1_000_000n;
-const LOOKS_MAX = 10;
+const CLOCK_ATTEMPTS_MAX = 10;
 /** The wall clock is read in whole ms, twice. */
 const WALL_STEP_MS = 2;
 
@@ -42,10 +42,11 @@ export interface SharedClocks {
 
 const CLOCKS: SharedClocks = { monotonicNs: () => process.hrtime.bigint(), wallMs: () => Date.now() };
 
-export const newLeaseBuffer = (): SharedArrayBuffer => new SharedArrayBuffer(WORDS * BigInt64Array.BYTES_PER_ELEMENT);
+export const newLeaseBuffer = (): SharedArrayBuffer =>
+  new SharedArrayBuffer(SLOT_COUNT * BigInt64Array.BYTES_PER_ELEMENT);
 
 /** What stands in the word, as of now. */
-export interface LeaseNow {
+export interface LeaseReading {
   readonly term: number;
   /** 0: it has begun. */
   readonly beginsInMs: number;
@@ -58,11 +59,11 @@ const msOf = (ns: bigint): number => Number(ns) / 1e6;
 
 /** A thread that is kept from its core between the looks would find the machine to have slept, now or at the next look: it looks again. */
 function wallAheadUs({ monotonicNs, wallMs }: SharedClocks): bigint {
-  for (let looks = 1; ; looks += 1) {
+  for (let attempts = 1; ; attempts += 1) {
     const beforeNs = monotonicNs();
     const wallUs = BigInt(Math.round(wallMs() * 1000));
     const afterNs = monotonicNs();
-    if (afterNs - beforeNs < UNDISTURBED_NS || looks === LOOKS_MAX) return wallUs - afterNs / 1000n;
+    if (afterNs - beforeNs < UNDISTURBED_NS || attempts === CLOCK_ATTEMPTS_MAX) return wallUs - afterNs / 1000n;
   }
 }
 
@@ -71,50 +72,50 @@ function wallAheadUs({ monotonicNs, wallMs }: SharedClocks): bigint {
  * writes its own value before it reads the other's, so no work can start unnoticed during a drain, and neither thread waits for a reply.
  */
 export class SharedWork {
-  readonly #words: BigInt64Array;
+  readonly #slots: BigInt64Array;
 
-  constructor(words: BigInt64Array) {
-    this.#words = words;
+  constructor(slots: BigInt64Array) {
+    this.#slots = slots;
   }
 
   isDraining(): boolean {
-    return Atomics.load(this.#words, DRAINING) !== 0n;
+    return Atomics.load(this.#slots, DRAINING) !== 0n;
   }
 
   isAwaited(): boolean {
-    return Atomics.load(this.#words, JOBS_AWAITED) !== 0n;
+    return Atomics.load(this.#slots, JOBS_AWAITED) !== 0n;
   }
 
   setCounts(running: number, awaited: number): void {
-    Atomics.store(this.#words, JOBS_RUNNING, BigInt(running));
-    Atomics.store(this.#words, JOBS_AWAITED, BigInt(awaited));
+    Atomics.store(this.#slots, JOBS_RUNNING, BigInt(running));
+    Atomics.store(this.#slots, JOBS_AWAITED, BigInt(awaited));
   }
 
   /** Returns the Raft thread's side. `notify` tells the application's thread that the drain flag has changed. */
   forDriver(drainMs: number, notify: () => void): LeaderWork {
     return {
       drainMs,
-      isRunning: () => Atomics.load(this.#words, JOBS_RUNNING) !== 0n,
+      isRunning: () => Atomics.load(this.#slots, JOBS_RUNNING) !== 0n,
       isAwaited: () => this.isAwaited(),
       setDraining: (isDraining) => {
-        Atomics.store(this.#words, DRAINING, isDraining ? 1n : 0n);
+        Atomics.store(this.#slots, DRAINING, isDraining ? 1n : 0n);
         notify();
       },
     };
   }
 }
 
-export class LeaseWord {
+export class LeaseCell {
   readonly work: SharedWork;
-  readonly #words: BigInt64Array;
+  readonly #slots: BigInt64Array;
   readonly #clocks: SharedClocks;
   /** By this side. */
   #written: Lease | null = null;
 
   constructor(buffer: SharedArrayBuffer, clocks: SharedClocks = CLOCKS) {
-    this.#words = new BigInt64Array(buffer);
+    this.#slots = new BigInt64Array(buffer);
     this.#clocks = clocks;
-    this.work = new SharedWork(this.#words);
+    this.work = new SharedWork(this.#slots);
   }
 
   /**
@@ -127,34 +128,34 @@ export class LeaseWord {
     this.#written = lease;
     // Made before: while the word is being written nobody holds the lease.
     const values = lease === null ? NO_LEASE : this.#valuesOf(lease, nowMs);
-    Atomics.add(this.#words, VERSION, 1n);
-    for (const [word, value] of values) Atomics.store(this.#words, word, value);
-    Atomics.add(this.#words, VERSION, 1n);
+    Atomics.add(this.#slots, VERSION, 1n);
+    for (const [slot, value] of values) Atomics.store(this.#slots, slot, value);
+    Atomics.add(this.#slots, VERSION, 1n);
     if (before === null || lease === null) return before !== lease;
-    return !wasHeld || before.untilMs - LOOK_MS <= nowMs();
+    return !wasHeld || before.untilMs - CLOCK_SKEW_MS <= nowMs();
   }
 
   /** null: none, now or later. One that is yet to begin may have to be renewed before it does. */
-  read(): LeaseNow | null {
-    const found = this.look();
+  read(): LeaseReading | null {
+    const found = this.poll();
     return found === "beingWritten" ? null : found;
   }
 
   /** As `read`. A word that is being written holds nothing either, but is worth another look: nobody tells of a renewal. */
-  look(): LeaseNow | "beingWritten" | null {
+  poll(): LeaseReading | "beingWritten" | null {
     for (let tries = 0; tries < READ_TRIES; tries += 1) {
-      const version = Atomics.load(this.#words, VERSION);
+      const version = Atomics.load(this.#slots, VERSION);
       // The clocks too are read under that version, or a lease that was renewed meanwhile would seem to be over.
       const lease = this.#leaseNow();
-      if (version % 2n === 0n && version === Atomics.load(this.#words, VERSION)) return lease;
+      if (version % 2n === 0n && version === Atomics.load(this.#slots, VERSION)) return lease;
     }
     return "beingWritten";
   }
 
-  #leaseNow(): LeaseNow | null {
-    const load = (word: number): bigint => Atomics.load(this.#words, word);
+  #leaseNow(): LeaseReading | null {
+    const load = (slot: number): bigint => Atomics.load(this.#slots, slot);
     const [fromNs, untilNs, term] = [load(FROM_NS), load(UNTIL_NS), Number(load(TERM))];
-    if (wallAheadUs(this.#clocks) - load(WALL_AHEAD_US) > load(ASLEEP_US)) return null;
+    if (wallAheadUs(this.#clocks) - load(WALL_AHEAD_US) > load(SUSPEND_THRESHOLD_US)) return null;
     const nowNs = this.#clocks.monotonicNs();
     if (untilNs <= nowNs) return null;
     return { term, beginsInMs: Math.max(0, msOf(fromNs - nowNs)), endsInMs: msOf(untilNs - nowNs) };
@@ -169,7 +170,7 @@ export class LeaseWord {
       [UNTIL_NS, beforeNs + nsOf(untilMs - atMs)],
       [TERM, BigInt(term)],
       [WALL_AHEAD_US, wallAheadUs(this.#clocks)],
-      [ASLEEP_US, nsOf(marginMs + WALL_STEP_MS) / 1000n],
+      [SUSPEND_THRESHOLD_US, nsOf(marginMs + WALL_STEP_MS) / 1000n],
     ];
   }
 }

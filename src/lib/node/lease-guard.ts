@@ -10,7 +10,7 @@ import type { MemberChange } from "../core/event.ts";
 import { GraftError } from "../errors.ts";
 import { withinMs } from "../platform/within.ts";
 import { checkFunction, signalOf } from "./arguments.ts";
-import type { LeaseNow, LeaseWord } from "./lease-cell.ts";
+import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
 
 /** What the work of `lead()` and `run()` receives. */
 export interface Lead {
@@ -40,10 +40,10 @@ export type Work<T> = (lead: Lead) => Promise<T> | T;
 export const DRAIN_MS_DEFAULT = 10_000;
 
 /** A lease that is being written is read again after this long. */
-const AGAIN_MS = 1;
+const RETRY_MS = 1;
 
-interface Waiting {
-  readonly begin: (lease: LeaseNow) => void;
+interface Waiter {
+  readonly begin: (lease: LeaseReading) => void;
   readonly giveUp: (reason: unknown) => void;
 }
 
@@ -62,16 +62,16 @@ const callers = new AsyncLocalStorage<readonly Job[]>();
 
 const nextTurn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
-export class LeadDesk {
+export class LeaseGuard {
   readonly #nodeId: string;
-  readonly #word: LeaseWord;
+  readonly #cell: LeaseCell;
   readonly #drainMs: number;
-  readonly #waiting = new Set<Waiting>();
+  readonly #waiting = new Set<Waiter>();
   readonly #jobs = new Set<Job>();
   /** One controller for each `run()` loop. */
   readonly #loops = new Set<AbortController>();
   #timer: NodeJS.Timeout | null = null;
-  #over = false;
+  #isClosed = false;
   /** The last drain, set once the node is closing. No work starts after that. */
   #drained: Promise<void> | null = null;
   #isOverdue = false;
@@ -81,14 +81,14 @@ export class LeadDesk {
     this.#onStopped = resolve;
   });
 
-  constructor(nodeId: string, word: LeaseWord, drainMs = DRAIN_MS_DEFAULT) {
+  constructor(nodeId: string, cell: LeaseCell, drainMs = DRAIN_MS_DEFAULT) {
     this.#nodeId = nodeId;
-    this.#word = word;
+    this.#cell = cell;
     this.#drainMs = drainMs;
   }
 
   isLeader(): boolean {
-    return !this.#over && this.#held() !== null;
+    return !this.#isClosed && this.#held() !== null;
   }
 
   /** See `RaftNode.lead`. */
@@ -129,7 +129,7 @@ export class LeadDesk {
     } finally {
       for (const job of jobs) this.#exempt(job, -1);
       // The worker's answer may overtake its notification that the lease has ended.
-      this.look();
+      this.poll();
     }
   }
 
@@ -155,12 +155,12 @@ export class LeadDesk {
    * Reacts to a change of the lease or of the drain. The lease is read once, because a second reading could show a change for which
    * the first has only set the timer.
    */
-  look(): void {
-    const found = this.#over ? null : this.#word.look();
+  poll(): void {
+    const found = this.#isClosed ? null : this.#cell.poll();
     const held = found === "beingWritten" ? null : begun(found);
     // The timer is set before any listener runs, because a listener may be slow or may call this method again.
-    this.#lookIn(found === null ? null : nextLookMs(found));
-    const isDraining = this.#drained !== null || this.#word.work.isDraining();
+    this.#schedulePoll(found === null ? null : nextPollMs(found));
+    const isDraining = this.#drained !== null || this.#cell.work.isDraining();
     for (const job of [...this.#jobs])
       if (job.term !== held?.term) this.#abortLost(job);
       else if (isDraining && !job.stop.signal.aborted) job.stop.abort(handingOver(this.#nodeId));
@@ -169,7 +169,7 @@ export class LeadDesk {
 
   /** The node has stopped, on request or because of `failure`. */
   close(failure: GraftError | null = null): void {
-    this.#over = true;
+    this.#isClosed = true;
     this.#onStopped(this.#drained === null ? failure : null);
     this.#onDrained();
     this.#endWork();
@@ -178,11 +178,11 @@ export class LeadDesk {
   }
 
   get #isEnding(): boolean {
-    return this.#over || this.#drained !== null;
+    return this.#isClosed || this.#drained !== null;
   }
 
   #endWork(): void {
-    this.look();
+    this.poll();
     for (const loop of [...this.#loops]) loop.abort();
   }
 
@@ -195,13 +195,13 @@ export class LeadDesk {
       signal?.throwIfAborted();
       job = this.#register(term);
     }
-    this.look();
+    this.poll();
     try {
       const outer = (callers.getStore() ?? []).filter(({ hasReturned }) => !hasReturned);
       return await callers.run([...outer, job], work, job);
     } finally {
       this.#unregister(job);
-      this.look();
+      this.poll();
     }
   }
 
@@ -210,7 +210,7 @@ export class LeadDesk {
     const job = { term, stop: new AbortController(), lost: new AbortController(), exemptions: 0, hasReturned: false };
     this.#jobs.add(job);
     this.#publishCounts();
-    if (!this.#isEnding && !this.#word.work.isDraining() && this.#held()?.term === term) return job;
+    if (!this.#isEnding && !this.#cell.work.isDraining() && this.#held()?.term === term) return job;
     this.#unregister(job);
     return null;
   }
@@ -229,12 +229,12 @@ export class LeadDesk {
 
   #publishCounts(): void {
     const awaited = [...this.#jobs].filter(({ exemptions }) => exemptions === 0).length;
-    this.#word.work.setCounts(this.#jobs.size, awaited);
+    this.#cell.work.setCounts(this.#jobs.size, awaited);
     if (awaited === 0) this.#onDrained();
   }
 
   async #untilReturned(): Promise<void> {
-    if (this.#over || !this.#word.work.isAwaited()) return;
+    if (this.#isClosed || !this.#cell.work.isAwaited()) return;
     const returned = new Promise<void>((resolve) => {
       this.#onDrained = resolve;
     });
@@ -249,7 +249,7 @@ export class LeadDesk {
         await work(leadOf(job));
       } catch (error) {
         // The work may have noticed the loss of the lease before the timer did.
-        this.look();
+        this.poll();
         if (!job.stop.signal.aborted) throw error;
       } finally {
         end.removeEventListener("abort", stop);
@@ -262,18 +262,18 @@ export class LeadDesk {
     }
   }
 
-  #held(): LeaseNow | null {
-    return begun(this.#word.read());
+  #held(): LeaseReading | null {
+    return begun(this.#cell.read());
   }
 
-  #lease(signal: AbortSignal | undefined): Promise<LeaseNow> {
+  #lease(signal: AbortSignal | undefined): Promise<LeaseReading> {
     return new Promise((resolve, reject) => {
       const abort = (): void => waiting.giveUp(signal?.reason);
       const settle = (): void => {
         this.#waiting.delete(waiting);
         signal?.removeEventListener("abort", abort);
       };
-      const waiting: Waiting = {
+      const waiting: Waiter = {
         begin: (lease) => {
           settle();
           resolve(lease);
@@ -286,8 +286,8 @@ export class LeadDesk {
       this.#waiting.add(waiting);
       signal?.addEventListener("abort", abort);
       if (signal?.aborted === true) abort();
-      else if (this.#over) this.close();
-      else this.look();
+      else if (this.#isClosed) this.close();
+      else this.poll();
     });
   }
 
@@ -301,10 +301,10 @@ export class LeadDesk {
   }
 
   /** Sets the timer for the next `look`. With null, only a notification causes one. */
-  #lookIn(ms: number | null): void {
+  #schedulePoll(ms: number | null): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     const isWanted = ms !== null && this.#waiting.size + this.#jobs.size > 0;
-    this.#timer = isWanted ? setTimeout(() => this.look(), ms) : null;
+    this.#timer = isWanted ? setTimeout(() => this.poll(), ms) : null;
   }
 }
 
@@ -313,10 +313,10 @@ const leadOf = ({ stop, lost, term }: Job): Lead => ({ signal: stop.signal, lost
 const handingOver = (node: string): GraftError =>
   new GraftError("LEAD_LOST", `${node} is about to give up leadership`, { node, reason: "handover" });
 
-const begun = (lease: LeaseNow | null): LeaseNow | null => (lease?.beginsInMs === 0 ? lease : null);
+const begun = (lease: LeaseReading | null): LeaseReading | null => (lease?.beginsInMs === 0 ? lease : null);
 
 /** The time until a lease begins for the callers that wait, or may have ended for the work that runs. */
-function nextLookMs(found: LeaseNow | "beingWritten"): number {
-  if (found === "beingWritten") return AGAIN_MS;
+function nextPollMs(found: LeaseReading | "beingWritten"): number {
+  if (found === "beingWritten") return RETRY_MS;
   return Math.ceil(found.beginsInMs > 0 ? found.beginsInMs : found.endsInMs);
 }

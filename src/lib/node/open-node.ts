@@ -6,7 +6,7 @@
  */
 
 import { AbortableFormation } from "../bootstrap/abortable-formation.ts";
-import { type FormationDriver, type FormationParts, refuseSecondCluster } from "../bootstrap/formation-driver.ts";
+import { type FormationDeps, type FormationDriver, refuseSecondCluster } from "../bootstrap/formation-driver.ts";
 import { createFormationTransport } from "../bootstrap/formation-transport.ts";
 import { BATCH_BYTES_MAX } from "../core/replication.ts";
 import { initialState, type ServerState } from "../core/state.ts";
@@ -19,39 +19,45 @@ import {
   type Member,
   type Timing,
 } from "../core/types.ts";
-import { createEventBoard } from "../diagnostics/leader-change/event-bus.ts";
-import type { WitnessParts } from "../diagnostics/leader-change/recorder.ts";
-import { createAppliedWords } from "../diagnostics/metrics/applied-publisher.ts";
-import { MeteredDoor } from "../diagnostics/metrics/metered-listener.ts";
+import { createEventBus } from "../diagnostics/leader-change/event-bus.ts";
+import type { LeaderChangeDeps } from "../diagnostics/leader-change/recorder.ts";
+import { createAppliedPublisher } from "../diagnostics/metrics/applied-publisher.ts";
+import { MeteredListener } from "../diagnostics/metrics/metered-listener.ts";
 import { startNatsService } from "../diagnostics/metrics/micro-service.ts";
 import { FlightRecorder } from "../diagnostics/recorder/flight-recorder.ts";
 import { saveAs, saveInFolder } from "../diagnostics/recorder/recording-file.ts";
 import { Sessions } from "../driver/apply/sessions.ts";
 import { Driver } from "../driver/driver.ts";
-import { coded, duplicateId, supervised } from "../driver/driver-errors.ts";
-import { COMMAND_BYTES_MAX } from "../driver/requests/admission.ts";
-import { latestChunks, PIECE_BYTES } from "../driver/snapshots/snapshot-manager.ts";
+import { duplicateId, supervised, withErrorCode } from "../driver/driver-errors.ts";
+import { ENVELOPE_BYTES_MAX } from "../driver/requests/admission.ts";
+import { latestChunks, SNAPSHOT_CHUNK_BYTES } from "../driver/snapshots/snapshot-manager.ts";
 import { GraftError, invalidOption } from "../errors.ts";
 import { adoptNats } from "../nats/connection.ts";
 import { securityFor } from "../nats/credentials.ts";
 import type { TransportLog } from "../nats/log.ts";
 import type { AppliedBlock } from "../ports/applied.ts";
-import type { ClientDoor } from "../ports/client-listener.ts";
-import type { FormationAsked, FormationTransport } from "../ports/formation.ts";
+import type { ClientListener } from "../ports/client-listener.ts";
+import type { FormationRequest, FormationTransport } from "../ports/formation.ts";
 import type { MembersHost } from "../ports/members.ts";
 import type { StateMachineFactory } from "../ports/state-machine.ts";
 import type { Formation, Identity, Storage } from "../ports/storage.ts";
 import { ALL_HINTS } from "../ports/transport.ts";
-import { createNatsDoor } from "../server/client-listener.ts";
-import { MembersDoor } from "../server/members-listener.ts";
+import { createNatsClientListener } from "../server/client-listener.ts";
+import { MembersListener } from "../server/members-listener.ts";
 import { type FormationFile, openFormationFile } from "../storage/formation-file.ts";
 import { openStorage } from "../storage/open-storage.ts";
 import type { LogState } from "../storage/record.ts";
 import { openClusterKeys } from "../transport/cluster-keys.ts";
-import { hasDouble } from "../transport/duplicate-check.ts";
+import { hasDuplicate } from "../transport/duplicate-check.ts";
 import { LinkTransport, type NatsLink } from "../transport/link-transport.ts";
 import { type KeySource, noKeys } from "../wire/signature.ts";
-import { type NatsConnection, type NodeOptions, realWorld, type Sizes, type World } from "./environment.ts";
+import {
+  type NatsConnection,
+  type NodeEnvironment,
+  type NodeOptions,
+  type NodeSizes,
+  realEnvironment,
+} from "./environment.ts";
 
 export type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../transport/link-transport.ts";
 
@@ -59,9 +65,10 @@ export type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../tran
 const FRAME_OVERHEAD_BYTES = 64 * 1024;
 
 /** The largest that a node sends: a batch, a command that exceeds one by itself, or a piece of a snapshot. */
-export const FRAME_BYTES_SENT_MAX = Math.max(BATCH_BYTES_MAX, COMMAND_BYTES_MAX, PIECE_BYTES) + FRAME_OVERHEAD_BYTES;
+export const FRAME_BYTES_SENT_MAX =
+  Math.max(BATCH_BYTES_MAX, ENVELOPE_BYTES_MAX, SNAPSHOT_CHUNK_BYTES) + FRAME_OVERHEAD_BYTES;
 
-interface OpenParts {
+interface NodeResources {
   readonly storage: Storage;
   readonly link: NatsLink;
   readonly machine: Sessions;
@@ -96,14 +103,14 @@ export class OpenNode {
   readonly #isNew: boolean;
   latest: { readonly last: LogPosition; readonly configuration: Configuration };
   readonly #options: NodeOptions;
-  readonly #world: World;
+  readonly #environment: NodeEnvironment;
   readonly #storage: Storage;
   readonly #link: NatsLink;
   readonly #machine: Sessions;
   readonly #keys: KeySource;
   readonly #warn: TransportLog;
   /** It is of processes that come and go by themselves; false: one program says who the members are. */
-  #isOpenToAll = false;
+  #isSelfManaged = false;
   /** A member has said so. */
   #isRemoved = false;
   #hasStarted = false;
@@ -111,9 +118,9 @@ export class OpenNode {
   /** Aborted, with DATA_FOLDER_LOST as the reason, when the folder is deleted, replaced or unmounted. */
   readonly #folderLost = new AbortController();
 
-  constructor(options: NodeOptions, world: World, { storage, link, machine, keys }: OpenParts) {
+  constructor(options: NodeOptions, environment: NodeEnvironment, { storage, link, machine, keys }: NodeResources) {
     this.#options = options;
-    this.#world = world;
+    this.#environment = environment;
     this.#storage = storage;
     this.#link = link;
     this.#machine = machine;
@@ -126,7 +133,7 @@ export class OpenNode {
     this.latest = latestOf(storage);
     storage.onLost?.((error) => {
       this.#folderLost.abort(error);
-      this.#driver?.end(coded(error, "STORAGE_FAILED"));
+      this.#driver?.end(withErrorCode(error, "STORAGE_FAILED"));
     });
   }
 
@@ -152,14 +159,14 @@ export class OpenNode {
    * open. Who is formed needs the record of its formation no more: neither damage to that nor a full disk keeps it from starting.
    * @throws GraftError LOG_DAMAGED, STORAGE_FAILED where the record of a formation under way cannot be read
    */
-  async openFormation(asked: FormationAsked & Pick<FormationParts, "onWait">): Promise<FormationDriver> {
+  async openFormation(request: FormationRequest & Pick<FormationDeps, "onWait">): Promise<FormationDriver> {
     const { clusterName, folder } = this.#options;
-    this.#isOpenToAll = asked.aim !== "answer";
-    const { fileSystem, clock, randomHex: makeId } = this.#world;
+    this.#isSelfManaged = request.aim !== "answer";
+    const { fileSystem, clock, randomHex: makeId } = this.#environment;
     const { incarnation } = this.#self;
     const file = this.formation === null ? await openFormationFile({ fileSystem, folder, incarnation }) : NO_RECORD;
-    const parts: FormationParts = {
-      ...asked,
+    const deps: FormationDeps = {
+      ...request,
       clusterName,
       self: this.#self,
       formation: this.formation,
@@ -171,7 +178,7 @@ export class OpenNode {
       participant: () => this.#driver,
       onRemoved: () => this.#removed(),
     };
-    return new AbortableFormation(parts, this.#folderLost.signal);
+    return new AbortableFormation(deps, this.#folderLost.signal);
   }
 
   /** Who starts it hears of that from `start`. */
@@ -183,7 +190,7 @@ export class OpenNode {
   /** Before a cluster is formed by `form`, where others may have one. @throws GraftError CLUSTER_EXISTS, NATS_* */
   refuseSecondCluster(size: number, leaseMs: number): Promise<void> {
     const { clusterName } = this.#options;
-    const { clock } = this.#world;
+    const { clock } = this.#environment;
     const transport = this.#formationTransport();
     return refuseSecondCluster({ clusterName, self: this.#self, transport, clock, size, leaseMs });
   }
@@ -195,7 +202,7 @@ export class OpenNode {
       keys: this.#keys,
       clusterName,
       nodeId,
-      clock: this.#world.clock,
+      clock: this.#environment.clock,
       log: this.#warn,
     });
   }
@@ -226,41 +233,41 @@ export class OpenNode {
   }
 
   #drive({ clusterId, configuration }: Formation): Driver {
-    this.#tellWhatIsOdd();
+    this.#logRecoveryWarnings();
     const { clusterName, snapshotEvery, sizes = {}, hints = ALL_HINTS, log, observer } = this.#options;
-    const world = this.#world;
+    const environment = this.#environment;
     const { id: nodeId, incarnation } = this.#self;
     const state = this.#stateOf(configuration);
-    const boot = world.randomHex();
+    const boot = environment.randomHex();
     return new Driver({
       state,
       identity: { clusterName, clusterId, nodeId, incarnation },
       storage: this.#storage,
       transport: new LinkTransport({
         link: this.#link,
-        codec: world.createCodec(this.#keys),
+        codec: environment.createCodec(this.#keys),
         boot,
         frameBytesMax: FRAME_BYTES_SENT_MAX,
         hints,
-        clock: world.clock,
+        clock: environment.clock,
         log: this.#warn,
       }),
-      door: this.#openService(),
-      machine: this.#machine,
+      listener: this.#openService(),
+      stateMachine: this.#machine,
       snapshotEvery,
-      ...(sizes.pieceBytes === undefined ? {} : { pieceBytes: sizes.pieceBytes }),
-      clock: world.clock,
-      randomHex: () => world.randomHex(),
+      ...(sizes.chunkBytes === undefined ? {} : { chunkBytesMax: sizes.chunkBytes }),
+      clock: environment.clock,
+      randomHex: () => environment.randomHex(),
       log,
       observer,
-      recorder: recorderOf(this.#options, world, state),
-      witness: this.#witnessParts(boot),
-      onBlock: this.#tellerOf(clusterId),
+      recorder: recorderOf(this.#options, environment, state),
+      leaderChanges: this.#recorderDeps(boot),
+      onBlock: this.#appliedPublisher(clusterId),
     });
   }
 
   /** Of what was found in the folder. */
-  #tellWhatIsOdd(): void {
+  #logRecoveryWarnings(): void {
     const { log } = this.#options;
     const { id: nodeId, incarnation } = this.#self;
     const { voters, outgoing, learners } = this.latest.configuration;
@@ -280,46 +287,46 @@ export class OpenNode {
     const { hardState, base, entries } = this.#storage.recovered;
     const snapshot = this.#storage.snapshots.latest;
     const configuration = snapshot?.configuration ?? first;
-    const seed = this.#world.randomSeed();
+    const seed = this.#environment.randomSeed();
     const recovered = { configuration, hardState, base, snapshot, entries, isNew: this.#isNew };
-    const asked = { timing, priority, ...(preferences === undefined ? {} : { preferences }) };
-    const state = initialState({ self: this.#self, seed, ...asked, ...recovered, ...coreSizes(sizes) });
-    this.#world.onState?.(state);
+    const request = { timing, priority, ...(preferences === undefined ? {} : { preferences }) };
+    const state = initialState({ self: this.#self, seed, ...request, ...recovered, ...coreSizes(sizes) });
+    this.#environment.onState?.(state);
     return state;
   }
 
-  #tellerOf(clusterId: string): ((block: AppliedBlock) => void) | undefined {
-    if (this.#world.tellsApplied !== true) return undefined;
+  #appliedPublisher(clusterId: string): ((block: AppliedBlock) => void) | undefined {
+    if (this.#environment.publishesApplied !== true) return undefined;
     const { clusterName } = this.#options;
-    return createAppliedWords({ link: this.#link, clusterName, keys: this.#keys, clusterId, member: this.#self });
+    return createAppliedPublisher({ link: this.#link, clusterName, keys: this.#keys, clusterId, member: this.#self });
   }
 
-  #witnessParts(boot: string): WitnessParts | undefined {
+  #recorderDeps(boot: string): LeaderChangeDeps | undefined {
     const { clusterName, nodeId, log, observer } = this.#options;
-    const meter = this.#world.openThreadMeter?.();
+    const meter = this.#environment.openThreadMeter?.();
     if (meter === undefined) return undefined;
     return {
-      board: createEventBoard({ link: this.#link, clusterName, nodeId, log: this.#warn }),
+      bus: createEventBus({ link: this.#link, clusterName, nodeId, log: this.#warn }),
       meter,
       boot,
-      onTestimony: (testimony) => observer.onTestimony?.(testimony),
-      onWhy: (told) => {
-        log.info({ why: told.why, refined: told.refined }, "why the lead has changed");
-        observer.onWhy?.(told);
+      onObservation: (observation) => observer.onObservation?.(observation),
+      onWhy: (update) => {
+        log.info({ why: update.why, refined: update.refined }, "why the lead has changed");
+        observer.onWhy?.(update);
       },
     };
   }
 
   /** Where clients come in; and, beside it, where tools ask how that goes, and whoever looks after the cluster for its members. */
-  #openService(): ClientDoor {
+  #openService(): ClientListener {
     const { clusterName, nodeId } = this.#options;
-    const { clock, serviceVersion: version } = this.#world;
+    const { clock, serviceVersion: version } = this.#environment;
     const log = this.#warn;
-    const door = createNatsDoor({ link: this.#link, clusterName, nodeId, log, clock });
+    const door = createNatsClientListener({ link: this.#link, clusterName, nodeId, log, clock });
     if (version === undefined) return door;
-    const metered = new MeteredDoor(door, clock);
-    startNatsService({ link: this.#link, clusterName, nodeId, version, door: metered, clock, log });
-    return new MembersDoor({ door: metered, link: this.#link, clusterName, host: this.#membersHost(), log });
+    const metered = new MeteredListener(door, clock);
+    startNatsService({ link: this.#link, clusterName, nodeId, version, listener: metered, clock, log });
+    return new MembersListener({ listener: metered, link: this.#link, clusterName, host: this.#membersHost(), log });
   }
 
   #membersHost(): MembersHost {
@@ -331,18 +338,18 @@ export class OpenNode {
     return {
       list: async () => driver().membersReport(),
       remove: async (id) => {
-        if (!this.#isOpenToAll) throw supervised(cluster);
+        if (!this.#isSelfManaged) throw supervised(cluster);
         await driver().changeMembers({ type: "remove", id });
       },
       lead: async (id) => driver().transferLeadership(id),
     };
   }
 
-  #formedAlready({ clusterId }: Formation, asked: Formation): GraftError {
+  #formedAlready({ clusterId }: Formation, request: Formation): GraftError {
     const { folder } = this.#options;
     return new GraftError("DATA_FOLDER_OF_ANOTHER", `${folder} belongs to the cluster ${clusterId}`, {
       folder,
-      expected: asked.clusterId,
+      expected: request.clusterId,
       found: clusterId,
     });
   }
@@ -364,10 +371,14 @@ function refuseShortTimeout({ electionTimeoutMinMs }: Timing, configuration: Con
   throw invalidOption("timing.electionTimeoutMinMs", electionTimeoutMinMs, allowed);
 }
 
-function recorderOf(options: NodeOptions, world: World, state: ServerState): FlightRecorder | undefined {
+function recorderOf(
+  options: NodeOptions,
+  environment: NodeEnvironment,
+  state: ServerState,
+): FlightRecorder | undefined {
   const { nodeId, clusterName: cluster, recording = null, folder } = options;
   if (recording === null) return undefined;
-  const { fileSystem, clock } = world;
+  const { fileSystem, clock } = environment;
   return new FlightRecorder({
     state,
     cluster,
@@ -380,31 +391,31 @@ function recorderOf(options: NodeOptions, world: World, state: ServerState): Fli
   });
 }
 
-const coreSizes = ({ trailingEntries, batchEntries }: Sizes) => ({
+const coreSizes = ({ trailingEntries, batchEntries }: NodeSizes) => ({
   ...(trailingEntries === undefined ? {} : { trailingEntries }),
   ...(batchEntries === undefined ? {} : { batchEntries }),
 });
 
 /** On a shared folder each machine has the lock to itself, and what looks like a torn write to one may be the other's next. */
-async function refuseDouble(
+async function refuseDuplicateNode(
   { identity, formation }: LogState,
-  { clock, randomHex, createCodec }: World,
+  { clock, randomHex, createCodec }: NodeEnvironment,
   connecting: Promise<NatsLink>,
   keys: KeySource,
 ): Promise<void> {
   if (formation === null) return;
-  const parts = { link: await connecting, codec: createCodec(keys), clock, boot: randomHex() };
-  const looking = hasDouble(parts, { ...identity, clusterId: formation.clusterId });
+  const deps = { link: await connecting, codec: createCodec(keys), clock, boot: randomHex() };
+  const probing = hasDuplicate(deps, { ...identity, clusterId: formation.clusterId });
   // What is wrong with a connection that was made is for the start to say.
-  if (await looking.catch(() => false)) throw duplicateId(identity.nodeId);
+  if (await probing.catch(() => false)) throw duplicateId(identity.nodeId);
 }
 
 function openFolder(
   { folder, clusterName, nodeId, sizes = {} }: NodeOptions,
-  world: World,
+  environment: NodeEnvironment,
   beforeRepair: (state: LogState) => Promise<void>,
 ): Promise<Storage> {
-  const { fileSystem, randomHex: makeIncarnation } = world;
+  const { fileSystem, randomHex: makeIncarnation } = environment;
   const { segmentBytes, segmentBytesMax } = sizes;
   return openStorage({
     fileSystem,
@@ -412,7 +423,7 @@ function openFolder(
     clusterName,
     nodeId,
     makeIncarnation,
-    ...(world.looksForDouble === true ? { beforeRepair } : {}),
+    ...(environment.checksForDuplicate === true ? { beforeRepair } : {}),
     ...(segmentBytes === undefined ? {} : { segmentBytes }),
     ...(segmentBytesMax === undefined ? {} : { segmentBytesMax }),
   });
@@ -424,23 +435,28 @@ const warningsOf =
   (message, values) =>
     log.warn(values, message);
 
-const keysOf = (options: NodeOptions, { clock }: World): KeySource =>
+const keysOf = (options: NodeOptions, { clock }: NodeEnvironment): KeySource =>
   options.clusterKeyFile === undefined ? noKeys : openClusterKeys(options.clusterKeyFile, clock, warningsOf(options));
 
 /** @throws GraftError of the storage (DATA_FOLDER_*, LOG_DAMAGED) or of the connection (NATS_*); DUPLICATE_ID */
-export async function openNode(options: NodeOptions, world: World = realWorld): Promise<OpenNode> {
+export async function openNode(
+  options: NodeOptions,
+  environment: NodeEnvironment = realEnvironment,
+): Promise<OpenNode> {
   const { clusterName, nodeId, natsServers, security = {} } = options;
-  const keys = keysOf(options, world);
+  const keys = keysOf(options, environment);
   const access = {
     ...securityFor(nodeId, security),
     servers: [...natsServers],
     name: `graft-${clusterName}-${nodeId}`,
   };
-  const opening = openFolder(options, world, (state) => refuseDouble(state, world, connecting, keys));
-  const connecting = world.connect(access);
+  const opening = openFolder(options, environment, (state) =>
+    refuseDuplicateNode(state, environment, connecting, keys),
+  );
+  const connecting = environment.connect(access);
   const [storage, link] = await Promise.allSettled([opening, connecting]);
   if (storage.status === "fulfilled" && link.status === "fulfilled")
-    return withMachine(options, world, { storage: storage.value, link: link.value, keys });
+    return withMachine(options, environment, { storage: storage.value, link: link.value, keys });
   if (storage.status === "fulfilled") await storage.value.close();
   if (link.status === "fulfilled") await link.value.close();
   throw storage.status === "rejected" ? storage.reason : link.status === "rejected" ? link.reason : new Error();
@@ -448,14 +464,18 @@ export async function openNode(options: NodeOptions, world: World = realWorld): 
 
 /** The same over a connection that the application holds. */
 export const openNodeOver = (options: NodeOptions, connection: NatsConnection): Promise<OpenNode> =>
-  openNode(options, { ...realWorld, connect: async () => adoptNats(connection) });
+  openNode(options, { ...realEnvironment, connect: async () => adoptNats(connection) });
 
-async function withMachine(options: NodeOptions, world: World, parts: Omit<OpenParts, "machine">): Promise<OpenNode> {
-  const { link } = parts;
-  const storage = world.watchStorage?.(parts.storage) ?? parts.storage;
+async function withMachine(
+  options: NodeOptions,
+  environment: NodeEnvironment,
+  deps: Omit<NodeResources, "machine">,
+): Promise<OpenNode> {
+  const { link } = deps;
+  const storage = environment.watchStorage?.(deps.storage) ?? deps.storage;
   try {
-    const machine = await restored(storage, options.createStateMachine ?? (() => world.createStateMachine()));
-    return new OpenNode(options, world, { ...parts, storage, machine });
+    const machine = await restored(storage, options.createStateMachine ?? (() => environment.createStateMachine()));
+    return new OpenNode(options, environment, { ...deps, storage, machine });
   } catch (error) {
     await Promise.allSettled([link.close(), storage.close()]);
     throw error;

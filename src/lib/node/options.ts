@@ -100,7 +100,7 @@ export interface RecordOptions {
   readonly folder?: string;
 }
 
-export const SIZE_MAX = 99;
+export const CLUSTER_SIZE_MAX = 99;
 const RECORD_BYTES_DEFAULT = 4 * 1024 * 1024;
 const RECORD_BYTES_MIN = 64 * 1024;
 const RECORD_BYTES_MAX = 256 * 1024 * 1024;
@@ -151,7 +151,7 @@ export interface CheckedOptions extends Omit<ClusterOptions, "size" | "nats" | "
   /** Not all: for measuring what each is worth. Default: all. */
   readonly hints?: HintSources;
   /** null: nothing is recorded. */
-  readonly recording: Recording | null;
+  readonly recording: RecordingSettings | null;
   /** Its URL. */
   readonly stateMachine?: string;
   /** null: none is started again. */
@@ -160,7 +160,7 @@ export interface CheckedOptions extends Omit<ClusterOptions, "size" | "nats" | "
   readonly logLevel: LogLevel;
 }
 
-export interface Recording {
+export interface RecordingSettings {
   readonly bytes: number;
   /** null: the node's data folder. */
   readonly folder: string | null;
@@ -192,7 +192,7 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
     snapshotEvery,
     `whole numbers from ${SNAPSHOT_EVERY_MIN}`,
   );
-  must(size === null || isWhole(size, 1, SIZE_MAX), "size", size, `1 to ${SIZE_MAX}`);
+  must(size === null || isWhole(size, 1, CLUSTER_SIZE_MAX), "size", size, `1 to ${CLUSTER_SIZE_MAX}`);
   must(isName(name), "name", name, "[A-Za-z0-9_-]{1,64}");
   must(BROKERS.includes(broker), "broker", broker, BROKERS.join(", "));
   must(LOG_LEVELS.includes(logLevel), "logLevel", logLevel, LOG_LEVELS.join(", "));
@@ -285,7 +285,7 @@ function checkRestart(restart: ClusterOptions["restart"] = true): RestartOptions
   return { max, withinMs };
 }
 
-function checkRecord(record: ClusterOptions["record"] = false): Recording | null {
+function checkRecord(record: ClusterOptions["record"] = false): RecordingSettings | null {
   if (record === false) return null;
   const { bytes = RECORD_BYTES_DEFAULT, folder = null } = record === true ? {} : record;
   const bytesAllowed = `${RECORD_BYTES_MIN} to ${RECORD_BYTES_MAX}`;

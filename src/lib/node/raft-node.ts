@@ -9,11 +9,11 @@ import { resolve } from "node:path";
 import { type ClientConnection, commandsOver } from "../client/connect.ts";
 import type { Outcome, ProposalClient } from "../client/session-client.ts";
 import type { GraftNodeEvents } from "../compat/graft-node.ts";
-import type { Cause, RoleName, Standing } from "../core/effect.ts";
+import type { Cause, RoleName, RoleStatus } from "../core/effect.ts";
 import type { MemberChange } from "../core/event.ts";
 import { type Configuration, type NodeId, type Term, WAIT_MS_MAX } from "../core/types.ts";
 import type { Why } from "../diagnostics/leader-change/explain.ts";
-import type { Told } from "../diagnostics/leader-change/history.ts";
+import type { WhyUpdate } from "../diagnostics/leader-change/history.ts";
 import type { StateHash } from "../driver/apply/state-hash.ts";
 import type { NodeReport } from "../driver/report.ts";
 import { GraftError, invalidOption } from "../errors.ts";
@@ -22,7 +22,7 @@ import { securityFor } from "../nats/credentials.ts";
 import { type Listener, Listeners, type ListenersOf } from "../platform/listeners.ts";
 import { realClock } from "../platform/real-clock.ts";
 import type { Consistency } from "../ports/client-listener.ts";
-import type { FormationAsked } from "../ports/formation.ts";
+import type { FormationRequest } from "../ports/formation.ts";
 import type { NatsAccess } from "../ports/nats.ts";
 import type { Formation } from "../ports/storage.ts";
 import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
@@ -50,7 +50,7 @@ export interface NodeEngine {
     readonly formation: Formation | null;
     readonly latest: { readonly configuration: Configuration };
   }>;
-  formAmongOthers(asked: FormationAsked): Promise<Formation>;
+  formAmongOthers(request: FormationRequest): Promise<Formation>;
   start(): Promise<void>;
   isLeader(): boolean;
   lead<T>(work: Work<T>, options?: { readonly signal?: AbortSignal }): Promise<T>;
@@ -85,7 +85,7 @@ export interface CloseOptions {
 const WHYS_MAX = 32;
 const LEAVE_MS = 10_000;
 
-export interface RaftNodeParts {
+export interface RaftNodeDeps {
   readonly id: NodeId;
   readonly clusterName: string;
   readonly engine: NodeEngine;
@@ -95,8 +95,8 @@ export interface RaftNodeParts {
 export class RaftNode {
   readonly protocol = "raft";
   readonly id: NodeId;
-  readonly #parts: RaftNodeParts;
-  #standing: Standing = { role: "follower", term: 0, leader: null };
+  readonly #deps: RaftNodeDeps;
+  #status: RoleStatus = { role: "follower", term: 0, leader: null };
   #isStopped = false;
   #whys: readonly Why[] = [];
   /** The error that stopped the node. */
@@ -105,7 +105,7 @@ export class RaftNode {
   /** The removal that the first `close` asked for. */
   #leaving: Promise<void> | null = null;
   #client: Promise<ClientConnection<ProposalClient>> | null = null;
-  #hungUp: Promise<void> = Promise.resolve();
+  #clientClosed: Promise<void> = Promise.resolve();
   readonly #listeners: ListenersOf<RaftNodeEvents> = {
     stateChange: new Listeners(),
     leaderChange: new Listeners(),
@@ -115,27 +115,27 @@ export class RaftNode {
   };
 
   /** Use `startNode`. */
-  constructor(parts: RaftNodeParts) {
-    this.id = parts.id;
-    this.#parts = parts;
+  constructor(deps: RaftNodeDeps) {
+    this.id = deps.id;
+    this.#deps = deps;
   }
 
   get state(): RoleName {
-    return this.#standing.role;
+    return this.#status.role;
   }
 
   /** null: none is known. */
   get leader(): NodeId | null {
-    return this.#standing.leader;
+    return this.#status.leader;
   }
 
   get term(): Term {
-    return this.#standing.term;
+    return this.#status.term;
   }
 
   /** Whether this node holds the lease of the lead at this moment: then no other does. */
   isLeader(): boolean {
-    return this.#parts.engine.isLeader();
+    return this.#deps.engine.isLeader();
   }
 
   /** Why the lead has passed on, as far as this node has heard since its start; latest first, 32 at most. */
@@ -156,7 +156,7 @@ export class RaftNode {
    * await node.lead(({ lost, fencingToken }) => migrate({ signal: lost, fencingToken }));
    */
   lead<T>(work: Work<T>, options?: { readonly signal?: AbortSignal }): Promise<T> {
-    return this.#parts.engine.lead(work, options);
+    return this.#deps.engine.lead(work, options);
   }
 
   /**
@@ -172,7 +172,7 @@ export class RaftNode {
    * });
    */
   run(work: Work<unknown>, options?: { readonly signal?: AbortSignal }): Promise<void> {
-    return this.#parts.engine.run(work, options);
+    return this.#deps.engine.run(work, options);
   }
 
   /**
@@ -203,7 +203,7 @@ export class RaftNode {
    * case this node may still lead
    */
   transferLeadership(to: NodeId | null = null): Promise<void> {
-    return this.#parts.engine.transferLeadership(to);
+    return this.#deps.engine.transferLeadership(to);
   }
 
   /**
@@ -213,22 +213,22 @@ export class RaftNode {
    * nothing was changed; UNCERTAIN or NODE_STOPPED: it may yet commit
    */
   changeMembers(change: MemberChange, timeoutMs?: number): Promise<void> {
-    return this.#parts.engine.changeMembers(change, timeoutMs);
+    return this.#deps.engine.changeMembers(change, timeoutMs);
   }
 
   /** @throws GraftError NODE_STOPPED */
   report(): Promise<NodeReport> {
-    return this.#parts.engine.report();
+    return this.#deps.engine.report();
   }
 
   /** What its state machine holds, as one value. @throws GraftError NODE_STOPPED */
   stateHash(): Promise<StateHash> {
-    return this.#parts.engine.stateHash();
+    return this.#deps.engine.stateHash();
   }
 
   /** As `NodeHandle.dumpRecording`. @throws GraftError NOT_RECORDING, RECORDING_NOT_WRITTEN, NODE_STOPPED */
   dumpRecording(file: string | null = null): Promise<string> {
-    return this.#parts.engine.dumpRecording(typeof file === "string" && file !== "" ? resolve(file) : file);
+    return this.#deps.engine.dumpRecording(typeof file === "string" && file !== "" ? resolve(file) : file);
   }
 
   /** Listeners are called after the fact, each in order; none holds up the node. An `error` nobody listens for is a warning. */
@@ -257,7 +257,7 @@ export class RaftNode {
    */
   async close(options?: CloseOptions): Promise<void> {
     const { leave, timeoutMs } = checkedClose(options);
-    const { engine } = this.#parts;
+    const { engine } = this.#deps;
     void engine.drain();
     if (leave && this.#closing === null) this.#leaving = engine.leave(timeoutMs);
     this.#closing ??= this.#close();
@@ -270,18 +270,18 @@ export class RaftNode {
   }
 
   /** For the engine, and nobody else. */
-  hear(from: Standing, to: Standing, cause: Cause): void {
-    this.#standing = to;
+  hear(from: RoleStatus, to: RoleStatus, cause: Cause): void {
+    this.#status = to;
     const { stateChange, leaderChange } = this.#listeners;
-    if (from.role !== to.role) stateChange.tell({ from: from.role, to: to.role, term: to.term, cause });
-    if (from.leader !== to.leader) leaderChange.tell({ leader: to.leader, term: to.term, cause });
+    if (from.role !== to.role) stateChange.emit({ from: from.role, to: to.role, term: to.term, cause });
+    if (from.leader !== to.leader) leaderChange.emit({ leader: to.leader, term: to.term, cause });
   }
 
   /** For the engine, and nobody else. */
-  hearWhy({ why, refined }: Told): void {
+  hearWhy({ why, refined }: WhyUpdate): void {
     const others = this.#whys.filter(({ term }) => term !== why.term);
     this.#whys = [why, ...others].sort((a, b) => b.term - a.term).slice(0, WHYS_MAX);
-    this.#listeners.why.tell({ why, refined });
+    this.#listeners.why.emit({ why, refined });
   }
 
   /** For the engine, and nobody else. */
@@ -290,12 +290,12 @@ export class RaftNode {
     this.#isStopped = true;
     this.#failure = error;
     // A thread that dies has not said that it leads no more.
-    const { role, term } = this.#standing;
-    if (role !== "stopped") this.hear(this.#standing, { role: "stopped", term, leader: null }, "closed");
+    const { role, term } = this.#status;
+    if (role !== "stopped") this.hear(this.#status, { role: "stopped", term, leader: null }, "closed");
     if (error !== null && this.#listeners.error.count === 0) process.emitWarning(error);
-    else if (error !== null) this.#listeners.error.tell(error);
-    this.#listeners.stopped.tell({ error });
-    this.#hungUp = this.#hangUp();
+    else if (error !== null) this.#listeners.error.emit(error);
+    this.#listeners.stopped.emit({ error });
+    this.#clientClosed = this.#closeClient();
   }
 
   #listenersOf<Type extends keyof RaftNodeEvents>(type: Type): ListenersOf<RaftNodeEvents>[Type] {
@@ -307,13 +307,13 @@ export class RaftNode {
   /** Its client goes last: work under `lead` may use it for as long as the node leads. */
   async #close(): Promise<void> {
     if (this.#leaving !== null) await this.#leaving.catch(() => undefined);
-    await this.#parts.engine.close();
+    await this.#deps.engine.close();
     this.stopped(null);
-    await this.#hungUp;
+    await this.#clientClosed;
   }
 
   /** Its connection would keep the process running that a node which stops by itself may be all of. */
-  async #hangUp(): Promise<void> {
+  async #closeClient(): Promise<void> {
     const opened = this.#client;
     this.#client = null;
     const client = await opened?.catch(() => null);
@@ -323,7 +323,7 @@ export class RaftNode {
   async #commands(): Promise<ProposalClient> {
     const node = this.id;
     if (this.#isStopped) throw new GraftError("NODE_STOPPED", `${node} is closed`, { node });
-    this.#client ??= openClient(this.#parts);
+    this.#client ??= openClient(this.#deps);
     try {
       return (await this.#client).client;
     } catch (error) {
@@ -342,7 +342,7 @@ function checkedClose(options: CloseOptions | undefined): Required<CloseOptions>
   return { leave, timeoutMs };
 }
 
-async function openClient({ id, clusterName, nats }: RaftNodeParts): Promise<ClientConnection<ProposalClient>> {
+async function openClient({ id, clusterName, nats }: RaftNodeDeps): Promise<ClientConnection<ProposalClient>> {
   const link = "connection" in nats ? adoptNats(nats.connection) : await connectOwn(id, clusterName, nats);
   return commandsOver({ cluster: clusterName, link, clock: realClock, random: Math.random });
 }

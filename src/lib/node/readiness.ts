@@ -22,7 +22,7 @@ export interface StartingNode {
 }
 
 /** Waits until a joining node is a voter. Its leader promotes it once it has caught up. */
-export async function untilItVotes(node: StartingNode): Promise<void> {
+export async function untilVoter(node: StartingNode): Promise<void> {
   node.onWait({ type: "catchUp" });
   for (;;) {
     const { id, incarnation, voters, outgoing } = await node.report();

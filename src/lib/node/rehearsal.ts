@@ -10,11 +10,11 @@
 import { MemoryFileSystem } from "../../lab/memory/memory-file-system.ts";
 import { type MemoryLink, MemoryNats } from "../../lab/memory/memory-nats.ts";
 import { kvOver } from "../client/connect.ts";
-import type { Standing } from "../core/effect.ts";
+import type { RoleStatus } from "../core/effect.ts";
 import { configurationOfVoters, type Timing } from "../core/types.ts";
 import type { Driver } from "../driver/driver.ts";
 import type { KvClient } from "../kv/client.ts";
-import { type NodeOptions, realWorld, type World } from "./environment.ts";
+import { type NodeEnvironment, type NodeOptions, realEnvironment } from "./environment.ts";
 import { type OpenNode, openNode } from "./open-node.ts";
 
 const CLUSTER = "rehearsal";
@@ -43,7 +43,7 @@ interface Player {
 }
 
 export class Rehearsal {
-  readonly #nats = new MemoryNats(realWorld.clock);
+  readonly #nats = new MemoryNats(realEnvironment.clock);
   readonly #opened: Player[] = [];
   #run: Promise<void> | null = null;
   /** Who has won, and has not been asked after yet. */
@@ -69,7 +69,7 @@ export class Rehearsal {
   }
 
   /** How the node stands now. Resolves when what was begun by that is over; never rejects. */
-  async heard({ role, leader }: Standing): Promise<void> {
+  async heard({ role, leader }: RoleStatus): Promise<void> {
     if (role === "leader") this.close();
     else if (leader !== null && this.#isBeside) await this.#once();
   }
@@ -104,9 +104,9 @@ export class Rehearsal {
       this.#opened.push({ id, link, node: await openNode(this.#optionsOf(id), worldOver(link)), driver: null });
     }
     await this.#form();
-    const clock = realWorld.clock;
-    const parts = { cluster: CLUSTER, link: this.#nats.connect(), clock, random: Math.random };
-    const { client, close } = kvOver({ ...parts, callTimeoutMs: CALL_MS });
+    const clock = realEnvironment.clock;
+    const deps = { cluster: CLUSTER, link: this.#nats.connect(), clock, random: Math.random };
+    const { client, close } = kvOver({ ...deps, callTimeoutMs: CALL_MS });
     try {
       for (let leader = await this.#nextLeader(); this.#failovers < FAILOVERS; this.#failovers += 1) {
         await this.#use(client);
@@ -165,8 +165,8 @@ export class Rehearsal {
   }
 }
 
-const worldOver = (link: MemoryLink): World => ({
-  ...realWorld,
+const worldOver = (link: MemoryLink): NodeEnvironment => ({
+  ...realEnvironment,
   fileSystem: new MemoryFileSystem(),
   connect: async () => link,
   openThreadMeter: () => NO_METER,

@@ -3,27 +3,27 @@
  * shares this thread, so what blocks this blocks its heartbeats. It can use a connection that the application holds.
  */
 import { performance } from "node:perf_hooks";
-import type { Cause, Standing } from "../core/effect.ts";
+import type { Cause, RoleStatus } from "../core/effect.ts";
 import type { MemberChange } from "../core/event.ts";
-import type { Told } from "../diagnostics/leader-change/history.ts";
+import type { WhyUpdate } from "../diagnostics/leader-change/history.ts";
 import type { StateHash } from "../driver/apply/state-hash.ts";
 import type { NodeReport } from "../driver/report.ts";
 import { GraftError } from "../errors.ts";
 import { withinMs } from "../platform/within.ts";
-import type { FormationAsked, FormationWait } from "../ports/formation.ts";
+import type { FormationRequest, FormationWait } from "../ports/formation.ts";
 import type { Formation } from "../ports/storage.ts";
 import { checkedChange, checkFile, checkTarget } from "./arguments.ts";
 import type { NodeOptions } from "./environment.ts";
-import { LeaseWord, newLeaseBuffer } from "./lease-cell.ts";
-import { LeadDesk, type LeadOptions, type RunOptions, type Work } from "./lease-guard.ts";
+import { LeaseCell, newLeaseBuffer } from "./lease-cell.ts";
+import { type LeadOptions, LeaseGuard, type RunOptions, type Work } from "./lease-guard.ts";
 import { type OpenNode, openNode, openNodeOver } from "./open-node.ts";
 import type { NodeEngine, RaftNats } from "./raft-node.ts";
-import { openWithItsMachine } from "./state-machine-module.ts";
+import { openWithMachineCheck } from "./state-machine-module.ts";
 
 export interface EngineHooks {
-  onAnnounce(from: Standing, to: Standing, cause: Cause): void;
+  onAnnounce(from: RoleStatus, to: RoleStatus, cause: Cause): void;
   onWait(on: FormationWait): void;
-  onWhy(told: Told): void;
+  onWhy(update: WhyUpdate): void;
   /** Of a node that had started. */
   onStopped(error: GraftError | null): void;
 }
@@ -34,12 +34,12 @@ type Forming = Awaited<ReturnType<OpenNode["openFormation"]>>;
 
 const CLOSE_MS = 5_000;
 
-export class OwnThread implements NodeEngine {
+export class SameThreadEngine implements NodeEngine {
   readonly #options: OwnThreadOptions;
   readonly #nats: RaftNats;
   readonly #hooks: EngineHooks;
-  readonly #word = new LeaseWord(newLeaseBuffer());
-  readonly #leads: LeadDesk;
+  readonly #word = new LeaseCell(newLeaseBuffer());
+  readonly #leads: LeaseGuard;
   #node: OpenNode | null = null;
   #forming: Forming | null = null;
   #driver: Started | null = null;
@@ -49,23 +49,23 @@ export class OwnThread implements NodeEngine {
     this.#options = options;
     this.#nats = nats;
     this.#hooks = hooks;
-    this.#leads = new LeadDesk(options.nodeId, this.#word, options.drainMs);
+    this.#leads = new LeaseGuard(options.nodeId, this.#word, options.drainMs);
   }
 
   async open(): Promise<Pick<OpenNode, "formation" | "latest">> {
     const observer: NodeOptions["observer"] = {
       // Abort listeners run after the driver has finished its step, because they may call the node again.
-      work: this.#word.work.forDriver(this.#options.drainMs, () => queueMicrotask(() => this.#leads.look())),
+      work: this.#word.work.forDriver(this.#options.drainMs, () => queueMicrotask(() => this.#leads.poll())),
       onLease: (lease) => {
         this.#word.write(lease, () => performance.now());
-        this.#leads.look();
+        this.#leads.poll();
       },
       onAnnounce: ({ from, to, cause }) => this.#hooks.onAnnounce(from, to, cause),
-      onWhy: (told) => this.#hooks.onWhy(told),
+      onWhy: (update) => this.#hooks.onWhy(update),
       onStopped: (error) => this.#over(error),
     };
     const options = { ...this.#options, observer };
-    const node = await openWithItsMachine(options.folder, options.createStateMachine !== undefined, () =>
+    const node = await openWithMachineCheck(options.folder, options.createStateMachine !== undefined, () =>
       "connection" in this.#nats ? openNodeOver(options, this.#nats.connection) : openNode(options),
     );
     if (this.#isOver) {
@@ -76,7 +76,7 @@ export class OwnThread implements NodeEngine {
     return { formation: node.formation, latest: node.latest };
   }
 
-  async formAmongOthers(asked: FormationAsked): Promise<Formation> {
+  async formAmongOthers(asked: FormationRequest): Promise<Formation> {
     const { onWait } = this.#hooks;
     const forming = await this.#opened().openFormation({ ...asked, onWait: (on) => onWait(on) });
     this.#forming = forming;

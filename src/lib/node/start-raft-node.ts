@@ -6,19 +6,19 @@
 import { basename, resolve } from "node:path";
 import { type Configuration, type NodeId, sameMember, type Timing } from "../core/types.ts";
 import { type GraftError, invalidOption, isGraftError } from "../errors.ts";
-import { apart } from "../platform/isolated-callback.ts";
+import { callIsolated } from "../platform/isolated-callback.ts";
 import type { FormationWait } from "../ports/formation.ts";
-import type { Log } from "../ports/log.ts";
+import type { Logger } from "../ports/log.ts";
 import type { NatsAccess } from "../ports/nats.ts";
 import type { Formation } from "../ports/storage.ts";
 import { checkFunction, checkSignal, isObject, warnOfUnknown } from "./arguments.ts";
-import { hearsItself } from "./environment.ts";
+import { hasEcho } from "./environment.ts";
 import { warnOfIneffectiveOptions } from "./ineffective-options.ts";
 import { jsonLog, toStderr } from "./json-log.ts";
 import { type CheckedOptions, checkOptions, isName, preferencesOf, type RecordOptions } from "./options.ts";
 import { type NodeEngine, type RaftNats, RaftNode } from "./raft-node.ts";
-import { untilItVotes, untilReplayed } from "./readiness.ts";
-import { type EngineHooks, OwnThread } from "./same-thread.ts";
+import { untilReplayed, untilVoter } from "./readiness.ts";
+import { type EngineHooks, SameThreadEngine } from "./same-thread.ts";
 import { loadMachine } from "./state-machine-module.ts";
 import { NodeHandle } from "./worker/node-handle.ts";
 import { errorFrom } from "./worker/node-worker.ts";
@@ -96,7 +96,7 @@ const OPTION_NAMES: Record<keyof RaftNodeOptions, true> = {
   signal: true,
 };
 
-interface Asked {
+interface StartRequest {
   readonly options: RaftNodeOptions;
   readonly checked: CheckedOptions;
   readonly id: NodeId;
@@ -108,18 +108,18 @@ interface Asked {
  * catches up and votes. `defaultSize` stands in for a `cluster.size` that is not given, and causes no warning where it has no effect.
  */
 export async function startRaftNode(options: RaftNodeOptions, defaultSize: number | null = null): Promise<RaftNode> {
-  const asked = check(options);
+  const request = check(options);
   options.signal?.throwIfAborted();
   const hooks: EngineHooks = {
     onAnnounce: (from, to, cause) => node.hear(from, to, cause),
-    onWait: (on) => apart(() => options.onWait?.(on)),
-    onWhy: (told) => node.hearWhy(told),
+    onWait: (on) => callIsolated(() => options.onWait?.(on)),
+    onWhy: (update) => node.hearWhy(update),
     onStopped: (error) => node.stopped(error),
   };
-  const engine = options.thread === "same" ? await ownThread(asked, hooks) : ownWorker(asked, hooks);
-  const { security, nats: servers } = asked.checked;
+  const engine = options.thread === "same" ? await ownThread(request, hooks) : ownWorker(request, hooks);
+  const { security, nats: servers } = request.checked;
   const nats = "connection" in options.nats ? options.nats : { ...security, servers };
-  const node = new RaftNode({ id: asked.id, clusterName: options.cluster.name, nats, engine });
+  const node = new RaftNode({ id: request.id, clusterName: options.cluster.name, nats, engine });
   const giveUp = (): void => void engine.stop();
   options.signal?.addEventListener("abort", giveUp);
   let fail: (error: GraftError) => void = () => undefined;
@@ -131,7 +131,7 @@ export async function startRaftNode(options: RaftNodeOptions, defaultSize: numbe
   try {
     // It may have been given up while the engine was made, and again while the last step was taken.
     options.signal?.throwIfAborted();
-    await Promise.race([begin(engine, asked, defaultSize), failed]);
+    await Promise.race([begin(engine, request, defaultSize), failed]);
     options.signal?.throwIfAborted();
     return node;
   } catch (error) {
@@ -144,8 +144,8 @@ export async function startRaftNode(options: RaftNodeOptions, defaultSize: numbe
   }
 }
 
-async function begin(engine: NodeEngine, asked: Asked, defaultSize: number | null): Promise<void> {
-  const { options, checked, id } = asked;
+async function begin(engine: NodeEngine, request: StartRequest, defaultSize: number | null): Promise<void> {
+  const { options, checked, id } = request;
   const { join = false } = options;
   const { formation, latest } = await engine.open();
   const { leaseMs } = checked;
@@ -155,13 +155,13 @@ async function begin(engine: NodeEngine, asked: Asked, defaultSize: number | nul
   await engine.formAmongOthers({ aim: join ? "join" : "form", size, leaseMs });
   options.signal?.throwIfAborted();
   await engine.start();
-  const onWait = (on: FormationWait): void => apart(() => options.onWait?.(on));
+  const onWait = (on: FormationWait): void => callIsolated(() => options.onWait?.(on));
   const waiting = { report: () => engine.report(), onWait, signal: options.signal };
-  if (join && (formation === null || isLearning(id, formation, latest.configuration))) await untilItVotes(waiting);
+  if (join && (formation === null || isLearning(id, formation, latest.configuration))) await untilVoter(waiting);
   else if (formation !== null) await untilReplayed(waiting, checked.fullTiming.heartbeatMs);
   const { voters, leaseMs: clusterLeaseMs, featureLevel } = await engine.report();
   const given = { size: options.cluster.size, join, leaseMs: options.leaseMs, featureLevel: options.featureLevel };
-  warnOfIneffectiveOptions(logOf(asked), given, { voters, leaseMs: clusterLeaseMs, featureLevel });
+  warnOfIneffectiveOptions(logOf(request), given, { voters, leaseMs: clusterLeaseMs, featureLevel });
 }
 
 /** It was taken in, and has not voted before it went down. Its log may be of times before it came, and know its id as another's. */
@@ -171,7 +171,7 @@ function isLearning(id: NodeId, { configuration: first }: Formation, { voters, o
 }
 
 /** What a node is told, wherever it runs. */
-function ownOptions({ options: { priority = 0 }, checked, id, folder }: Asked) {
+function ownOptions({ options: { priority = 0 }, checked, id, folder }: StartRequest) {
   const { name: clusterName, fullTiming: timing, snapshotEvery, recording, security, drainMs } = checked;
   const preferences = preferencesOf(checked);
   return {
@@ -189,14 +189,14 @@ function ownOptions({ options: { priority = 0 }, checked, id, folder }: Asked) {
 }
 
 /** Not started by anybody else than this process, and not started again: who ends is seen by whoever runs the process. */
-function ownWorker(asked: Asked, hooks: EngineHooks): NodeEngine {
-  const onLog = asked.options.onLog ?? toStderr;
-  const { clusterKeyFile = null, stateMachine = null, logLevel, nats: servers } = asked.checked;
-  return new NodeHandle({ ...ownOptions(asked), logLevel, clusterKeyFile, stateMachine }, async () => servers, {
+function ownWorker(request: StartRequest, hooks: EngineHooks): NodeEngine {
+  const onLog = request.options.onLog ?? toStderr;
+  const { clusterKeyFile = null, stateMachine = null, logLevel, nats: servers } = request.checked;
+  return new NodeHandle({ ...ownOptions(request), logLevel, clusterKeyFile, stateMachine }, async () => servers, {
     onEvent: (_, event: NodeEvent) => {
-      if (event.type === "log") apart(() => onLog(event.line));
+      if (event.type === "log") callIsolated(() => onLog(event.line));
       if (event.type === "waits") hooks.onWait(event.on);
-      if (event.type === "why") hooks.onWhy(event.told);
+      if (event.type === "why") hooks.onWhy(event.update);
       if (event.type === "announce")
         hooks.onAnnounce(event.announcement.from, event.announcement.to, event.announcement.cause);
     },
@@ -204,23 +204,23 @@ function ownWorker(asked: Asked, hooks: EngineHooks): NodeEngine {
   });
 }
 
-function logOf({ options, checked, id }: Asked): Log {
+function logOf({ options, checked, id }: StartRequest): Logger {
   const onLog = options.onLog ?? toStderr;
-  return jsonLog({ cluster: checked.name, node: id }, checked.logLevel, (line) => apart(() => onLog(line)));
+  return jsonLog({ cluster: checked.name, node: id }, checked.logLevel, (line) => callIsolated(() => onLog(line)));
 }
 
-async function ownThread(asked: Asked, hooks: EngineHooks): Promise<NodeEngine> {
-  const { nats } = asked.options;
-  const { clusterKeyFile, stateMachine, nats: natsServers } = asked.checked;
-  const own = { ...ownOptions(asked), natsServers };
-  const log = logOf(asked);
+async function ownThread(request: StartRequest, hooks: EngineHooks): Promise<NodeEngine> {
+  const { nats } = request.options;
+  const { clusterKeyFile, stateMachine, nats: natsServers } = request.checked;
+  const own = { ...ownOptions(request), natsServers };
+  const log = logOf(request);
   const key = clusterKeyFile === undefined ? {} : { clusterKeyFile };
   const machine = stateMachine === undefined ? {} : { createStateMachine: await loadMachine(stateMachine) };
-  return new OwnThread({ ...own, ...key, ...machine, log }, nats, hooks);
+  return new SameThreadEngine({ ...own, ...key, ...machine, log }, nats, hooks);
 }
 
 /** Also what the compiler would refuse: who calls may have none. */
-function check(options: RaftNodeOptions): Asked {
+function check(options: RaftNodeOptions): StartRequest {
   const { cluster, nats, dataDir, timing, leaseMs, snapshotEvery, record, logLevel, thread = "worker" } = options;
   const { clusterKeyFile, stateMachine, featureLevel, drainMs, onLog, onWait = null, signal } = options;
   if (typeof cluster !== "object" || cluster === null) throw invalidOption("cluster", cluster, "a name, and a size");
@@ -254,9 +254,9 @@ function check(options: RaftNodeOptions): Asked {
 }
 
 /** A refused option is called as whoever gave it has, and not as a cluster calls it. */
-function calledAs<T>(names: ReadonlyMap<unknown, string>, look: () => T): T {
+function calledAs<T>(names: ReadonlyMap<unknown, string>, validate: () => T): T {
   try {
-    return look();
+    return validate();
   } catch (error) {
     const option = isGraftError(error) ? names.get(error.values.option) : undefined;
     if (!isGraftError(error) || option === undefined) throw error;
@@ -278,8 +278,7 @@ function accessOf(nats: RaftNats, thread: "worker" | "same"): NatsAccess | undef
     const { connection } = nats;
     if (!isObject(connection) || typeof connection.publish !== "function" || typeof connection.subscribe !== "function")
       throw invalidOption("nats.connection", connection, "an open NATS connection, as `await connect()` returns it");
-    if (!hearsItself(nats.connection))
-      throw invalidOption("noEcho", true, "false: a leader serves its own program too");
+    if (!hasEcho(nats.connection)) throw invalidOption("noEcho", true, "false: a leader serves its own program too");
     return undefined;
   }
   const { servers } = nats;

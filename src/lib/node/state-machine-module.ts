@@ -51,7 +51,7 @@ export async function loadMachine(url: string): Promise<StateMachineFactory> {
       throw unusable(url, "createStateMachine returns a promise, but it must return the state machine itself");
     }
     if (!isMachine(machine)) throw unusable(url, `createStateMachine gives nothing with ${METHODS.join(", ")}`);
-    return givenCopies(machine);
+    return withCopiedInputs(machine);
   };
 }
 
@@ -64,7 +64,7 @@ const KEY_VALUE_STORE = "key-value-store";
  * some of its own behind, and in time replace the state by a snapshot of something else.
  * @throws GraftError INVALID_OPTION, before anything was touched
  */
-export async function openWithItsMachine<Node>(
+export async function openWithMachineCheck<Node>(
   folder: string,
   isOwn: boolean,
   open: () => Promise<Node>,
@@ -94,7 +94,7 @@ function machineOfAnother(folder: string): GraftError {
  * The log holds Buffers where it was read back from the disk, and plain arrays elsewhere: `String(command)` would differ from node to
  * node. It holds many commands in one page of memory, and sends that page to others.
  */
-const givenCopies = (machine: StateMachine): StateMachine => ({
+const withCopiedInputs = (machine: StateMachine): StateMachine => ({
   apply: (command, index) => machine.apply(new Uint8Array(command), index),
   query: (query) => machine.query(new Uint8Array(query)),
   snapshot: () => machine.snapshot(),

@@ -56,7 +56,7 @@ export class Listeners<E> {
     if (at >= 0) for (const queue of this.#queues.splice(at, 1)) queue.waiting.length = 0;
   }
 
-  tell(event: E): void {
+  emit(event: E): void {
     for (const queue of this.#queues) {
       queue.waiting.push(event);
       if (queue.waiting.length > WAITING_MAX) {

@@ -24,7 +24,7 @@ export class SharedTimer {
   /** What Node's timer was asked for; Infinity without one. */
   #armedAtMs = Number.POSITIVE_INFINITY;
   readonly #nowMs: () => number;
-  readonly #fire = (): void => this.#look();
+  readonly #fire = (): void => this.#fireDue();
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
@@ -55,7 +55,7 @@ export class SharedTimer {
     this.#armedAtMs = Number.POSITIVE_INFINITY;
   }
 
-  #look(): void {
+  #fireDue(): void {
     this.#disarm();
     const nowMs = this.#nowMs();
     const due = [...this.#waiting].filter(({ atMs }) => atMs <= nowMs).sort((a, b) => a.atMs - b.atMs);

@@ -15,7 +15,7 @@ export interface AppliedBlock {
   readonly digest: string;
 }
 
-export interface AppliedWord {
+export interface AppliedMessage {
   readonly clusterId: string;
   readonly member: Member;
   readonly block: AppliedBlock;

@@ -64,7 +64,7 @@ export interface FormedBody {
 export type FormationAim = "form" | "join" | "answer";
 
 /** What a node is asked to be of. */
-export interface FormationAsked {
+export interface FormationRequest {
   readonly aim: FormationAim;
   /** null: it is not asked to form anything; allowed only where it is formed, or joins. */
   readonly size: number | null;
@@ -72,7 +72,7 @@ export interface FormationAsked {
 }
 
 /** Said to all who listen. */
-export interface FormationWord {
+export interface FormationMessage {
   readonly from: Member;
   /** Of the cluster that it is to be, or the lease of the one it is of; only who asks for the same comes together. */
   readonly size: number;
@@ -94,9 +94,9 @@ export interface FormationTransport {
    * Subscribes; resolves once the server knows of it. `onRefused`: it does not take what this node says (NATS_REFUSED).
    * @throws GraftError NATS_REFUSED, NATS_UNREACHABLE
    */
-  start(onWord: (word: FormationWord) => void, onRefused: (error: Error) => void): Promise<void>;
+  start(onMessage: (message: FormationMessage) => void, onRefused: (error: Error) => void): Promise<void>;
   /** Dropped while disconnected. */
-  say(word: FormationWord): void;
+  send(message: FormationMessage): void;
   close(): void;
 }
 

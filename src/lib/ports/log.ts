@@ -1,5 +1,5 @@
 /** What a node writes for its operators, in English; pino's loggers fit. */
-export interface Log {
+export interface Logger {
   debug(values: object, message: string): void;
   info(values: object, message: string): void;
   warn(values: object, message: string): void;

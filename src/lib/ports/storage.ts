@@ -66,7 +66,7 @@ export interface Storage {
   /** The disk has no room for more entries. There is some set aside for votes and terms. */
   readonly full: boolean;
   /** Looks again, in the background, whether there is room; `full` tells. */
-  retryRoom(): void;
+  recheckSpace(): void;
   /** Bytes that the log and the snapshots take on disk. */
   readonly bytesOnDisk: number;
   /** Calls `listener` once, with DATA_FOLDER_LOST, if a restart would no longer find what is stored. Takes one listener. */

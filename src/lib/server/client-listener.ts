@@ -21,20 +21,26 @@
  */
 
 import { noLog, type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
-import { atDoorOf, events, isInbox, proposals, reads, whoListens } from "../nats/subjects.ts";
+import { directSubject, events, isInbox, proposals, reads, whoListens } from "../nats/subjects.ts";
 import { realClock } from "../platform/real-clock.ts";
-import type { ClientDoor, ClientErrorCode, ClientRequest, ClientResponse, Respond } from "../ports/client-listener.ts";
+import type {
+  ClientErrorCode,
+  ClientListener,
+  ClientRequest,
+  ClientResponse,
+  Respond,
+} from "../ports/client-listener.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../transport/link-transport.ts";
 import { batchFrom } from "../wire/client-batches.ts";
 import { COMMAND_BYTES_MAX, createClientCodec, type DecodedRequest, RESPONSE_BYTES_MAX } from "../wire/client-codec.ts";
-import { listensWord } from "../wire/listener-events.ts";
+import { encodeListensEvent } from "../wire/listener-events.ts";
 import { QueueGroup } from "./queue-group.ts";
-import { AnswerSheet } from "./response-batch.ts";
+import { ResponseBatch } from "./response-batch.ts";
 import { SeenAttempts } from "./seen-attempts.ts";
 
-export interface NatsDoorOptions {
+export interface NatsClientListenerOptions {
   readonly link: NatsLink;
   readonly clusterName: string;
   /** Whose door it is. */
@@ -46,7 +52,7 @@ export interface NatsDoorOptions {
 }
 
 /** All since the start. */
-export interface DoorCounters {
+export interface ClientListenerCounters {
   requests: number;
   /** Answered INVALID_REQUEST or TOO_LARGE here. */
   refused: number;
@@ -58,11 +64,12 @@ export interface DoorCounters {
   droppedDisconnected: number;
 }
 
-export interface NatsDoor extends ClientDoor {
-  readonly counters: Readonly<DoorCounters>;
+export interface NatsClientListener extends ClientListener {
+  readonly counters: Readonly<ClientListenerCounters>;
 }
 
-export const createNatsDoor = (options: NatsDoorOptions): NatsDoor => new Door(options);
+export const createNatsClientListener = (options: NatsClientListenerOptions): NatsClientListener =>
+  new LinkClientListener(options);
 
 type OnRequest = (request: ClientRequest, respond: Respond) => void;
 type RequestType = ClientRequest["type"];
@@ -85,7 +92,7 @@ const DEAD_MEMBER =
 
 const UNPROTECTED = "NATS does not let this node watch for requests that go to a dead subscriber";
 
-class Door implements NatsDoor {
+class LinkClientListener implements NatsClientListener {
   readonly #link: NatsLink;
   readonly #clusterName: string;
   readonly #nodeId: string;
@@ -95,9 +102,15 @@ class Door implements NatsDoor {
   readonly #group: QueueGroup;
   #onRequest: OnRequest | null = null;
   #whoListens: LinkSubscription | null = null;
-  readonly counters: DoorCounters = { requests: 0, refused: 0, late: 0, unanswerable: 0, droppedDisconnected: 0 };
+  readonly counters: ClientListenerCounters = {
+    requests: 0,
+    refused: 0,
+    late: 0,
+    unanswerable: 0,
+    droppedDisconnected: 0,
+  };
 
-  constructor({ link, clusterName, nodeId, log = noLog, clock = realClock }: NatsDoorOptions) {
+  constructor({ link, clusterName, nodeId, log = noLog, clock = realClock }: NatsClientListenerOptions) {
     this.#link = link;
     this.#clusterName = clusterName;
     this.#nodeId = nodeId;
@@ -121,15 +134,15 @@ class Door implements NatsDoor {
   }
 
   open(onRequest: OnRequest): void {
-    this.shut();
+    this.close();
     this.#onRequest = onRequest;
     this.#subscribe(proposals(this.#clusterName), PROPOSALS);
     this.#subscribe(reads(this.#clusterName), READS);
     this.#whoListens = this.#answerWhoListens();
-    this.#link.publish(events(this.#clusterName, this.#nodeId), listensWord(this.#nodeId));
+    this.#link.publish(events(this.#clusterName, this.#nodeId), encodeListensEvent(this.#nodeId));
   }
 
-  shut(): void {
+  close(): void {
     this.#onRequest = null;
     this.#group.leave();
     this.#whoListens?.drain();
@@ -145,7 +158,7 @@ class Door implements NatsDoor {
         (reason) => this.#logOnce(refusal, subject, { subject, reason }),
       );
     listen(shared, "NATS does not let this node serve clients");
-    listen(atDoorOf(this.#nodeId, shared), "NATS does not let clients ask this node alone");
+    listen(directSubject(this.#nodeId, shared), "NATS does not let clients ask this node alone");
   }
 
   #answerWhoListens(): LinkSubscription {
@@ -153,7 +166,7 @@ class Door implements NatsDoor {
     return this.#link.subscribe(
       subject,
       ({ reply }) => {
-        if (this.#onRequest !== null && isInbox(reply)) this.#link.publish(reply, listensWord(this.#nodeId));
+        if (this.#onRequest !== null && isInbox(reply)) this.#link.publish(reply, encodeListensEvent(this.#nodeId));
       },
       (reason) =>
         this.#logOnce("NATS does not let clients ask this node whether it leads", subject, { subject, reason }),
@@ -169,27 +182,27 @@ class Door implements NatsDoor {
     }
     const requests = (batch ?? [bytes]).map((each) => this.#codec.decodeRequest(each));
     if (this.#seen.isRepeated(reply, requests)) return this.#logOnce(REPEATED, subject, { subject });
-    const answers = batch === null ? this.#onlyAnswer(reply) : this.#sheet(reply);
+    const answers = batch === null ? this.#onlyAnswer(reply) : this.#responseBatch(reply);
     let position = 0;
-    for (const each of requests) this.#take(each, subject, allowed, answers, position++);
+    for (const each of requests) this.#handleRequest(each, subject, allowed, answers, position++);
   }
 
-  #sheet(reply: string): Answers {
-    return new AnswerSheet(this.#bytesMax, (answers) => this.#publish(reply, answers));
+  #responseBatch(reply: string): Answers {
+    return new ResponseBatch(this.#bytesMax, (answers) => this.#publish(reply, answers));
   }
 
   #onlyAnswer(reply: string): Answers {
     return { add: (_, response) => this.#publish(reply, response) };
   }
 
-  #take(
+  #handleRequest(
     decoded: DecodedRequest,
     subject: string,
     allowed: readonly RequestType[],
     answers: Answers,
     position: number,
   ): void {
-    if (!decoded.ok) return this.#refuse(answers, position, complaint(decoded.problem));
+    if (!decoded.ok) return this.#refuse(answers, position, decodeFailure(decoded.problem));
     const { request } = decoded;
     if (allowed.includes(request.type)) return this.#serve(request, answers, position);
     const reason = `a request to ${request.type} does not belong on ${subject}`;
@@ -248,7 +261,7 @@ const MISSED = failure("UNCERTAIN", "NATS gave the request to a subscriber that 
 
 const invalid = (message: string): ClientResponse => failure("INVALID_REQUEST", message, false);
 
-const complaint = (problem: DecodeProblem): ClientResponse =>
+const decodeFailure = (problem: DecodeProblem): ClientResponse =>
   problem === "tooLarge"
     ? failure("TOO_LARGE", `more than ${COMMAND_BYTES_MAX} bytes`, false)
     : invalid(`not a ClientRequest that this node understands (${problem})`);

@@ -8,14 +8,14 @@
 
 import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
 import { isInbox, members } from "../nats/subjects.ts";
-import type { ClientDoor, ClientRequest, Respond } from "../ports/client-listener.ts";
+import type { ClientListener, ClientRequest, Respond } from "../ports/client-listener.ts";
 import type { MembersHost, MembersRequest } from "../ports/members.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../transport/link-transport.ts";
-import { encodeWord, errorAnswer, type MembersAnswer, requestFrom } from "../wire/members-messages.ts";
+import { encodeMembersMessage, errorAnswer, type MembersAnswer, requestFrom } from "../wire/members-messages.ts";
 
-export interface MembersDoorOptions {
+export interface MembersListenerOptions {
   /** The clients'. */
-  readonly door: ClientDoor;
+  readonly listener: ClientListener;
   readonly link: NatsLink;
   readonly clusterName: string;
   readonly host: MembersHost;
@@ -29,25 +29,25 @@ const NOT_UNDERSTOOD: MembersAnswer = {
   values: { reason: "not understood" },
 };
 
-export class MembersDoor implements ClientDoor {
-  readonly #options: MembersDoorOptions;
+export class MembersListener implements ClientListener {
+  readonly #options: MembersListenerOptions;
   readonly #logOnce: OnceLog;
   #subscription: LinkSubscription | null = null;
 
-  constructor(options: MembersDoorOptions) {
+  constructor(options: MembersListenerOptions) {
     this.#options = options;
     this.#logOnce = onceLog(options.log);
   }
 
   open(onRequest: (request: ClientRequest, respond: Respond) => void): void {
     this.#leave();
-    this.#options.door.open(onRequest);
+    this.#options.listener.open(onRequest);
     this.#subscription = this.#listen();
   }
 
-  shut(): void {
+  close(): void {
     this.#leave();
-    this.#options.door.shut();
+    this.#options.listener.close();
   }
 
   #leave(): void {
@@ -68,11 +68,11 @@ export class MembersDoor implements ClientDoor {
   async #answer({ bytes, reply }: LinkFrame): Promise<void> {
     if (!isInbox(reply)) return;
     const request = requestFrom(bytes);
-    const answer = request === null ? NOT_UNDERSTOOD : await this.#do(request).catch(errorAnswer);
-    this.#options.link.publish(reply, encodeWord(answer));
+    const answer = request === null ? NOT_UNDERSTOOD : await this.#execute(request).catch(errorAnswer);
+    this.#options.link.publish(reply, encodeMembersMessage(answer));
   }
 
-  async #do(request: MembersRequest): Promise<MembersAnswer> {
+  async #execute(request: MembersRequest): Promise<MembersAnswer> {
     const { host } = this.#options;
     if (request.type === "list") return { type: "members", ...(await host.list()) };
     await (request.type === "remove" ? host.remove(request.id) : host.lead(request.id));

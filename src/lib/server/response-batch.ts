@@ -4,10 +4,10 @@
  */
 import { ANSWER_OVERHEAD_BYTES, type BatchAnswer, encodeAnswers } from "../wire/client-batches.ts";
 
-export class AnswerSheet {
+export class ResponseBatch {
   readonly #bytesMax: number;
   readonly #send: (answers: Uint8Array) => void;
-  #given: BatchAnswer[] = [];
+  #pending: BatchAnswer[] = [];
 
   /** `bytesMax`: of a message. */
   constructor(bytesMax: number, send: (answers: Uint8Array) => void) {
@@ -16,23 +16,23 @@ export class AnswerSheet {
   }
 
   add(position: number, response: Uint8Array): void {
-    if (this.#given.length === 0) queueMicrotask(() => this.#flush());
-    this.#given.push({ position, response });
+    if (this.#pending.length === 0) queueMicrotask(() => this.#flush());
+    this.#pending.push({ position, response });
   }
 
   #flush(): void {
     let from = 0;
     let bytes = ANSWER_OVERHEAD_BYTES;
-    for (const [place, { response }] of this.#given.entries()) {
+    for (const [place, { response }] of this.#pending.entries()) {
       const more = response.length + ANSWER_OVERHEAD_BYTES;
       if (place > from && bytes + more > this.#bytesMax) {
-        this.#send(encodeAnswers(this.#given.slice(from, place)));
+        this.#send(encodeAnswers(this.#pending.slice(from, place)));
         from = place;
         bytes = ANSWER_OVERHEAD_BYTES;
       }
       bytes += more;
     }
-    this.#send(encodeAnswers(this.#given.slice(from)));
-    this.#given = [];
+    this.#send(encodeAnswers(this.#pending.slice(from)));
+    this.#pending = [];
   }
 }

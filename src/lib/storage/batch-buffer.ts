@@ -7,7 +7,7 @@
  *   segment header | batch header | records | end mark
  */
 import { ByteWriter } from "./bytes.ts";
-import { type Facts, writeFacts } from "./record.ts";
+import { type BatchRecords, writeRecords } from "./record.ts";
 import {
   BATCH_HEADER_BYTES,
   type BatchPlace,
@@ -26,10 +26,10 @@ export class BatchBuffer {
   #length = 0;
 
   /** The length of the batch. Throws RangeError where it cannot be written. */
-  encode(facts: Facts): number {
+  encode(records: BatchRecords): number {
     this.#writer.reset(KEPT_BYTES_MAX);
     this.#writer.zeros(SEGMENT_HEADER_BYTES + BATCH_HEADER_BYTES);
-    writeFacts(this.#writer, facts);
+    writeRecords(this.#writer, records);
     this.#length = this.#writer.length - SEGMENT_HEADER_BYTES;
     this.#writer.zeros(END_MARK_BYTES);
     return this.#length;

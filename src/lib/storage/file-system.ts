@@ -15,7 +15,7 @@ import { dirname, resolve } from "node:path";
 import { codeOf } from "../errors.ts";
 import type { File, FileLock, FileSystem } from "../ports/file-system.ts";
 import { lockFolder } from "./folder-lock.ts";
-import { type Expected, FolderWatch } from "./folder-watch.ts";
+import { type ExpectedFile, FolderWatch } from "./folder-watch.ts";
 import type { Io } from "./io-calls.ts";
 import { io } from "./io-threads.ts";
 
@@ -33,10 +33,10 @@ const CANNOT_SYNC_FOLDERS = new Set(["EISDIR", "EPERM", "EINVAL", "ENOTSUP", "EO
 
 class DiskFile implements File {
   readonly #io: Io;
-  readonly #expected: Expected;
+  readonly #expected: ExpectedFile;
   #descriptor: number | null;
 
-  constructor(io: Io, descriptor: number, expected: Expected) {
+  constructor(io: Io, descriptor: number, expected: ExpectedFile) {
     this.#io = io;
     this.#descriptor = descriptor;
     this.#expected = expected;

@@ -49,9 +49,9 @@ async function lockOnLinux(folder: string, name: string): Promise<FileLock | nul
 export async function lockFromWithin(folder: string): Promise<FileLock | null> {
   const descriptor = openSync(folder, "r");
   // The path of a socket has 107 bytes at most, that of a folder any number.
-  const way = `/proc/self/fd/${descriptor}`;
+  const shortPath = `/proc/self/fd/${descriptor}`;
   const own = `in-use-${randomBytes(8).toString("hex")}.sock`;
-  const server = await listen(join(way, own)).catch(() => null);
+  const server = await listen(join(shortPath, own)).catch(() => null);
   const release = async (): Promise<void> => {
     if (server !== null) await closeServer(server);
     closeSync(descriptor);
@@ -60,8 +60,8 @@ export async function lockFromWithin(folder: string): Promise<FileLock | null> {
   try {
     const others = (await io("readdir", folder)).filter((name) => NAME_IN_FOLDER.test(name) && name !== own);
     // Whoever looked after our socket had its name, and before it listened, took it for dead and has removed it.
-    const isSeen = async () => server === null || (await inodeOf(join(way, own))) !== null;
-    isAlone = !(await isAnyAlive(way, others)) && (await isSeen());
+    const isSeen = async () => server === null || (await inodeOf(join(shortPath, own))) !== null;
+    isAlone = !(await isAnyAlive(shortPath, others)) && (await isSeen());
   } finally {
     if (!isAlone) await release();
   }

@@ -16,7 +16,7 @@ const CHECK_EVERY_MS = 250;
 const GONE = new Set(["ENOENT", "ENOTDIR", "ELOOP", "ESTALE", "ENOTCONN", "ENODEV"]);
 
 /** What a path is expected to lead to. The storage never shortens a file, so a smaller size means that another program did. */
-export interface Expected {
+export interface ExpectedFile {
   readonly dev: bigint;
   readonly ino: bigint;
   sizeMin: number;
@@ -26,7 +26,7 @@ export class FolderWatch {
   readonly #io: Io;
   readonly #folder: string;
   /** By absolute path: the folder itself, then the files that were opened in it. */
-  readonly #expected = new Map<string, Expected>();
+  readonly #expected = new Map<string, ExpectedFile>();
   #isNeeded: (name: string) => boolean = () => false;
   #onLost: ((error: GraftError) => void) | null = null;
   #lost: GraftError | null = null;
@@ -51,12 +51,12 @@ export class FolderWatch {
     clearTimeout(this.#timer);
   }
 
-  expect(path: string, expected: Expected | undefined): void {
+  expect(path: string, expected: ExpectedFile | undefined): void {
     if (expected !== undefined) this.#expected.set(path, expected);
   }
 
   /** Call this before renaming or removing `path`, so that a check in progress does not take the change for a loss. */
-  forget(path: string): Expected | undefined {
+  forget(path: string): ExpectedFile | undefined {
     const expected = this.#expected.get(path);
     this.#expected.delete(path);
     return expected;
@@ -93,7 +93,7 @@ export class FolderWatch {
   }
 }
 
-function differs(found: FileStatus | string | undefined, { dev, ino, sizeMin }: Expected): boolean {
+function differs(found: FileStatus | string | undefined, { dev, ino, sizeMin }: ExpectedFile): boolean {
   if (typeof found !== "object") return GONE.has(found ?? "");
   return found.dev !== dev || found.ino !== ino || found.size < sizeMin;
 }

@@ -73,15 +73,15 @@ class Writer {
 
   async #replace(record: FormationRecord): Promise<void> {
     const { fileSystem, folder, incarnation } = this.#options;
-    const aside = join(folder, UNFINISHED_NAME);
-    if ((await fileSystem.list(folder)).includes(UNFINISHED_NAME)) await fileSystem.remove(aside);
-    const file = await fileSystem.open(aside, "create");
+    const temporaryPath = join(folder, UNFINISHED_NAME);
+    if ((await fileSystem.list(folder)).includes(UNFINISHED_NAME)) await fileSystem.remove(temporaryPath);
+    const file = await fileSystem.open(temporaryPath, "create");
     try {
       await writeDurably(file, Buffer.from(textOf(record, incarnation)), 0);
     } finally {
       await file.close();
     }
-    await fileSystem.rename(aside, join(folder, FORMATION_FILE));
+    await fileSystem.rename(temporaryPath, join(folder, FORMATION_FILE));
     await fileSystem.syncFolder(folder);
   }
 }

@@ -18,7 +18,11 @@ export interface SegmentSpan {
 }
 
 /** Once the segment at `at`, the last so far, has taken `entries`, which replace what stands from the first one's index on. */
-export function spanned<S extends SegmentSpan>(spans: readonly S[], at: number, entries: readonly Entry[]): S[] {
+export function spansAfterAppend<S extends SegmentSpan>(
+  spans: readonly S[],
+  at: number,
+  entries: readonly Entry[],
+): S[] {
   const first = entries[0]?.index;
   const last = entries.at(-1)?.index;
   if (first === undefined || last === undefined) return [...spans];

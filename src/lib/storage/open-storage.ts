@@ -13,7 +13,7 @@ import type { File, FileLock, FileSystem } from "../ports/file-system.ts";
 import type { Identity } from "../ports/storage.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
 import { NO_ENTRIES } from "./log-shape.ts";
-import { type LogState, NO_FACTS } from "./record.ts";
+import { type LogState, NO_RECORDS } from "./record.ts";
 import { type FoundLog, recover } from "./recovery.ts";
 import { folderOfAnother, folderUnreadable, logDamaged, otherVersion } from "./refusals.ts";
 import { renamingOpenFiles } from "./rename-open-files.ts";
@@ -79,12 +79,12 @@ export async function openStorage(options: StorageOptions): Promise<Wal> {
   } catch (error) {
     await Promise.allSettled(opened.map((file) => file.close()));
     await lock.release();
-    throw notOpened(folder, error);
+    throw openError(folder, error);
   }
 }
 
 /** A disk without room is a state of a node that runs, which this one does not: it says why its folder cannot be used. */
-function notOpened(folder: string, error: unknown): GraftError {
+function openError(folder: string, error: unknown): GraftError {
   if (!isGraftError(error)) return folderUnreadable(folder, error);
   return error.code === "DISK_FULL" ? folderUnreadable(folder, error.cause) : error;
 }
@@ -112,20 +112,20 @@ async function openLocked(options: Options, lock: FileLock, opened: File[]): Pro
   // Until here the folder was only looked at.
   for (const name of names)
     if (isUnfinishedName(name) || name === UNFINISHED_SNAPSHOT_NAME) await fileSystem.remove(join(folder, name));
-  if (recovery.type === "empty" || joined === null) return foundLog(options, lock, opened, snapshots);
+  if (recovery.type === "empty" || joined === null) return createLog(options, lock, opened, snapshots);
   const { nextGeneration } = recovery;
   const { log, restartFrom } = joined;
-  await secure(fileSystem, folder, log, segments);
+  await repairLog(fileSystem, folder, log, segments);
   const chain = log.segments.map((each) => ({ ...each, file: fileOf(each.name, segments) }));
   const spare = await keepOneSpare(options, log, segments);
   const spares = new SpareSegments(fileSystem, folder, namesInUse(log, spare), spare, segmentBytesMax);
   const wal = new Wal({ lock, log, segments: chain, nextGeneration, restartFrom, spares, segmentBytesMax, snapshots });
-  wal.retryRoom();
+  wal.recheckSpace();
   return wal;
 }
 
 /** A new folder: the log begins with its identity. */
-async function foundLog(options: Options, lock: FileLock, opened: File[], snapshots: SnapshotFiles): Promise<Wal> {
+async function createLog(options: Options, lock: FileLock, opened: File[], snapshots: SnapshotFiles): Promise<Wal> {
   const { fileSystem, folder, clusterName, nodeId, segmentBytesMax } = options;
   const identity = { clusterName, nodeId, incarnation: options.makeIncarnation() };
   const state: LogState = { identity, formation: null, hardState: { term: 0, votedFor: null } };
@@ -143,7 +143,7 @@ async function firstSegment({ fileSystem, folder, segmentBytes }: Options, state
   const at = { generation: 1, sequence: 1 };
   const buffer = new BatchBuffer();
   const extent = { base: LOG_START, oldest: at.generation };
-  const end = SEGMENT_HEADER_BYTES + buffer.encode({ ...NO_FACTS, ...state, extent });
+  const end = SEGMENT_HEADER_BYTES + buffer.encode({ ...NO_RECORDS, ...state, extent });
   const size = Math.max(segmentBytes, 2 * end);
   const content = buffer.segment({ ...at, position: SEGMENT_HEADER_BYTES, size });
   const created = await createSegment(fileSystem, folder, segmentName(0), size, content);
@@ -179,7 +179,12 @@ function holds({ base, entries }: FoundLog, last: LogPosition): boolean {
  * Makes durable what was recovered, wipes what stands behind it, and seals what is before it; then retires what is no part
  * of it. The segments before the last one were durable, but for their seals, before it was begun.
  */
-async function secure(fileSystem: FileSystem, folder: string, log: FoundLog, segments: OpenSegment[]): Promise<void> {
+async function repairLog(
+  fileSystem: FileSystem,
+  folder: string,
+  log: FoundLog,
+  segments: OpenSegment[],
+): Promise<void> {
   const active = log.segments.at(-1);
   if (active === undefined) throw new Error("a log has a segment");
   const bytes = segments.find(({ name }) => name === active.name)?.bytes ?? Buffer.alloc(0);

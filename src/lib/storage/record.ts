@@ -63,7 +63,7 @@ export interface Extent {
 }
 
 /** What one batch says; null, or no entries, where it says nothing. */
-export interface Facts {
+export interface BatchRecords {
   readonly identity: Identity | null;
   readonly formation: Formation | null;
   readonly hardState: HardState | null;
@@ -74,7 +74,7 @@ export interface Facts {
   readonly sealedBy: number | null;
 }
 
-export const NO_FACTS: Facts = {
+export const NO_RECORDS: BatchRecords = {
   identity: null,
   formation: null,
   hardState: null,
@@ -84,8 +84,8 @@ export const NO_FACTS: Facts = {
   sealedBy: null,
 };
 
-export type DecodedFacts =
-  | { readonly ok: true; readonly facts: Facts }
+export type DecodedRecords =
+  | { readonly ok: true; readonly records: BatchRecords }
   | { readonly ok: false; readonly problem: "malformed" }
   | { readonly ok: false; readonly problem: "unknownKind"; readonly kind: number };
 
@@ -96,64 +96,64 @@ export const applyBatch = (state: LogState, batch: Pick<StorageBatch, "formation
 });
 
 /** A checkpoint says all but the entries, so that nothing before it is needed but those. null: these facts are none. */
-export function checkpointState(facts: Facts): LogState | null {
-  if (facts.identity === null || facts.hardState === null) return null;
-  return { identity: facts.identity, formation: facts.formation, hardState: facts.hardState };
+export function checkpointState(records: BatchRecords): LogState | null {
+  if (records.identity === null || records.hardState === null) return null;
+  return { identity: records.identity, formation: records.formation, hardState: records.hardState };
 }
 
 /** Throws RangeError where a number is not a safe integer, a text is too long, or the entries have a gap. */
-export function writeFacts(writer: ByteWriter, facts: Facts): void {
-  const featureLevel = featureLevelIn(facts);
+export function writeRecords(writer: ByteWriter, records: BatchRecords): void {
+  const featureLevel = featureLevelIn(records);
   if (featureLevel > 1) writeRecord(writer, FEATURE_LEVEL, featureLevel, (to, level) => to.u32(level));
-  if (facts.identity !== null) writeRecord(writer, IDENTITY, facts.identity, writeIdentity);
-  if (facts.formation !== null) writeRecord(writer, FORMATION, facts.formation, writeFormation);
-  const admittedIndex = facts.formation?.admittedIndex;
+  if (records.identity !== null) writeRecord(writer, IDENTITY, records.identity, writeIdentity);
+  if (records.formation !== null) writeRecord(writer, FORMATION, records.formation, writeFormation);
+  const admittedIndex = records.formation?.admittedIndex;
   if (admittedIndex !== undefined) writeRecord(writer, ADMITTED, admittedIndex, (to, index) => to.u64(index));
-  if (facts.hardState !== null) writeRecord(writer, HARD_STATE, facts.hardState, writeHardState);
-  if (facts.extent !== null) writeRecord(writer, EXTENT, facts.extent, writeExtent);
-  if (facts.restartFrom !== null) writeRecord(writer, RESTART, facts.restartFrom, writePosition);
-  if (facts.entries.length > 0) writeRecord(writer, ENTRIES, facts.entries, writeEntries);
-  if (facts.sealedBy !== null) writeRecord(writer, SEAL, facts.sealedBy, (to, generation) => to.u64(generation));
+  if (records.hardState !== null) writeRecord(writer, HARD_STATE, records.hardState, writeHardState);
+  if (records.extent !== null) writeRecord(writer, EXTENT, records.extent, writeExtent);
+  if (records.restartFrom !== null) writeRecord(writer, RESTART, records.restartFrom, writePosition);
+  if (records.entries.length > 0) writeRecord(writer, ENTRIES, records.entries, writeEntries);
+  if (records.sealedBy !== null) writeRecord(writer, SEAL, records.sealedBy, (to, generation) => to.u64(generation));
 }
 
-function featureLevelIn({ formation, entries }: Facts): number {
+function featureLevelIn({ formation, entries }: BatchRecords): number {
   let level = formation === null ? 1 : featureLevelOf(formation.configuration);
   for (const entry of entries)
     if (entry.type === "configuration") level = Math.max(level, featureLevelOf(entry.configuration));
   return level;
 }
 
-export function decodeFacts(bytes: Buffer): DecodedFacts {
+export function decodeRecords(bytes: Buffer): DecodedRecords {
   try {
-    return readFacts(new ByteReader(bytes));
+    return readRecords(new ByteReader(bytes));
   } catch (error) {
     if (error instanceof MalformedBytes) return { ok: false, problem: "malformed" };
     throw error;
   }
 }
 
-function readFacts(reader: ByteReader): DecodedFacts {
-  let facts = NO_FACTS;
+function readRecords(reader: ByteReader): DecodedRecords {
+  let records = NO_RECORDS;
   while (reader.left > 0) {
     const kind = reader.u8();
     const bytes = reader.view(reader.u32());
-    const fact = readFact(kind, bytes, facts);
-    if (fact === null && kind < FIRST_SKIPPABLE) return { ok: false, problem: "unknownKind", kind };
-    facts = { ...facts, ...fact };
+    const record = readRecord(kind, bytes, records);
+    if (record === null && kind < FIRST_SKIPPABLE) return { ok: false, problem: "unknownKind", kind };
+    records = { ...records, ...record };
   }
-  return { ok: true, facts };
+  return { ok: true, records };
 }
 
 /** null: of an unknown kind. `before`: what the batch has said so far. */
-function readFact(kind: number, bytes: Buffer, before: Facts): Partial<Facts> | null {
+function readRecord(kind: number, bytes: Buffer, before: BatchRecords): Partial<BatchRecords> | null {
   if (kind === ENTRIES) return { entries: readEntries(bytes) };
   const body = new ByteReader(bytes);
-  const fact = readSmallFact(kind, body, before);
-  if (fact !== null && body.left > 0) throw new MalformedBytes("a record longer than what it says");
-  return fact;
+  const record = readSmallRecord(kind, body, before);
+  if (record !== null && body.left > 0) throw new MalformedBytes("a record longer than what it says");
+  return record;
 }
 
-function readSmallFact(kind: number, body: ByteReader, { formation }: Facts): Partial<Facts> | null {
+function readSmallRecord(kind: number, body: ByteReader, { formation }: BatchRecords): Partial<BatchRecords> | null {
   switch (kind) {
     case IDENTITY:
       return { identity: readIdentity(body) };

@@ -22,12 +22,12 @@ import { applyBatch, checkpointState, type Extent, type LogState } from "./recor
 import { batchAt, decodeSegmentHeader, findBatches, SEGMENT_HEADER_BYTES } from "./segment.ts";
 import {
   type Damage,
-  type LegibleSegment,
+  type IntactSegment,
   type OtherVersion,
-  otherVersion,
+  type ReadableSegment,
   readSegment,
   type SegmentBytes,
-  type Whole,
+  writtenByOtherVersion,
 } from "./segment-reading.ts";
 
 /** A segment of the chain. */
@@ -62,26 +62,29 @@ export type Recovery =
 
 export function recover(segments: readonly SegmentBytes[]): Recovery {
   if (segments.length === 0) return { type: "empty" };
-  const legible: LegibleSegment[] = [];
+  const readable: ReadableSegment[] = [];
   for (const segment of segments) {
     const header = decodeSegmentHeader(segment.bytes);
-    if (header.type === "otherVersion") return otherVersion(segment, `format version ${header.version}`);
+    if (header.type === "otherVersion") return writtenByOtherVersion(segment, `format version ${header.version}`);
     if (header.type !== "valid") continue;
     const { generation, size } = header;
-    legible.push({ name: segment.name, bytes: segment.bytes.subarray(0, size), generation, size });
+    readable.push({ name: segment.name, bytes: segment.bytes.subarray(0, size), generation, size });
   }
-  legible.sort((a, b) => b.generation - a.generation);
-  const last = findLast(legible, segments);
+  readable.sort((a, b) => b.generation - a.generation);
+  const last = findLast(readable, segments);
   if (last.type !== "whole") return last;
-  const chain = findChain(last, legible);
+  const chain = findChain(last, readable);
   if (!Array.isArray(chain)) return chain;
-  const log = addUp(chain, last);
+  const log = replayChain(chain, last);
   if ("type" in log) return log;
   return { type: "found", log, nextGeneration: Math.max(...segments.map(lastGeneration)) + 1 };
 }
 
 /** The segment that the log ended in. */
-function findLast(newestFirst: readonly LegibleSegment[], all: readonly SegmentBytes[]): Whole | Damage | OtherVersion {
+function findLast(
+  newestFirst: readonly ReadableSegment[],
+  all: readonly SegmentBytes[],
+): IntactSegment | Damage | OtherVersion {
   // The first segment gets its name only once it is complete: a folder with segments and no legible one has lost it.
   let verdict: Damage | null = null;
   for (const segment of newestFirst) {
@@ -91,13 +94,16 @@ function findLast(newestFirst: readonly LegibleSegment[], all: readonly SegmentB
     if (reading.type !== "unfinished") return reading;
     verdict = { type: "damaged", file: segment.name, offset: SEGMENT_HEADER_BYTES };
   }
-  return verdict ?? { type: "damaged", file: youngest(all), offset: 0 };
+  return verdict ?? { type: "damaged", file: newestSegmentName(all), offset: 0 };
 }
 
 /** The segments from the oldest that is needed to `last`. */
-function findChain(last: Whole, newestFirst: readonly LegibleSegment[]): Whole[] | Damage | OtherVersion {
+function findChain(
+  last: IntactSegment,
+  newestFirst: readonly ReadableSegment[],
+): IntactSegment[] | Damage | OtherVersion {
   const oldest = extentOf(last).oldest;
-  const chain: Whole[] = [last];
+  const chain: IntactSegment[] = [last];
   let next = last;
   for (const segment of newestFirst) {
     if (segment.generation >= last.segment.generation || segment.generation < oldest) continue;
@@ -120,7 +126,7 @@ function findChain(last: Whole, newestFirst: readonly LegibleSegment[]): Whole[]
  * Without the batch that the disk had refused for want of room, though all of it had landed: what was written in its place
  * begins the successor, under the same sequence.
  */
-function withoutRefused(reading: Whole, sequence: number): Whole {
+function withoutRefused(reading: IntactSegment, sequence: number): IntactSegment {
   const kept = sequence - reading.firstSequence;
   const refused = kept > 0 ? reading.batches[kept] : undefined;
   if (refused === undefined) return reading;
@@ -128,29 +134,29 @@ function withoutRefused(reading: Whole, sequence: number): Whole {
 }
 
 /** As the last batch that speaks of it says; the checkpoint does. */
-function extentOf({ segment, batches }: Whole): Extent {
+function extentOf({ segment, batches }: IntactSegment): Extent {
   let extent: Extent = { base: { index: 0, term: 0 }, oldest: segment.generation };
-  for (const { facts } of batches) {
-    if (facts.extent !== null) extent = facts.extent;
-    if (facts.restartFrom !== null) extent = { ...extent, base: facts.restartFrom };
+  for (const { records } of batches) {
+    if (records.extent !== null) extent = records.extent;
+    if (records.restartFrom !== null) extent = { ...extent, base: records.restartFrom };
   }
   return extent;
 }
 
 /** What the chain says. */
-function addUp(chain: readonly Whole[], last: Whole): FoundLog | Damage {
+function replayChain(chain: readonly IntactSegment[], last: IntactSegment): FoundLog | Damage {
   const { base } = extentOf(last);
   const state = stateOf(last);
   if (state === null) return { type: "damaged", file: last.segment.name, offset: SEGMENT_HEADER_BYTES };
-  const live = liveParts(chain, base);
+  const live = liveRuns(chain, base);
   const entries: Entry[] = [];
   const lastIndexes = chain.map(() => NO_ENTRIES);
-  for (const part of live) {
-    const [first] = part.entries;
+  for (const run of live) {
+    const [first] = run.entries;
     if (first?.index !== base.index + entries.length + 1)
-      return { type: "damaged", file: chain[part.at]?.segment.name ?? "", offset: part.position };
-    for (const entry of part.entries) entries.push(entry);
-    lastIndexes[part.at] = base.index + entries.length;
+      return { type: "damaged", file: chain[run.at]?.segment.name ?? "", offset: run.position };
+    for (const entry of run.entries) entries.push(entry);
+    lastIndexes[run.at] = base.index + entries.length;
   }
   const segments = chain.map(({ segment: { name, size, generation }, end, sequence }, i) => {
     return { name, size, generation, end, sequence, lastIndex: lastIndexes[i] ?? NO_ENTRIES };
@@ -158,7 +164,7 @@ function addUp(chain: readonly Whole[], last: Whole): FoundLog | Damage {
   return { segments, state, base, entries, tornBytes: last.tornBytes };
 }
 
-interface LivePart {
+interface LiveRun {
   readonly entries: readonly Entry[];
   /** Of its segment in the chain. */
   readonly at: number;
@@ -169,24 +175,24 @@ interface LivePart {
  * The entries that no later batch has replaced and that are behind the base, in order. Told from the end: what a batch
  * replaced may have stood in a segment that is gone, so that on the way from the beginning there can be gaps.
  */
-function liveParts(chain: readonly Whole[], base: LogPosition): LivePart[] {
-  const parts: LivePart[] = [];
+function liveRuns(chain: readonly IntactSegment[], base: LogPosition): LiveRun[] {
+  const runs: LiveRun[] = [];
   let replacedFrom = Number.POSITIVE_INFINITY;
   for (let at = chain.length - 1; at >= 0; at--) {
-    for (const { facts, position } of (chain[at]?.batches ?? []).toReversed()) {
-      const first = facts.entries[0]?.index ?? replacedFrom;
-      const entries = facts.entries.filter(({ index }) => index > base.index && index < replacedFrom);
-      if (entries.length > 0) parts.push({ entries, at, position });
+    for (const { records, position } of (chain[at]?.batches ?? []).toReversed()) {
+      const first = records.entries[0]?.index ?? replacedFrom;
+      const entries = records.entries.filter(({ index }) => index > base.index && index < replacedFrom);
+      if (entries.length > 0) runs.push({ entries, at, position });
       replacedFrom = Math.min(replacedFrom, first);
-      if (facts.restartFrom !== null) return parts.reverse();
+      if (records.restartFrom !== null) return runs.reverse();
     }
   }
-  return parts.reverse();
+  return runs.reverse();
 }
 
-function stateOf({ batches: [checkpoint, ...later] }: Whole): LogState | null {
-  const begun = checkpoint === undefined ? null : checkpointState(checkpoint.facts);
-  return begun === null ? null : later.reduce((state, { facts }) => applyBatch(state, facts), begun);
+function stateOf({ batches: [checkpoint, ...later] }: IntactSegment): LogState | null {
+  const begun = checkpoint === undefined ? null : checkpointState(checkpoint.records);
+  return begun === null ? null : later.reduce((state, { records }) => applyBatch(state, records), begun);
 }
 
 /**
@@ -200,7 +206,7 @@ function lastGeneration({ bytes }: SegmentBytes): number {
 }
 
 /** Where the damage is when no header is legible: the name of the segment that was written last. */
-function youngest(segments: readonly SegmentBytes[]): string {
+function newestSegmentName(segments: readonly SegmentBytes[]): string {
   let name = "";
   let last = -1;
   for (const segment of segments) {

@@ -21,7 +21,7 @@ export function diskFull(cause: unknown): GraftError {
 }
 
 /** Waits for what sets room aside, and tells a disk without room from one that failed. */
-export async function needingRoom<T>(work: Promise<T>): Promise<T> {
+export async function needingSpace<T>(work: Promise<T>): Promise<T> {
   try {
     return await work;
   } catch (error) {
@@ -39,9 +39,9 @@ export async function onDisk<T>(work: Promise<T>): Promise<T> {
 }
 
 export function logDamaged(file: string, offset: number): GraftError {
-  const way =
+  const advice =
     "what it held is on the other nodes: move the folder away, and start the node with `join: true` (in a cluster of `startCluster`, use `replace`)";
-  return new GraftError("LOG_DAMAGED", `${file} is damaged at byte ${offset}; ${way}`, { file, offset });
+  return new GraftError("LOG_DAMAGED", `${file} is damaged at byte ${offset}; ${advice}`, { file, offset });
 }
 
 export function otherVersion(folder: string, file: string, what: string): GraftError {
@@ -56,8 +56,8 @@ export function folderUnreadable(folder: string, cause: unknown): GraftError {
 
 /** `file` is the path that no longer leads to what the node opened: the folder itself, or a file in it. */
 export function folderLost(folder: string, file: string): GraftError {
-  const way = "restart the node once its data is back, or let it join with an empty folder";
-  const message = `${file} was deleted, replaced or unmounted while the node was running; ${way}`;
+  const advice = "restart the node once its data is back, or let it join with an empty folder";
+  const message = `${file} was deleted, replaced or unmounted while the node was running; ${advice}`;
   return new GraftError("DATA_FOLDER_LOST", message, { folder, file });
 }
 

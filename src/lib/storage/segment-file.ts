@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { isGraftError } from "../errors.ts";
 import type { File, FileSystem } from "../ports/file-system.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
-import { NO_FACTS } from "./record.ts";
-import { needingRoom } from "./refusals.ts";
+import { NO_RECORDS } from "./record.ts";
+import { needingSpace } from "./refusals.ts";
 import { SEGMENT_HEADER_BYTES } from "./segment.ts";
 
 const SEGMENT_NAME = /^segment-\d+\.log$/;
@@ -26,7 +26,7 @@ export interface SegmentFile {
   readonly size: number;
 }
 
-const PIECE_BYTES = 1024 * 1024;
+const CHUNK_BYTES = 1024 * 1024;
 
 /**
  * `content` followed by zeros up to `size`, under its name and durable. Takes the place of a file of that name. Where there
@@ -40,17 +40,17 @@ export async function createSegment(
   content: Buffer,
 ): Promise<SegmentFile> {
   const path = join(folder, name);
-  const aside = `${path}.new`;
-  const file = await needingRoom(fileSystem.open(aside, "create"));
+  const temporaryPath = `${path}.new`;
+  const file = await needingSpace(fileSystem.open(temporaryPath, "create"));
   try {
-    await needingRoom(fill(file, size, content));
+    await needingSpace(fill(file, size, content));
     await file.sync();
-    await needingRoom(fileSystem.rename(aside, path));
+    await needingSpace(fileSystem.rename(temporaryPath, path));
     await fileSystem.syncFolder(folder);
   } catch (error) {
     await file.close().catch(() => undefined);
     // What was set aside so far must not keep a full disk full.
-    if (isGraftError(error)) await fileSystem.remove(aside).catch(() => undefined);
+    if (isGraftError(error)) await fileSystem.remove(temporaryPath).catch(() => undefined);
     throw error;
   }
   return { name, file, size };
@@ -58,12 +58,12 @@ export async function createSegment(
 
 /** In pieces, so that a large segment does not hold the disk up at once. */
 async function fill(file: File, size: number, content: Buffer): Promise<void> {
-  const head = Buffer.alloc(Math.max(content.length, Math.min(size, PIECE_BYTES)));
+  const head = Buffer.alloc(Math.max(content.length, Math.min(size, CHUNK_BYTES)));
   content.copy(head);
   await file.write(head, 0);
-  const zeros = Buffer.alloc(size > head.length ? PIECE_BYTES : 0);
-  for (let at = head.length; at < size; at += PIECE_BYTES)
-    await file.write(zeros.subarray(0, Math.min(PIECE_BYTES, size - at)), at);
+  const zeros = Buffer.alloc(size > head.length ? CHUNK_BYTES : 0);
+  for (let at = head.length; at < size; at += CHUNK_BYTES)
+    await file.write(zeros.subarray(0, Math.min(CHUNK_BYTES, size - at)), at);
 }
 
 export async function readWhole(file: File): Promise<Buffer> {
@@ -96,6 +96,6 @@ export async function sealSegment(
 ): Promise<void> {
   const { generation, sequence, end: position, size, file } = segment;
   const seal = new BatchBuffer();
-  seal.encode({ ...NO_FACTS, sealedBy: successor });
+  seal.encode({ ...NO_RECORDS, sealedBy: successor });
   await writeDurably(file, seal.batch({ generation, sequence: sequence + 1, position, size }), position);
 }

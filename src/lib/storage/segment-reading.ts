@@ -3,7 +3,7 @@
  *
  * Law: a segment is whole up to its seal or its last batch, or it is damaged, or it was never finished; there is no fourth.
  */
-import { type DecodedFacts, decodeFacts, type Facts } from "./record.ts";
+import { type BatchRecords, type DecodedRecords, decodeRecords } from "./record.ts";
 import { type Batch, batchAt, findBatches, SEGMENT_HEADER_BYTES, tornBytesAt } from "./segment.ts";
 
 export interface SegmentBytes {
@@ -11,7 +11,7 @@ export interface SegmentBytes {
   readonly bytes: Buffer;
 }
 
-export interface LegibleSegment extends SegmentBytes {
+export interface ReadableSegment extends SegmentBytes {
   readonly generation: number;
   readonly size: number;
 }
@@ -29,11 +29,11 @@ export interface OtherVersion {
   readonly what: string;
 }
 
-export interface Whole {
+export interface IntactSegment {
   readonly type: "whole";
-  readonly segment: LegibleSegment;
+  readonly segment: ReadableSegment;
   /** The checkpoint first; without the seal. */
-  readonly batches: readonly { readonly facts: Facts; readonly position: number }[];
+  readonly batches: readonly { readonly records: BatchRecords; readonly position: number }[];
   readonly firstSequence: number;
   /** Of the last batch before the seal. */
   readonly sequence: number;
@@ -45,33 +45,33 @@ export interface Whole {
 }
 
 /** Unfinished: no checkpoint, and nothing of this life behind it. */
-export type Reading = Whole | { readonly type: "unfinished" } | Damage | OtherVersion;
+export type SegmentReading = IntactSegment | { readonly type: "unfinished" } | Damage | OtherVersion;
 
-export const otherVersion = (segment: SegmentBytes, what: string): OtherVersion => ({
+export const writtenByOtherVersion = (segment: SegmentBytes, what: string): OtherVersion => ({
   type: "otherVersion",
   file: segment.name,
   what,
 });
 
-export function readSegment(segment: LegibleSegment): Reading {
+export function readSegment(segment: ReadableSegment): SegmentReading {
   const { name, bytes, generation, size } = segment;
   const first = batchAt(bytes, SEGMENT_HEADER_BYTES);
   if (first === null || first.generation !== generation) {
     const later = hasBatchAfter(segment, SEGMENT_HEADER_BYTES, 0);
     return later ? { type: "damaged", file: name, offset: SEGMENT_HEADER_BYTES } : { type: "unfinished" };
   }
-  const batches: { facts: Facts; position: number }[] = [];
+  const batches: { records: BatchRecords; position: number }[] = [];
   let end = first.position;
   let sequence = first.sequence - 1;
   let sealedBy: number | null = null;
   let readTo = { end, sequence };
   for (let next: Batch | null = first; next !== null && sealedBy === null; next = successor(segment, next)) {
-    const decoded = decodeFacts(next.records);
+    const decoded = decodeRecords(next.records);
     if (!decoded.ok) return unreadable(segment, next, decoded);
-    sealedBy = decoded.facts.sealedBy;
+    sealedBy = decoded.records.sealedBy;
     readTo = next;
     if (sealedBy !== null) break;
-    batches.push({ facts: decoded.facts, position: next.position });
+    batches.push({ records: decoded.records, position: next.position });
     ({ end, sequence } = next);
   }
   if (bytes.length < size) return { type: "damaged", file: name, offset: bytes.length };
@@ -80,13 +80,13 @@ export function readSegment(segment: LegibleSegment): Reading {
   return { type: "whole", segment, batches, firstSequence: first.sequence, sequence, end, sealedBy, tornBytes };
 }
 
-function successor(segment: LegibleSegment, last: Batch): Batch | null {
+function successor(segment: ReadableSegment, last: Batch): Batch | null {
   const next = batchAt(segment.bytes, last.end);
   if (next === null || next.generation !== segment.generation || next.sequence !== last.sequence + 1) return null;
   return next;
 }
 
-function hasBatchAfter(segment: LegibleSegment, position: number, sequence: number): boolean {
+function hasBatchAfter(segment: ReadableSegment, position: number, sequence: number): boolean {
   for (const batch of findBatches(segment.bytes, position)) {
     if (batch.generation === segment.generation && batch.sequence > sequence) return true;
   }
@@ -94,10 +94,10 @@ function hasBatchAfter(segment: LegibleSegment, position: number, sequence: numb
 }
 
 function unreadable(
-  segment: LegibleSegment,
+  segment: ReadableSegment,
   batch: Batch,
-  decoded: DecodedFacts & { ok: false },
+  decoded: DecodedRecords & { ok: false },
 ): Damage | OtherVersion {
-  if (decoded.problem === "unknownKind") return otherVersion(segment, `record kind ${decoded.kind}`);
+  if (decoded.problem === "unknownKind") return writtenByOtherVersion(segment, `record kind ${decoded.kind}`);
   return { type: "damaged", file: segment.name, offset: batch.position };
 }

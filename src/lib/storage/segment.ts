@@ -131,9 +131,9 @@ export function tornBytesAt(segment: Buffer, position: number, generation: numbe
   const head = segment.subarray(position, position + BATCH_HEADER_BYTES);
   const used = usedBytes(head);
   if (used <= LENGTH_AT) return used;
-  const legible = readU64(head, 8) === generation && head.readUInt32LE(24) === position;
+  const isReadable = readU64(head, 8) === generation && head.readUInt32LE(24) === position;
   const whole = BATCH_HEADER_BYTES + head.readUInt32LE(LENGTH_AT);
-  return legible && position + whole <= segment.length ? whole : used;
+  return isReadable && position + whole <= segment.length ? whole : used;
 }
 
 const ZEROS = Buffer.alloc(64 * 1024);
@@ -141,8 +141,8 @@ const ZEROS = Buffer.alloc(64 * 1024);
 /** Compared in large pieces: most of a segment is often blank. */
 export function isZero(bytes: Buffer): boolean {
   for (let at = 0; at < bytes.length; at += ZEROS.length) {
-    const piece = bytes.subarray(at, at + ZEROS.length);
-    if (!piece.equals(ZEROS.subarray(0, piece.length))) return false;
+    const chunk = bytes.subarray(at, at + ZEROS.length);
+    if (!chunk.equals(ZEROS.subarray(0, chunk.length))) return false;
   }
   return true;
 }

@@ -34,7 +34,7 @@ import type { SnapshotSink, SnapshotStore } from "../ports/snapshots.ts";
 import { ByteReader, ByteWriter, MalformedBytes } from "./bytes.ts";
 import { readConfiguration, writeConfiguration } from "./entry-record.ts";
 import { readPosition, writePosition } from "./record.ts";
-import { logDamaged, needingRoom, onDisk, otherVersion } from "./refusals.ts";
+import { logDamaged, needingSpace, onDisk, otherVersion } from "./refusals.ts";
 
 export const SNAPSHOT_NAME = "snapshot.dat";
 export const UNFINISHED_SNAPSHOT_NAME = `${SNAPSHOT_NAME}.new`;
@@ -47,7 +47,7 @@ const READ_BYTES = 256 * 1024;
 /** So much is written at most before it is synced. */
 const UNSYNCED_BYTES_MAX = 4 * 1024 * 1024;
 
-interface Whole {
+interface CompleteSnapshot {
   readonly file: File;
   readonly meta: SnapshotMeta;
   readonly fileBytes: number;
@@ -56,23 +56,23 @@ interface Whole {
 export class SnapshotFiles implements SnapshotStore {
   readonly #fileSystem: FileSystem;
   readonly #folder: string;
-  #whole: Whole | null;
+  #complete: CompleteSnapshot | null;
   #unfinished: Sink | null = null;
   #beginning: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 
-  constructor(fileSystem: FileSystem, folder: string, whole: Whole | null) {
+  constructor(fileSystem: FileSystem, folder: string, complete: CompleteSnapshot | null) {
     this.#fileSystem = fileSystem;
     this.#folder = folder;
-    this.#whole = whole;
+    this.#complete = complete;
   }
 
   get latest(): SnapshotMeta | null {
-    return this.#whole?.meta ?? null;
+    return this.#complete?.meta ?? null;
   }
 
   get bytesOnDisk(): number {
-    return (this.#whole?.fileBytes ?? 0) + (this.#unfinished?.offset ?? 0);
+    return (this.#complete?.fileBytes ?? 0) + (this.#unfinished?.offset ?? 0);
   }
 
   async begin(last: LogPosition, configuration: Configuration): Promise<SnapshotSink> {
@@ -85,10 +85,10 @@ export class SnapshotFiles implements SnapshotStore {
   async #begin(last: LogPosition, configuration: Configuration): Promise<SnapshotSink> {
     await this.#unfinished?.abort();
     const path = join(this.#folder, UNFINISHED_SNAPSHOT_NAME);
-    await this.#dropAside();
-    const file = await needingRoom(this.#fileSystem.open(path, "create"));
+    await this.#removeUnfinished();
+    const file = await needingSpace(this.#fileSystem.open(path, "create"));
     const sink = new Sink(file, last, configuration, {
-      adopt: (whole) => this.#adopt(whole),
+      adopt: (complete) => this.#adopt(complete),
       drop: async () => {
         if (this.#unfinished === sink) await this.#drop(file);
       },
@@ -98,8 +98,8 @@ export class SnapshotFiles implements SnapshotStore {
   }
 
   async read(offset: number, length: number): Promise<Uint8Array> {
-    if (this.#whole === null) return new Uint8Array();
-    const { file, meta } = this.#whole;
+    if (this.#complete === null) return new Uint8Array();
+    const { file, meta } = this.#complete;
     const buffer = Buffer.alloc(Math.max(0, Math.min(length, meta.bytes - offset)));
     const read = buffer.length === 0 ? 0 : await onDisk(file.read(buffer, offset));
     return buffer.subarray(0, read);
@@ -109,20 +109,20 @@ export class SnapshotFiles implements SnapshotStore {
     this.#isClosed = true;
     await Promise.allSettled([this.#beginning]);
     await this.#unfinished?.abort();
-    await this.#whole?.file.close();
+    await this.#complete?.file.close();
   }
 
   async #drop(file: File): Promise<void> {
     try {
       await file.close();
-      await this.#dropAside();
+      await this.#removeUnfinished();
     } finally {
       this.#unfinished = null;
     }
   }
 
   /** Not looked for first: to list a folder takes a descriptor, and there may be none left. */
-  async #dropAside(): Promise<void> {
+  async #removeUnfinished(): Promise<void> {
     try {
       await this.#fileSystem.remove(join(this.#folder, UNFINISHED_SNAPSHOT_NAME));
     } catch (error) {
@@ -130,13 +130,13 @@ export class SnapshotFiles implements SnapshotStore {
     }
   }
 
-  async #adopt(whole: Whole): Promise<void> {
-    await needingRoom(
+  async #adopt(complete: CompleteSnapshot): Promise<void> {
+    await needingSpace(
       this.#fileSystem.rename(join(this.#folder, UNFINISHED_SNAPSHOT_NAME), join(this.#folder, SNAPSHOT_NAME)),
     );
     await this.#fileSystem.syncFolder(this.#folder);
-    const before = this.#whole;
-    this.#whole = whole;
+    const before = this.#complete;
+    this.#complete = complete;
     this.#unfinished = null;
     await before?.file.close();
   }
@@ -144,7 +144,7 @@ export class SnapshotFiles implements SnapshotStore {
 
 /** What becomes of the file in the end. */
 interface SinkEnd {
-  adopt(whole: Whole): Promise<void>;
+  adopt(complete: CompleteSnapshot): Promise<void>;
   /** Nothing where it was adopted. */
   drop(): Promise<void>;
 }
@@ -158,7 +158,7 @@ class Sink implements SnapshotSink {
   #unsyncedBytes = 0;
   /** On the file, begun last. */
   #work: Promise<unknown> = Promise.resolve();
-  #over = false;
+  #isFinished = false;
   offset = 0;
 
   constructor(file: File, last: LogPosition, configuration: Configuration, end: SinkEnd) {
@@ -178,12 +178,12 @@ class Sink implements SnapshotSink {
    */
   async #write(chunk: Uint8Array): Promise<void> {
     for (let at = 0; at < chunk.length; ) {
-      const part = new Uint8Array(chunk.subarray(at, at + UNSYNCED_BYTES_MAX - this.#unsyncedBytes));
-      await needingRoom(this.#file.write(part, this.offset));
-      this.#crc = crc32(part, this.#crc);
-      this.offset += part.length;
-      this.#unsyncedBytes += part.length;
-      at += part.length;
+      const slice = new Uint8Array(chunk.subarray(at, at + UNSYNCED_BYTES_MAX - this.#unsyncedBytes));
+      await needingSpace(this.#file.write(slice, this.offset));
+      this.#crc = crc32(slice, this.#crc);
+      this.offset += slice.length;
+      this.#unsyncedBytes += slice.length;
+      at += slice.length;
       if (this.#unsyncedBytes < UNSYNCED_BYTES_MAX) continue;
       await this.#file.sync();
       this.#unsyncedBytes = 0;
@@ -197,22 +197,22 @@ class Sink implements SnapshotSink {
   async #commit(): Promise<SnapshotMeta> {
     const meta = { last: this.#last, configuration: this.#configuration, bytes: this.offset };
     const end = encodeEnd(meta, this.#crc);
-    await needingRoom(this.#file.write(end, this.offset));
+    await needingSpace(this.#file.write(end, this.offset));
     await this.#file.sync();
     await this.#end.adopt({ file: this.#file, meta, fileBytes: this.offset + end.length });
-    this.#over = true;
+    this.#isFinished = true;
     return meta;
   }
 
   /** Gives its room back, so that it does not keep a full disk full. A commit under way comes to its end first, and may succeed. */
   async abort(): Promise<void> {
-    this.#over = true;
+    this.#isFinished = true;
     this.#work = Promise.allSettled([this.#work]).then(() => this.#end.drop());
     await this.#work;
   }
 
   async #do<T>(work: () => Promise<T>): Promise<T> {
-    if (this.#over) throw new Error("the snapshot was committed or given up");
+    if (this.#isFinished) throw new Error("the snapshot was committed or given up");
     const begun = work();
     this.#work = begun;
     return onDisk(begun);
@@ -251,20 +251,20 @@ export async function openSnapshots(
   const path = join(folder, SNAPSHOT_NAME);
   const file = await fileSystem.open(path, "existing");
   opened.push(file);
-  const found = await readWhole(file);
+  const found = await readSnapshot(file);
   if (found.type === "damaged") throw logDamaged(path, 0);
   if (found.type === "otherVersion") throw otherVersion(folder, SNAPSHOT_NAME, `snapshot version ${found.version}`);
-  return new SnapshotFiles(fileSystem, folder, found.whole);
+  return new SnapshotFiles(fileSystem, folder, found.complete);
 }
 
 const isMissing = (error: unknown): boolean => codeOf(error) === "ENOENT";
 
 type Found =
-  | { readonly type: "whole"; readonly whole: Whole }
+  | { readonly type: "whole"; readonly complete: CompleteSnapshot }
   | { readonly type: "damaged" }
   | { readonly type: "otherVersion"; readonly version: number };
 
-async function readWhole(file: File): Promise<Found> {
+async function readSnapshot(file: File): Promise<Found> {
   try {
     return await readChecked(file);
   } catch (error) {
@@ -290,7 +290,7 @@ async function readChecked(file: File): Promise<Found> {
   const last = readPosition(reader);
   const configuration = readConfiguration(reader);
   if (reader.left > 0) throw new MalformedBytes("a meta part longer than what it says");
-  return { type: "whole", whole: { file, fileBytes, meta: { last, configuration, bytes } } };
+  return { type: "whole", complete: { file, fileBytes, meta: { last, configuration, bytes } } };
 }
 
 async function readAt(file: File, position: number, length: number): Promise<Buffer> {

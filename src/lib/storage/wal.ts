@@ -26,10 +26,10 @@ import type { FileLock } from "../ports/file-system.ts";
 import type { Recovered, Storage, StorageBatch } from "../ports/storage.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
 import { FORMATION_FILE } from "./formation-file.ts";
-import { LogShape, NO_ENTRIES, oldestNeeded, spanned } from "./log-shape.ts";
-import { applyBatch, type Facts, type LogState } from "./record.ts";
+import { LogShape, NO_ENTRIES, oldestNeeded, spansAfterAppend } from "./log-shape.ts";
+import { applyBatch, type BatchRecords, type LogState } from "./record.ts";
 import type { FoundLog, FoundSegment } from "./recovery.ts";
-import { needingRoom, storageFailed } from "./refusals.ts";
+import { needingSpace, storageFailed } from "./refusals.ts";
 import { SEAL_BYTES, SEGMENT_HEADER_BYTES } from "./segment.ts";
 import { isSegmentName, RETIRED, retire, type SegmentFile, sealSegment } from "./segment-file.ts";
 import { SNAPSHOT_NAME, type SnapshotFiles } from "./snapshots.ts";
@@ -37,7 +37,7 @@ import type { SpareSegments } from "./spare-segments.ts";
 
 const GROWTH = 8;
 /** A roll leaves at least this much room behind its checkpoint, or as much as that takes where it is less. */
-const ROOM_BYTES_MIN = 4096;
+const FREE_BYTES_MIN = 4096;
 const RESERVE_BYTES_MAX = 64 * 1024;
 
 /** To go on later, as `queueMicrotask` does, which makes an async resource each time and costs far more. */
@@ -123,7 +123,7 @@ export class Wal implements Storage {
     return this.#spares.full;
   }
 
-  retryRoom(): void {
+  recheckSpace(): void {
     if (this.#closing === null && this.#failure === null) this.#spares.prepare(this.#nextSize());
   }
 
@@ -201,15 +201,15 @@ export class Wal implements Storage {
     const { entries, restartFrom } = batch;
     const base = restartFrom ?? this.#baseAfter(batch);
     const kept = restartFrom === null ? segments : segments.map((each) => ({ ...each, lastIndex: NO_ENTRIES }));
-    const spans = spanned(kept, kept.length - 1, entries);
+    const spans = spansAfterAppend(kept, kept.length - 1, entries);
     const oldest = oldestNeeded(spans, base);
     const state = applyBatch(this.#state, batch);
     const shrinks = base.index > this.#shape.base.index || oldest !== this.#segments[0]?.generation;
     const extent = rolls || shrinks || restartFrom !== null ? { base, oldest } : null;
     const { formation, hardState } = rolls ? state : batch;
     const identity = rolls ? state.identity : null;
-    const facts: Facts = { identity, formation, hardState, extent, restartFrom, entries, sealedBy: null };
-    return { state, batch, base, segments: spans, oldest, rolls, length: this.#buffer.encode(facts) };
+    const records: BatchRecords = { identity, formation, hardState, extent, restartFrom, entries, sealedBy: null };
+    return { state, batch, base, segments: spans, oldest, rolls, length: this.#buffer.encode(records) };
   }
 
   #baseAfter(batch: StorageBatch): LogPosition {
@@ -232,7 +232,7 @@ export class Wal implements Storage {
     const generation = this.#nextGeneration;
     const sequence = full.sequence + 1;
     const end = SEGMENT_HEADER_BYTES + plan.length;
-    const sizeMin = end + Math.min(end, ROOM_BYTES_MIN) + SEAL_BYTES;
+    const sizeMin = end + Math.min(end, FREE_BYTES_MIN) + SEAL_BYTES;
     const { name, file, size } = await this.#spares.take(sizeMin, Math.min(full.size, this.#segmentBytesMax));
     const at = { generation, sequence, position: SEGMENT_HEADER_BYTES, size };
     // Whatever becomes of it, no later one has its number: what a write that failed has left can then not pass for it.
@@ -265,7 +265,7 @@ export class Wal implements Storage {
   /** A write that is refused for want of room is no failure: the bytes behind the last batch count for nothing. */
   async #put(file: LogSegment["file"], bytes: Buffer, position: number): Promise<void> {
     try {
-      await needingRoom(file.write(bytes, position));
+      await needingSpace(file.write(bytes, position));
     } catch (error) {
       if (isGraftError(error)) this.#spares.ranOut();
       throw error;

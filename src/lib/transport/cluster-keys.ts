@@ -13,7 +13,7 @@ import type { TransportLog } from "../nats/log.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { KeySource } from "../wire/signature.ts";
 
-const LOOK_EVERY_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 /** As many as the digest of SHA-256 has; more are taken. */
 const KEY_BYTES_MIN = 32;
 /** Each that is tried costs every frame that none has signed. */
@@ -24,11 +24,11 @@ const ALLOWED = `1 to ${KEYS_MAX} lines of at least ${KEY_BYTES_MIN * 2} hex dig
 export function openClusterKeys(file: string, clock: Clock, log: TransportLog): KeySource {
   let seen = stampOf(file);
   let keys = readKeys(file);
-  let lookedAtMs = clock.nowMs();
+  let polledAtMs = clock.nowMs();
   return () => {
     const nowMs = clock.nowMs();
-    if (nowMs - lookedAtMs < LOOK_EVERY_MS) return keys;
-    lookedAtMs = nowMs;
+    if (nowMs - polledAtMs < POLL_INTERVAL_MS) return keys;
+    polledAtMs = nowMs;
     try {
       const stamp = stampOf(file);
       if (stamp === seen) return keys;
@@ -55,16 +55,16 @@ function stampOf(file: string): string {
 function readKeys(file: string): readonly Uint8Array[] {
   const lines = readTextFile("clusterKeyFile", file).split("\n");
   const keys = lines.flatMap((line, place) => {
-    const [word = ""] = line.split("#", 1);
-    return word.trim() === "" ? [] : [keyOf(word.trim(), `${file}, line ${place + 1}`)];
+    const [hex = ""] = line.split("#", 1);
+    return hex.trim() === "" ? [] : [keyOf(hex.trim(), `${file}, line ${place + 1}`)];
   });
   if (keys.length === 0 || keys.length > KEYS_MAX) throw invalid(`${file} with ${keys.length} keys`);
   return keys;
 }
 
-function keyOf(word: string, place: string): Uint8Array {
-  if (!/^([0-9a-f]{2})+$/i.test(word) || word.length < KEY_BYTES_MIN * 2) throw invalid(place);
-  return Buffer.from(word, "hex");
+function keyOf(hex: string, place: string): Uint8Array {
+  if (!/^([0-9a-f]{2})+$/i.test(hex) || hex.length < KEY_BYTES_MIN * 2) throw invalid(place);
+  return Buffer.from(hex, "hex");
 }
 
 const invalid = (value: string): GraftError => invalidOption("clusterKeyFile", value, ALLOWED);

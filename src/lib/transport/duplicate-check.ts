@@ -13,15 +13,15 @@ import { within } from "../platform/deadline.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { Codec } from "../ports/codec.ts";
 import type { TransportIdentity } from "../ports/transport.ts";
-import { Endpoint, newTally } from "./endpoint.ts";
+import { Endpoint, newEndpointStats } from "./endpoint.ts";
 import type { NatsLink } from "./link-transport.ts";
 
 /** A double answers within some 50 ms. */
 const ANSWER_MS = 250;
-const ASK_AGAIN_MS = 25;
+const POLL_INTERVAL_MS = 25;
 const NOTHING = new Uint8Array();
 
-export interface DoubleCheckParts {
+export interface DuplicateCheckDeps {
   /** Left open. */
   readonly link: NatsLink;
   readonly codec: Codec;
@@ -30,55 +30,55 @@ export interface DoubleCheckParts {
   readonly boot: string;
 }
 
-export async function hasDouble(parts: DoubleCheckParts, identity: TransportIdentity): Promise<boolean> {
-  const { link, clock } = parts;
-  if ((await within(isNobodyThere(link, identity), ANSWER_MS, clock)) === true) return false;
-  let answer: (isDouble: boolean) => void = () => undefined;
+export async function hasDuplicate(deps: DuplicateCheckDeps, identity: TransportIdentity): Promise<boolean> {
+  const { link, clock } = deps;
+  if ((await within(hasNoResponders(link, identity), ANSWER_MS, clock)) === true) return false;
+  let answer: (isDuplicate: boolean) => void = () => undefined;
   const answered = new Promise<boolean>((resolve) => {
     answer = resolve;
   });
   const endpoint = new Endpoint(
-    { ...parts, tally: newTally(), log: noLog, publish: link.publish.bind(link) },
+    { ...deps, stats: newEndpointStats(), log: noLog, publish: link.publish.bind(link) },
     identity,
     { onMessage: ignore, onConnected: ignore, onDisconnected: ignore, onDuplicateId: () => answer(true) },
   );
   const ownName = subscriptionToOwnName(identity.clusterName, identity.nodeId);
-  const heard = link.subscribe(ownName, ({ subject, bytes }) => endpoint.receive(subject, bytes), ignore);
-  endpoint.appear();
+  const subscription = link.subscribe(ownName, ({ subject, bytes }) => endpoint.receive(subject, bytes), ignore);
+  endpoint.announcePresence();
   const timer = clock.at(clock.nowMs() + ANSWER_MS, () => answer(false));
   const isOver = (): void => answer(false);
-  untilNobodyIsThere(parts, identity, answered).then(isOver, isOver); // the connection may be closed meanwhile
-  const isDouble = await answered;
+  waitForNoResponders(deps, identity, answered).then(isOver, isOver); // the connection may be closed meanwhile
+  const isDuplicate = await answered;
   timer.cancel();
   await endpoint.close();
-  heard.drain();
-  return isDouble;
+  subscription.drain();
+  return isDuplicate;
 }
 
 const ignore = (): void => undefined;
 
 /** The server answers what nobody listens to before it answers the ping behind it. */
-async function isNobodyThere(link: NatsLink, { clusterName, nodeId }: TransportIdentity): Promise<boolean> {
+async function hasNoResponders(link: NatsLink, { clusterName, nodeId }: TransportIdentity): Promise<boolean> {
   const inbox = link.newInbox();
-  let isSo = false;
+  let gotNoResponders = false;
   const answers = link.subscribe(
     inbox,
     ({ isNoResponders }) => {
-      isSo ||= isNoResponders;
+      gotNoResponders ||= isNoResponders;
     },
     ignore,
   );
   link.publish(liveness(clusterName, nodeId), NOTHING, inbox);
   await (link.taken?.() ?? link.flush()).catch(ignore);
   answers.drain();
-  return isSo;
+  return gotNoResponders;
 }
 
 /** The server notices within ms that a process has died on its machine. */
-async function untilNobodyIsThere(
-  { link, clock }: DoubleCheckParts,
+async function waitForNoResponders(
+  { link, clock }: DuplicateCheckDeps,
   identity: TransportIdentity,
   over: Promise<boolean>,
 ): Promise<void> {
-  while ((await within(over, ASK_AGAIN_MS, clock)) === "late") if (await isNobodyThere(link, identity)) return;
+  while ((await within(over, POLL_INTERVAL_MS, clock)) === "late") if (await hasNoResponders(link, identity)) return;
 }

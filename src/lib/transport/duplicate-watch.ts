@@ -22,16 +22,16 @@ export const PRESENCE_GAP_MS = 50;
 export const FAREWELL_GAP_MS = 60;
 const FAREWELLS = 3;
 
-export interface DoubleWatchOptions {
+export interface DuplicateWatchOptions {
   readonly clock: Clock;
   /** `answers`: the boot of the frame that it answers. */
   readonly publishPresence: (answers: string) => void;
   /** Called once. */
-  readonly onDouble: () => void;
+  readonly onDuplicate: () => void;
 }
 
-export class DoubleWatch {
-  readonly #options: DoubleWatchOptions;
+export class DuplicateWatch {
+  readonly #options: DuplicateWatchOptions;
   #presenceAtMs = Number.NEGATIVE_INFINITY;
   #timer: Timer | null = null;
   #farewellsLeft = 0;
@@ -41,15 +41,15 @@ export class DoubleWatch {
   /** Who was heard last. */
   #foreignBoot = "";
 
-  constructor(options: DoubleWatchOptions) {
+  constructor(options: DuplicateWatchOptions) {
     this.#options = options;
   }
 
   /** A frame in our name, of our incarnation, with a boot that is not ours. `namesUs`: it is a presence that answers us. */
-  heard(boot: string, namesUs: boolean): void {
+  handleForeignBoot(boot: string, namesUs: boolean): void {
     if (this.#found || this.#stopped) return;
     this.#foreignBoot = boot;
-    if (namesUs) this.#find();
+    if (namesUs) this.#handleDuplicate();
     else this.#answer();
   }
 
@@ -85,19 +85,19 @@ export class DoubleWatch {
     else this.#schedule(dueMs, () => this.#publish());
   }
 
-  #find(): void {
+  #handleDuplicate(): void {
     this.#found = true;
     this.#timer?.cancel();
     this.#farewellsLeft = FAREWELLS;
-    this.#sayFarewell();
-    this.#options.onDouble();
+    this.#sendFarewell();
+    this.#options.onDuplicate();
   }
 
-  #sayFarewell(): void {
+  #sendFarewell(): void {
     this.#publish();
     this.#farewellsLeft -= 1;
     if (this.#farewellsLeft === 0) this.#onSilent();
-    else this.#schedule(this.#presenceAtMs + FAREWELL_GAP_MS, () => this.#sayFarewell());
+    else this.#schedule(this.#presenceAtMs + FAREWELL_GAP_MS, () => this.#sendFarewell());
   }
 
   #schedule(atMs: number, action: () => void): void {

@@ -16,16 +16,16 @@ import type { Addresses } from "../nats/subjects.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { Codec, DecodeProblem, Frame } from "../ports/codec.ts";
 import type { TransportCounters, TransportHandlers, TransportIdentity } from "../ports/transport.ts";
-import { DoubleWatch } from "./duplicate-watch.ts";
+import { DuplicateWatch } from "./duplicate-watch.ts";
 
 /** Kept apart from the endpoint, since a transport can be asked for them before it is started. */
-export interface Tally {
+export interface EndpointStats {
   readonly counters: TransportCounters;
   /** `counters.malformed` and `counters.unauthenticated`, taken apart. */
   readonly problems: Record<DecodeProblem, number>;
 }
 
-export const newTally = (): Tally => ({
+export const newEndpointStats = (): EndpointStats => ({
   counters: {
     framesSent: 0,
     framesReceived: 0,
@@ -42,7 +42,7 @@ export const newTally = (): Tally => ({
 });
 
 export interface EndpointOptions {
-  readonly tally: Tally;
+  readonly stats: EndpointStats;
   readonly codec: Codec;
   /** Random for each run of the process. */
   readonly boot: string;
@@ -68,29 +68,29 @@ export class Endpoint {
   readonly #identity: TransportIdentity;
   readonly #subjects: KnownSubjects;
   readonly #logOnce: OnceLog;
-  readonly #watch: DoubleWatch;
+  readonly #watch: DuplicateWatch;
   #handlers: EndpointHandlers;
   /** What is published goes out. */
   #isUp = false;
   /** The node knows that. */
-  #isTold = false;
+  #isReportedUp = false;
 
   constructor(options: EndpointOptions, identity: TransportIdentity, handlers: EndpointHandlers) {
     this.#options = options;
-    this.#counters = options.tally.counters;
+    this.#counters = options.stats.counters;
     this.#identity = identity;
     this.#subjects = new KnownSubjects(identity.clusterName, identity.nodeId);
     this.#handlers = handlers;
     this.#logOnce = onceLog(options.log);
-    this.#watch = new DoubleWatch({
+    this.#watch = new DuplicateWatch({
       clock: options.clock,
       publishPresence: (answers) => this.#publish(null, answers),
-      onDouble: () => this.#onDouble(),
+      onDuplicate: () => this.#onDuplicate(),
     });
   }
 
   /** The network is there, and knows what we subscribe to: says that we are here. */
-  appear(): void {
+  announcePresence(): void {
     if (this.#isUp) return;
     this.#isUp = true;
     this.#publish(null);
@@ -99,16 +99,16 @@ export class Endpoint {
 
   /** Tells the node, after others. */
   connected(connection: string): void {
-    this.appear();
-    if (this.#isTold) return;
-    this.#isTold = true;
+    this.announcePresence();
+    if (this.#isReportedUp) return;
+    this.#isReportedUp = true;
     this.#handlers.onConnected(connection);
   }
 
   disconnected(reason: string): void {
     this.#isUp = false;
-    if (!this.#isTold) return;
-    this.#isTold = false;
+    if (!this.#isReportedUp) return;
+    this.#isReportedUp = false;
     this.#handlers.onDisconnected(reason);
   }
 
@@ -151,11 +151,11 @@ export class Endpoint {
         incarnation: frame.from.incarnation,
       });
     } else if (frame.boot !== this.#options.boot) {
-      this.#watch.heard(frame.boot, frame.message === null && frame.answers === this.#options.boot);
+      this.#watch.handleForeignBoot(frame.boot, frame.message === null && frame.answers === this.#options.boot);
     }
   }
 
-  #onDouble(): void {
+  #onDuplicate(): void {
     this.#logOnce("this node's id and data are in use elsewhere", "", { id: this.#identity.nodeId });
     this.#handlers.onDuplicateId();
   }
@@ -163,7 +163,7 @@ export class Endpoint {
   #malformed(problem: DecodeProblem, subject: string): void {
     if (problem === "unauthenticated") this.#counters.unauthenticated += 1;
     else this.#counters.malformed += 1;
-    this.#options.tally.problems[problem] += 1;
+    this.#options.stats.problems[problem] += 1;
     this.#logOnce("a frame was not understood", problem, { problem, subject });
   }
 

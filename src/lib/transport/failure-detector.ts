@@ -39,7 +39,7 @@ export interface FailureDetectorOptions {
 /** The peer whose heartbeats are heard. */
 interface Watched {
   readonly id: NodeId;
-  standing: DetectorReport["noResponders"];
+  status: DetectorReport["noResponders"];
   /** When it may be tried again whether it is found. */
   nextProofMs: number;
   /** A 503 came since it was last heard. */
@@ -71,7 +71,7 @@ export class FailureDetector {
   }
 
   get report(): DetectorReport {
-    return { ...this.#counters, noResponders: this.#watched?.standing ?? "unproven" };
+    return { ...this.#counters, noResponders: this.#watched?.status ?? "unproven" };
   }
 
   /** Our connection has ended, or is a new one. */
@@ -81,23 +81,23 @@ export class FailureDetector {
   }
 
   /** A heartbeat of `id` has come. */
-  heard(id: NodeId): void {
+  handleHeartbeat(id: NodeId): void {
     if (this.#watched?.id !== id)
       this.#watched = {
         id,
-        standing: "unproven",
+        status: "unproven",
         nextProofMs: Number.NEGATIVE_INFINITY,
         isMissed: false,
         isRefused: false,
       };
     const watched = this.#watched;
     if (watched.isMissed) this.#contradicted(watched);
-    if (watched.standing !== "proven") this.#prove(watched);
+    if (watched.status !== "proven") this.#prove(watched);
   }
 
   /** Asks whether `id` is there. */
   probe(id: NodeId): void {
-    if (this.#watched?.id === id && this.#watched.standing === "proven") this.#ask(id);
+    if (this.#watched?.id === id && this.#watched.status === "proven") this.#sendProbe(id);
   }
 
   /** The server did not take what was published at `subject`: where that was a question of ours, no 503 will come. */
@@ -105,14 +105,14 @@ export class FailureDetector {
     const watched = this.#watched;
     if (watched === null || subject !== liveness(this.#options.clusterName, watched.id)) return;
     watched.isRefused = true;
-    watched.standing = "broken";
+    watched.status = "broken";
     watched.nextProofMs = this.#options.clock.nowMs() + REFUSED_GAP_MS;
     this.#logOnce("NATS does not let this node detect failures", subject, { subject, reason });
   }
 
   #contradicted(watched: Watched): void {
     watched.isMissed = false;
-    watched.standing = "broken";
+    watched.status = "broken";
     this.#logOnce("NATS says of a node that speaks that it is not there", watched.id, { node: watched.id });
   }
 
@@ -124,17 +124,17 @@ export class FailureDetector {
     watched.nextProofMs = nowMs + PROOF_GAP_MS;
     watched.isRefused = false;
     const epoch = this.#epoch;
-    if (!this.#ask(watched.id)) return;
+    if (!this.#sendProbe(watched.id)) return;
     (link.taken?.() ?? link.flush()).then(
       () => {
         const isSound = !watched.isMissed && !watched.isRefused;
-        if (epoch === this.#epoch && watched === this.#watched && isSound) watched.standing = "proven";
+        if (epoch === this.#epoch && watched === this.#watched && isSound) watched.status = "proven";
       },
       () => {}, // the connection went
     );
   }
 
-  #ask(id: NodeId): boolean {
+  #sendProbe(id: NodeId): boolean {
     const { link, clusterName } = this.#options;
     this.#counters.probes += 1;
     return link.publish(liveness(clusterName, id), NOTHING, `${this.#inbox}${this.#epoch}-${id}`);
@@ -145,7 +145,7 @@ export class FailureDetector {
     if (!isNoResponders || watched === null || subject !== `${this.#inbox}${this.#epoch}-${watched.id}`) return;
     this.#counters.missed += 1;
     watched.isMissed = true;
-    if (watched.standing === "proven") this.#options.onPeerGone(watched.id);
+    if (watched.status === "proven") this.#options.onPeerGone(watched.id);
   }
 
   #onEvent({ bytes }: LinkFrame): void {

@@ -26,7 +26,7 @@ import {
   type TransportHandlers,
   type TransportIdentity,
 } from "../ports/transport.ts";
-import { Endpoint, newTally, type Tally } from "./endpoint.ts";
+import { Endpoint, type EndpointStats, newEndpointStats } from "./endpoint.ts";
 import { FailureDetector } from "./failure-detector.ts";
 
 /** How long what the server refused is left alone. */
@@ -114,7 +114,7 @@ interface Started {
 
 export class LinkTransport implements Transport {
   readonly #options: LinkTransportOptions;
-  readonly #tally: Tally = newTally();
+  readonly #stats: EndpointStats = newEndpointStats();
   #endpoint: Endpoint | null = null;
   #detector: FailureDetector | null = null;
   #started: Started | null = null;
@@ -132,19 +132,19 @@ export class LinkTransport implements Transport {
   }
 
   get counters(): Readonly<TransportCounters> {
-    return this.#tally.counters;
+    return this.#stats.counters;
   }
 
   /** `counters.malformed`, taken apart. */
-  get problems(): Readonly<Tally["problems"]> {
-    return this.#tally.problems;
+  get problems(): Readonly<EndpointStats["problems"]> {
+    return this.#stats.problems;
   }
 
   start(identity: TransportIdentity, handlers: TransportHandlers): Promise<void> {
     if (this.#endpoint !== null || this.#closed !== null) throw new Error("a transport is started once");
     const { link } = this.#options;
     const endpoint = new Endpoint(
-      { ...this.#options, tally: this.#tally, publish: link.publish.bind(link) },
+      { ...this.#options, stats: this.#stats, publish: link.publish.bind(link) },
       identity,
       {
         onMessage: (message) => this.#receive(message, handlers),
@@ -200,9 +200,9 @@ export class LinkTransport implements Transport {
   #detect({ clusterName, nodeId }: TransportIdentity, handlers: TransportHandlers): FailureDetector {
     const { link, clock, log, hints: sources = ALL_HINTS } = this.#options;
     const whileOpen =
-      <T>(tell: (what: T) => void) =>
+      <T>(emit: (what: T) => void) =>
       (what: T): void => {
-        if (this.#closed === null) tell(what);
+        if (this.#closed === null) emit(what);
       };
     return new FailureDetector({
       ...{ link, clock, log, clusterName, nodeId, sources },
@@ -212,7 +212,7 @@ export class LinkTransport implements Transport {
   }
 
   #receive(message: Message, handlers: TransportHandlers): void {
-    if (message.body.type === "heartbeat") this.#detector?.heard(message.from.id);
+    if (message.body.type === "heartbeat") this.#detector?.handleHeartbeat(message.from.id);
     handlers.onMessage(message);
   }
 
@@ -261,7 +261,7 @@ export class LinkTransport implements Transport {
     if (epoch !== this.#epoch) return;
     const problem = this.#payloadProblem();
     if (problem !== null) return this.#onTooSmall(problem);
-    endpoint.appear();
+    endpoint.announcePresence();
     if (link.taken !== undefined) {
       await link.taken().catch(() => {}); // the connection went, which ends the epoch
       if (epoch !== this.#epoch) return;
@@ -274,7 +274,7 @@ export class LinkTransport implements Transport {
 
   #up(): void {
     if (this.#endpoint === null || this.#closed !== null) return;
-    this.#tally.counters.reconnects += 1;
+    this.#stats.counters.reconnects += 1;
     this.#detector?.reset();
     void this.#establish(this.#endpoint);
   }

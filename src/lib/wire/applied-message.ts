@@ -8,7 +8,7 @@
  * Law: the tag is that of a frame (`frame`, `signature`), and `decode` is total: bounded, then verified, then parsed, and
  * believed field by field. It is told once in hundreds of entries and read by tools, so it need not be compact.
  */
-import type { AppliedWord } from "../ports/applied.ts";
+import type { AppliedMessage } from "../ports/applied.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { envelopeOf } from "./frame.ts";
@@ -16,29 +16,32 @@ import { objectIn } from "./json.ts";
 import { isName } from "./names.ts";
 import { signed, tagProblem } from "./signature.ts";
 
-const WORD_BYTES_MAX = 1024;
+const MESSAGE_BYTES_MAX = 1024;
 const DIGEST = /^[0-9a-f]{16}$/;
 
-export type DecodedWord =
-  | { readonly ok: true; readonly word: AppliedWord }
+export type DecodedAppliedMessage =
+  | { readonly ok: true; readonly message: AppliedMessage }
   | { readonly ok: false; readonly problem: DecodeProblem };
 
-export function encodeAppliedWord({ clusterId, member, block }: AppliedWord, keys: readonly Uint8Array[]): Uint8Array {
+export function encodeAppliedMessage(
+  { clusterId, member, block }: AppliedMessage,
+  keys: readonly Uint8Array[],
+): Uint8Array {
   const from = checkedCount(block.from, "from");
   const to = checkedCount(block.to, "to");
   const text = JSON.stringify({ clusterId, ...member, from, to, digest: block.digest });
   return signed(Buffer.from(text), keys);
 }
 
-export function decodeAppliedWord(bytes: Uint8Array, keys: readonly Uint8Array[]): DecodedWord {
-  if (bytes.length > WORD_BYTES_MAX) return { ok: false, problem: "tooLarge" };
+export function decodeAppliedMessage(bytes: Uint8Array, keys: readonly Uint8Array[]): DecodedAppliedMessage {
+  if (bytes.length > MESSAGE_BYTES_MAX) return { ok: false, problem: "tooLarge" };
   const problem = tagProblem(bytes, keys);
   if (problem !== null) return { ok: false, problem };
-  const word = wordFrom(objectIn(envelopeOf(bytes)));
-  return word === null ? { ok: false, problem: "malformed" } : { ok: true, word };
+  const message = messageFrom(objectIn(envelopeOf(bytes)));
+  return message === null ? { ok: false, problem: "malformed" } : { ok: true, message };
 }
 
-function wordFrom(fields: ReturnType<typeof objectIn>): AppliedWord | null {
+function messageFrom(fields: ReturnType<typeof objectIn>): AppliedMessage | null {
   const { clusterId, id, incarnation, from, to, digest } = fields ?? {};
   if (!isName(clusterId) || !isName(id) || !isName(incarnation) || !isCount(from) || !isCount(to)) return null;
   if (typeof digest !== "string" || !DIGEST.test(digest) || from > to) return null;

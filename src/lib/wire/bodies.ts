@@ -32,7 +32,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         lastLogIndex: checkedCount(body.last.index, "last.index"),
         lastLogTerm: checkedCount(body.last.term, "last.term"),
         hinted: body.isHinted,
-        lot: checkedCount(body.lot, "lot"),
+        lot: checkedCount(body.tiebreaker, "lot"),
       };
       return;
     case "preVoteResponse":
@@ -52,7 +52,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
       wire.heartbeat = {
         round: checkedCount(body.round, "round"),
         commitIndex: checkedCount(body.commitIndex, "commitIndex"),
-        heir: body.heir === undefined ? "" : checkedName(body.heir, "heir"),
+        heir: body.successor === undefined ? "" : checkedName(body.successor, "heir"),
         connection: body.connection === undefined ? "" : checkedConnection(body.connection),
       };
       return;
@@ -107,7 +107,7 @@ function preVoteRequest(wire: Wire<"preVoteRequest">): PreVoteRequest | null {
   const last = positionFrom(wire?.lastLogIndex, wire?.lastLogTerm);
   const lot = wire?.lot ?? 0;
   if (!isCount(nextTerm) || last === null || !isCount(lot)) return null;
-  return { type: "preVoteRequest", nextTerm, last, isHinted: wire?.hinted === true, lot };
+  return { type: "preVoteRequest", nextTerm, last, isHinted: wire?.hinted === true, tiebreaker: lot };
 }
 
 function preVoteResponse(wire: Wire<"preVoteResponse">): PreVoteResponse | null {
@@ -127,12 +127,12 @@ const voteResponse = (wire: Wire<"voteResponse">): VoteResponse => ({
 });
 
 /** "": absent. */
-export function heartbeatOf(round: number, commitIndex: Index, heir: NodeId, connection: string): Heartbeat {
+export function heartbeatOf(round: number, commitIndex: Index, successor: NodeId, connection: string): Heartbeat {
   return {
     type: "heartbeat",
     round,
     commitIndex,
-    ...(heir === "" ? {} : { heir }),
+    ...(successor === "" ? {} : { successor }),
     ...(connection === "" ? {} : { connection }),
   };
 }
@@ -140,11 +140,11 @@ export function heartbeatOf(round: number, commitIndex: Index, heir: NodeId, con
 function heartbeat(wire: Wire<"heartbeat">): Heartbeat | null {
   const round = wire?.round ?? 0;
   const commitIndex = wire?.commitIndex ?? 0;
-  const heir = wire?.heir ?? "";
+  const successor = wire?.heir ?? "";
   const connection = wire?.connection ?? "";
   if (!isCount(round) || !isCount(commitIndex)) return null;
-  if ((heir !== "" && !isName(heir)) || (connection !== "" && !isConnection(connection))) return null;
-  return heartbeatOf(round, commitIndex, heir, connection);
+  if ((successor !== "" && !isName(successor)) || (connection !== "" && !isConnection(connection))) return null;
+  return heartbeatOf(round, commitIndex, successor, connection);
 }
 
 function heartbeatAck(wire: Wire<"heartbeatAck">): HeartbeatAck | null {

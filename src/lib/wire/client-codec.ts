@@ -15,7 +15,7 @@ import { countBytes, varintBytes, writeCount, writeVarint } from "./entries.ts";
 import { copyOf } from "./fields.ts";
 import { doneFrom, proposalFrom, readFrom } from "./hot-messages.ts";
 import { isName } from "./names.ts";
-import { Proposal } from "./proposal.ts";
+import { ClientProposal } from "./proposal.ts";
 import {
   bytesFrom,
   ClientRequest as RequestSchema,
@@ -77,8 +77,8 @@ function encodeRequest(request: ClientRequest, commandBytesMax: number): Uint8Ar
 }
 
 /** Of a copy of `command`. @throws GraftError TOO_LARGE, INVALID_OPTION where no bytes are given */
-export const proposalOf = (command: Uint8Array, bytesMax = COMMAND_BYTES_MAX): Proposal =>
-  new Proposal(bounded(checkedBytes("command", command), bytesMax));
+export const proposalOf = (command: Uint8Array, bytesMax = COMMAND_BYTES_MAX): ClientProposal =>
+  new ClientProposal(bounded(checkedBytes("command", command), bytesMax));
 
 function bounded(bytes: Uint8Array, bytesMax: number): Uint8Array {
   if (bytes.length > bytesMax) throw tooLarge(bytes.length, bytesMax);

@@ -56,9 +56,9 @@ function sameEntries(a: readonly Entry[], b: readonly Entry[]): boolean {
 export function encodeEntries(entries: readonly Entry[]): Uint8Array {
   if (entries.length > ENTRIES_MAX) throw new RangeError(`${entries.length} entries: at most ${ENTRIES_MAX}`);
   const contents = entries.map(contentOf);
-  let room = 0;
-  for (const content of contents) room += OVERHEAD_BYTES_MAX + content.length;
-  const bytes = new Uint8Array(room);
+  let capacity = 0;
+  for (const content of contents) capacity += OVERHEAD_BYTES_MAX + content.length;
+  const bytes = new Uint8Array(capacity);
   let at = 0;
   let previous: Entry | null = null;
   let place = 0;

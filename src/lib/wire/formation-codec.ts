@@ -6,38 +6,38 @@
  */
 import type { Member } from "../core/types.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
-import type { FormationBody, FormationProposal, FormationWord, FormedBody } from "../ports/formation.ts";
+import type { FormationBody, FormationMessage, FormationProposal, FormedBody } from "../ports/formation.ts";
 import { boundsProblem, PROTOCOL_VERSION } from "./bounds.ts";
 import { membersFrom, wireMembers } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { envelopeOf } from "./frame.ts";
 import { checkedName, isName } from "./names.ts";
-import { FormationWord as Schema, type WireFormationWord, type WireMember } from "./schema.ts";
-import { FORMATION_WORD } from "./shapes.ts";
+import { FormationWord as Schema, type WireFormationMessage, type WireMember } from "./schema.ts";
+import { FORMATION_MESSAGE } from "./shapes.ts";
 import { type KeySource, signed, tagProblem } from "./signature.ts";
 
 /** 128 members of the longest names, twice over. */
 export const FORMATION_BYTES_MAX = 64 * 1024;
 
 export type DecodedFormation =
-  | { readonly ok: true; readonly word: FormationWord }
+  | { readonly ok: true; readonly message: FormationMessage }
   | { readonly ok: false; readonly problem: DecodeProblem };
 
 export interface FormationCodec {
   /** @throws TypeError, RangeError where a name is none or a number no count. */
-  encode(word: FormationWord): Uint8Array;
+  encode(message: FormationMessage): Uint8Array;
   decode(bytes: Uint8Array): DecodedFormation;
 }
 
 export const createFormationCodec = (cluster: string, keys: KeySource): FormationCodec => ({
-  encode: (word) => signed(Schema.encode(wireOf(cluster, word)).finish(), keys()),
+  encode: (message) => signed(Schema.encode(wireOf(cluster, message)).finish(), keys()),
   decode(bytes) {
-    const word = decoded(bytes, cluster, keys());
-    return typeof word === "string" ? { ok: false, problem: word } : { ok: true, word };
+    const message = decoded(bytes, cluster, keys());
+    return typeof message === "string" ? { ok: false, problem: message } : { ok: true, message };
   },
 });
 
-const wireOf = (cluster: string, { from, size, leaseMs, body }: FormationWord): WireFormationWord => ({
+const wireOf = (cluster: string, { from, size, leaseMs, body }: FormationMessage): WireFormationMessage => ({
   version: PROTOCOL_VERSION,
   cluster: checkedName(cluster, "cluster"),
   from: checkedName(from.id, "from"),
@@ -47,7 +47,7 @@ const wireOf = (cluster: string, { from, size, leaseMs, body }: FormationWord): 
   ...wireBody(body),
 });
 
-function wireBody(body: FormationBody): Partial<WireFormationWord> {
+function wireBody(body: FormationBody): Partial<WireFormationMessage> {
   if (body.type === "free") return { free: {} };
   if (body.type === "joining") {
     const changeIndex = checkedCount(body.changeIndex, "changeIndex");
@@ -77,15 +77,15 @@ function wireBody(body: FormationBody): Partial<WireFormationWord> {
   }
 }
 
-function decoded(frame: Uint8Array, cluster: string, keys: readonly Uint8Array[]): FormationWord | DecodeProblem {
+function decoded(frame: Uint8Array, cluster: string, keys: readonly Uint8Array[]): FormationMessage | DecodeProblem {
   if (frame.length > FORMATION_BYTES_MAX) return "tooLarge";
   const bytes = envelopeOf(frame);
-  const problem = tagProblem(frame, keys) ?? boundsProblem(bytes, FORMATION_WORD);
+  const problem = tagProblem(frame, keys) ?? boundsProblem(bytes, FORMATION_MESSAGE);
   if (problem !== null) return problem;
   const wire = wireFrom(bytes);
   if (wire === null) return "malformed";
   if (wire.version !== PROTOCOL_VERSION) return "unknownVersion";
-  return wordFrom(wire, cluster);
+  return messageFrom(wire, cluster);
 }
 
 function wireFrom(bytes: Uint8Array): InstanceType<typeof Schema> | null {
@@ -96,7 +96,7 @@ function wireFrom(bytes: Uint8Array): InstanceType<typeof Schema> | null {
   }
 }
 
-function wordFrom(wire: InstanceType<typeof Schema>, cluster: string): FormationWord | DecodeProblem {
+function messageFrom(wire: InstanceType<typeof Schema>, cluster: string): FormationMessage | DecodeProblem {
   const { from: id, incarnation, size, leaseMs } = wire;
   if (wire.cluster !== cluster || !isName(id) || !isName(incarnation)) return "malformed";
   if (!isCount(size) || !isCount(leaseMs)) return "outOfRange";

@@ -22,7 +22,7 @@ const FIRST = 0x08;
 const SECOND = 0x10;
 const THIRD = 0x18;
 const ENTRIES = 0x22;
-const HEIR = 0x1a;
+const SUCCESSOR = 0x1a;
 const CONNECTION = 0x22;
 const NO_OP = 0x12;
 const COMMAND = 0x1a;
@@ -63,7 +63,7 @@ class Reader extends Fields {
 export class HotReader {
   /** To whom the last one was, and what the last heartbeat named. */
   #to = "";
-  #heir = "";
+  #successor = "";
   #connection = "";
 
   /** What `bytes` hold from `at` to their end; null: the long way. */
@@ -86,13 +86,13 @@ export class HotReader {
   #heartbeat(reader: Reader): Heartbeat | null {
     const round = reader.count(FIRST);
     const commitIndex = reader.count(SECOND);
-    const heir = reader.takes(HEIR) ? reader.name(this.#heir) : "";
+    const successor = reader.takes(SUCCESSOR) ? reader.name(this.#successor) : "";
     const connection = reader.takes(CONNECTION) ? reader.text(this.#connection, CONNECTION_BYTES_MAX) : "";
-    if (round < 0 || commitIndex < 0 || heir === null || connection === null) return null;
+    if (round < 0 || commitIndex < 0 || successor === null || connection === null) return null;
     if (connection !== "" && connection !== this.#connection && !isConnection(connection)) return null;
-    this.#heir = heir;
+    this.#successor = successor;
     this.#connection = connection;
-    return heartbeatOf(round, commitIndex, heir, connection);
+    return heartbeatOf(round, commitIndex, successor, connection);
   }
 }
 
@@ -211,10 +211,11 @@ export class HotWriter {
     this.#count(THIRD, third);
   }
 
-  #heartbeat({ round, commitIndex, heir, connection }: Heartbeat): void {
-    const texts = (heir === undefined ? 0 : 2 + heir.length) + (connection === undefined ? 0 : 2 + connection.length);
+  #heartbeat({ round, commitIndex, successor, connection }: Heartbeat): void {
+    const texts =
+      (successor === undefined ? 0 : 2 + successor.length) + (connection === undefined ? 0 : 2 + connection.length);
     this.#fields(HEARTBEAT, texts, checkedCount(round, "round"), checkedCount(commitIndex, "commitIndex"));
-    if (heir !== undefined) this.#text(HEIR, checkedName(heir, "heir"));
+    if (successor !== undefined) this.#text(SUCCESSOR, checkedName(successor, "heir"));
     if (connection !== undefined) this.#text(CONNECTION, checkedConnection(connection));
   }
 

@@ -8,7 +8,7 @@ import { isName } from "./names.ts";
 /** More than it takes. */
 const BYTES_MAX = 1024;
 
-export const listensWord = (node: string): Uint8Array =>
+export const encodeListensEvent = (node: string): Uint8Array =>
   new TextEncoder().encode(JSON.stringify({ type: "listens", node }));
 
 /** Who listens. null: `bytes` say something else. */

@@ -25,14 +25,14 @@ const REQUEST_BYTES_MAX = 1024;
 
 const LIST: MembersRequest = { type: "list" };
 
-export const encodeWord = (word: MembersRequest | MembersAnswer): Uint8Array =>
-  new TextEncoder().encode(JSON.stringify(word));
+export const encodeMembersMessage = (message: MembersRequest | MembersAnswer): Uint8Array =>
+  new TextEncoder().encode(JSON.stringify(message));
 
 export function requestFrom(bytes: Uint8Array): MembersRequest | null {
   if (bytes.length === 0) return LIST;
-  const word = objectIn(bytes, REQUEST_BYTES_MAX);
-  if (word === null) return null;
-  const { type, id = null } = word;
+  const message = objectIn(bytes, REQUEST_BYTES_MAX);
+  if (message === null) return null;
+  const { type, id = null } = message;
   if (type === "list") return LIST;
   if (type === "remove" && isName(id)) return { type, id };
   return type === "lead" && (id === null || isName(id)) ? { type, id } : null;
@@ -40,9 +40,9 @@ export function requestFrom(bytes: Uint8Array): MembersRequest | null {
 
 /** Of whoever was asked: its form is taken on trust. */
 export function answerFrom(bytes: Uint8Array): MembersAnswer | null {
-  const word = objectIn(bytes);
-  return word !== null && (word.type === "members" || word.type === "done" || word.type === "error")
-    ? (word as unknown as MembersAnswer)
+  const message = objectIn(bytes);
+  return message !== null && (message.type === "members" || message.type === "done" || message.type === "error")
+    ? (message as unknown as MembersAnswer)
     : null;
 }
 

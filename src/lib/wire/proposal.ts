@@ -15,7 +15,7 @@ const COMMAND = 0x1a;
 /** Four tags, two lengths of 5 bytes and two counts of 8. */
 const HEAD_BYTES_MAX = 4 + 2 * 5 + 2 * 8;
 
-export class Proposal {
+export class ClientProposal {
   readonly #bytes: Buffer;
   #isSent = false;
 

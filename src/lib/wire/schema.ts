@@ -10,7 +10,7 @@ export type WireEnvelope = graft.raft.v1.Envelope.$Properties;
 export type WireEntry = graft.raft.v1.Entry.$Properties;
 export type WireMember = graft.raft.v1.Member.$Properties;
 export type WireConfiguration = graft.raft.v1.Configuration.$Properties;
-export type WireFormationWord = graft.raft.v1.FormationWord.$Properties;
+export type WireFormationMessage = graft.raft.v1.FormationWord.$Properties;
 export type WireRequest = graft.raft.v1.ClientRequest.$Properties;
 export type WireResponse = graft.raft.v1.ClientResponse.$Properties;
 

@@ -107,7 +107,7 @@ export const CLIENT_RESPONSE: Shape = shapeOf({
 
 const MEMBERS = repeated(MEMBER, FIRST_MEMBERS, MEMBERS_MAX);
 
-export const FORMATION_WORD: Shape = shapeOf({
+export const FORMATION_MESSAGE: Shape = shapeOf({
   1: { kind: "short" },
   2: NAME,
   3: NAME,

@@ -4,7 +4,7 @@ import { parseArguments } from "../../../src/cli/args/arguments.ts";
 import { FLAGS } from "../../../src/cli/args/flags.ts";
 import { type UsageProblem, usageMessage } from "../../../src/cli/args/usage.ts";
 import { runSentinelCommand } from "../../../src/cli/commands/sentinel.ts";
-import { sayIn } from "../../../src/i18n/messages.ts";
+import { translatorFor } from "../../../src/i18n/messages.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
 import { FakeWorld } from "../fake-world.ts";
 
@@ -136,7 +136,7 @@ describe("what is refused", () => {
       const { problem } = misuseOf([`--${option}=${value}`]);
       expect(problem).toEqual({ type: "badValue", option, value });
       for (const language of ["en", "zh"] as const) {
-        const message = usageMessage(sayIn(language), problem);
+        const message = usageMessage(translatorFor(language), problem);
         expect(message).toContain(`--${option}`);
         expect(message).toContain("--help");
         expect(message).toMatch(language === "en" ? /allowed: \S/ : /应为/);
@@ -171,10 +171,10 @@ describe("what is refused", () => {
 
   test("a suggestion is part of the message", () => {
     const problem: UsageProblem = { type: "unknownOption", option: "--siz", suggestion: "--size" };
-    expect(usageMessage(sayIn("en"), problem)).toBe(
+    expect(usageMessage(translatorFor("en"), problem)).toBe(
       "there is no option --siz; did you mean --size? See graft-cluster --help.",
     );
-    expect(usageMessage(sayIn("zh"), problem)).toBe(
+    expect(usageMessage(translatorFor("zh"), problem)).toBe(
       "没有 --siz 这个选项，是不是想写 --size？详见 graft-cluster --help。",
     );
   });
@@ -194,7 +194,7 @@ describe("what is refused", () => {
       expect(misuseOf([`--${name}`]).problem).toEqual(missing);
       expect(misuseOf([`--${name}=`]).problem).toEqual(missing);
       expect(misuseOf([`--${name}`, "--json"]).problem).toEqual(missing);
-      expect(usageMessage(sayIn("en"), misuseOf([`--${name}`]).problem)).toMatch(/needs a value: \S/);
+      expect(usageMessage(translatorFor("en"), misuseOf([`--${name}`]).problem)).toMatch(/needs a value: \S/);
     },
   );
 
@@ -228,11 +228,11 @@ describe("what is refused", () => {
 
   test("control characters in a value are shown, not obeyed", () => {
     const { problem } = misuseOf(["--name", "\x1b[31mred"]);
-    expect(usageMessage(sayIn("en"), problem)).toContain("\\x1b[31mred");
+    expect(usageMessage(translatorFor("en"), problem)).toContain("\\x1b[31mred");
   });
 
   test("an endless value is cut in the message", () =>
-    expect(usageMessage(sayIn("en"), misuseOf(["--name", "x".repeat(9999)]).problem).length).toBeLessThan(300));
+    expect(usageMessage(translatorFor("en"), misuseOf(["--name", "x".repeat(9999)]).problem).length).toBeLessThan(300));
 
   test("no words whatever make the parser throw, and whatever runs is in range", () => {
     const word = fc.oneof(
@@ -243,7 +243,7 @@ describe("what is refused", () => {
       fc.property(fc.array(word, { maxLength: 6 }), (args) => {
         const invocation = parseArguments(args, ENGLISH);
         if (invocation.type === "run") expect(invocation.settings.size ?? 1).toBeGreaterThanOrEqual(1);
-        if (invocation.type === "misused") expect(usageMessage(sayIn("zh"), invocation.problem)).not.toBe("");
+        if (invocation.type === "misused") expect(usageMessage(translatorFor("zh"), invocation.problem)).not.toBe("");
       }),
     );
   });

@@ -2,13 +2,13 @@ import { describe, expect, test } from "vitest";
 import { parseArguments } from "../../../src/cli/args/arguments.ts";
 import { parseKvArguments } from "../../../src/cli/args/kv-arguments.ts";
 import { usageMessage } from "../../../src/cli/args/usage.ts";
-import type { Environment } from "../../../src/i18n/language.ts";
-import { sayIn } from "../../../src/i18n/messages.ts";
+import type { EnvVars } from "../../../src/i18n/language.ts";
+import { translatorFor } from "../../../src/i18n/messages.ts";
 
 const NATS = ["--nats", "nats://h:1"];
 
 /** Both commands must understand the same. */
-function securityOf(args: readonly string[], env: Environment = {}): object | null {
+function securityOf(args: readonly string[], env: EnvVars = {}): object | null {
   const [cluster, kv] = [parseArguments(args, env), parseKvArguments(["get", "k", ...args], env)];
   if (cluster.type !== "run" || kv.type !== "run") throw new Error(JSON.stringify([cluster, kv]));
   if (cluster.settings.nats === null) return null;
@@ -32,7 +32,7 @@ describe("who we are to NATS", () => {
     ["nothing", [], {}],
   ])("by options: %s", (_, args, security) => expect(securityOf([...NATS, ...args])).toEqual(security));
 
-  test.each<[Environment, object]>([
+  test.each<[EnvVars, object]>([
     [
       { NATS_USER: "me", NATS_PASSWORD: "pw" },
       { user: "me", pass: "pw" },
@@ -70,7 +70,7 @@ describe("who we are to NATS", () => {
     for (const language of ["en", "zh"] as const) {
       const misuse = parseArguments(["--creds", "c"], {});
       if (misuse.type !== "misused") throw new Error("it was understood");
-      expect(usageMessage(sayIn(language), misuse.problem)).toMatch(/--creds.*--nats/);
+      expect(usageMessage(translatorFor(language), misuse.problem)).toMatch(/--creds.*--nats/);
     }
   });
 });
@@ -80,7 +80,7 @@ test.each(["nats://me:s3cret@h/x", "nats://me:s3cret@h:99999", "http://s3cret@h"
   (url) => {
     const [cluster, kv] = [parseArguments(["--nats", url], {}), parseKvArguments(["get", "k", "--nats", url], {})];
     if (cluster.type !== "misused" || kv.type !== "misused") throw new Error("it was understood");
-    const told = [JSON.stringify([cluster, kv]), usageMessage(sayIn("en"), cluster.problem)];
-    expect([...told, usageMessage(sayIn("en"), kv.problem)].join()).not.toContain("s3cret");
+    const told = [JSON.stringify([cluster, kv]), usageMessage(translatorFor("en"), cluster.problem)];
+    expect([...told, usageMessage(translatorFor("en"), kv.problem)].join()).not.toContain("s3cret");
   },
 );

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { runCommand } from "../../../src/cli/commands/cluster.ts";
+import { runClusterCommand } from "../../../src/cli/commands/cluster.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
 import type { Why } from "../../../src/lib/diagnostics/leader-change/explain.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
@@ -7,7 +7,7 @@ import { FakeWorld, type FakeWorldOptions, jsonLines } from "../fake-world.ts";
 
 async function started(options: FakeWorldOptions = {}) {
   const fake = new FakeWorld(options);
-  const ended = runCommand(fake.world);
+  const ended = runClusterCommand(fake.world);
   await fake.settle();
   return { fake, ended };
 }
@@ -125,7 +125,7 @@ describe("the end of a run", () => {
       new Promise((resolve) => {
         ready = () => resolve(fake.cluster);
       });
-    const ended = runCommand(fake.world);
+    const ended = runClusterCommand(fake.world);
     fake.signal("SIGINT");
     await fake.settle();
     expect(fake.cluster.calls).toEqual([]);
@@ -137,7 +137,7 @@ describe("the end of a run", () => {
   test("two signals during a start that hangs end it at once", async () => {
     const fake = new FakeWorld();
     fake.start = () => new Promise(() => {});
-    const ended = runCommand(fake.world);
+    const ended = runClusterCommand(fake.world);
     fake.signal("SIGINT");
     await fake.advance(200);
     fake.signal("SIGTERM");
@@ -206,7 +206,7 @@ describe("the end of a run", () => {
       for (const node of ["n1", "n2", "n3"]) fake.tell({ type: "nodeStopped", node, error });
       return starting;
     };
-    expect(await runCommand(fake.world)).toBe(1);
+    expect(await runClusterCommand(fake.world)).toBe(1);
     expect(fake.cluster.calls).toEqual(["close"]);
   });
 
@@ -255,7 +255,7 @@ describe("a start that fails", () => {
       fake.tell({ type: "clusterStopped" });
       return Promise.reject(error);
     };
-    return { fake, exitCode: await runCommand(fake.world) };
+    return { fake, exitCode: await runClusterCommand(fake.world) };
   };
 
   test("is one clear line on stderr, nothing on stdout, and exits 1", async () => {
@@ -304,7 +304,7 @@ describe("a start that fails", () => {
 describe("what needs no cluster", () => {
   test.each(["en", "zh"])("--help in %s is on stdout and exits 0", async (language) => {
     const fake = new FakeWorld({ args: ["--help", "--lang", language] });
-    expect(await runCommand(fake.world)).toBe(0);
+    expect(await runClusterCommand(fake.world)).toBe(0);
     expect(fake.stdout.text).toContain(
       language === "en" ? "Usage: graft-cluster [options]" : "用法：graft-cluster [选项]",
     );
@@ -314,13 +314,13 @@ describe("what needs no cluster", () => {
 
   test("--version is one line on stdout and exits 0", async () => {
     const fake = new FakeWorld({ args: ["--version"] });
-    expect(await runCommand(fake.world)).toBe(0);
+    expect(await runClusterCommand(fake.world)).toBe(0);
     expect(fake.stdout.text).toMatch(/^\d+\.\d+\.\d+\S*\n$/);
   });
 
   test("a usage error is one line on stderr and exits 2", async () => {
     const fake = new FakeWorld({ args: ["--size", "0"] });
-    expect(await runCommand(fake.world)).toBe(2);
+    expect(await runClusterCommand(fake.world)).toBe(2);
     expect(fake.stdout.text).toBe("");
     expect(fake.stderr.text).toBe(
       'graft-cluster: --size cannot be "0"; allowed: a whole number from 1 to 99. See graft-cluster --help.\n',
@@ -330,7 +330,7 @@ describe("what needs no cluster", () => {
 
   test("a usage error with --json is also an object on stdout", async () => {
     const fake = new FakeWorld({ args: ["--siz", "3", "--json"] });
-    expect(await runCommand(fake.world)).toBe(2);
+    expect(await runClusterCommand(fake.world)).toBe(2);
     expect(jsonLines(fake.stdout.text)).toMatchObject([
       {
         type: "error",

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { KV_TABLE, parseKvArguments } from "../../../src/cli/args/kv-arguments.ts";
 import { runKvCommand } from "../../../src/cli/commands/kv.ts";
-import type { KvStore, KvTarget, KvWorld } from "../../../src/cli/commands/kv-environment.ts";
+import type { KvCommandEnvironment, KvStore, KvTarget } from "../../../src/cli/commands/kv-environment.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { FakeStream, jsonLines } from "../fake-world.ts";
 
@@ -38,7 +38,7 @@ function storeWith(value: Uint8Array, calls: unknown[]): KvStore {
   };
 }
 
-async function run(args: readonly string[], changes: Partial<KvWorld> & { value?: Uint8Array } = {}) {
+async function run(args: readonly string[], changes: Partial<KvCommandEnvironment> & { value?: Uint8Array } = {}) {
   const stdout = new BinaryStream();
   const stderr = new FakeStream();
   const calls: unknown[] = [];

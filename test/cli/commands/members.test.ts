@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { MEMBERS_TABLE } from "../../../src/cli/args/members-arguments.ts";
-import { type MembersAsked, type MembersTarget, runMembersCommand } from "../../../src/cli/commands/members.ts";
+import { type MembersOperations, type MembersTarget, runMembersCommand } from "../../../src/cli/commands/members.ts";
 import type { MemberReport } from "../../../src/lib/driver/members-report.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { FakeStream, jsonLines } from "../fake-world.ts";
@@ -12,12 +12,12 @@ const MEMBERS: readonly MemberReport[] = [
   { id: "n4", role: "follower", silentMs: 80, behind: null },
 ];
 
-async function run(args: readonly string[], changes: Partial<MembersAsked> = {}) {
+async function run(args: readonly string[], changes: Partial<MembersOperations> = {}) {
   const [stdout, stderr] = [new FakeStream(), new FakeStream()];
   const asked: unknown[] = [];
   const targets: MembersTarget[] = [];
   let closed = 0;
-  const client: MembersAsked = {
+  const client: MembersOperations = {
     list: async () => ({ cluster: "zy", term: 7, members: MEMBERS }),
     remove: async (id) => void asked.push(["remove", id]),
     lead: async (id) => void asked.push(["lead", id]),

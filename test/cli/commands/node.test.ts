@@ -1,7 +1,12 @@
 import { EventEmitter } from "node:events";
 import { describe, expect, test } from "vitest";
 import { NODE_FLAGS, type NodeSettings, parseNodeArguments } from "../../../src/cli/args/node-arguments.ts";
-import { type NodeStart, type NodeWorld, type RunningNode, runNodeCommand } from "../../../src/cli/commands/node.ts";
+import {
+  type NodeCommandEnvironment,
+  type NodeStart,
+  type RunningNode,
+  runNodeCommand,
+} from "../../../src/cli/commands/node.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import type { FormationWait } from "../../../src/lib/node/worker/protocol.ts";
 
@@ -37,7 +42,7 @@ class FakeNode implements RunningNode {
   }
 }
 
-class FakeWorld implements NodeWorld {
+class FakeWorld implements NodeCommandEnvironment {
   readonly env: Record<string, string> = {};
   readonly stdout = new Screen();
   readonly stderr = new Screen();

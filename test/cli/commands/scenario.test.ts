@@ -21,7 +21,7 @@ function world(args: readonly string[], failure: ScenarioVerdict["failure"] = nu
   const run = () =>
     runScenarioCommand({
       args,
-      stage: "simulator",
+      backend: "simulator",
       env: { LANG: "C" },
       stdout: { write: (text) => out.push(text) },
       stderr: { write: (text) => errors.push(text), isTTY },
@@ -141,7 +141,7 @@ describe("graft-cluster --scenario", () => {
     const run = () =>
       runScenarioCommand({
         args,
-        stage: "live",
+        backend: "live",
         env: { LANG: "C" },
         stdout: { write: (text) => out.push(text) },
         stderr: { write: (text) => errors.push(text) },

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from "vitest";
-import { runCommand } from "../../../src/cli/commands/cluster.ts";
+import { runClusterCommand } from "../../../src/cli/commands/cluster.ts";
 import { POLL_PERIOD_MS } from "../../../src/cli/terminal/live-view.ts";
 import { FakeTerminal, withoutSequences } from "../fake-terminal.ts";
 import { FakeWorld, type FakeWorldOptions, reportOf } from "../fake-world.ts";
@@ -14,7 +14,7 @@ let ended: Promise<number>;
 /** Starts a run on a terminal, and lets the first poll be answered. */
 async function live(options: FakeWorldOptions = {}): Promise<void> {
   fake = new FakeWorld({ terminal: { ...TERMINAL }, env: { NO_COLOR: "1" }, ...options });
-  ended = runCommand(fake.world);
+  ended = runClusterCommand(fake.world);
   await fake.settle();
 }
 

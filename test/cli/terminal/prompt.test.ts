@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from "vitest";
-import { runCommand } from "../../../src/cli/commands/cluster.ts";
+import { runClusterCommand } from "../../../src/cli/commands/cluster.ts";
 import { POLL_PERIOD_MS } from "../../../src/cli/terminal/live-view.ts";
-import { footOf } from "../../../src/cli/terminal/prompt-line.ts";
+import { inputLineOf } from "../../../src/cli/terminal/prompt-line.ts";
 import { spansText, spansWidth } from "../../../src/lab/console/span.ts";
 import { type ErrorValues, GraftError } from "../../../src/lib/errors.ts";
 import { FakeTerminal } from "../fake-terminal.ts";
@@ -26,7 +26,7 @@ async function live(
   options: { args?: string[]; keyboard?: boolean; terminal?: typeof TERMINAL | null } = {},
 ): Promise<void> {
   fake = new FakeWorld({ terminal: { ...TERMINAL }, keyboard: true, env: { NO_COLOR: "1" }, ...options });
-  ended = runCommand(fake.world);
+  ended = runClusterCommand(fake.world);
   await settled();
 }
 
@@ -339,7 +339,7 @@ describe("there is no prompt", () => {
 });
 
 describe("the line that is typed, as it is drawn", () => {
-  const drawn = (text: string, caret = text.length, columns = 20) => footOf({ text, caret }, columns);
+  const drawn = (text: string, caret = text.length, columns = 20) => inputLineOf({ text, caret }, columns);
 
   test("a Chinese character takes two columns", () => {
     expect(drawn("put 键 值").caret).toBe(2 + 9);

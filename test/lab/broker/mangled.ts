@@ -6,9 +6,9 @@
  * of it may be left in either.
  */
 import { Socket } from "node:net";
-import { Client, type ClientHouse } from "../../../src/lab/broker/client.ts";
+import { Client, type ClientDeps } from "../../../src/lab/broker/client.ts";
 import { EndOfTurn } from "../../../src/lab/broker/end-of-turn.ts";
-import { Link } from "../../../src/lab/broker/link.ts";
+import { ClientSocket } from "../../../src/lab/broker/link.ts";
 import { resolveOptions } from "../../../src/lab/broker/options.ts";
 import { Router } from "../../../src/lab/broker/router.ts";
 import { newCounters } from "../../../src/lab/broker/stats.ts";
@@ -32,7 +32,7 @@ class EagerSocket extends Socket {
   }
 }
 
-class House implements ClientHouse {
+class House implements ClientDeps {
   readonly options = resolveOptions({ controlLineBytesMax: 4096, lingerMs: 1, chooseMember: () => 0 });
   readonly router = new Router(this.options.matchCacheEntriesMax, this.options.chooseMember);
   readonly counters = newCounters();
@@ -45,7 +45,7 @@ class House implements ClientHouse {
   /** What is answered to a stream that comes in these packets; "|" marks the end of each connection. */
   hear(packets: readonly Buffer[]): string {
     const socket = new EagerSocket();
-    const link: Link = new Link(socket, this.#turn, {
+    const link: ClientSocket = new ClientSocket(socket, this.#turn, {
       onBytes: (packet) => client.take(packet),
       onLost: (reason) => client.drop(reason),
       onPending: (changeBytes) => {

@@ -18,8 +18,8 @@ const holder = (id: string, ...answers: readonly boolean[]) => {
 function watched(...nodes: readonly ReturnType<typeof holder>[]) {
   const found: string[] = [];
   const watch = new LeaseWatch((what) => found.push(what));
-  watch.look(nodes);
-  watch.look(nodes);
+  watch.poll(nodes);
+  watch.poll(nodes);
   return { found, samples: watch.samples, held: watch.held };
 }
 

@@ -2,20 +2,20 @@
 import { describe, expect, test } from "vitest";
 import { historyLine } from "../../../src/lab/chaos/history-line.ts";
 import { lastValues } from "../../../src/lab/chaos/last-values.ts";
-import { Book } from "../../../src/lab/chaos/operation-history.ts";
-import type { Call, Operation, Outcome } from "../../../src/lab/checkers/history.ts";
+import { OperationHistory } from "../../../src/lab/chaos/operation-history.ts";
+import type { Call, KvOperation, KvOutcome } from "../../../src/lab/checkers/history.ts";
 import { operation } from "../scenario/operations.ts";
 
 const put = (value: string): Call => ({ type: "put", value });
 const get: Call = { type: "get" };
-const done = (revision: number): Outcome => ({ type: "done", revision });
-const read = (value: string | null, revision: number | null = null): Outcome => ({ type: "read", value, revision });
+const done = (revision: number): KvOutcome => ({ type: "done", revision });
+const read = (value: string | null, revision: number | null = null): KvOutcome => ({ type: "read", value, revision });
 
 function newBook() {
   const found: string[] = [];
-  const told: Operation[] = [];
+  const told: KvOperation[] = [];
   const clock = { nowMs: 0 };
-  const book = new Book({
+  const book = new OperationHistory({
     run: "r1",
     slots: 1,
     nowMs: () => {
@@ -97,7 +97,7 @@ describe("a book of operations", () => {
 });
 
 describe("what may be there in the end", () => {
-  const by = (call: Call, outcome: Outcome, startMs: number, endMs: number): Operation =>
+  const by = (call: Call, outcome: KvOutcome, startMs: number, endMs: number): KvOperation =>
     operation("c", startMs, endMs, call, outcome);
 
   test("nothing, where nothing was written", () => {
@@ -122,7 +122,7 @@ describe("what may be there in the end", () => {
 describe("a line of history.jsonl", () => {
   const base = { client: "c1", key: "k", isStale: false, startMs: 1, endMs: 2.5 } as const;
 
-  test.each<[string, Operation, object]>([
+  test.each<[string, KvOperation, object]>([
     ["a write", { ...base, call: put("a"), outcome: done(7) }, { kind: "put", value: "a", outcome: "ok", revision: 7 }],
     ["a read", { ...base, call: get, outcome: read("a", 7) }, { kind: "get", value: "a", outcome: "ok", revision: 7 }],
     [

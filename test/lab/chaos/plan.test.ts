@@ -3,13 +3,13 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { CHAOS_LEVELS, type ChaosLevel, chaosPlan, type Planned } from "../../../src/lab/chaos/plan.ts";
 import type { Fault } from "../../../src/lab/scenario/language/syntax.ts";
-import { Dice } from "../../../src/lab/scenario/rng.ts";
+import { Rng } from "../../../src/lab/scenario/rng.ts";
 
 const ELECTION_MS = 1_000;
 const idsOf = (size: number): string[] => Array.from({ length: size }, (_, at) => `n${at + 1}`);
 
 function planned(level: ChaosLevel, seed: number, size: number, count: number): Planned[] {
-  const plan = chaosPlan({ level, dice: new Dice(`${seed}`), nodes: idsOf(size), electionTimeoutMs: ELECTION_MS });
+  const plan = chaosPlan({ level, rng: new Rng(`${seed}`), nodes: idsOf(size), electionTimeoutMs: ELECTION_MS });
   return Array.from({ length: count }, () => plan.next().value);
 }
 

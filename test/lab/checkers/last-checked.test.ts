@@ -1,7 +1,7 @@
 /** A look is spared only where nothing that the checkers of logs read has changed; members are told apart by both of their names. */
 import { expect, test } from "vitest";
 import { ByMember } from "../../../src/lab/checkers/by-member.ts";
-import { LastLooks } from "../../../src/lab/checkers/last-checked.ts";
+import { LastChecked } from "../../../src/lab/checkers/last-checked.ts";
 import type { ServerState } from "../../../src/lib/core/state.ts";
 import { initialState } from "../../../src/lib/core/state.ts";
 import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
@@ -36,18 +36,18 @@ test.each<[string, (state: ServerState) => void]>([
   ],
   ["the members", (state) => state.log.configurations.push({ index: 2, configuration: configurationOfVoters([self]) })],
 ])("a change of %s is new, once", (_, change) => {
-  const looks = new LastLooks();
+  const looks = new LastChecked();
   const state = fresh();
-  const look = (): boolean => looks.isNew({ life: "n1#1", id: "n1", incarnation: "one", state });
+  const look = (): boolean => looks.isNew({ instance: "n1#1", id: "n1", incarnation: "one", state });
   expect([look(), look()]).toEqual([true, false]);
   change(state);
   expect([look(), look()]).toEqual([true, false]);
 });
 
 test("another life is new", () => {
-  const looks = new LastLooks();
+  const looks = new LastChecked();
   const state = fresh();
-  const look = (life: string): boolean => looks.isNew({ life, id: "n1", incarnation: "one", state });
+  const look = (life: string): boolean => looks.isNew({ instance: life, id: "n1", incarnation: "one", state });
   expect([look("n1#1"), look("n1#2"), look("n1#1")]).toEqual([true, true, false]);
 });
 

@@ -1,11 +1,11 @@
 /** The search for a linear order, against histories made by hand, against brute force, and against the clock. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Call, Operation, Outcome } from "../../../src/lab/checkers/history.ts";
+import type { Call, KvOperation, KvOutcome } from "../../../src/lab/checkers/history.ts";
 import { linearizabilityViolation } from "../../../src/lab/checkers/linearizability.ts";
 import { operation as op } from "../scenario/operations.ts";
 
-type Told = Outcome;
+type Told = KvOutcome;
 
 const put = (value: string): Call => ({ type: "put", value });
 const cas = (expected: string | null, value: string): Call => ({ type: "cas", expected, value });
@@ -16,7 +16,7 @@ const read = (value: string | null, revision: number | null): Told => ({ type: "
 const UNKNOWN: Told = { type: "unknown" };
 
 describe("good histories", () => {
-  test.each<[string, Operation[]]>([
+  test.each<[string, KvOperation[]]>([
     ["nothing", []],
     ["a read of what was written", [op("a", 0, 1, put("x"), done(1)), op("b", 2, 3, GET, read("x", 1))]],
     ["a read during a write sees the old", [op("a", 0, 9, put("x"), done(1)), op("b", 2, 3, GET, read(null, null))]],
@@ -45,7 +45,7 @@ describe("good histories", () => {
 });
 
 describe("bad histories", () => {
-  test.each<[string, Operation[]]>([
+  test.each<[string, KvOperation[]]>([
     ["a stale read", [op("a", 0, 1, put("x"), done(1)), op("b", 2, 3, GET, read(null, null))]],
     ["a read of what nobody wrote", [op("b", 2, 3, GET, read("x", 1))]],
     [
@@ -93,8 +93,8 @@ test("stale reads and what was refused prove nothing", () => {
 });
 
 /** Every order of every choice of the operations that must be placed, by the definition. Revisions are not looked at. */
-function bruteForce(operations: readonly Operation[]): boolean {
-  const place = (state: string | null, rest: readonly Operation[]): boolean => {
+function bruteForce(operations: readonly KvOperation[]): boolean {
+  const place = (state: string | null, rest: readonly KvOperation[]): boolean => {
     const firstEndMs = Math.min(...rest.map(({ endMs }) => endMs));
     if (rest.every(({ outcome }) => outcome.type === "unknown")) return true;
     return rest.some((next) => {
@@ -113,7 +113,7 @@ function bruteForce(operations: readonly Operation[]): boolean {
   return place(null, relevant);
 }
 
-function serial(state: string | null, { call, outcome }: Operation): string | null | undefined {
+function serial(state: string | null, { call, outcome }: KvOperation): string | null | undefined {
   if (call.type === "get") return outcome.type === "read" && outcome.value === state ? state : undefined;
   if (call.type === "put") return call.value;
   if (call.type === "delete")
@@ -136,7 +136,7 @@ const histories = fc
     { maxLength: 6 },
   )
   .map((drafts) =>
-    drafts.map(({ kind, startMs, takesMs, seen, fate }, at): Operation => {
+    drafts.map(({ kind, startMs, takesMs, seen, fate }, at): KvOperation => {
       const revisionOf = (value: string | null): number | null => (value === null ? null : Number(value.slice(1)) + 1);
       const value = `v${at}`;
       const endMs = startMs + takesMs + 0.5;
@@ -164,7 +164,7 @@ test("its verdict is that of brute force on 10,000 short histories", () => {
 });
 
 /** A store that does one thing at a time, and clients whose calls overlap around it. */
-function longHistory(operations: number, clients: number, keys: number): Operation[] {
+function longHistory(operations: number, clients: number, keys: number): KvOperation[] {
   const store = new Map<string, { value: string; revision: number }>();
   const freeAtMs = Array.from({ length: clients }, () => 0);
   let seed = 7;
@@ -172,7 +172,7 @@ function longHistory(operations: number, clients: number, keys: number): Operati
     seed = (Math.imul(seed, 1_103_515_245) + 12_345) & 0x7fffffff;
     return Math.floor((seed / 0x80000000) * bound);
   };
-  return Array.from({ length: operations }, (_, at): Operation => {
+  return Array.from({ length: operations }, (_, at): KvOperation => {
     const atMs = at + 0.5;
     const idle = [...freeAtMs.keys()].filter((one) => (freeAtMs[one] ?? 0) < atMs);
     const client = idle[below(idle.length)] ?? 0;
@@ -210,9 +210,9 @@ test("and one stale read among them is found", () => {
  * One key, and clients who mostly learn nothing: of each three writes two are of unknown outcome, and half of those took effect
  * and were overwritten before anybody read. Swaps that conflict tell revisions that nobody can explain.
  */
-function murkyHistory(rounds: number): Operation[] {
+function murkyHistory(rounds: number): KvOperation[] {
   const at = (round: number, step: number): number => round * 10 + step;
-  return Array.from({ length: rounds }, (_, round): Operation[] => {
+  return Array.from({ length: rounds }, (_, round): KvOperation[] => {
     const revision = round * 4;
     return [
       op("a", at(round, 0), at(round, 1), put(`lost${round}`), UNKNOWN),

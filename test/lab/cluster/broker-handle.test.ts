@@ -1,6 +1,6 @@
 /** A broker that a cluster has started: what becomes of it when it dies, and when somebody takes it away. */
 import { expect, test } from "vitest";
-import { OwnBroker, type RunningBroker } from "../../../src/lab/cluster/broker-handle.ts";
+import { ManagedBroker, type RunningBroker } from "../../../src/lab/cluster/broker-handle.ts";
 
 interface FakeBroker extends RunningBroker {
   readonly die: (reason: string) => void;
@@ -25,7 +25,7 @@ function ownBroker() {
     heard();
     return fakeBroker(port);
   };
-  return { first, started, died, next, broker: new OwnBroker(start, first, (reason) => died.push(reason)) };
+  return { first, started, died, next, broker: new ManagedBroker(start, first, (reason) => died.push(reason)) };
 }
 
 test("one that has died by itself is started again where it was, and that is told", async () => {
@@ -52,7 +52,7 @@ test("one that cannot be put back, since its port is another's by now, is told o
     if (isTaken) throw new Error("the port is taken");
     return fakeBroker(port);
   };
-  const broker = new OwnBroker(start, fakeBroker(4222), (reason) => died.push(reason));
+  const broker = new ManagedBroker(start, fakeBroker(4222), (reason) => died.push(reason));
   await broker.stop();
   await expect(broker.start()).rejects.toThrow("the port is taken");
   expect(died).toEqual(["the port is taken"]);

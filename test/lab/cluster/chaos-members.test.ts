@@ -1,6 +1,6 @@
 /** Chaos: members that come and go, and disks that are lost, take turns. */
 import { expect, test } from "vitest";
-import { Members } from "../../../src/lab/chaos/members.ts";
+import { MembershipChurn } from "../../../src/lab/chaos/members.ts";
 import type { Cluster } from "../../../src/lab/cluster/cluster.ts";
 
 /** A cluster that tells what it was asked for, whose lost disk is made up for once `replaceable` says so. */
@@ -30,7 +30,7 @@ function bench() {
       report: async () => ({ incarnation: "i", voters: all.map((one) => ({ id: one })) }),
     }),
   };
-  const members = new Members({
+  const members = new MembershipChurn({
     cluster: cluster as Cluster,
     wait: () => new Promise((resolve) => waits.push(resolve)),
     isOver: () => state.isOver,

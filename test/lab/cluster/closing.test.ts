@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import { openDataFolder } from "../../../src/lab/cluster/data-folder.ts";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
-import { FaultDesk } from "../../../src/lab/cluster/faults/fault-injector.ts";
+import { FaultInjector } from "../../../src/lab/cluster/faults/fault-injector.ts";
 import { LeaderWatch } from "../../../src/lab/cluster/leader-watch.ts";
 import { ownTemporaryFolder, STEADY } from "../../support/live-cluster.ts";
 
@@ -17,7 +17,7 @@ test("a leader may be waited for without end", async () => {
   const watch = new LeaderWatch();
   const leader = watch.wait(Number.POSITIVE_INFINITY);
   await new Promise((resolve) => setTimeout(resolve, 20));
-  watch.tell("n1", { role: "leader", term: 1, leader: "n1" });
+  watch.update("n1", { role: "leader", term: 1, leader: "n1" });
   expect(await leader).toBe("n1");
 });
 
@@ -29,7 +29,7 @@ test("who has waited for a leader in vain is told of whole ms", async () => {
 test("a pause that is still on its way when the end begins holds nobody up", async () => {
   const node = { running: true, dismissals: 0, isFrozen: false };
   const nothing = async (): Promise<void> => undefined;
-  const desk = new FaultDesk({
+  const desk = new FaultInjector({
     ...{ nodeIds: ["n1"], isSigned: false, hasBroker: false },
     faultyNode: () => ({
       ...{ ...node, crash: nothing, close: nothing, restart: nothing, setFaults: nothing },

@@ -1,8 +1,8 @@
 /** The application's side of a drain, and the `run()` loop. Time is virtual. */
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { LeaseWord, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
-import { type Lead, LeadDesk } from "../../../src/lib/node/lease-guard.ts";
+import { LeaseCell, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
+import { type Lead, LeaseGuard } from "../../../src/lib/node/lease-guard.ts";
 
 const CLOCKS = { monotonicNs: () => BigInt(Date.now()) * 1_000_000n, wallMs: () => Date.now() };
 const DRAIN_MS = 1_000;
@@ -16,19 +16,19 @@ async function settle(): Promise<void> {
 
 /** A node that holds a long lease. Each call of `work` is added to `calls`, and returns when the test says so. */
 function leader() {
-  const word = new LeaseWord(newLeaseBuffer(), CLOCKS);
-  const desk = new LeadDesk("n1", word, DRAIN_MS);
+  const word = new LeaseCell(newLeaseBuffer(), CLOCKS);
+  const desk = new LeaseGuard("n1", word, DRAIN_MS);
   const setTerm = (term: number | null): void => {
     word.write(
       term === null ? null : { fromMs: Date.now(), untilMs: Date.now() + 60_000, term, marginMs: 6 },
       Date.now,
     );
-    desk.look();
+    desk.poll();
   };
   setTerm(1);
   const calls: (Lead & { finish(): void; fail(error: Error): void })[] = [];
   const work = (lead: Lead): Promise<void> => new Promise((finish, fail) => calls.push({ ...lead, finish, fail }));
-  return { desk, driver: word.work.forDriver(DRAIN_MS, () => desk.look()), setTerm, calls, work };
+  return { desk, driver: word.work.forDriver(DRAIN_MS, () => desk.poll()), setTerm, calls, work };
 }
 
 function watch(promise: Promise<unknown>): { outcome: unknown } {

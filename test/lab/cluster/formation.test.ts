@@ -39,12 +39,12 @@ describe("which cluster the opened nodes are", () => {
 
   test("the one that all have, as it is", () => {
     const nodes = new Map(ids(3).map((id) => node(id, formed(3))));
-    expect(rosterOf("data", nodes)).toEqual({ formation: formed(3), members: ids(3), strangers: [] });
+    expect(rosterOf("data", nodes)).toEqual({ formation: formed(3), members: ids(3), nonMembers: [] });
   });
 
   test("the one that some have, where a crash cut the forming short: the others are to be given the same", () => {
     const nodes = new Map(ids(3).map((id) => node(id, id === "n2" ? formed(3) : null)));
-    expect(rosterOf("data", nodes)).toEqual({ formation: formed(3), members: ids(3), strangers: [] });
+    expect(rosterOf("data", nodes)).toEqual({ formation: formed(3), members: ids(3), nonMembers: [] });
   });
 
   test("a member whose folder is gone is a member still", () => {
@@ -72,7 +72,7 @@ describe("who belongs to it", () => {
       node("n2", formed(3), { ...later, configuration: voters("n1", "n2") }),
       node("n3", formed(3), { index: 8, term: 2 }),
     ]);
-    expect(rosterOf("data", nodes)).toMatchObject({ members: ["n1", "n2"], strangers: ["n3"] });
+    expect(rosterOf("data", nodes)).toMatchObject({ members: ["n1", "n2"], nonMembers: ["n3"] });
   });
 
   test("learners and outgoing voters belong to it; they are listed by number", () => {

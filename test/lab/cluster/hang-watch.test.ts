@@ -18,7 +18,7 @@ function watch() {
   const node = {
     id: "n1",
     running: true,
-    restedMs: 0,
+    idleMs: 0,
     report: vi.fn(
       () =>
         new Promise<void>((resolve) => {
@@ -32,7 +32,7 @@ function watch() {
   });
   const rests = (times: number): void => {
     for (let look = 0; look < times; look += 1) {
-      node.restedMs += 400;
+      node.idleMs += 400;
       vi.advanceTimersByTime(500);
     }
   };

@@ -6,9 +6,9 @@ import type { ClusterNode } from "../../../src/lab/cluster/cluster-node.ts";
 import { ClusterNodes } from "../../../src/lab/cluster/cluster-nodes.ts";
 import { DataFolder } from "../../../src/lab/cluster/data-folder.ts";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
-import { Copies } from "../../../src/lab/cluster/faults/copies.ts";
+import { LogCopies } from "../../../src/lab/cluster/faults/copies.ts";
 import type { Leaders } from "../../../src/lab/cluster/member-change.ts";
-import { Membership } from "../../../src/lab/cluster/membership.ts";
+import { MembershipManager } from "../../../src/lab/cluster/membership.ts";
 import type { MemberChange } from "../../../src/lib/core/event.ts";
 import { type ErrorCode, GraftError } from "../../../src/lib/errors.ts";
 import { testFolder } from "../../support/live-cluster.ts";
@@ -25,8 +25,8 @@ function changing(changeMembers: Changes) {
   for (const id of ["n1", "n2", "n3"]) nodes.spawn(id);
   const leaders = { waitForLeader: () => Promise.resolve("n2"), node: () => ({ changeMembers }) } as unknown as Leaders;
   const told: ClusterEvent[] = [];
-  const copies = new Copies();
-  const membership = new Membership({
+  const copies = new LogCopies();
+  const membership = new MembershipManager({
     nodes,
     leaders,
     data: {} as DataFolder,
@@ -38,7 +38,7 @@ function changing(changeMembers: Changes) {
       nodeVotes: (id) => copies.whole(id),
       nodeIsGone: () => undefined,
     },
-    tell: (event) => told.push(event),
+    emit: (event) => told.push(event),
     ending: new AbortController().signal,
   });
   return { nodes, membership, told, copies };
@@ -80,12 +80,12 @@ test("a node that cannot be replaced has its folder back at once: somebody may b
   };
   const nodes = new ClusterNodes(() => node as unknown as ClusterNode);
   nodes.spawn("n1");
-  const membership = new Membership({
+  const membership = new MembershipManager({
     nodes,
     leaders: { waitForLeader: async () => "n2", node: () => leader } as unknown as Leaders,
     data: new DataFolder(folder, false),
     faults: { nodeIsNew: () => () => undefined, nodeVotes: () => undefined, nodeIsGone: () => undefined },
-    tell: () => undefined,
+    emit: () => undefined,
     ending: new AbortController().signal,
   });
   await expect(membership.replace("n1")).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });

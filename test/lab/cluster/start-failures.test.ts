@@ -5,10 +5,10 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../../src/lab/broker/server.ts";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import { FRAME_BYTES_SENT_MAX, openNode } from "../../../src/lib/node/open-node.ts";
-import type { Log } from "../../../src/lib/ports/log.ts";
+import type { Logger } from "../../../src/lib/ports/log.ts";
 import { nobodysAddress, ownTemporaryFolder, QUICK, silentServer, testFolder } from "../../support/live-cluster.ts";
 
-const QUIET: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
+const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
 async function started(options: Partial<ClusterOptions> = {}): Promise<Cluster> {
   const cluster = await startCluster({ size: 1, timing: QUICK, logLevel: "silent", ...options });

@@ -1,18 +1,18 @@
 /** Who is started again after it has died by itself, and who is given up. */
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
-import { type Ward, Warden } from "../../../src/lab/cluster/worker-monitor.ts";
+import { type MonitoredNode, WorkerMonitor } from "../../../src/lab/cluster/worker-monitor.ts";
 import { type ErrorCode, GraftError } from "../../../src/lib/errors.ts";
 
 /** A node that has died, and what comes of starting it, try by try: null is "it runs". Resolves to the last word on it. */
 function revived(max: number, tries: readonly (ErrorCode | null)[]): Promise<ClusterEvent | "runs"> {
   const left = [...tries];
   return new Promise((resolve) => {
-    const ward: Ward = {
+    const ward: MonitoredNode = {
       id: "n1",
       running: false,
       isDismissed: false,
-      restedMs: 0,
+      idleMs: 0,
       report: () => Promise.reject(new Error("not asked for")),
       async restart() {
         const code = left.shift() ?? null;
@@ -20,7 +20,7 @@ function revived(max: number, tries: readonly (ErrorCode | null)[]): Promise<Clu
         resolve("runs");
       },
     };
-    const warden = new Warden({ restart: { max, withinMs: 60_000 }, hungAfterMs: 60_000 }, () => ward, resolve);
+    const warden = new WorkerMonitor({ restart: { max, withinMs: 60_000 }, hungAfterMs: 60_000 }, () => ward, resolve);
     onTestFinished(() => warden.close());
     warden.ended("n1", null, { how: "died", atMs: 0 });
   });
@@ -32,7 +32,7 @@ const givenUp = (code: ErrorCode) => ({ type: "nodeGivenUp", node: "n1", error: 
 async function dismissed(at: number): Promise<{ readonly tries: number; readonly told: readonly ClusterEvent[] }> {
   const told: ClusterEvent[] = [];
   const ward = {
-    ...{ id: "n1", running: false, isDismissed: at === 0, restedMs: 0 },
+    ...{ id: "n1", running: false, isDismissed: at === 0, idleMs: 0 },
     report: () => Promise.reject(new Error("not asked for")),
     tries: 0,
     async restart() {
@@ -41,7 +41,7 @@ async function dismissed(at: number): Promise<{ readonly tries: number; readonly
       throw new GraftError("NODE_STOPPED", "it was crashed as it started");
     },
   };
-  const warden = new Warden(
+  const warden = new WorkerMonitor(
     { restart: { max: 2, withinMs: 60_000 }, hungAfterMs: 60_000 },
     () => ward,
     (event) => told.push(event),

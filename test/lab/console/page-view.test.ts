@@ -1,9 +1,9 @@
 /** The page of a run: what it is told, and what it may do. */
 import { expect, test } from "vitest";
-import { runCommand } from "../../../src/cli/commands/cluster.ts";
-import type { PageOptions } from "../../../src/cli/environment.ts";
-import { sayIn } from "../../../src/i18n/messages.ts";
-import { ChaosDesk } from "../../../src/lab/console/prompt-chaos.ts";
+import { runClusterCommand } from "../../../src/cli/commands/cluster.ts";
+import type { DashboardPageOptions } from "../../../src/cli/environment.ts";
+import { translatorFor } from "../../../src/i18n/messages.ts";
+import { ChaosControl } from "../../../src/lab/console/prompt-chaos.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { CHAOS_REPORT, FakeWorld, jsonLines } from "../../cli/fake-world.ts";
 
@@ -20,21 +20,21 @@ async function run(...args: readonly string[]) {
   const fake = new FakeWorld({ args: ["--dashboard", "0", ...args] });
   const told: Told[] = [];
   let closed = 0;
-  let opened: (options: PageOptions) => void = () => undefined;
-  const opening = new Promise<PageOptions>((resolve) => {
+  let opened: (options: DashboardPageOptions) => void = () => undefined;
+  const opening = new Promise<DashboardPageOptions>((resolve) => {
     opened = resolve;
   });
   fake.openPage = async (options) => {
     opened(options);
     return {
       url: "http://127.0.0.1:1/#secret",
-      tell: (message) => told.push(message),
+      broadcast: (message) => told.push(message),
       async close() {
         closed += 1;
       },
     };
   };
-  const exitCode = runCommand(fake.world);
+  const exitCode = runClusterCommand(fake.world);
   const page = await opening;
   await fake.settle();
   const lines = (): string[] =>
@@ -60,7 +60,7 @@ test("where the port cannot be had nothing is started", async () => {
   const fake = new FakeWorld({ args: ["--dashboard", "80"] });
   const values = { option: "dashboard", value: 80, allowed: "a free port (EACCES)" };
   fake.openPage = () => Promise.reject(new GraftError("INVALID_OPTION", "EACCES", values));
-  expect(await runCommand(fake.world)).toBe(2);
+  expect(await runClusterCommand(fake.world)).toBe(2);
   expect(fake.startOptions).toBeNull();
   expect(fake.stderr.text).toContain('the setting --dashboard cannot be "80"');
 });
@@ -105,8 +105,14 @@ test("chaos that runs already is not begun a second time, wherever that was aske
     begun += 1;
     return new Promise(() => undefined);
   };
-  const say = sayIn("en");
-  const elsewhere = new ChaosDesk({ cluster: fake.cluster, say, nowMs: () => 0, tell: () => {}, fail: () => {} });
+  const say = translatorFor("en");
+  const elsewhere = new ChaosControl({
+    cluster: fake.cluster,
+    translate: say,
+    nowMs: () => 0,
+    emit: () => {},
+    fail: () => {},
+  });
   elsewhere.begin({ type: "chaosOn", level: "gentle", seed: 1, forMs: null });
   page.onCommand("chaos on rough");
   await fake.settle();

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LANGUAGES } from "../../../src/i18n/language.ts";
-import { sayIn } from "../../../src/i18n/messages.ts";
+import { translatorFor } from "../../../src/i18n/messages.ts";
 import { textWidth } from "../../../src/i18n/text-width.ts";
 import type { PromptCommand } from "../../../src/lab/console/prompt-command.ts";
 import { completionOf } from "../../../src/lab/console/prompt-completion.ts";
-import { understand } from "../../../src/lab/console/prompt-grammar.ts";
+import { parsePromptLine } from "../../../src/lab/console/prompt-grammar.ts";
 import {
   columnOf,
   commandHelpLines,
@@ -13,23 +13,28 @@ import {
   problemLines,
   promptHelpLines,
 } from "../../../src/lab/console/prompt-text.ts";
-import { COMMANDS, exampleOf, LIVE_FAULT_WORDS, PROMPT_WORDS } from "../../../src/lab/console/prompt-tokens.ts";
+import {
+  exampleOf,
+  LIVE_FAULT_KEYWORDS,
+  PROMPT_COMMANDS,
+  PROMPT_KEYWORDS,
+} from "../../../src/lab/console/prompt-tokens.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 
 const NODES = ["n1", "n2", "n3"];
 
 function command(line: string): PromptCommand {
-  const understood = understand(line, NODES);
+  const understood = parsePromptLine(line, NODES);
   if (understood.type !== "command") throw new Error(`${line}: ${JSON.stringify(understood)}`);
   return understood.command;
 }
 
 /** What a person is told, without the example. */
 function told(line: string, language: "en" | "zh" = "en"): string {
-  const understood = understand(line, NODES);
+  const understood = parsePromptLine(line, NODES);
   if (understood.type !== "problem") throw new Error(`${line}: ${JSON.stringify(understood)}`);
   const { problem } = understood;
-  return `${columnOf(problem)}: ${problemLines(sayIn(language), problem, NODES)[0]}`;
+  return `${columnOf(problem)}: ${problemLines(translatorFor(language), problem, NODES)[0]}`;
 }
 
 const fault = (it: object, more: object = {}): object => ({
@@ -91,11 +96,13 @@ describe("a line at the prompt", () => {
   ])("%s", (line, meant) => expect(command(line)).toEqual(meant));
 
   test.each(["", "   ", "# a thought"])("%j is nothing", (line) =>
-    expect(understand(line, NODES)).toEqual({ type: "nothing" }),
+    expect(parsePromptLine(line, NODES)).toEqual({ type: "nothing" }),
   );
 
   test("a fault is written as in a scenario, word for word", () => {
-    const faults = COMMANDS.filter(({ word }) => LIVE_FAULT_WORDS.includes(word)).flatMap(({ word }) => formsOf(word));
+    const faults = PROMPT_COMMANDS.filter(({ word }) => LIVE_FAULT_KEYWORDS.includes(word)).flatMap(({ word }) =>
+      formsOf(word),
+    );
     const shared = faults.map((form) => form.replace(/ (for )?\d+s$| force$/g, "").replace(/ (for )?\d+s$/, ""));
     expect(shared.length).toBeGreaterThan(25);
     for (const line of shared) {
@@ -133,12 +140,12 @@ describe("a line that is not understood says where, and what is possible", () =>
   ])("%s", (line, sentence) => expect(told(line)).toContain(sentence));
 
   test("of an unknown word all commands are named, and of any other mistake an example", () => {
-    const unknown = understand("xyzzy", NODES);
-    const mistaken = understand("pause", NODES);
+    const unknown = parsePromptLine("xyzzy", NODES);
+    const mistaken = parsePromptLine("pause", NODES);
     if (unknown.type !== "problem" || mistaken.type !== "problem") throw new Error("understood");
-    const lines = problemLines(sayIn("en"), unknown.problem, NODES);
-    for (const word of PROMPT_WORDS) expect(lines[1]).toContain(word);
-    expect(problemLines(sayIn("en"), mistaken.problem, NODES)).toContain("For example: pause n2 3s");
+    const lines = problemLines(translatorFor("en"), unknown.problem, NODES);
+    for (const word of PROMPT_KEYWORDS) expect(lines[1]).toContain(word);
+    expect(problemLines(translatorFor("en"), mistaken.problem, NODES)).toContain("For example: pause n2 3s");
   });
 
   test("in Chinese as well", () => {
@@ -148,7 +155,7 @@ describe("a line that is not understood says where, and what is possible", () =>
 
   const piece = fc.constantFrom(
     ...[
-      ...PROMPT_WORDS,
+      ...PROMPT_KEYWORDS,
       "n1",
       "n2",
       "n9",
@@ -194,14 +201,14 @@ describe("a line that is not understood says where, and what is possible", () =>
     );
     fc.assert(
       fc.property(line, (typed) => {
-        const understood = understand(typed, NODES);
+        const understood = parsePromptLine(typed, NODES);
         completionOf(typed, { nodeIds: NODES, keys: ["a", "b c"] });
         if (understood.type !== "problem") return;
         const column = columnOf(understood.problem);
         expect(column).toBeGreaterThan(0);
         expect(column).toBeLessThanOrEqual(typed.length + 1);
         for (const language of LANGUAGES)
-          expect(problemLines(sayIn(language), understood.problem, NODES).join("\n")).not.toMatch(/\{\w+\}/);
+          expect(problemLines(translatorFor(language), understood.problem, NODES).join("\n")).not.toMatch(/\{\w+\}/);
       }),
       { numRuns: 1_000 },
     );
@@ -248,7 +255,7 @@ describe("completion", () => {
           const offer = offers[choice % Math.max(1, offers.length)];
           if (offer === undefined) break;
           line = `${line.slice(0, line.length - partial.length)}${offer} `;
-          const understood = understand(line, NODES);
+          const understood = parsePromptLine(line, NODES);
           const isOpen =
             understood.type === "problem" &&
             understood.problem.type === "notUnderstood" &&
@@ -262,14 +269,14 @@ describe("completion", () => {
 });
 
 describe("help", () => {
-  test.each(COMMANDS.map(({ word, example }) => [word, example] as const))(
+  test.each(PROMPT_COMMANDS.map(({ word, example }) => [word, example] as const))(
     "%s has an example that is understood",
     (_, example) => {
       command(example);
     },
   );
 
-  test.each(PROMPT_WORDS)("each form of %s is understood", (word) => {
+  test.each(PROMPT_KEYWORDS)("each form of %s is understood", (word) => {
     for (const form of [...formsOf(word), exampleOf(word)]) {
       command(form);
       expect(form.split(" ")[0]).toBe(word);
@@ -277,13 +284,13 @@ describe("help", () => {
   });
 
   test.each(LANGUAGES)("names every command, and fits a usual terminal, in %s", (language) => {
-    const lines = promptHelpLines(sayIn(language), 79);
-    for (const { example } of COMMANDS) expect(lines.join("\n")).toContain(example);
+    const lines = promptHelpLines(translatorFor(language), 79);
+    for (const { example } of PROMPT_COMMANDS) expect(lines.join("\n")).toContain(example);
     expect(lines.length).toBeLessThanOrEqual(25);
     for (const line of lines) expect(textWidth(line), line).toBeLessThan(80);
-    for (const word of PROMPT_WORDS) expect(commandHelpLines(sayIn(language), word)[0]).toContain(word);
+    for (const word of PROMPT_KEYWORDS) expect(commandHelpLines(translatorFor(language), word)[0]).toContain(word);
   });
 
   test("no fault of the language is without a command, but those of virtual time", () =>
-    expect([...LIVE_FAULT_WORDS].filter((word) => !PROMPT_WORDS.some((known) => known === word))).toEqual([]));
+    expect([...LIVE_FAULT_KEYWORDS].filter((word) => !PROMPT_KEYWORDS.some((known) => known === word))).toEqual([]));
 });

@@ -50,7 +50,7 @@ async function served(name: string, port = 0) {
   const tell = (term: number): void => {
     const summary = [{ text: `term ${term}`, style: "plain" }];
     const state = { type: "state", name, summary, faults: [], headings: [], nodes: [], leader: null };
-    dashboard.tell(state);
+    dashboard.broadcast(state);
   };
   tell(1);
   return { dashboard, tell, url: dashboard.url };

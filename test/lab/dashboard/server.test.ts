@@ -97,7 +97,7 @@ test("at port 80 it answers to addresses without a port, as browsers ask for it 
 test("a page that is opened later is told the latest state, and the lines so far", async () => {
   const all = await served();
   const { dashboard, watched } = all;
-  const tell = (message: object): void => dashboard.tell(message as Parameters<Dashboard["tell"]>[0]);
+  const tell = (message: object): void => dashboard.broadcast(message as Parameters<Dashboard["broadcast"]>[0]);
   for (const at of [1, 2]) tell({ type: "state", at });
   for (let at = 1; at <= 250; at += 1) tell({ type: "line", at });
   const lines = await linesOf(all, 201);
@@ -142,7 +142,7 @@ test("what is still told when the page has been closed, of a command that was un
   const lines = linesOf(all, 5);
   await expect.poll(() => all.watched).toEqual([true]);
   const closed = all.dashboard.close();
-  all.dashboard.tell({ type: "line" });
+  all.dashboard.broadcast({ type: "line" });
   await closed;
   expect(await lines).toEqual([]);
   expect(uncaught).toEqual([]);

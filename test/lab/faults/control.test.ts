@@ -1,7 +1,7 @@
 /** Fault control itself: refusals, lifetimes, and what a worker is without faults. */
 import { describe, expect, onTestFinished, test } from "vitest";
 import { DataFolder } from "../../../src/lab/cluster/data-folder.ts";
-import { FaultDesk } from "../../../src/lab/cluster/faults/fault-injector.ts";
+import { FaultInjector } from "../../../src/lab/cluster/faults/fault-injector.ts";
 import { faultyCluster } from "../../../src/lab/cluster/faults/faulty-cluster.ts";
 import { shortageOf } from "../../../src/lab/cluster/faults/quorum.ts";
 import type { NodeFaults } from "../../../src/lab/faults/node-faults.ts";
@@ -10,10 +10,10 @@ import type { Fault } from "../../../src/lab/scenario/language/syntax.ts";
 import { faultText } from "../../../src/lab/scenario/language/write-fault.ts";
 import type { NodeReport } from "../../../src/lib/driver/report.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { FreezeWord, newFreezeBuffer } from "../../../src/lib/node/worker/freeze-cell.ts";
-import { NodeLife } from "../../../src/lib/node/worker/node-worker.ts";
+import { FreezeCell, newFreezeBuffer } from "../../../src/lib/node/worker/freeze-cell.ts";
+import { NodeWorker } from "../../../src/lib/node/worker/node-worker.ts";
 import { sourcesUnder } from "../../style/sources.ts";
-import { lifeOptions, STEADY, testFolder } from "../../support/live-cluster.ts";
+import { STEADY, testFolder, workerOptions } from "../../support/live-cluster.ts";
 import { ended, faultBench, nobody } from "./bench.ts";
 
 const BROKEN = { code: "FAULT_BREAKS_QUORUM" };
@@ -110,7 +110,7 @@ test("of several lost disks one is replaced after the other, and who was refused
   const replaced: string[] = [];
   let isChanging = false;
   let refusals = 3;
-  const desk: FaultDesk = new FaultDesk({
+  const desk: FaultInjector = new FaultInjector({
     ...{ nodeIds: [...nodes.keys()], isSigned: false, hasBroker: false },
     faultyNode: (id) => {
       const node = nodes.get(id) ?? nobody();
@@ -163,7 +163,7 @@ test("where nobody leads who could make up for a lost disk, who heals waits for 
     },
     setFaults: nothing,
   };
-  const desk = new FaultDesk({
+  const desk = new FaultInjector({
     ...{ nodeIds: ["n1"], isSigned: false, hasBroker: false, faultyBroker: nobody, flipBit: nobody },
     faultyNode: () => node,
     loseDisk: nothing,
@@ -206,7 +206,7 @@ test("who has caught up since, though a change of members had ended in doubt, co
   };
   const cluster = { nodeIds, leader: "n1", node, replace: nobody };
   const broker = new Promise<never>(() => undefined);
-  const desk = new FaultDesk(
+  const desk = new FaultInjector(
     faultyCluster(cluster, new DataFolder("none", false), broker, { nats: ["nats://their.own"] }, () => undefined),
   );
   desk.nodeIsNew("n2");
@@ -235,7 +235,7 @@ test("a node that hangs is not waited for: it hears of a fault as soon as it hea
 });
 
 test("a thread that stands still goes on by itself at its moment, though nobody wakes it", () => {
-  const word = new FreezeWord(newFreezeBuffer());
+  const word = new FreezeCell(newFreezeBuffer());
   word.set(50);
   const fromMs = performance.now();
   word.freeze(() => undefined);
@@ -244,7 +244,7 @@ test("a thread that stands still goes on by itself at its moment, though nobody 
 });
 
 test("a pause is in force at once, also where the one before has just ended and the thread is not awake yet", async () => {
-  const life = new NodeLife(lifeOptions(await testFolder()), () => undefined);
+  const life = new NodeWorker(workerOptions(await testFolder()), () => undefined);
   onTestFinished(() => life.terminate());
   for (let pauses = 0; pauses < 200; pauses += 1) {
     await life.freeze(60_000);
@@ -360,7 +360,7 @@ const BAD: NodeFaults = {
 
 describe("a worker", () => {
   const opened = async (faulty: boolean, faults = BAD): Promise<unknown> => {
-    const life = new NodeLife(lifeOptions(await testFolder(), { faulty }), () => undefined);
+    const life = new NodeWorker(workerOptions(await testFolder(), { faulty }), () => undefined);
     onTestFinished(() => life.terminate());
     await life.call((api) => api.setFaults(faults));
     return life.call((api) => api.open(["nats://me:s3cret@127.0.0.1:1"])).catch((error: unknown) => error);

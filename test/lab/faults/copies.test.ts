@@ -1,11 +1,11 @@
 /** Copies that are lost for good, as the guard of the quorum counts them. */
 import { expect, test } from "vitest";
-import { Copies } from "../../../src/lab/cluster/faults/copies.ts";
+import { LogCopies } from "../../../src/lab/cluster/faults/copies.ts";
 
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
 
 test("a majority of whole copies has to be left: damaged, lost and new ones are none", () => {
-  const copies = new Copies();
+  const copies = new LogCopies();
   copies.damaged("n1");
   expect(copies.shortageWithout(["n2"], NODES)).toBeNull();
   copies.lost("n2");
@@ -18,14 +18,14 @@ test("a majority of whole copies has to be left: damaged, lost and new ones are 
 });
 
 test("who is lost already is not lost twice", () => {
-  const copies = new Copies();
+  const copies = new LogCopies();
   copies.lost("n1");
   copies.lost("n2");
   expect(copies.shortageWithout(["n2"], NODES)).toBeNull();
 });
 
 test("who gets a new disk, and then what it had before, is as it was", () => {
-  const copies = new Copies();
+  const copies = new LogCopies();
   copies.lost("n1");
   const lostAgain = copies.learning("n1");
   expect(copies.isLost("n1")).toBe(false);

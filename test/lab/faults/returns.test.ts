@@ -1,7 +1,7 @@
 /** Who comes back once nothing holds them down any more, and when. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import { Copies } from "../../../src/lab/cluster/faults/copies.ts";
-import { Returns } from "../../../src/lab/cluster/faults/returns.ts";
+import { LogCopies } from "../../../src/lab/cluster/faults/copies.ts";
+import { Restarts } from "../../../src/lab/cluster/faults/returns.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { STEADY } from "../../support/live-cluster.ts";
 import { ended, faultBench, nobody } from "./bench.ts";
@@ -78,14 +78,14 @@ function downNode(refusals: readonly GraftError[]) {
       node.running = true;
     },
   };
-  const copies = new Copies();
+  const copies = new LogCopies();
   const cluster = {
     nodeIds: ["n1"],
     faultyNode: () => node,
     replace: () => node.restart(),
     onStaysDown: (id: string, error: unknown) => void told.push([id, error]),
   };
-  return { node, told, copies, returns: new Returns(cluster, copies, () => false) };
+  return { node, told, copies, returns: new Restarts(cluster, copies, () => false) };
 }
 
 const withoutNats = () => {

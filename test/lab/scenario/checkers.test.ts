@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { Commitment } from "../../../src/lab/checkers/commitment.ts";
 import { ElectionSafety } from "../../../src/lab/checkers/election-safety.ts";
-import type { Operation, Outcome } from "../../../src/lab/checkers/history.ts";
+import type { KvOperation, KvOutcome } from "../../../src/lab/checkers/history.ts";
 import { LeaderAppendOnly } from "../../../src/lab/checkers/leader-append-only.ts";
 import { LeaderCompleteness } from "../../../src/lab/checkers/leader-completeness.ts";
 import { Leases } from "../../../src/lab/checkers/leases.ts";
@@ -10,10 +10,10 @@ import { Ledger } from "../../../src/lab/checkers/ledger.ts";
 import { LogMatching } from "../../../src/lab/checkers/log-matching.ts";
 import { OneChange } from "../../../src/lab/checkers/one-change.ts";
 import { OneVote } from "../../../src/lab/checkers/one-vote.ts";
-import { Remembers } from "../../../src/lab/checkers/remembers.ts";
+import { RestartMemory } from "../../../src/lab/checkers/remembers.ts";
 import { SameMachines } from "../../../src/lab/checkers/same-machines.ts";
 import type { ServerView } from "../../../src/lab/checkers/server-view.ts";
-import { ToldTruth } from "../../../src/lab/checkers/told-truth.ts";
+import { ClientOutcomes } from "../../../src/lab/checkers/told-truth.ts";
 import type { Entry } from "../../../src/lib/core/entry.ts";
 import { append, compactTo } from "../../../src/lib/core/log.ts";
 import type { Message } from "../../../src/lib/core/message.ts";
@@ -28,15 +28,15 @@ beforeEach(() => {
 describe("election safety", () => {
   test("one leader a term, as often as it is looked at", () => {
     const checker = new ElectionSafety(report);
-    checker.look(view("n1#1", { term: 3, leads: true, entries: [] }));
-    checker.look(view("n1#1", { term: 3, leads: true, entries: [] }));
-    checker.look(view("n2#1", { term: 4, leads: true, entries: [] }));
+    checker.check(view("n1#1", { term: 3, leads: true, entries: [] }));
+    checker.check(view("n1#1", { term: 3, leads: true, entries: [] }));
+    checker.check(view("n2#1", { term: 4, leads: true, entries: [] }));
     expect(found).toEqual([]);
   });
 
   test.each(["n2#1", "n1#2"])("%s leads where n1#1 has led", (life) => {
     const checker = new ElectionSafety(report);
-    checker.look(view("n1#1", { term: 3, leads: true, entries: [] }));
+    checker.check(view("n1#1", { term: 3, leads: true, entries: [] }));
     checker.leads(life, 3);
     expect(found).toEqual([`n1#1 and ${life} both lead term 3`]);
   });
@@ -59,14 +59,14 @@ describe("one vote", () => {
       grant("n3", 4),
       grant("n3", 3, "b"),
     ])
-      checker.said(said);
+      checker.onSend(said);
     expect(found).toEqual([]);
   });
 
   test("two votes in a term are seen", () => {
     const checker = new OneVote(report);
-    checker.said(grant("n2", 3));
-    checker.said(grant("n3", 3));
+    checker.onSend(grant("n2", 3));
+    checker.onSend(grant("n3", 3));
     expect(found).toEqual([expect.stringContaining("votes for n3 in term 3, in which it has voted for n2")]);
   });
 });
@@ -75,18 +75,18 @@ describe("leader append-only", () => {
   test("a leader that appends, and one that cuts what a snapshot holds", () => {
     const checker = new LeaderAppendOnly(report);
     const seen = view("n1#1", { term: 3, leads: true, entries: [entry(1, 3)] });
-    checker.look(seen);
+    checker.check(seen);
     append(seen.state.log, [entry(2, 3), entry(3, 3)]);
-    checker.look(seen);
+    checker.check(seen);
     compactTo(seen.state.log, 3);
-    checker.look(seen);
+    checker.check(seen);
     expect(found).toEqual([]);
   });
 
   test("a leader that removes", () => {
     const checker = new LeaderAppendOnly(report);
-    checker.look(view("n1#1", { term: 3, leads: true, entries: [entry(1, 3), entry(2, 3)] }));
-    checker.look(view("n1#1", { term: 3, leads: true, entries: [entry(1, 3)] }));
+    checker.check(view("n1#1", { term: 3, leads: true, entries: [entry(1, 3), entry(2, 3)] }));
+    checker.check(view("n1#1", { term: 3, leads: true, entries: [entry(1, 3)] }));
     expect(found).toEqual(["n1#1 leads term 3 and removes 2:t3 from its log"]);
   });
 });
@@ -94,8 +94,8 @@ describe("leader append-only", () => {
 describe("log matching", () => {
   test("logs that differ in their ends match", () => {
     const checker = new LogMatching(report);
-    checker.look(view("n1#1", { term: 3, entries: [entry(1, 1), entry(2, 2)] }));
-    checker.look(view("n2#1", { term: 3, entries: [entry(1, 1), entry(2, 3)] }));
+    checker.check(view("n1#1", { term: 3, entries: [entry(1, 1), entry(2, 2)] }));
+    checker.check(view("n2#1", { term: 3, entries: [entry(1, 1), entry(2, 3)] }));
     expect(found).toEqual([]);
   });
 
@@ -105,10 +105,10 @@ describe("log matching", () => {
   ])("what stands behind a new beginning %s", (_, term, expected) => {
     const checker = new LogMatching(report);
     const follower = view("n2#1", { term: 3, entries: [entry(1, 1), entry(2, 2)] });
-    checker.look(follower);
+    checker.check(follower);
     compactTo(follower.state.log, 1);
     follower.state.log.base = { index: 1, term };
-    checker.look(follower);
+    checker.check(follower);
     expect(found).toEqual(expected);
   });
 
@@ -122,15 +122,15 @@ describe("log matching", () => {
     ["two configurations", members, otherMembers],
   ])("%s in the same place", (_, one, other) => {
     const checker = new LogMatching(report);
-    checker.look(view("n1#1", { term: 3, entries: [entry(1, 1), one] }));
-    checker.look(view("n2#1", { term: 3, entries: [entry(1, 1), other] }));
+    checker.check(view("n1#1", { term: 3, entries: [entry(1, 1), one] }));
+    checker.check(view("n2#1", { term: 3, entries: [entry(1, 1), other] }));
     expect(found).toHaveLength(1);
   });
 
   test("the same configuration, read twice from bytes, is the same", () => {
     const checker = new LogMatching(report);
-    checker.look(view("n1#1", { term: 3, entries: [entry(1, 1), members] }));
-    checker.look(view("n2#1", { term: 3, entries: [entry(1, 1), structuredClone(members)] }));
+    checker.check(view("n1#1", { term: 3, entries: [entry(1, 1), members] }));
+    checker.check(view("n2#1", { term: 3, entries: [entry(1, 1), structuredClone(members)] }));
     expect(found).toEqual([]);
   });
 
@@ -139,8 +139,8 @@ describe("log matching", () => {
     ["another entry before the same one", [entry(1, 2), command(2, 2, "a")]],
   ])("%s", (_, entries) => {
     const checker = new LogMatching(report);
-    checker.look(view("n1#1", { term: 3, entries: [entry(1, 1), command(2, 2, "a")] }));
-    checker.look(view("n2#1", { term: 3, entries }));
+    checker.check(view("n1#1", { term: 3, entries: [entry(1, 1), command(2, 2, "a")] }));
+    checker.check(view("n2#1", { term: 3, entries }));
     expect(found).toHaveLength(1);
   });
 });
@@ -151,41 +151,41 @@ describe("commitment", () => {
 
   test("all commit the same, each in its time", () => {
     const checker = new Commitment(report, new Ledger());
-    checker.look(committed("n1#1", 2, entry(1, 1), entry(2, 1)));
-    checker.look(committed("n2#1", 1, entry(1, 1), entry(2, 2)));
+    checker.check(committed("n1#1", 2, entry(1, 1), entry(2, 1)));
+    checker.check(committed("n2#1", 1, entry(1, 1), entry(2, 2)));
     expect(found).toEqual([]);
   });
 
   test("somebody commits another entry", () => {
     const checker = new Commitment(report, new Ledger());
-    checker.look(committed("n1#1", 2, entry(1, 1), entry(2, 1)));
-    checker.look(committed("n2#1", 2, entry(1, 1), entry(2, 2)));
+    checker.check(committed("n1#1", 2, entry(1, 1), entry(2, 1)));
+    checker.check(committed("n2#1", 2, entry(1, 1), entry(2, 2)));
     expect(found).toEqual(["n2#1 commits 2:t2 no-op, and n1#1 committed 2:t1 no-op"]);
   });
 
   test("commitIndex and term go back", () => {
     const checker = new Commitment(report, new Ledger());
-    checker.look(committed("n1#1", 2, entry(1, 1), entry(2, 1)));
-    checker.look(view("n1#1", { term: 2, commitIndex: 1, entries: [entry(1, 1)] }));
+    checker.check(committed("n1#1", 2, entry(1, 1), entry(2, 1)));
+    checker.check(view("n1#1", { term: 2, commitIndex: 1, entries: [entry(1, 1)] }));
     expect(found).toHaveLength(2);
   });
 
   test("a leader commits an entry of its own term, and with it those before; or one of an older term alone", () => {
     const shape = (commitIndex: number) => ({ term: 3, leads: true, commitIndex, entries: [entry(1, 2), entry(2, 3)] });
     const good = new Commitment(report, new Ledger());
-    good.look(view("n1#1", shape(0)));
-    good.look(view("n1#1", shape(2)));
+    good.check(view("n1#1", shape(0)));
+    good.check(view("n1#1", shape(2)));
     expect(found).toEqual([]);
     const bad = new Commitment(report, new Ledger());
-    bad.look(view("n1#1", shape(0)));
-    bad.look(view("n1#1", shape(1)));
+    bad.check(view("n1#1", shape(0)));
+    bad.check(view("n1#1", shape(1)));
     expect(found).toEqual(["n1#1 leads term 3 and commits 1, an entry of term 2"]);
   });
 
   test("what a follower knew to be committed when it came to lead may be of any term", () => {
     const checker = new Commitment(report, new Ledger());
-    checker.look(committed("n1#1", 0, entry(1, 1)));
-    checker.look(view("n1#1", { term: 4, leads: true, commitIndex: 1, entries: [entry(1, 1)] }));
+    checker.check(committed("n1#1", 0, entry(1, 1)));
+    checker.check(view("n1#1", { term: 4, leads: true, commitIndex: 1, entries: [entry(1, 1)] }));
     expect(found).toEqual([]);
   });
 });
@@ -198,10 +198,10 @@ describe("one change", () => {
     const shown = view("n1#1", { term: 3, leads, entries: [] });
     append(shown.state.log, [members(1), members(2)]);
     const checker = new OneChange(report, ledger);
-    checker.look(shown);
+    checker.check(shown);
     expect(found).toEqual([]);
     append(shown.state.log, [members(3)]);
-    checker.look(shown);
+    checker.check(shown);
     return found;
   };
 
@@ -223,15 +223,15 @@ describe("leader completeness", () => {
   };
 
   test("a later leader holds all; an earlier one need not", () => {
-    new LeaderCompleteness(report, ledgerOf(2)).look(
+    new LeaderCompleteness(report, ledgerOf(2)).check(
       view("n2#1", { term: 3, leads: true, entries: [entry(1, 1), entry(2, 2)] }),
     );
-    new LeaderCompleteness(report, ledgerOf(5)).look(view("n2#1", { term: 3, leads: true, entries: [entry(1, 1)] }));
+    new LeaderCompleteness(report, ledgerOf(5)).check(view("n2#1", { term: 3, leads: true, entries: [entry(1, 1)] }));
     expect(found).toEqual([]);
   });
 
   test("a later leader lacks one", () => {
-    new LeaderCompleteness(report, ledgerOf(2)).look(view("n2#1", { term: 3, leads: true, entries: [entry(1, 1)] }));
+    new LeaderCompleteness(report, ledgerOf(2)).check(view("n2#1", { term: 3, leads: true, entries: [entry(1, 1)] }));
     expect(found).toEqual([expect.stringContaining("n2#1 leads term 3 without 2:t2 no-op")]);
   });
 });
@@ -256,8 +256,8 @@ describe("remembers", () => {
     votedFor: string | null,
     entries: Entry[] = [],
   ): string[] => {
-    const checker = new Remembers(report);
-    for (const one of said) checker.said(one);
+    const checker = new RestartMemory(report);
+    for (const one of said) checker.onSend(one);
     const { state } = view("n1#2", { term, entries });
     checker.starts("n1#2", { ...state, votedFor: votedFor === null ? null : { id: votedFor, incarnation: "x" } });
     return found;
@@ -338,7 +338,7 @@ describe("leases", () => {
 });
 
 describe("told truth", () => {
-  const put = (outcome: Outcome): Operation => ({
+  const put = (outcome: KvOutcome): KvOperation => ({
     client: "c1",
     key: "k",
     call: { type: "put", value: "x" },
@@ -349,7 +349,7 @@ describe("told truth", () => {
   });
   const executed = { key: "k", value: "x", revision: 5 };
 
-  test.each<[string, Outcome, (typeof executed)[]]>([
+  test.each<[string, KvOutcome, (typeof executed)[]]>([
     ["acknowledged and executed", { type: "done", revision: 5 }, [executed]],
     ["refused and not executed", { type: "refused", code: "NO_LEADER" }, []],
     ["unknown and executed", { type: "unknown" }, [executed]],
@@ -360,23 +360,23 @@ describe("told truth", () => {
       [executed, { ...executed, key: "l", revision: 6 }],
     ],
   ])("%s", (_, outcome, writes) => {
-    new ToldTruth(report).finish([put(outcome)], writes);
+    new ClientOutcomes(report).finish([put(outcome)], writes);
     expect(found).toEqual([]);
   });
 
-  test.each<[string, Outcome, (typeof executed)[], string]>([
+  test.each<[string, KvOutcome, (typeof executed)[], string]>([
     ["acknowledged and lost", { type: "done", revision: 5 }, [], "acknowledged, and not in the log"],
     ["acknowledged elsewhere", { type: "done", revision: 4 }, [executed], "acknowledged, and not in the log"],
     ["refused and executed", { type: "refused", code: "NO_LEADER" }, [executed], "said not to be executed"],
     ["executed twice", { type: "unknown" }, [executed, { ...executed, revision: 9 }], "executed 2 times: at 5, 9"],
   ])("%s", (_, outcome, writes, what) => {
-    new ToldTruth(report).finish([put(outcome)], writes);
+    new ClientOutcomes(report).finish([put(outcome)], writes);
     expect(found).toEqual([expect.stringContaining(what)]);
   });
 
   test("a stale read of what nobody wrote", () => {
     const read = { type: "read", value: "y", revision: 3 } as const;
-    new ToldTruth(report).finish([{ ...put(read), call: { type: "get" }, isStale: true }], [executed]);
+    new ClientOutcomes(report).finish([{ ...put(read), call: { type: "get" }, isStale: true }], [executed]);
     expect(found).toEqual([expect.stringContaining("nobody wrote what was read")]);
   });
 });

@@ -1,14 +1,14 @@
 /** The checkers that compare what servers say, believe and decide with what disks have confirmed, and with one another. */
 import { beforeEach, describe, expect, test } from "vitest";
-import { Backed } from "../../../src/lab/checkers/backed.ts";
-import { Durable, isMajority } from "../../../src/lab/checkers/durable.ts";
+import { MajorityBacking } from "../../../src/lab/checkers/backed.ts";
+import { DurableState, isMajority } from "../../../src/lab/checkers/durable.ts";
 import { Ledger } from "../../../src/lab/checkers/ledger.ts";
 import { OwnCommitFirst } from "../../../src/lab/checkers/own-commit-first.ts";
-import { Promises } from "../../../src/lab/checkers/promises.ts";
+import { PersistBeforeReply } from "../../../src/lab/checkers/promises.ts";
 import { QuorumContact } from "../../../src/lab/checkers/quorum-contact.ts";
 import { Reads } from "../../../src/lab/checkers/reads.ts";
 import { Snapshots } from "../../../src/lab/checkers/snapshots.ts";
-import { Verified } from "../../../src/lab/checkers/verified.ts";
+import { VerifiedIndex } from "../../../src/lab/checkers/verified.ts";
 import type { Entry } from "../../../src/lib/core/entry.ts";
 import { append } from "../../../src/lib/core/log.ts";
 import type { Body, Message } from "../../../src/lib/core/message.ts";
@@ -27,8 +27,8 @@ const nothing: StorageBatch = { formation: null, hardState: null, entries: [], r
 const vote = (term: number, id: string): StorageBatch => ({ ...nothing, hardState: { term, votedFor: member(id) } });
 const log = (...entries: Entry[]): StorageBatch => ({ ...nothing, entries });
 
-function disks(written: Readonly<Record<string, readonly StorageBatch[]>>): Durable {
-  const durable = new Durable();
+function disks(written: Readonly<Record<string, readonly StorageBatch[]>>): DurableState {
+  const durable = new DurableState();
   for (const [id, batches] of Object.entries(written))
     for (const batch of batches) {
       durable.writing(member(id), batch);
@@ -117,19 +117,19 @@ describe("backed", () => {
 
   test("by votes and by copies on the disks of a majority", () => {
     const durable = disks(elected);
-    const checker = new Backed(report, durable);
-    checker.look(led(0));
+    const checker = new MajorityBacking(report, durable);
+    checker.check(led(0));
     for (const id of ["n2", "n3"]) durable.written(member(id), log(entry(1, 1), entry(2, 3)));
-    checker.look(led(2));
+    checker.check(led(2));
     expect(found).toEqual([]);
   });
 
-  test.each<[string, Durable]>([
+  test.each<[string, DurableState]>([
     ["only its own vote", disks({ n1: [vote(3, "n1")] })],
     ["a vote for another", disks({ n1: [vote(3, "n1")], n2: [vote(3, "n3")] })],
     ["a vote in another term", disks({ n1: [vote(3, "n1")], n2: [vote(2, "n1")] })],
   ])("a leader with %s", (_, durable) => {
-    new Backed(report, durable).look(led(0));
+    new MajorityBacking(report, durable).check(led(0));
     expect(found).toEqual(["n1#1 leads term 3, for which no majority has voted"]);
   });
 
@@ -140,24 +140,24 @@ describe("backed", () => {
 
   test("also by a vote that went to the disk together with a later term, and left no more than that there", () => {
     const durable = disks({ n1: [vote(3, "n1")], n2: [vote(4, "n3")] });
-    durable.said(said(3, "n1"));
-    new Backed(report, durable).look(led(0));
+    durable.onSend(said(3, "n1"));
+    new MajorityBacking(report, durable).check(led(0));
     expect(found).toEqual([]);
   });
 
   test("not by a vote that was refused", () => {
     const durable = disks({ n1: [vote(3, "n1")], n2: [vote(4, "n3")] });
-    durable.said(said(3, "n1", false));
-    new Backed(report, durable).look(led(0));
+    durable.onSend(said(3, "n1", false));
+    new MajorityBacking(report, durable).check(led(0));
     expect(found).toEqual(["n1#1 leads term 3, for which no majority has voted"]);
   });
 
-  test.each<[string, Durable]>([
+  test.each<[string, DurableState]>([
     ["is not on the disk", disks({ n1: [vote(3, "n1")], n2: [vote(2, "n1")] })],
     ["the disk has given to another", disks({ n1: [vote(3, "n1")], n2: [vote(3, "n3"), vote(4, "n3")] })],
   ])("not by a vote that was said and that %s", (_, durable) => {
-    durable.said(said(3, "n1"));
-    new Backed(report, durable).look(led(0));
+    durable.onSend(said(3, "n1"));
+    new MajorityBacking(report, durable).check(led(0));
     expect(found).toEqual(["n1#1 leads term 3, for which no majority has voted"]);
   });
 
@@ -166,16 +166,16 @@ describe("backed", () => {
     ["a copy of another entry", log(entry(1, 1), entry(2, 2))],
   ])("a commit with its own and %s", (_, other) => {
     const durable = disks(elected);
-    const checker = new Backed(report, durable);
-    checker.look(led(0));
+    const checker = new MajorityBacking(report, durable);
+    checker.check(led(0));
     durable.written(member("n1"), log(entry(1, 1), entry(2, 3)));
     durable.written(member("n2"), other);
-    checker.look(led(2));
+    checker.check(led(2));
     expect(found).toEqual(["n1#1 leads term 3 and commits 2:t3, which no majority holds"]);
   });
 
   test("what it had heard to be committed before it led, others have counted", () => {
-    new Backed(report, disks(elected)).look(led(1));
+    new MajorityBacking(report, disks(elected)).check(led(1));
     expect(found).toEqual([]);
   });
 });
@@ -188,31 +188,31 @@ describe("promises", () => {
   const kept = disks({ n1: [vote(3, "n2"), log(entry(1, 1), entry(2, 3))] });
 
   test("of a vote, a term and entries that are on disk; requests promise nothing", () => {
-    const checker = new Promises(report, kept);
-    for (const one of [granted, acked]) checker.said("n1#1", one, state);
-    checker.said("n1#1", said({ type: "timeoutNow" }, 9), state);
-    checker.look(view("n1#1", { term: 3, entries: [entry(1, 1), entry(2, 3)] }));
+    const checker = new PersistBeforeReply(report, kept);
+    for (const one of [granted, acked]) checker.onSend("n1#1", one, state);
+    checker.onSend("n1#1", said({ type: "timeoutNow" }, 9), state);
+    checker.check(view("n1#1", { term: 3, entries: [entry(1, 1), entry(2, 3)] }));
     expect(found).toEqual([]);
   });
 
-  test.each<[string, Message, Durable, string]>([
+  test.each<[string, Message, DurableState, string]>([
     ["term", said({ type: "appendRefusal", prevIndex: 1, hint: { index: 0, term: 0 } }, 4), kept, "its disk has 3"],
     ["vote", granted, disks({ n1: [vote(3, "n3")] }), "its disk has n3"],
     ["entry", acked, disks({ n1: [vote(3, "n2"), log(entry(1, 1))] }), "its disk has less"],
     ["right entry", acked, disks({ n1: [vote(3, "n2"), log(entry(1, 1), entry(2, 2))] }), "its disk has t2"],
   ])("without the %s", (_, message, durable, what) => {
-    new Promises(report, durable).said("n1#1", message, state);
+    new PersistBeforeReply(report, durable).onSend("n1#1", message, state);
     expect(found).toEqual([expect.stringContaining(what)]);
   });
 
   test("an acknowledgement of an older term may be of what was overwritten since", () => {
     const later = view("n1#1", { term: 4, entries: [] }).state;
-    new Promises(report, disks({ n1: [vote(4, "n2")] })).said("n1#1", acked, later);
+    new PersistBeforeReply(report, disks({ n1: [vote(4, "n2")] })).onSend("n1#1", acked, later);
     expect(found).toEqual([]);
   });
 
   test("what is believed to be durable, and is not", () => {
-    new Promises(report, disks({ n1: [log(entry(1, 1), entry(2, 2))] })).look(
+    new PersistBeforeReply(report, disks({ n1: [log(entry(1, 1), entry(2, 2))] })).check(
       view("n1#1", { term: 3, entries: [entry(1, 1), entry(2, 3)] }),
     );
     expect(found).toEqual(["n1#1 takes 2:t3 for durable, and its disk has not confirmed it"]);
@@ -221,11 +221,11 @@ describe("promises", () => {
 
 describe("verified", () => {
   const looked = (verifiedIndex: number, ...entries: Entry[]): string[] => {
-    const checker = new Verified(report);
-    checker.look(view("n1#1", { term: 3, leads: true, entries: [entry(1, 1), entry(2, 3)] }));
+    const checker = new VerifiedIndex(report);
+    checker.check(view("n1#1", { term: 3, leads: true, entries: [entry(1, 1), entry(2, 3)] }));
     const follower = view("n2#1", { term: 3, entries });
     follower.state.verifiedIndex = verifiedIndex;
-    checker.look(follower);
+    checker.check(follower);
     return found;
   };
 
@@ -256,7 +256,7 @@ describe("snapshots", () => {
 
   test("of what was committed, one after the other", () => {
     const checker = new Snapshots(report, ledger);
-    for (const seen of [withSnapshot(1, 1), withSnapshot(2, 2), withSnapshot(2, 2)]) checker.look(seen);
+    for (const seen of [withSnapshot(1, 1), withSnapshot(2, 2), withSnapshot(2, 2)]) checker.check(seen);
     expect(found).toEqual([]);
   });
 
@@ -266,7 +266,7 @@ describe("snapshots", () => {
     ["that goes back", [withSnapshot(2, 2), withSnapshot(1, 1)], "has a snapshot up to 1, and had one up to 2"],
   ])("%s", (_, seen, what) => {
     const checker = new Snapshots(report, ledger);
-    for (const one of seen) checker.look(one);
+    for (const one of seen) checker.check(one);
     expect(found).toEqual([expect.stringContaining(what)]);
   });
 });
@@ -275,7 +275,7 @@ describe("reads", () => {
   test("of all that was committed when they were asked, not of what was later", () => {
     const ledger = new Ledger();
     ledger.add(entry(1, 1), 1, "n1#1");
-    const served = new Reads(report, ledger).asked("n2#1");
+    const served = new Reads(report, ledger).begin("n2#1");
     ledger.add(entry(2, 1), 1, "n1#1");
     served(1);
     expect(found).toEqual([]);
@@ -294,13 +294,13 @@ describe("own commit first", () => {
 
   test("a leader that has committed in its term may change members; what a follower holds is not its doing", () => {
     const checker = new OwnCommitFirst(report);
-    checker.look(led(1));
-    checker.look(led(0, false));
+    checker.check(led(1));
+    checker.check(led(0, false));
     expect(found).toEqual([]);
   });
 
   test("one that has not may not", () => {
-    new OwnCommitFirst(report).look(led(0));
+    new OwnCommitFirst(report).check(led(0));
     expect(found).toEqual(["n1#1 leads term 3 and changes members at 2, before it has committed 1"]);
   });
 });
@@ -323,8 +323,8 @@ describe("quorum contact", () => {
   const lead = (beats: number, isAnswered: (beat: number) => boolean): string[] => {
     const checker = new QuorumContact(report, DEFAULT_TIMING);
     for (let count = 0; count < beats; count++) {
-      checker.said("n1#1", beat, state, count * heartbeatMs);
-      if (isAnswered(count)) checker.said("n2#1", ack, null, count * heartbeatMs + 1);
+      checker.onSend("n1#1", beat, state, count * heartbeatMs);
+      if (isAnswered(count)) checker.onSend("n2#1", ack, null, count * heartbeatMs + 1);
     }
     return found;
   };

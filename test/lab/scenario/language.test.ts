@@ -2,9 +2,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseProblemText } from "../../../src/cli/commands/scenario-text.ts";
-import { sayIn } from "../../../src/i18n/messages.ts";
-import { ParseError, type ParseProblem } from "../../../src/lab/scenario/language/cursor.ts";
-import { kindOf, MESSAGE_KINDS } from "../../../src/lab/scenario/language/kinds.ts";
+import { translatorFor } from "../../../src/i18n/messages.ts";
+import { ParseError, type SyntaxProblem } from "../../../src/lab/scenario/language/cursor.ts";
+import { MESSAGE_KINDS, messageKindOf } from "../../../src/lab/scenario/language/kinds.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import type { Action } from "../../../src/lab/scenario/language/syntax.ts";
 import { tokensOf } from "../../../src/lab/scenario/language/tokens.ts";
@@ -16,7 +16,7 @@ function action(line: string): Action {
   return statement.action;
 }
 
-function problem(text: string): ParseProblem {
+function problem(text: string): SyntaxProblem {
   try {
     parseScenario(text);
   } catch (error) {
@@ -27,7 +27,7 @@ function problem(text: string): ParseProblem {
 }
 
 const said = (text: string, language: "en" | "zh" = "en"): string =>
-  parseProblemText(sayIn(language), "story", problem(text));
+  parseProblemText(translatorFor(language), "story", problem(text));
 
 const node = (type: string, more: object = {}): object => ({ type, nodes: ["n2"], ...more });
 
@@ -296,7 +296,7 @@ describe("words", () => {
     const types = Object.values(MESSAGE_KINDS).flat();
     expect(new Set(types).size).toBe(types.length);
     expect(types.length).toBe(14);
-    expect(types.map(kindOf).every((kind) => Object.hasOwn(MESSAGE_KINDS, kind))).toBe(true);
+    expect(types.map(messageKindOf).every((kind) => Object.hasOwn(MESSAGE_KINDS, kind))).toBe(true);
   });
 
   test("times, percentages and signs are told apart", () => {

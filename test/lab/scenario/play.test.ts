@@ -1,12 +1,19 @@
 /** The player, on a stage of paper: what it asks of a stage, and what it tells when a line does not come out as it says. */
 import { describe, expect, test } from "vitest";
 import { failureText } from "../../../src/cli/commands/scenario-text.ts";
-import { sayIn } from "../../../src/i18n/messages.ts";
-import type { Answer, Asked, Found, NodeView, Stage, View } from "../../../src/lab/scenario/backend.ts";
+import { translatorFor } from "../../../src/i18n/messages.ts";
+import type {
+  Backend,
+  ClusterView,
+  Finding,
+  NodeView,
+  ScenarioAnswer,
+  ScenarioRequest,
+} from "../../../src/lab/scenario/backend.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import type { Fault } from "../../../src/lab/scenario/language/syntax.ts";
 import { play } from "../../../src/lab/scenario/play.ts";
-import { WriteBook } from "../../../src/lab/scenario/write-history.ts";
+import { WriteHistory } from "../../../src/lab/scenario/write-history.ts";
 
 const viewed = (id: string, more: Partial<NodeView> = {}): NodeView => ({
   id,
@@ -26,18 +33,18 @@ const viewed = (id: string, more: Partial<NodeView> = {}): NodeView => ({
 });
 
 /** n2 leads; nothing changes by itself; what is asked is answered at once. */
-class PaperStage implements Stage {
+class PaperStage implements Backend {
   readonly kind;
   nowMs = 0;
-  readonly found: Found[] = [];
+  readonly found: Finding[] = [];
   readonly done: string[] = [];
-  view: View = {
+  view: ClusterView = {
     nodes: [viewed("n1"), viewed("n2", { role: "leader", hasLease: true }), viewed("n3")],
     committedIndex: 5,
     votes: [{ voter: "n1", candidate: "n2", term: 2 }],
     held: [],
   };
-  answer: (asked: Asked) => Answer = () => ({ type: "done", value: null });
+  answer: (asked: ScenarioRequest) => ScenarioAnswer = () => ({ type: "done", value: null });
 
   constructor(kind: "simulator" | "live" = "simulator") {
     this.kind = kind;
@@ -47,18 +54,18 @@ class PaperStage implements Stage {
     this.done.push("begin");
   }
 
-  look(): View {
+  currentView(): ClusterView {
     return this.view;
   }
 
-  async until(check: (view: View) => boolean, withinMs: number): Promise<boolean> {
+  async until(check: (view: ClusterView) => boolean, withinMs: number): Promise<boolean> {
     await Promise.resolve();
     if (check(this.view)) return true;
     this.nowMs += withinMs;
     return false;
   }
 
-  async ask(asked: Asked): Promise<Answer> {
+  async request(asked: ScenarioRequest): Promise<ScenarioAnswer> {
     this.done.push(`${this.nowMs} ${JSON.stringify(asked)}`);
     return this.answer(asked);
   }
@@ -74,7 +81,7 @@ class PaperStage implements Stage {
 
 const told = async (text: string, stage = new PaperStage()): Promise<string> => {
   const failure = await play(parseScenario(`cluster of 3\n${text}`), stage);
-  return failure === null ? "passed" : failureText(sayIn("en"), "story", failure);
+  return failure === null ? "passed" : failureText(translatorFor("en"), "story", failure);
 };
 
 describe("a play", () => {
@@ -169,23 +176,23 @@ describe("a play", () => {
 
 describe("what was written", () => {
   const book = (
-    ...writes: readonly (readonly [value: string, begunMs: number, answer: Answer | null, endMs: number])[]
+    ...writes: readonly (readonly [value: string, begunMs: number, answer: ScenarioAnswer | null, endMs: number])[]
   ) => {
-    const one = new WriteBook();
+    const one = new WriteHistory();
     for (const [value, begunMs, answer, endMs] of writes) {
       const end = one.begin("k", value, begunMs);
       if (answer !== null) end(answer, endMs);
     }
     return one;
   };
-  const done: Answer = { type: "done", value: null };
+  const done: ScenarioAnswer = { type: "done", value: null };
 
   test("is the last that was acknowledged, or one that may have come after it", () => {
     expect(book(["a", 0, done, 1], ["b", 2, done, 3]).allowed("k")).toEqual(["b"]);
     expect(book(["a", 0, done, 1], ["b", 2, null, 0]).allowed("k")).toEqual(["a", "b"]);
     expect(book(["a", 0, done, 5], ["b", 2, done, 3]).allowed("k")).toEqual(["a", "b"]);
-    const refused: Answer = { type: "refused", code: "NO_LEADER" };
-    const unknown: Answer = { type: "unknown", code: "UNCERTAIN" };
+    const refused: ScenarioAnswer = { type: "refused", code: "NO_LEADER" };
+    const unknown: ScenarioAnswer = { type: "unknown", code: "UNCERTAIN" };
     expect(book(["a", 0, done, 1], ["b", 2, refused, 3], ["c", 4, unknown, 5]).allowed("k")).toEqual(["a", "c"]);
   });
 

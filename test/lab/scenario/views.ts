@@ -51,5 +51,5 @@ export function view(life: string, { term, leads = false, commitIndex = 0, entri
     learnersAtMs: Number.POSITIVE_INFINITY,
   };
   const state: ServerState = { ...fresh, commitIndex, ...(leads ? { role } : {}) };
-  return { life, id, incarnation: self.incarnation, state };
+  return { instance: life, id, incarnation: self.incarnation, state };
 }

@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Dice, power } from "../../../src/lab/scenario/rng.ts";
+import { power, Rng } from "../../../src/lab/scenario/rng.ts";
 import { runCampaign } from "../../../src/lab/simulator/campaign.ts";
 import { Trace } from "../../../src/lab/simulator/trace.ts";
 import { bareCode, type Source, sourcesUnder } from "../../style/sources.ts";
@@ -32,7 +32,7 @@ describe("powers", () => {
   });
 
   test("are these very bits, whatever runs them", () => {
-    const dice = new Dice("every machine");
+    const dice = new Rng("every machine");
     const hash = createHash("sha256");
     for (let round = 0; round < 10_000; round++) {
       const thrown = [dice.scaled(0.001, 5_000), dice.between(-3, 7), dice.below(9), dice.chance(0.3) ? 1 : 0];
@@ -60,7 +60,12 @@ describe("what a run executes", () => {
       );
 
   test("computes nothing that two versions of Node may compute otherwise", () => {
-    const folders = ["core", "driver", "kv", "ports", "scenario", "simulator", "storage", "transport", "wire"];
+    const folders = [
+      ...["bootstrap", "client", "core", "driver", "kv", "ports", "server", "storage", "transport", "wire"].map(
+        (name) => `lib/${name}`,
+      ),
+      ...["checkers", "memory", "scenario", "simulator"].map((name) => `lab/${name}`),
+    ];
     const sources = folders.flatMap((folder) => sourcesUnder(`src/${folder}`));
     expect(sources.length).toBeGreaterThan(100);
     expect(sources.flatMap(leftOpen)).toEqual([]);
@@ -109,7 +114,7 @@ describe("the hash of a trace", () => {
         trace.frame("n1", "n2", frame);
       },
     ],
-    ["a line", (trace) => trace.say("\u0001\u0002\u0003")],
+    ["a line", (trace) => trace.write("\u0001\u0002\u0003")],
   ])("is another for %s", (_, tell) => {
     expect(hashOf(tell)).not.toBe(plain);
   });

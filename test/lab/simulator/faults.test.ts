@@ -1,15 +1,15 @@
 /** What goes wrong: how often each kind, and what the new ones do. */
 import { describe, expect, test } from "vitest";
-import { Dice } from "../../../src/lab/scenario/rng.ts";
+import { Rng } from "../../../src/lab/scenario/rng.ts";
 import { drawWeights, PROFILES, pickWeighted } from "../../../src/lab/simulator/faults/profiles.ts";
-import { CLIMATES, cutLink, Weather } from "../../../src/lab/simulator/link-conditions.ts";
+import { cutLink, LATENCIES, LinkConditions } from "../../../src/lab/simulator/link-conditions.ts";
 import { simulate } from "../../../src/lab/simulator/run.ts";
 
 const KINDS = ["kill", "partition", "suspend", "slowDisk", "transfer", "storm"];
 
 describe("a profile", () => {
   test("the same dice draw the same weights, and other dice others", () => {
-    const drawn = (name: string) => [...drawWeights(new Dice(name), "any", KINDS)];
+    const drawn = (name: string) => [...drawWeights(new Rng(name), "any", KINDS)];
     expect(drawn("a")).toEqual(drawn("a"));
     expect(new Set(["a", "b", "c", "d"].map((name) => JSON.stringify(drawn(name)))).size).toBe(4);
   });
@@ -17,7 +17,7 @@ describe("a profile", () => {
   test("what it is about weighs more, and other kinds happen as well", () => {
     let [main, rest] = [0, 0];
     for (let seed = 0; seed < 300; seed++)
-      for (const [kind, weight] of drawWeights(new Dice(`w${seed}`), "network", KINDS))
+      for (const [kind, weight] of drawWeights(new Rng(`w${seed}`), "network", KINDS))
         if (PROFILES.network?.kinds.includes(kind) === true) main += weight;
         else rest += weight;
     expect(main).toBeGreaterThan(3 * rest);
@@ -25,7 +25,7 @@ describe("a profile", () => {
   });
 
   test("kinds are picked as often as they weigh", () => {
-    const dice = new Dice("pick");
+    const dice = new Rng("pick");
     const weights = new Map([
       ["often", 3],
       ["seldom", 1],
@@ -38,14 +38,14 @@ describe("a profile", () => {
 
   test("there is always something that may happen", () => {
     for (let seed = 0; seed < 300; seed++)
-      expect(drawWeights(new Dice(`s${seed}`), "any", KINDS).size).toBeGreaterThan(0);
+      expect(drawWeights(new Rng(`s${seed}`), "any", KINDS).size).toBeGreaterThan(0);
   });
 });
 
 test("a path that takes no large frames passes the small ones, the other way all", () => {
-  const climate = CLIMATES.machine;
+  const climate = LATENCIES.machine;
   if (climate === undefined) throw new Error("no climate");
-  const weather = new Weather(new Dice("w"), climate);
+  const weather = new LinkConditions(new Rng("w"), climate);
   weather.begin({ ...cutLink("a", "b"), overBytes: 200 });
   expect([weather.copies("a", "b", 200), weather.copies("a", "b", 201), weather.copies("b", "a", 201)]).toEqual([
     [{ extraMs: null }],

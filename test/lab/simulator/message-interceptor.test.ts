@@ -1,13 +1,13 @@
 /** What a scenario does to messages, clocks and disks of the simulated world. */
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
-import { Dice } from "../../../src/lab/scenario/rng.ts";
-import { Broker } from "../../../src/lab/simulator/broker.ts";
+import { Rng } from "../../../src/lab/scenario/rng.ts";
+import { SimulatedBroker } from "../../../src/lab/simulator/broker.ts";
 import { type DiskState, ProcessDisk } from "../../../src/lab/simulator/disk.ts";
 import { EventLoop } from "../../../src/lab/simulator/event-loop.ts";
 import { Host } from "../../../src/lab/simulator/host.ts";
-import { CLIMATES, Weather } from "../../../src/lab/simulator/link-conditions.ts";
-import { Mailroom } from "../../../src/lab/simulator/message-interceptor.ts";
+import { LATENCIES, LinkConditions } from "../../../src/lab/simulator/link-conditions.ts";
+import { MessageInterceptor } from "../../../src/lab/simulator/message-interceptor.ts";
 import type { Body } from "../../../src/lib/core/message.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 
@@ -16,13 +16,13 @@ const HEARTBEAT: Body = { type: "heartbeat", round: 1, commitIndex: 0 };
 
 function post() {
   const loop = new EventLoop();
-  const climate = CLIMATES.machine;
+  const climate = LATENCIES.machine;
   if (climate === undefined) throw new Error("no climate");
-  const mailroom = new Mailroom(loop, new Dice("mailroom"));
-  const broker = new Broker({
+  const mailroom = new MessageInterceptor(loop, new Rng("mailroom"));
+  const broker = new SimulatedBroker({
     loop,
-    dice: new Dice("broker"),
-    weather: new Weather(new Dice("weather"), climate),
+    rng: new Rng("broker"),
+    conditions: new LinkConditions(new Rng("weather"), climate),
     onDelivery: () => undefined,
     intercept: (passing) => mailroom.intercept(passing),
   });
@@ -147,7 +147,7 @@ describe("a clock", () => {
     loop.at(600, show);
     await loop.run(700);
     expect(shown).toEqual([300, 500, 600]);
-    expect(Math.round(host.worldMs(bornMs + 600))).toBe(600);
+    expect(Math.round(host.trueTimeMs(bornMs + 600))).toBe(600);
   });
 
   test("never lets a timer fire before its moment, and lets it fire soon after, whatever becomes of its rate", async () => {
@@ -170,7 +170,7 @@ describe("a disk", () => {
     const host = new Host({ loop, clockRate: 1, onTurn: () => undefined });
     const files = new MemoryFileSystem();
     await files.makeFolder("/d");
-    const file = await new ProcessDisk(files, host, new Dice("disk"), state, () => loop.nowMs).open("/d/f", "create");
+    const file = await new ProcessDisk(files, host, new Rng("disk"), state, () => loop.nowMs).open("/d/f", "create");
     const synced: number[] = [];
     const sync = (): void => void file.sync().then(() => synced.push(loop.nowMs));
     return { loop, synced, sync };

@@ -9,7 +9,7 @@ import { runModelCommand } from "../../../src/cli/commands/simulate/model-comman
 import { StateTable } from "../../../src/cli/commands/simulate/model-table.ts";
 import { checkModel, type ModelOptions } from "../../../src/lab/simulator/model-check.ts";
 import {
-  asksForFreshness,
+  dependsOnFreshness,
   happen,
   keyOf,
   MODEL_IDS,
@@ -89,7 +89,7 @@ function eventsOf({ nodes, messages }: World): (readonly [number, ModelEvent])[]
       const { id } = node.state.self;
       if (message.from.id === id || (message.to !== null && message.to !== id)) continue;
       events.push({ type: "hear", message, leaderIsFresh: true });
-      if (asksForFreshness(node, message)) events.push({ type: "hear", message, leaderIsFresh: false });
+      if (dependsOnFreshness(node, message)) events.push({ type: "hear", message, leaderIsFresh: false });
     }
     return events.map((event) => [place, event] as const);
   });

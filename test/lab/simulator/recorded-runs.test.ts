@@ -26,9 +26,9 @@ test(`what ${SEEDS} simulated clusters do is recorded in little room, and replay
     const recorded: typeof step = (state, event, nowMs) => {
       const recorder = recorders.get(state) ?? recorderOf(state);
       recorders.set(state, recorder);
-      recorder.takes(event, nowMs);
+      recorder.recordEvent(event, nowMs);
       const effects = step(state, event, nowMs);
-      recorder.gave(effects);
+      recorder.recordEffects(effects);
       return effects;
     };
     return { step: recorded };

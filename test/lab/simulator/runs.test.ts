@@ -1,6 +1,6 @@
 /** Whole runs: the same for the same seed, as they were asked for, and the command that starts them. */
 import { describe, expect, test } from "vitest";
-import { failureText, runSimulateCommand } from "../../../src/cli/commands/simulate/command.ts";
+import { runSimulateCommand, seedFailureText } from "../../../src/cli/commands/simulate/command.ts";
 import { parseSummary } from "../../../src/cli/commands/simulate/summary.ts";
 import { runCampaign } from "../../../src/lab/simulator/campaign.ts";
 import { PROFILES } from "../../../src/lab/simulator/faults/profiles.ts";
@@ -172,7 +172,7 @@ describe("the command", () => {
       faults: {},
       traceHash: "ab",
     };
-    const text = failureText(verdict, { nodes: 5, profile: "clocks" });
+    const text = seedFailureText(verdict, { nodes: 5, profile: "clocks" });
     expect(text).toMatch(/^seed 42 fails/);
     expect(text).toContain("npm run simulate -- --seed 42 --nodes 5 --faults clocks");
   });

@@ -7,8 +7,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { failureText } from "../../../src/cli/commands/scenario-text.ts";
-import { sayIn } from "../../../src/i18n/messages.ts";
-import { parseScenario, STATEMENT_WORDS } from "../../../src/lab/scenario/language/parse.ts";
+import { translatorFor } from "../../../src/i18n/messages.ts";
+import { parseScenario, STATEMENT_KEYWORDS } from "../../../src/lab/scenario/language/parse.ts";
 import { simulateScenario } from "../../../src/lab/simulator/script.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
@@ -21,7 +21,7 @@ const LONG = ["20-leader-flap.scenario"];
 
 const outcome = async (file: string, seed: number): Promise<string> => {
   const { failure } = await simulateScenario(parseScenario(textOf(file)), { seed });
-  return failure === null ? "passed" : failureText(sayIn("en"), file, failure);
+  return failure === null ? "passed" : failureText(translatorFor("en"), file, failure);
 };
 
 describe("each scenario", () => {
@@ -71,7 +71,7 @@ describe.each(["docs/scenarios.md", "docs/scenarios.zh.md"])("%s", (path) => {
   });
 
   test("names every word that a statement may begin with", () => {
-    expect(STATEMENT_WORDS.filter((word) => !new RegExp(`(\`|^ .*)${word}\\b`, "m").test(text))).toEqual([]);
+    expect(STATEMENT_KEYWORDS.filter((word) => !new RegExp(`(\`|^ .*)${word}\\b`, "m").test(text))).toEqual([]);
   });
 
   test("has clusters that can be read", () => {

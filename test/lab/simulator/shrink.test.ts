@@ -1,23 +1,23 @@
 /** A run that fails, made smaller: what is left out, and that what is left is the same run. */
 import { describe, expect, test } from "vitest";
 import { shrunkJson, shrunkText } from "../../../src/cli/commands/simulate/shrink-report.ts";
-import type { PlannedFault } from "../../../src/lab/simulator/faults.ts";
-import { type RunOptions, simulate, type Verdict } from "../../../src/lab/simulator/run.ts";
+import type { RecordedFault } from "../../../src/lab/simulator/faults.ts";
+import { type SimulationOptions, simulate, type Verdict } from "../../../src/lab/simulator/run.ts";
 import {
   parseRanges,
-  type Run,
   rangesText,
   replayCommand,
   runRecipe,
+  type Simulate,
   shrink,
 } from "../../../src/lab/simulator/shrink.ts";
 
 async function planOf(
-  options: RunOptions,
-): Promise<{ verdict: Verdict; plan: readonly PlannedFault[]; lines: string[] }> {
-  let plan: readonly PlannedFault[] = [];
+  options: SimulationOptions,
+): Promise<{ verdict: Verdict; plan: readonly RecordedFault[]; lines: string[] }> {
+  let plan: readonly RecordedFault[] = [];
   const lines: string[] = [];
-  const onPlan = (drawn: readonly PlannedFault[]): void => {
+  const onPlan = (drawn: readonly RecordedFault[]): void => {
     plan = drawn;
   };
   const verdict = await simulate({ ...options, onPlan, onLine: (line) => lines.push(line) });
@@ -57,7 +57,7 @@ describe("a plan", () => {
   });
 });
 
-const fault = (number: number, kind: string): PlannedFault => {
+const fault = (number: number, kind: string): RecordedFault => {
   const place = [0, 0, 0, 0] as const;
   return { number, atMs: number * 100, kind, from: place, to: place };
 };
@@ -65,7 +65,7 @@ const fault = (number: number, kind: string): PlannedFault => {
 const PLAN = Array.from({ length: 23 }, (_, at) => fault(at + 1, at === 6 ? "kill" : at === 17 ? "pause" : "storm"));
 
 /** Fails where `isBad` says so of what goes wrong; seeds draw PLAN. */
-function paper(isBad: (plan: readonly PlannedFault[], options: RunOptions) => boolean): Run {
+function paper(isBad: (plan: readonly RecordedFault[], options: SimulationOptions) => boolean): Simulate {
   return async (options) => {
     const plan = options.plan ?? PLAN;
     options.onPlan?.(plan, options.nodes ?? 5);
@@ -76,7 +76,7 @@ function paper(isBad: (plan: readonly PlannedFault[], options: RunOptions) => bo
   };
 }
 
-const needsBoth = (plan: readonly PlannedFault[]): boolean =>
+const needsBoth = (plan: readonly RecordedFault[]): boolean =>
   ["kill", "pause"].every((kind) => plan.some((one) => one.kind === kind));
 
 const LIMITS = { runsMax: 300 };
@@ -101,7 +101,7 @@ describe("shrinking", () => {
   });
 
   test("takes no other failure for the same", async () => {
-    const run: Run = async (options) => {
+    const run: Simulate = async (options) => {
       const verdict = await paper(() => true)(options);
       const checker = needsBoth(options.plan ?? PLAN) && options.nodes === null ? "leases" : "other";
       return { ...verdict, violations: [{ checker, atMs: 1, what: "" }] };

@@ -1,32 +1,32 @@
 /** The simulated world: its dice, its time, its network, and the wall around it. */
 import { createHash, randomBytes } from "node:crypto";
 import { afterEach, describe, expect, test } from "vitest";
-import { Dice } from "../../../src/lab/scenario/rng.ts";
-import { Broker } from "../../../src/lab/simulator/broker.ts";
+import { Rng } from "../../../src/lab/scenario/rng.ts";
+import { SimulatedBroker } from "../../../src/lab/simulator/broker.ts";
 import { EventLoop } from "../../../src/lab/simulator/event-loop.ts";
-import { forbidRealWorld, type Guard } from "../../../src/lab/simulator/guard.ts";
+import { type DeterminismGuard, forbidNondeterminism } from "../../../src/lab/simulator/guard.ts";
 import { Host } from "../../../src/lab/simulator/host.ts";
-import { CLIMATES, cutLink, Weather } from "../../../src/lab/simulator/link-conditions.ts";
+import { cutLink, LATENCIES, LinkConditions } from "../../../src/lab/simulator/link-conditions.ts";
 import { matches } from "../../../src/lib/wire/subject-pattern.ts";
 
 describe("dice", () => {
   test("throw the same for the same name, on every machine", () => {
-    const dice = new Dice("seed 1");
+    const dice = new Rng("seed 1");
     const throws = Array.from({ length: 1_000 }, () => dice.bits());
     const digest = createHash("sha256").update(throws.join()).digest("hex").slice(0, 16);
     expect(digest).toBe("9a91659fa55c3903");
   });
 
   test("of a part do not depend on what else has been thrown", () => {
-    const quiet = new Dice("a");
-    const busy = new Dice("a");
+    const quiet = new Rng("a");
+    const busy = new Rng("a");
     for (let count = 0; count < 100; count++) busy.bits();
     expect(busy.fork("disk").bits()).toBe(quiet.fork("disk").bits());
     expect(quiet.fork("disk").bits()).not.toBe(quiet.fork("net").bits());
   });
 
   test("are fair enough", () => {
-    const dice = new Dice("fair");
+    const dice = new Rng("fair");
     const counts = [0, 0, 0, 0, 0, 0];
     for (let count = 0; count < 60_000; count++) {
       const side = dice.below(6);
@@ -64,7 +64,7 @@ describe("virtual time", () => {
 
   test("keeps its order with many events", async () => {
     const loop = new EventLoop();
-    const dice = new Dice("heap");
+    const dice = new Rng("heap");
     const seen: number[] = [];
     for (let count = 0; count < 2_000; count++) {
       const atMs = dice.below(500);
@@ -101,7 +101,7 @@ describe("virtual time", () => {
 });
 
 describe("the wall around it", () => {
-  let guard: Guard | null = null;
+  let guard: DeterminismGuard | null = null;
   afterEach(() => guard?.lift());
 
   test.each<[string, () => unknown]>([
@@ -112,7 +112,7 @@ describe("the wall around it", () => {
     ["now", () => performance.now()],
     ["randomBytes", () => randomBytes(1)],
   ])("%s cannot be reached", (name, reach) => {
-    guard = forbidRealWorld();
+    guard = forbidNondeterminism();
     expect(reach).toThrow("real world");
     expect(guard.caught).toEqual([name]);
     guard.lift();
@@ -148,7 +148,7 @@ describe("a paused process", () => {
 
   test("a timer never fires before its moment by its own clock, however that drifts", async () => {
     const loop = new EventLoop();
-    const dice = new Dice("timers");
+    const dice = new Rng("timers");
     let early = 0;
     for (let count = 0; count < 500; count++) {
       const { clock } = new Host({ loop, clockRate: dice.between(0.999, 1.001), onTurn: () => undefined });
@@ -164,10 +164,15 @@ describe("a paused process", () => {
 
 function network() {
   const loop = new EventLoop();
-  const climate = CLIMATES.machine;
+  const climate = LATENCIES.machine;
   if (climate === undefined) throw new Error("no climate");
-  const weather = new Weather(new Dice("weather"), climate);
-  const broker = new Broker({ loop, dice: new Dice("broker"), weather, onDelivery: () => undefined });
+  const weather = new LinkConditions(new Rng("weather"), climate);
+  const broker = new SimulatedBroker({
+    loop,
+    rng: new Rng("broker"),
+    conditions: weather,
+    onDelivery: () => undefined,
+  });
   const connect = (name: string) => broker.connect(name, new Host({ loop, clockRate: 1, onTurn: () => undefined }));
   return { loop, weather, broker, connect };
 }

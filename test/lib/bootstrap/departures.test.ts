@@ -27,8 +27,8 @@ function leave(removeMember: DepartureHost["removeMember"], isSupervised = false
         ...extra,
       };
       const decoded = codec.decode(codec.encode({ from: member(id), size: 0, leaseMs: 0, body }));
-      if (!decoded.ok || decoded.word.body.type !== "formed") throw new Error("not decoded");
-      for (const node of nodes) node.receive(decoded.word, decoded.word.body);
+      if (!decoded.ok || decoded.message.body.type !== "formed") throw new Error("not decoded");
+      for (const node of nodes) node.receive(decoded.message, decoded.message.body);
     };
     return new Departures({
       self: member(id),

@@ -5,15 +5,15 @@ import { MemoryNats } from "../../../src/lab/memory/memory-nats.ts";
 import { FormationDriver } from "../../../src/lib/bootstrap/formation-driver.ts";
 import { createFormationTransport } from "../../../src/lib/bootstrap/formation-transport.ts";
 import { connectNats } from "../../../src/lib/nats/connection.ts";
-import { formationSpeaker, formationWords, subscriptionToFormation } from "../../../src/lib/nats/subjects.ts";
+import { formationSender, formationSubject, subscriptionToFormation } from "../../../src/lib/nats/subjects.ts";
 import { realClock } from "../../../src/lib/platform/real-clock.ts";
-import type { FormationWord } from "../../../src/lib/ports/formation.ts";
+import type { FormationMessage } from "../../../src/lib/ports/formation.ts";
 import type { LinkWatcher } from "../../../src/lib/transport/link-transport.ts";
 import { createFormationCodec } from "../../../src/lib/wire/formation-codec.ts";
 import { noKeys } from "../../../src/lib/wire/signature.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";
 
-const wordOf = (id: string): FormationWord => ({
+const wordOf = (id: string): FormationMessage => ({
   from: { id, incarnation: `${id}-1` },
   size: 3,
   leaseMs: 300,
@@ -26,7 +26,7 @@ async function node(url: string, nodeId: string) {
   const logged: string[] = [];
   const log = (_: string, values: object): void => void logged.push(JSON.stringify(values));
   const transport = createFormationTransport({ link, keys: noKeys, clusterName: "zy", nodeId, clock: realClock, log });
-  const words: FormationWord[] = [];
+  const words: FormationMessage[] = [];
   await transport.start(
     (word) => words.push(word),
     () => {},
@@ -35,11 +35,11 @@ async function node(url: string, nodeId: string) {
 }
 
 test("the subjects are those of the design", () => {
-  expect(formationWords("zy", "n1")).toBe("graft.zy.form.n1");
+  expect(formationSubject("zy", "n1")).toBe("graft.zy.form.n1");
   expect(subscriptionToFormation("zy")).toBe("graft.zy.form.*");
-  expect(formationSpeaker("graft.zy.form.n1")).toBe("n1");
+  expect(formationSender("graft.zy.form.n1")).toBe("n1");
   for (const subject of ["graft.zy.from.n1.all", "graft.zy.form", "graft.zy.form.n1.x", "x.zy.form.n1"])
-    expect(formationSpeaker(subject)).toBeNull();
+    expect(formationSender(subject)).toBeNull();
 });
 
 describe("over a broker", () => {
@@ -47,13 +47,13 @@ describe("over a broker", () => {
     const broker = await startBroker();
     onTestFinished(() => broker.close());
     const [n1, n2] = [await node(broker.url, "n1"), await node(broker.url, "n2")];
-    n1.transport.say(wordOf("n1"));
+    n1.transport.send(wordOf("n1"));
     await n1.link.flush();
     await n2.link.flush();
     expect(n2.words).toEqual([wordOf("n1")]);
     expect(n1.words).toEqual([]);
     n2.transport.close();
-    n1.transport.say(wordOf("n1"));
+    n1.transport.send(wordOf("n1"));
     await n1.link.flush();
     await n2.link.flush();
     expect(n2.words).toHaveLength(1);
@@ -65,7 +65,7 @@ describe("over a broker", () => {
     const [n1, n2] = [await node(broker.url, "n1"), await node(broker.url, "n2")];
     const codec = createFormationCodec("zy", noKeys);
     for (const bytes of [codec.encode(wordOf("n3")), new Uint8Array([1]), new Uint8Array([2])])
-      n1.link.publish(formationWords("zy", "n1"), bytes);
+      n1.link.publish(formationSubject("zy", "n1"), bytes);
     await n1.link.flush();
     await n2.link.flush();
     expect(n2.words).toEqual([]);

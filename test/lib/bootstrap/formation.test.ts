@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { MEMBER_WORD_PERIOD_MS, PROPOSAL_MS } from "../../../src/lib/bootstrap/formation.ts";
-import { WORD_PERIOD_MS } from "../../../src/lib/bootstrap/formation-peers.ts";
+import { MEMBER_ANNOUNCE_PERIOD_MS, PROPOSAL_MS } from "../../../src/lib/bootstrap/formation.ts";
+import { ANNOUNCE_PERIOD_MS } from "../../../src/lib/bootstrap/formation-peers.ts";
 import { type Configuration, configurationOfVoters, type Member } from "../../../src/lib/core/types.ts";
-import type { FormationWord } from "../../../src/lib/ports/formation.ts";
+import type { FormationMessage } from "../../../src/lib/ports/formation.ts";
 import { type Action, brokenLaw, FormationLab } from "../driver/formation-lab.ts";
 
 const NODES_MAX = 6;
@@ -91,7 +91,7 @@ describe("formation under an adversary", () => {
           const lab = played(starters, size, actions);
           lab.calm(3 * PROPOSAL_MS);
           for (const each of lab.nodes) {
-            const running = each.state !== null && each.state.stance.type !== "formed" && !each.state.over;
+            const running = each.state !== null && each.state.status.type !== "formed" && !each.state.isEnded;
             if (running) expect(each.waits).not.toBeNull();
           }
         },
@@ -120,18 +120,18 @@ describe("formation, step by step", () => {
 
   test("a cluster of one needs nobody, but gives others time to say that there is a cluster", () => {
     const lab = played(1, 1, []);
-    lab.calm(WORD_PERIOD_MS);
+    lab.calm(ANNOUNCE_PERIOD_MS);
     expect(outcomes(lab)).toEqual(["none"]);
-    lab.calm(WORD_PERIOD_MS);
+    lab.calm(ANNOUNCE_PERIOD_MS);
     expect(outcomes(lab)).toEqual(["formed"]);
   });
 
   test("a cluster of one is not formed beside another of its name", () => {
     const lab = played(2, 1, []);
     lab.do({ type: "crash", node: 1, written: false });
-    lab.calm(2 * WORD_PERIOD_MS);
+    lab.calm(2 * ANNOUNCE_PERIOD_MS);
     lab.start(lab.at(1));
-    lab.calm(2 * WORD_PERIOD_MS);
+    lab.calm(2 * ANNOUNCE_PERIOD_MS);
     expect(lab.at(1).outcome).toMatchObject({ type: "full", members: [{ id: "n1" }] });
     expect(clusterIds(lab)).toHaveLength(1);
   });
@@ -225,7 +225,7 @@ describe("formation, step by step", () => {
     const lab = played(2, 2, []);
     lab.do({ type: "crash", node: 1, written: false });
     for (let round = 0; round < 3; round += 1) {
-      lab.do({ type: "wake", node: 0, afterMs: WORD_PERIOD_MS });
+      lab.do({ type: "wake", node: 0, afterMs: ANNOUNCE_PERIOD_MS });
       while (lab.at(0).inbox.length > 0) lab.do({ type: "deliver", to: 0, which: 0, keep: false });
       lab.do({ type: "save", node: 0 });
     }
@@ -330,7 +330,7 @@ describe("joining a cluster that there is", () => {
     expect(lab.at(0).inbox).toMatchObject([{ from: { id: "n2", incarnation: "n2-1" }, body: { type: "formed" } }]);
     const twin = new FormationLab(2, 3);
     twin.start(twin.at(1), "join");
-    twin.at(1).inbox = [{ ...(lab.at(0).inbox[0] as FormationWord), from: { id: "n2", incarnation: "n2-9" } }];
+    twin.at(1).inbox = [{ ...(lab.at(0).inbox[0] as FormationMessage), from: { id: "n2", incarnation: "n2-9" } }];
     twin.do({ type: "deliver", to: 1, which: 0, keep: false });
     expect(twin.at(1).outcome).toEqual({ type: "duplicateId" });
   });
@@ -368,22 +368,22 @@ describe("a member that is one no more", () => {
     const lab = committed(7, { voters: rest });
     if (when === "when it comes back") {
       lab.do({ type: "crash", node: 2, written: false });
-      lab.calm(2 * MEMBER_WORD_PERIOD_MS);
+      lab.calm(2 * MEMBER_ANNOUNCE_PERIOD_MS);
       lab.start(lab.at(2));
       lab.calm(0);
       for (const each of lab.nodes) for (const word of each.inbox) expect(word.body.type).toBe("formed");
     }
-    lab.calm(when === "while it runs" ? MEMBER_WORD_PERIOD_MS : WORD_PERIOD_MS);
+    lab.calm(when === "while it runs" ? MEMBER_ANNOUNCE_PERIOD_MS : ANNOUNCE_PERIOD_MS);
     expect(outcomesOf(lab)).toEqual(["formed", "formed", "removed"]);
   });
 
   test("hears it only when the change is done: until then its vote may be needed", () => {
     const lab = committed(7, { voters: rest, outgoing: members });
-    lab.calm(2 * MEMBER_WORD_PERIOD_MS);
+    lab.calm(2 * MEMBER_ANNOUNCE_PERIOD_MS);
     expect(outcomesOf(lab)).toEqual(["formed", "formed", "formed"]);
     lab.changeIndex = 8;
     lab.configuration = { ...all, voters: rest };
-    lab.calm(MEMBER_WORD_PERIOD_MS);
+    lab.calm(MEMBER_ANNOUNCE_PERIOD_MS);
     expect(outcomesOf(lab)).toEqual(["formed", "formed", "removed"]);
   });
 
@@ -391,10 +391,10 @@ describe("a member that is one no more", () => {
     const lab = committed(7, {});
     lab.at(0).knows = { index: 5, configuration: { ...all, voters: rest } };
     lab.at(2).knows = { index: 7, configuration: { ...all, voters: rest, learners: N3 } };
-    lab.calm(2 * MEMBER_WORD_PERIOD_MS);
+    lab.calm(2 * MEMBER_ANNOUNCE_PERIOD_MS);
     lab.do({ type: "crash", node: 0, written: false });
     lab.start(lab.at(0));
-    lab.calm(2 * MEMBER_WORD_PERIOD_MS);
+    lab.calm(2 * MEMBER_ANNOUNCE_PERIOD_MS);
     expect(outcomesOf(lab)).not.toContain("removed");
   });
 
@@ -415,7 +415,7 @@ describe("a member that is one no more", () => {
   test("who does not know the other either makes no endless talk of it", () => {
     const lab = committed(7, { voters: rest });
     lab.at(2).knows = { index: 6, configuration: { ...all, voters: N3 } };
-    lab.calm(2 * MEMBER_WORD_PERIOD_MS);
+    lab.calm(2 * MEMBER_ANNOUNCE_PERIOD_MS);
     expect(lab.nodes.map(({ inbox }) => inbox)).toEqual([[], [], []]);
   });
 });

@@ -7,7 +7,7 @@ import { MembersClient } from "../../../src/lib/client/members-client.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { connectNats, type NatsLink } from "../../../src/lib/nats/connection.ts";
 import type { MembersHost, MembersReport } from "../../../src/lib/ports/members.ts";
-import { MembersDoor } from "../../../src/lib/server/members-listener.ts";
+import { MembersListener } from "../../../src/lib/server/members-listener.ts";
 import { FakeDoor } from "../driver/fake-listener.ts";
 
 const cleanups: (() => Promise<void>)[] = [];
@@ -47,7 +47,7 @@ async function node(name: string, host: Partial<MembersHost> = {}) {
     ...host,
   };
   const clients = new FakeDoor();
-  const door = new MembersDoor({ door: clients, link, clusterName: "zy", host: all, log: () => undefined });
+  const door = new MembersListener({ listener: clients, link, clusterName: "zy", host: all, log: () => undefined });
   door.open(() => undefined);
   await link.flush();
   return { link, door, clients, asked };
@@ -70,7 +70,7 @@ test("is answered while the clients' door is open, and told that nobody leads be
   await admin.lead("n2");
   await admin.lead();
   expect(asked).toEqual(["remove n3", "lead n2", "lead null"]);
-  door.shut();
+  door.close();
   await link.flush();
   expect(clients.journal).toEqual(["open", "shut"]);
   expect(await codeOf(admin.list())).toBe("NO_LEADER");

@@ -1,7 +1,7 @@
 /** What protocol `graft` keeps that the original does not: each test is one of its faults. */
 import fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
-import { step } from "../../../src/lib/compat/election.ts";
+import { stepElection } from "../../../src/lib/compat/election.ts";
 import { brokenInvariant, electionSnapshot } from "../../../src/lib/compat/invariants.ts";
 import type { ElectionEvent } from "../../../src/lib/compat/protocol.ts";
 import { type ElectionState, initialElection } from "../../../src/lib/compat/state.ts";
@@ -175,12 +175,13 @@ describe("votes for a candidate", () => {
 
   test("elect nobody before its own is on disk", () => {
     const state = election();
-    step(state, { type: "connected" }, 0);
-    step(state, { type: "wake" }, 1000);
+    stepElection(state, { type: "connected" }, 0);
+    stepElection(state, { type: "wake" }, 1000);
     const vote = { type: "voteResponse", term: 1, candidate: "a", granted: true, voter: null } as const;
-    for (let votes = 0; votes < 4; votes++) step(state, { type: "receive", message: vote, acceptable: true }, 1001);
+    for (let votes = 0; votes < 4; votes++)
+      stepElection(state, { type: "receive", message: vote, acceptable: true }, 1001);
     expect(state.role.name).toBe("candidate");
-    const effects = step(state, { type: "persisted", writeId: 1, ballot: { term: 1, votedFor: "a" } }, 1002);
+    const effects = stepElection(state, { type: "persisted", writeId: 1, ballot: { term: 1, votedFor: "a" } }, 1002);
     expect(state.role.name).toBe("leader");
     expect(effects[0]).toEqual({ type: "send", message: { type: "heartbeat", term: 1, leader: "a" } });
   });
@@ -304,13 +305,13 @@ describe("the name of a node in another's mouth", () => {
 
   test("is its own, and late, where it was said over the connection before this one", () => {
     const state = election();
-    step(state, { type: "connected" }, 0);
-    step(state, { type: "wake" }, 1000);
-    step(state, { type: "disconnected" }, 1001);
-    step(state, { type: "connected" }, 1002);
-    expect(step(state, askedBy("a", 1), 1003)).toEqual([]);
-    step(state, { type: "wake" }, 3000);
-    expect(step(state, askedBy("a", 2), 3001)).toEqual([{ type: "duplicateId" }]);
+    stepElection(state, { type: "connected" }, 0);
+    stepElection(state, { type: "wake" }, 1000);
+    stepElection(state, { type: "disconnected" }, 1001);
+    stepElection(state, { type: "connected" }, 1002);
+    expect(stepElection(state, askedBy("a", 1), 1003)).toEqual([]);
+    stepElection(state, { type: "wake" }, 3000);
+    expect(stepElection(state, askedBy("a", 2), 3001)).toEqual([{ type: "duplicateId" }]);
   });
 
   test("is its echo where the connection echoes", () => {
@@ -319,9 +320,9 @@ describe("the name of a node in another's mouth", () => {
       [false, [{ type: "duplicateId" }]],
     ] as const) {
       const state = initialElection({ self: "a", size: 3, ballot: { term: 0, votedFor: null }, seed: 1, echoes });
-      step(state, { type: "connected" }, 0);
-      step(state, { type: "wake" }, 1000);
-      expect(step(state, askedBy("a", 1), 1001)).toEqual(told);
+      stepElection(state, { type: "connected" }, 0);
+      stepElection(state, { type: "wake" }, 1000);
+      expect(stepElection(state, askedBy("a", 1), 1001)).toEqual(told);
     }
   });
 });
@@ -420,7 +421,7 @@ test("whatever happens, a server votes once a term and never goes back", () => {
       };
       const apply = (event: ElectionEvent, nowMs: number): void => {
         const before = electionSnapshot(state);
-        for (const effect of step(state, event, nowMs)) {
+        for (const effect of stepElection(state, event, nowMs)) {
           if (effect.type === "persist") pending.push(effect);
           if (effect.type === "send" && effect.message.type === "voteResponse")
             expect(effect.message.granted).toBe(false);

@@ -65,7 +65,7 @@ test("TestChandHandlerNotBlockingNode: a slow handler gets all of it in order, o
     seen.push(event);
     return new Promise<void>((resolve) => gates.push(resolve));
   });
-  for (let event = 0; event < 10; event++) listeners.tell(event);
+  for (let event = 0; event < 10; event++) listeners.emit(event);
   const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
   expect(seen).toEqual([]);
   for (let event = 0; event < 10; event++) {
@@ -80,10 +80,10 @@ test("a handler that has been taken off hears nothing more, and one too far behi
   const seen: number[] = [];
   const off = (event: number): number => seen.push(-event);
   listeners.add(off);
-  listeners.tell(1);
+  listeners.emit(1);
   listeners.remove(off);
   listeners.add((event) => seen.push(event));
-  for (let event = 0; event < 10_002; event++) listeners.tell(event);
+  for (let event = 0; event < 10_002; event++) listeners.emit(event);
   await new Promise((resolve) => setImmediate(resolve));
   expect(listeners.dropped).toBe(2);
   expect(seen.slice(0, 2)).toEqual([2, 3]);

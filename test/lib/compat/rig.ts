@@ -5,9 +5,9 @@
 
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
 import {
+  type GraftEnvironment,
   type GraftNode,
   type GraftNodeOptions,
-  type GraftWorld,
   startGraftNode,
 } from "../../../src/lib/compat/graft-node.ts";
 import type {
@@ -178,7 +178,7 @@ export class Rig {
     this.#cluster = { name, size };
   }
 
-  get world(): GraftWorld {
+  get world(): GraftEnvironment {
     return {
       fileSystem: new MemoryFileSystem(),
       clock: this.clock,

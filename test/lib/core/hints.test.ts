@@ -57,7 +57,7 @@ const hearLeader = (state: ServerState, atMs: number, heir?: string, connection 
     type: "heartbeat",
     round: atMs,
     commitIndex: 0,
-    ...(heir === undefined ? {} : { heir }),
+    ...(heir === undefined ? {} : { successor: heir }),
     connection,
   } as const;
   return step(state, { type: "receive", message: from("n1", body, 3) }, atMs);
@@ -73,7 +73,7 @@ const probes = (effects: readonly Effect[]) =>
 
 /** n3 asks, in term 3, whether it would be elected in term 4. */
 const askedByN3 = (state: ServerState, atMs: number, isHinted: boolean): Effect[] => {
-  const body = { type: "preVoteRequest", nextTerm: 4, last: { index: 0, term: 0 }, isHinted, lot: 0 } as const;
+  const body = { type: "preVoteRequest", nextTerm: 4, last: { index: 0, term: 0 }, isHinted, tiebreaker: 0 } as const;
   return step(state, { type: "receive", message: from("n3", body, 3) }, atMs);
 };
 
@@ -82,7 +82,7 @@ const answersOf = (effects: readonly Effect[]) =>
 
 describe("the heir of a leader that is gone", () => {
   test("campaigns at once when the leader's connection has ended: such a leader steps down, dead or alive", () => {
-    const state = follower({ heir: "n2" });
+    const state = follower({ successor: "n2" });
     const effects = ended(state, 1001);
     expect(said(effects)).toMatchObject([{ term: 4, body: { type: "voteRequest", transfer: false } }]);
     expect(causes(effects)).toEqual(["leaderGone"]);
@@ -90,7 +90,7 @@ describe("the heir of a leader that is gone", () => {
   });
 
   test("only asks whether it may where nobody listens for the leader, which proves less", () => {
-    const state = follower({ heir: "n2" });
+    const state = follower({ successor: "n2" });
     const effects = gone(state, 1001);
     expect(preVotes(effects)).toMatchObject([{ body: { nextTerm: 4, isHinted: true } }]);
     expect(causes(effects)).toEqual(["leaderGone"]);
@@ -98,7 +98,7 @@ describe("the heir of a leader that is gone", () => {
   });
 
   test("does neither while its disk does not answer", () => {
-    const state = follower({ heir: "n2" });
+    const state = follower({ successor: "n2" });
     state.diskBusySinceMs = 0;
     expect(said(ended(state, 1001))).toEqual([]);
     expect(said(step(state, { type: "wake" }, 1001))).toEqual([]);
@@ -107,7 +107,7 @@ describe("the heir of a leader that is gone", () => {
 
   test("is followed by the others, a step apart, in the order of their ids", () => {
     const waits = ["n2", "n3", "n4", "n5"].map((id) => {
-      const state = follower({ id, ids: IDS, heir: "n4" });
+      const state = follower({ id, ids: IDS, successor: "n4" });
       ended(state, 1001);
       return state.role.name === "follower" ? state.wakeAtMs - 1001 : 0;
     });
@@ -118,7 +118,7 @@ describe("the heir of a leader that is gone", () => {
     ["for votes", ended],
     ["for PreVotes", gone],
   ])("asks again %s soon, and then at the usual pace", (_, hint) => {
-    const state = follower({ heir: "n2" });
+    const state = follower({ successor: "n2" });
     let atMs = 1001;
     hint(state, atMs);
     const gaps: number[] = [];
@@ -138,7 +138,7 @@ describe("whose log is ahead of the heir's", () => {
     const body = { type: "voteRequest", last: { index: 1, term: 3 }, transfer: false } as const;
     return step(state, { type: "receive", message: from("n2", body, 4) }, atMs);
   };
-  const n3 = (): ServerState => follower({ id: "n3", heir: "n2", entries: logOf(3, 3) });
+  const n3 = (): ServerState => follower({ id: "n3", successor: "n2", entries: logOf(3, 3) });
 
   const ELECTION_MS = DEFAULT_TIMING.heartbeatMs / 2;
 
@@ -166,7 +166,7 @@ describe("whose log is ahead of the heir's", () => {
   });
 
   test("waits a whole timeout once it has given its vote", () => {
-    const state = follower({ id: "n3", heir: "n2", entries: logOf(3) });
+    const state = follower({ id: "n3", successor: "n2", entries: logOf(3) });
     ended(state, 1001);
     expect(held(campaignOfN2(state, 1002))).toMatchObject([{ body: { type: "voteResponse", granted: true } }]);
     expect(state.wakeAtMs).toBeGreaterThanOrEqual(1002 + DEFAULT_TIMING.electionTimeoutMinMs);
@@ -182,24 +182,24 @@ describe("no hint", () => {
     ["the end of a connection without a name", (state: ServerState) => ended(state, 1001, "")],
     ["that another peer is gone", (state: ServerState) => gone(state, 1001, "n3")],
   ])("is %s", (_, hint) => {
-    const state = follower({ heir: "n2" });
+    const state = follower({ successor: "n2" });
     const before = structuredClone(state);
     expect(hint(state)).toEqual([]);
     expect(state).toEqual(before);
   });
 
   test("is what is heard of a leader that has connected anew", () => {
-    const state = follower({ heir: "n2" });
+    const state = follower({ successor: "n2" });
     hearLeader(state, 1050, "n2", "S/2");
     expect(ended(state, 1051)).toEqual([]);
     expect(causes(ended(state, 1052, "S/2"))).toEqual(["leaderGone"]);
   });
 
   test("outlives a word of the leader", () => {
-    const state = follower({ id: "n3", heir: "n2" });
+    const state = follower({ id: "n3", successor: "n2" });
     ended(state, 1001);
     hearLeader(state, 1002, "n2");
-    expect(answersOf(askedByN3(follower({ id: "n2", heir: "n2" }), 1002, false))).toEqual([false]);
+    expect(answersOf(askedByN3(follower({ id: "n2", successor: "n2" }), 1002, false))).toEqual([false]);
     expect(state.role).toMatchObject({ name: "follower", isLeaderGone: false });
     expect(preVotes(step(state, { type: "wake" }, 1001 + 5 * STEP_MS))).toEqual([]);
   });
@@ -207,7 +207,7 @@ describe("no hint", () => {
   test("unseats the leader that is told of itself, or makes one without a connection campaign", () => {
     const leader = follower({ ids: ["n2"], id: "n2" });
     expect(preVotes(gone(leader, 1001, "n2"))).toEqual([]);
-    const cut = follower({ heir: "n2" });
+    const cut = follower({ successor: "n2" });
     step(cut, { type: "disconnected" }, 1001);
     expect([...ended(cut, 1002), ...gone(cut, 1002)]).toEqual([]);
   });
@@ -215,7 +215,7 @@ describe("no hint", () => {
 
 describe("whoever protects the leader", () => {
   test("protects it no more once it has the hint as well", () => {
-    const state = follower({ id: "n2", ids: IDS, heir: "n3" });
+    const state = follower({ id: "n2", ids: IDS, successor: "n3" });
     expect(answersOf(askedByN3(state, 1001, false))).toEqual([false]);
     ended(state, 1001);
     expect(answersOf(askedByN3(state, 1002, true))).toEqual([true]);
@@ -223,7 +223,7 @@ describe("whoever protects the leader", () => {
   });
 
   test("looks for itself, when it is asked because of a hint that it lacks, and says nothing meanwhile", () => {
-    const state = follower({ heir: "n3" });
+    const state = follower({ successor: "n3" });
     const effects = askedByN3(state, 1001, true);
     expect([probes(effects), answersOf(effects)]).toEqual([["n1"], []]);
     gone(state, 1002);
@@ -231,7 +231,7 @@ describe("whoever protects the leader", () => {
   });
 
   test("looks for itself, when it is asked for its vote meanwhile, and says nothing of that either", () => {
-    const state = follower({ heir: "n3" });
+    const state = follower({ successor: "n3" });
     const body = { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false } as const;
     const ask = (atMs: number): Effect[] => step(state, { type: "receive", message: from("n3", body, 4) }, atMs);
     const effects = ask(1001);
@@ -241,18 +241,24 @@ describe("whoever protects the leader", () => {
   });
 
   test("refuses at once where it could not grant, or cannot look", () => {
-    const behind = follower({ heir: "n3" });
-    const old = { type: "preVoteRequest", nextTerm: 3, last: { index: 0, term: 0 }, isHinted: true, lot: 0 } as const;
+    const behind = follower({ successor: "n3" });
+    const old = {
+      type: "preVoteRequest",
+      nextTerm: 3,
+      last: { index: 0, term: 0 },
+      isHinted: true,
+      tiebreaker: 0,
+    } as const;
     const effects = step(behind, { type: "receive", message: from("n3", old, 3) }, 1001);
     expect([probes(effects), answersOf(effects)]).toEqual([[], [false]]);
-    const blind = follower({ heir: "n3", connection: "" });
+    const blind = follower({ successor: "n3", connection: "" });
     expect(answersOf(askedByN3(blind, 1001, true))).toEqual([false]);
   });
 });
 
 describe("a heartbeat that is late", () => {
   test("by half an interval has the leader looked for, and again after half an interval; never has it unseated", () => {
-    const state = follower({ heir: "n2" });
+    const state = follower({ successor: "n2" });
     const probedAtMs: number[] = [];
     while (state.role.name === "follower") {
       const atMs = state.wakeAtMs;
@@ -263,7 +269,7 @@ describe("a heartbeat that is late", () => {
   });
 
   test("is late whatever else the leader has said: entries do not put it off, the next heartbeat does", () => {
-    const state = follower({ heir: "n2" });
+    const state = follower({ successor: "n2" });
     const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
     step(state, { type: "receive", message: from("n1", entries, 3) }, 1090);
     expect(state.wakeAtMs).toBe(1150);
@@ -272,14 +278,14 @@ describe("a heartbeat that is late", () => {
   });
 
   test("is looked for by nobody where there is no server to ask", () => {
-    const state = follower({ heir: "n2", connection: "" });
+    const state = follower({ successor: "n2", connection: "" });
     expect(state.wakeAtMs).toBeGreaterThanOrEqual(1500);
     expect(probes(step(state, { type: "wake" }, 1200))).toEqual([]);
   });
 });
 
 test("a vote given on a hint is as early as any other: the lease of a leader that lives on is waited for", () => {
-  const state = follower({ leaseMs: 300, heir: "n3" });
+  const state = follower({ leaseMs: 300, successor: "n3" });
   ended(state, 1001);
   const body = { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false } as const;
   const effects = step(state, { type: "receive", message: from("n3", body, 4) }, 1010);

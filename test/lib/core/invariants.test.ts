@@ -1,6 +1,6 @@
 /** The invariants themselves: each must be able to fail, or the tests that lean on them prove nothing. */
 import { describe, expect, test } from "vitest";
-import { checkState, checkStep, snapshot } from "../../../src/lib/core/invariants.ts";
+import { captureBeforeStep, checkState, checkStep } from "../../../src/lib/core/invariants.ts";
 import { recoveredLog } from "../../../src/lib/core/log.ts";
 import type { ServerState } from "../../../src/lib/core/state.ts";
 import { configurationOfVoters } from "../../../src/lib/core/types.ts";
@@ -26,7 +26,7 @@ describe("checkState finds", () => {
     ["ownVoteIsDurable", withGrants(leader().state, ["b", "c"])],
     ["writesAreConfirmedInOrder", { ...follower(), log: { ...follower().log, durableIndex: 1 } }],
     ["committedIsKept", { ...follower(), commitIndex: 1 }],
-    ["appliedIsCommitted", { ...follower(), handedIndex: 1 }],
+    ["appliedIsCommitted", { ...follower(), applyingIndex: 1 }],
     ["appliedIsCommitted", { ...follower(), appliedIndex: 1 }],
   ];
 
@@ -71,13 +71,13 @@ describe("checkStep finds", () => {
     ["leaderHasQuorum", overdue(candidate().state), withGrants(leader().state, ["a"])],
     ["committedIsKept", { ...follower(), commitIndex: 1 }, follower()],
   ])("%s broken", (invariant, before, after) => {
-    expect(() => checkStep(snapshot(before), after)).toThrow(`invariant ${invariant} is broken`);
+    expect(() => checkStep(captureBeforeStep(before), after)).toThrow(`invariant ${invariant} is broken`);
   });
 
   test("nothing in a vote that is given, or a term that is new", () => {
-    expect(() => checkStep(snapshot(follower()), { ...follower(), votedFor: b })).not.toThrow();
+    expect(() => checkStep(captureBeforeStep(follower()), { ...follower(), votedFor: b })).not.toThrow();
     expect(() =>
-      checkStep(snapshot(candidate().state), { ...candidate().state, term: 2, votedFor: null }),
+      checkStep(captureBeforeStep(candidate().state), { ...candidate().state, term: 2, votedFor: null }),
     ).not.toThrow();
   });
 });

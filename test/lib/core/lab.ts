@@ -11,7 +11,7 @@
 import type { Effect } from "../../../src/lib/core/effect.ts";
 import type { Entry } from "../../../src/lib/core/entry.ts";
 import type { Event, MemberChange } from "../../../src/lib/core/event.ts";
-import { checkState, checkStep, snapshot } from "../../../src/lib/core/invariants.ts";
+import { captureBeforeStep, checkState, checkStep } from "../../../src/lib/core/invariants.ts";
 import { lastPosition, termAt } from "../../../src/lib/core/log.ts";
 import type { Message } from "../../../src/lib/core/message.ts";
 import { nextBetween, type RandomState } from "../../../src/lib/core/random.ts";
@@ -362,7 +362,7 @@ export class Lab {
     if (state === null) return;
     const told = eventText(node.id, event);
     if (told !== null) this.#tell(told);
-    const before = { ...snapshot(state), lastIndex: lastPosition(state.log).index };
+    const before = { ...captureBeforeStep(state), lastIndex: lastPosition(state.log).index };
     const nowMs = this.nowMs * node.clockRate;
     try {
       const effects = step(state, event, nowMs);
@@ -376,7 +376,7 @@ export class Lab {
       throw new Error(`lab seed ${this.seed}, at ${this.nowMs} ms, ${node.id}`, { cause: error });
     }
     for (const news of node.news.splice(0)) this.#step(node, news);
-    const { handedIndex, appliedIndex } = state;
+    const { applyingIndex: handedIndex, appliedIndex } = state;
     if (handedIndex > appliedIndex && event.type !== "applied")
       this.#step(node, { type: "applied", index: handedIndex });
     if (this.#options.promptDisk === true && node.writes.length > 0) this.persist(node.id);

@@ -4,10 +4,10 @@ import type { Effect } from "../../../src/lib/core/effect.ts";
 import {
   append,
   configurationOf,
+  recordPendingWrite,
   recoveredLog,
   truncateFrom,
-  writing,
-  written as wroteLog,
+  confirmWrites as wroteLog,
 } from "../../../src/lib/core/log.ts";
 import { IN_FLIGHT_MESSAGES_MAX } from "../../../src/lib/core/progress.ts";
 import { UNCOMMITTED_ENTRIES_MAX } from "../../../src/lib/core/propose.ts";
@@ -155,15 +155,15 @@ describe("the disk's answers (scenario 13)", () => {
   test("an answer to a write that was since overwritten says nothing of what stands there now, be it the same entry again", () => {
     const log = recoveredLog(NO_LOG, configurationOfVoters([a]), []);
     append(log, [command(1, 1)]);
-    writing(log, 1);
+    recordPendingWrite(log, 1);
     truncateFrom(log, 1);
     append(log, [command(1, 2)]);
-    writing(log, 2);
+    recordPendingWrite(log, 2);
     wroteLog(log, 1);
     expect(log.durableIndex).toBe(0);
     truncateFrom(log, 1);
     append(log, [command(1, 1)]);
-    writing(log, 3);
+    recordPendingWrite(log, 3);
     wroteLog(log, 2);
     expect(log.durableIndex).toBe(0);
     wroteLog(log, 3);
@@ -175,7 +175,7 @@ describe("the disk's answers (scenario 13)", () => {
     [1, 2, 1].forEach((term, place) => {
       if (place > 0) truncateFrom(log, 1);
       append(log, [command(1, term)]);
-      writing(log, place + 1);
+      recordPendingWrite(log, place + 1);
     });
     wroteLog(log, 1);
     expect(log.durableIndex).toBe(0);

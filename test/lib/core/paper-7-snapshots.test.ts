@@ -69,7 +69,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
   test("a piece is a sign of life: whoever receives one waits anew", () => {
     const state = followerOf(b, 5, 0);
     hear(state, b, 5, piece(at(9, 4)), 400);
-    expect(state.heardLeaderAtMs).toBe(400);
+    expect(state.leaderContactAtMs).toBe(400);
   });
 
   test("5: a snapshot that ends before the latest one counts for nothing", () => {
@@ -108,7 +108,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     const effects = received(state, at(4, 4));
     expect(state.log).toMatchObject({ base: at(4, 4), entries: [], durableIndex: 4 });
     expect(effects).toContainEqual(expect.objectContaining({ type: "persist", restartFrom: at(4, 4), entries: [] }));
-    expect(state).toMatchObject({ commitIndex: 4, verifiedIndex: 4, handedIndex: 4 });
+    expect(state).toMatchObject({ commitIndex: 4, verifiedIndex: 4, applyingIndex: 4 });
   });
 
   test('8: "reset state machine using snapshot contents (and load snapshot\'s cluster configuration)"', () => {
@@ -129,9 +129,9 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(state.snapshot?.last).toEqual(at(6, 5));
     expect(state).toMatchObject({ commitIndex: 6, log: { base: at(4, 4) } });
     on(state, { type: "applied", index: 6 }, 14);
-    expect(state).toMatchObject({ appliedIndex: 6, handedIndex: 6 });
+    expect(state).toMatchObject({ appliedIndex: 6, applyingIndex: 6 });
     hear(state, b, 5, heartbeat(9, 7), 15);
-    expect(state).toMatchObject({ commitIndex: 7, handedIndex: 6 });
+    expect(state).toMatchObject({ commitIndex: 7, applyingIndex: 6 });
     expect(() => on(structuredClone(state), { type: "applied", index: 7 }, 15)).toThrow("appliedIsCommitted");
     expect(persisted(state, 16)).toContainEqual({ type: "apply", entries: [command(7, 5)] });
   });

@@ -85,7 +85,7 @@ describe("Figure 2, State, volatile on all servers", () => {
     on(state, { type: "applied", index: 2 }, 11);
     seen.push(...handed(on(state, { type: "applied", index: 1 }, 12)));
     expect(seen).toEqual([1, 2, 3, 4, 5]);
-    expect(state).toMatchObject({ commitIndex: 5, handedIndex: 5, appliedIndex: 2 });
+    expect(state).toMatchObject({ commitIndex: 5, applyingIndex: 5, appliedIndex: 2 });
   });
 
   test("commitIndex begins at 0, and at 0 knows nothing of what the log holds", () => {

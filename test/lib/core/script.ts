@@ -6,7 +6,7 @@
  */
 import { configurationOf, lastPosition } from "../../../src/lib/core/log.ts";
 import type { Message } from "../../../src/lib/core/message.ts";
-import { type ServerState, standing } from "../../../src/lib/core/state.ts";
+import { roleStatus, type ServerState } from "../../../src/lib/core/state.ts";
 import type { HardState, NodeId, Term } from "../../../src/lib/core/types.ts";
 import { Lab, memberOf } from "./lab.ts";
 import { type Choose, flightsOf } from "./network.ts";
@@ -212,5 +212,5 @@ function status(lab: Lab, id: NodeId): string {
   const { state, disk } = lab.node(id);
   if (state === null) return `${id} down, disk ${hardStateText(disk)}`;
   const connection = state.connected ? "" : ", disconnected";
-  return `${id} ${standingText(standing(state))}, voted ${state.votedFor?.id ?? "nobody"}, disk ${hardStateText(disk)}, ${logText(state)}${connection}`;
+  return `${id} ${standingText(roleStatus(state))}, voted ${state.votedFor?.id ?? "nobody"}, disk ${hardStateText(disk)}, ${logText(state)}${connection}`;
 }

@@ -49,7 +49,7 @@ describe("thesis 9.6: PreVote, the one who asks", () => {
     const { effects } = expire(state);
     expect(written(effects)).toEqual([]);
     expect(said(effects)).toMatchObject([
-      { to: null, term: 4, body: { ...preVoteRequest(5), lot: expect.any(Number) } },
+      { to: null, term: 4, body: { ...preVoteRequest(5), tiebreaker: expect.any(Number) } },
     ]);
     expect(state.votedFor).toEqual(b);
   });
@@ -217,7 +217,7 @@ describe("two who ask each other at the same time, beyond the thesis: one goes o
     expect(state.role.name).toBe("preCandidate");
   });
 
-  test("a longer log, or a newer term, comes before any lot: a shorter log could not win", () => {
+  test("a longer log, or a newer term, comes before any tiebreaker: a shorter log could not win", () => {
     for (const request of [preVoteRequest(1, LONGER, 0), preVoteRequest(2, NO_LOG, 0)]) {
       const { state, nowMs } = preCandidate({ last: NO_LOG });
       expect(said(hear(state, b, 0, request, nowMs))).toMatchObject([{ body: ANSWER_GRANTED }]);

@@ -1,5 +1,5 @@
 /** How the lab tells what happens: one line an event, its effects indented below it. */
-import type { Answer, Effect, Standing } from "../../../src/lib/core/effect.ts";
+import type { Answer, Effect, RoleStatus } from "../../../src/lib/core/effect.ts";
 import type { Entry } from "../../../src/lib/core/entry.ts";
 import type { Event } from "../../../src/lib/core/event.ts";
 import type { Body, Message } from "../../../src/lib/core/message.ts";
@@ -76,7 +76,7 @@ export const messageText = ({ from, to, term, body }: Message): string =>
 
 export const hardStateText = ({ term, votedFor }: HardState): string => `t${term} voted ${votedFor?.id ?? "nobody"}`;
 
-export function standingText({ role, term, leader }: Standing): string {
+export function standingText({ role, term, leader }: RoleStatus): string {
   return role === "follower" && leader !== null ? `follower t${term} of ${leader}` : `${role} t${term}`;
 }
 

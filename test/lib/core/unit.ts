@@ -6,7 +6,7 @@
  */
 import type { Effect } from "../../../src/lib/core/effect.ts";
 import type { Entry } from "../../../src/lib/core/entry.ts";
-import { checkState, checkStep, snapshot } from "../../../src/lib/core/invariants.ts";
+import { captureBeforeStep, checkState, checkStep } from "../../../src/lib/core/invariants.ts";
 import type { Body, Message } from "../../../src/lib/core/message.ts";
 import { configurationIn, initialState, type ServerState } from "../../../src/lib/core/state.ts";
 import { step } from "../../../src/lib/core/step.ts";
@@ -75,7 +75,7 @@ export const started = (spec: ServerSpec = {}): ServerState =>
 
 /** Every step of a test is followed by the invariants. */
 export function on(state: ServerState, event: Parameters<typeof step>[1], nowMs: number): Effect[] {
-  const before = snapshot(state);
+  const before = captureBeforeStep(state);
   const effects = step(state, event, nowMs);
   checkStep(before, state);
   checkState(state);
@@ -187,7 +187,7 @@ export const preVoteRequest = (nextTerm: number, last: LogPosition = NO_LOG, lot
   nextTerm,
   last,
   isHinted: false,
-  lot,
+  tiebreaker: lot,
 });
 export const preVoteGranted = (nextTerm: number): Body => ({ type: "preVoteResponse", nextTerm, granted: true });
 export const preVoteRefused = (nextTerm: number): Body => ({ type: "preVoteResponse", nextTerm, granted: false });

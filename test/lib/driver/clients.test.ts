@@ -125,7 +125,7 @@ test("more than a slow machine can execute is refused, so that what is accepted 
   const waitedMs: number[] = [];
   let [asked, refused] = [0, 0];
   const ask = (nowMs: number): void =>
-    rig.driver.ask({ type: "propose", clientId: 0, sequence: 0, command: utf8("x") }, (response) => {
+    rig.driver.request({ type: "propose", clientId: 0, sequence: 0, command: utf8("x") }, (response) => {
       if (response.type === "ok") waitedMs.push(rig.clock.now - nowMs);
       else if (response.code === "OVERLOADED" && !response.mayHaveExecuted) refused += 1;
     });

@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import type { Entry } from "../../../src/lib/core/entry.ts";
 import type { Message } from "../../../src/lib/core/message.ts";
-import { DiskRoom } from "../../../src/lib/driver/disk-space.ts";
-import { LeadOffers } from "../../../src/lib/driver/leadership-offers.ts";
+import { DiskSpace } from "../../../src/lib/driver/disk-space.ts";
+import { LeadershipOffers } from "../../../src/lib/driver/leadership-offers.ts";
 import { type PersistEffect, Persister } from "../../../src/lib/driver/persist.ts";
 import type { ClientRequest, ClientResponse } from "../../../src/lib/ports/client-listener.ts";
 import { FakeStorage, newDisk } from "./fake-storage.ts";
@@ -150,8 +150,8 @@ describe("a leader whose disk is full", () => {
       room += 1;
     };
     const snapshots = { isTaking: false, takeNow: () => {}, retry };
-    const offers = new LeadOffers(state, () => {});
-    const desk = new DiskRoom({ state, storage, clock, log }, persister, snapshots, offers);
+    const offers = new LeadershipOffers(state, () => {});
+    const desk = new DiskSpace({ state, storage, clock, log }, persister, snapshots, offers);
     const before = storage.appended.length;
     storage.full = true;
     desk.watch();
@@ -391,7 +391,7 @@ describe("entries that are withheld for want of room", () => {
         release: [message({ type: "voteResponse", granted: true, early: false }), ack],
       }),
     );
-    persister.tellWhenDurable(() => released.push("told"));
+    persister.notifyWhenDurable(() => released.push("told"));
     persister.flush();
     expect(released).toEqual(["withheld"]);
     storage.refuse();

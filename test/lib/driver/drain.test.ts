@@ -28,7 +28,7 @@ describe("time", () => {
     rig.arrive("n2", 1, heartbeat(8));
     rig.clock.settle();
     expect(rig.sentOf("heartbeatAck").map(({ body }) => body.round)).toEqual([1, 8, 9]);
-    expect(rig.state.heardLeaderAtMs).toBe(arrivedAtMs);
+    expect(rig.state.leaderContactAtMs).toBe(arrivedAtMs);
   });
 
   test("is one and the same for all events of a drain", async () => {

@@ -1,7 +1,7 @@
 /** Where clients come in, in the hands of the test. Law: a request that comes while it is shut finds nobody. */
-import type { ClientDoor, ClientRequest, ClientResponse, Respond } from "../../../src/lib/ports/client-listener.ts";
+import type { ClientListener, ClientRequest, ClientResponse, Respond } from "../../../src/lib/ports/client-listener.ts";
 
-export class FakeDoor implements ClientDoor {
+export class FakeDoor implements ClientListener {
   /** What was done to it, in order. */
   readonly journal: string[] = [];
   #onRequest: ((request: ClientRequest, respond: Respond) => void) | null = null;
@@ -15,7 +15,7 @@ export class FakeDoor implements ClientDoor {
     this.#onRequest = onRequest;
   }
 
-  shut(): void {
+  close(): void {
     this.journal.push("shut");
     this.#onRequest = null;
   }

@@ -134,7 +134,7 @@ export class FakeStorage implements Storage {
     write.done(new GraftError("DISK_FULL", "no space left", { reason: "no space left" }));
   }
 
-  retryRoom(): void {
+  recheckSpace(): void {
     this.roomAskedFor += 1;
   }
 

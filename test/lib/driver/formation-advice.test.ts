@@ -33,7 +33,7 @@ function start(id: string, aim: FormationAim, ...clusters: readonly Partial<Form
             onWord({ from, size: 3, leaseMs: 300, body: { ...formed, changeIndex, ...cluster } });
         };
       },
-      say: () => undefined,
+      send: () => undefined,
       close: () => undefined,
     },
     clock: { nowMs: () => 0, at: () => ({ cancel: () => undefined }), afterInput: () => undefined },

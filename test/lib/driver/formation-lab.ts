@@ -1,17 +1,17 @@
 /** Unformed nodes with disks that crash, on a network that loses, doubles and reorders; and the laws that hold whatever happens. */
 
 import {
+  type CommittedMembership,
   type FormationEffect,
   type FormationEvent,
-  type FormationStance,
   type FormationState,
+  type FormationStatus,
   formationWakesAtMs,
   initialFormation,
-  type Membership,
   stepFormation,
 } from "../../../src/lib/bootstrap/formation.ts";
 import type { Configuration, Member } from "../../../src/lib/core/types.ts";
-import type { FormationAim, FormationWait, FormationWord } from "../../../src/lib/ports/formation.ts";
+import type { FormationAim, FormationMessage, FormationWait } from "../../../src/lib/ports/formation.ts";
 import type { Formation } from "../../../src/lib/ports/storage.ts";
 
 export type Action =
@@ -26,14 +26,14 @@ export type Action =
 export interface LabNode {
   readonly id: string;
   life: number;
-  disk: FormationStance;
+  disk: FormationStatus;
   /** null: it is down. */
   state: FormationState | null;
-  inbox: FormationWord[];
+  inbox: FormationMessage[];
   outcome: FormationEffect | null;
   waits: FormationWait | null;
   /** Where it has committed something else than the others. */
-  knows: Membership | null;
+  knows: CommittedMembership | null;
 }
 
 const OUTCOMES: ReadonlySet<FormationEffect["type"]> = new Set(["formed", "full", "duplicateId", "removed"]);
@@ -83,7 +83,7 @@ export class FormationLab {
         const word = node.inbox[at];
         if (word === undefined) return;
         if (action.type === "lose" || !action.keep) node.inbox.splice(at, 1);
-        if (action.type === "deliver") this.#step(node, { type: "heard", word });
+        if (action.type === "deliver") this.#step(node, { type: "heard", message: word });
         return;
       }
       case "save":
@@ -130,7 +130,7 @@ export class FormationLab {
         for (const node of this.nodes) {
           busy ||= node.state !== null && (node.state.saving !== null || node.inbox.length > 0);
           this.#saved(node);
-          for (const word of node.inbox.splice(0)) this.#step(node, { type: "heard", word });
+          for (const word of node.inbox.splice(0)) this.#step(node, { type: "heard", message: word });
         }
       }
     }
@@ -143,7 +143,7 @@ export class FormationLab {
     this.#step(node, { type: "saved" });
   }
 
-  #write(node: LabNode, stance: FormationStance): void {
+  #write(node: LabNode, stance: FormationStatus): void {
     this.#checkLetGo(node, stance);
     if (stance.type === "formed") this.#checkAllBound(node, stance.formation.clusterId);
     node.disk = stance;
@@ -154,7 +154,7 @@ export class FormationLab {
    * A yes binds for as long as its proposer holds the proposal, and for ever where that was formed; but not where a member is of
    * another cluster, and so never says yes.
    */
-  #checkLetGo({ id, disk }: LabNode, next: FormationStance): void {
+  #checkLetGo({ id, disk }: LabNode, next: FormationStatus): void {
     if (disk.type !== "bound") return;
     const { clusterId, proposer, members } = disk.proposal;
     const after =
@@ -181,7 +181,7 @@ export class FormationLab {
   }
 
   /** What is said is what the disk holds. */
-  #checkSaid({ id, disk, state }: LabNode, { body }: FormationWord): void {
+  #checkSaid({ id, disk, state }: LabNode, { body }: FormationMessage): void {
     if (body.type === "abandoned") {
       const held = disk.type === "proposing" ? disk.proposal.clusterId : "";
       const isFormed = this.formed.some(({ formation }) => formation.clusterId === body.clusterId);
@@ -199,8 +199,8 @@ export class FormationLab {
     const effects = stepFormation(node.state, event, moment);
     for (const effect of effects) {
       if (effect.type === "say") {
-        this.#checkSaid(node, effect.word);
-        this.#broadcast(node, effect.word);
+        this.#checkSaid(node, effect.message);
+        this.#broadcast(node, effect.message);
       }
       if (OUTCOMES.has(effect.type)) node.outcome = effect;
       if (effect.type === "admit") this.asked.push(effect.member);
@@ -208,7 +208,7 @@ export class FormationLab {
     }
   }
 
-  #broadcast(from: LabNode, word: FormationWord): void {
+  #broadcast(from: LabNode, word: FormationMessage): void {
     for (const node of this.nodes) {
       if (node === from) continue;
       node.inbox.push(word);

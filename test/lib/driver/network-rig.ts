@@ -18,7 +18,7 @@ import { Sessions } from "../../../src/lib/driver/apply/sessions.ts";
 import type { Driver } from "../../../src/lib/driver/driver.ts";
 import { latestChunks } from "../../../src/lib/driver/snapshots/snapshot-manager.ts";
 import type { GraftError } from "../../../src/lib/errors.ts";
-import type { Log } from "../../../src/lib/ports/log.ts";
+import type { Logger } from "../../../src/lib/ports/log.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { FakeDoor } from "./fake-listener.ts";
 import { type Disk, FakeStorage, newDisk } from "./fake-storage.ts";
@@ -26,7 +26,7 @@ import { JournalMachine } from "./journal-machine.ts";
 import { makeDriver } from "./rig.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
-const QUIET: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
+const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
 export interface Life {
   readonly id: NodeId;
@@ -87,8 +87,8 @@ export class NetworkRig {
       hardState,
       seed: this.#lives,
       storage,
-      door,
-      machine: sessions,
+      listener: door,
+      stateMachine: sessions,
       snapshotEvery,
       transport,
       clock: this.clock,

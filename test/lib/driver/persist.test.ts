@@ -59,12 +59,12 @@ describe("the way to the disk", () => {
   test("the world is told of what is durable only, in order with what is released", () => {
     const desk = new Desk();
     desk.persister.add(write(1));
-    desk.persister.tellWhenDurable(() => desk.released.push(-1));
+    desk.persister.notifyWhenDurable(() => desk.released.push(-1));
     desk.drain(write(2));
     expect([desk.released, desk.persister.durable.term]).toEqual([[], 0]);
     desk.storage.sync();
     expect([desk.released, desk.persister.durable.term]).toEqual([[1, -1, 2], 2]);
-    desk.persister.tellWhenDurable(() => desk.released.push(-2));
+    desk.persister.notifyWhenDurable(() => desk.released.push(-2));
     expect(desk.released).toEqual([1, -1, 2, -2]);
   });
 
@@ -72,13 +72,13 @@ describe("the way to the disk", () => {
     const desk = new Desk();
     const entries = [{ type: "noOp", index: 1, term: 1 }] as const;
     desk.drain({ ...write(1, null), entries });
-    desk.persister.tellWhenDurable(() => desk.released.push(-1));
+    desk.persister.notifyWhenDurable(() => desk.released.push(-1));
     expect(desk.released).toEqual([-1]);
     desk.drain(write(2));
-    desk.persister.tellWhenDurable(() => desk.released.push(-2));
+    desk.persister.notifyWhenDurable(() => desk.released.push(-2));
     desk.drain({ ...write(3, null), entries });
     desk.storage.sync();
-    desk.persister.tellWhenDurable(() => desk.released.push(-3));
+    desk.persister.notifyWhenDurable(() => desk.released.push(-3));
     expect(desk.released).toEqual([-1, 1]);
     desk.storage.sync();
     expect(desk.released).toEqual([-1, 1, 2, -2, 3, -3]);

@@ -19,7 +19,7 @@ describe("a member that has stored the log and is still replaying it", () => {
     rig.clock.pass(TIMING.heartbeatMs);
     answer(rig, "n2", true);
     rig.clock.pass(TIMING.heartbeatMs);
-    expect(rig.sentOf("heartbeat").at(-1)?.body.heir).toBe("n3");
+    expect(rig.sentOf("heartbeat").at(-1)?.body.successor).toBe("n3");
   });
 
   test("is not given leadership for its priority until it has finished", async () => {
@@ -58,7 +58,7 @@ describe("a member that has stored the log and is still replaying it", () => {
 
   test("times out after all the others", async () => {
     const { state } = await follower();
-    Object.assign(state, { commitIndex: 9, applyLag: { targetIndex: 9, heardAtMs: 0, isReplaying: true } });
+    Object.assign(state, { commitIndex: 9, applyLag: { targetIndex: 9, targetSetAtMs: 0, isReplaying: true } });
     expect(drawElectionDeadlineMs(beginTurn(state, 0))).toBeGreaterThanOrEqual(TIMING.electionTimeoutMaxMs);
   });
 });

@@ -189,7 +189,7 @@ describe("a follower that needs what the log no longer holds", () => {
         ] as const)
           cluster.rig.network.cut(a, b);
     for (let i = 0; i < 5_000; i++)
-      old.driver.ask({ type: "propose", clientId: 0, sequence: 0, command: utf8(`never${i}`) }, () => undefined);
+      old.driver.request({ type: "propose", clientId: 0, sequence: 0, command: utf8(`never${i}`) }, () => undefined);
     await cluster.rig.pass(5);
     const restart = cluster.crash(old.id);
     const leader = await cluster.elect();

@@ -22,7 +22,7 @@ import type { Announcement, DriverObserver, LeaderWork } from "../../../src/lib/
 import type { GraftError } from "../../../src/lib/errors.ts";
 import type { ClientRequest, ClientResponse } from "../../../src/lib/ports/client-listener.ts";
 import type { Clock, WallClock } from "../../../src/lib/ports/clock.ts";
-import type { Log } from "../../../src/lib/ports/log.ts";
+import type { Logger } from "../../../src/lib/ports/log.ts";
 import type { Storage } from "../../../src/lib/ports/storage.ts";
 import type { Transport } from "../../../src/lib/ports/transport.ts";
 import { FakeDoor } from "./fake-listener.ts";
@@ -100,8 +100,8 @@ export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferenc
   readonly hardState: HardState;
   readonly seed: number;
   readonly storage: Storage;
-  readonly door: FakeDoor;
-  readonly machine: Sessions;
+  readonly listener: FakeDoor;
+  readonly stateMachine: Sessions;
   /** Default: never. */
   readonly snapshotEvery?: number;
   /** Default: no leases. */
@@ -109,7 +109,7 @@ export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferenc
   readonly clusterId?: string;
   readonly transport: Transport;
   readonly clock: Clock & WallClock;
-  readonly log: Log;
+  readonly log: Logger;
   readonly observer: DriverObserver;
 }
 
@@ -184,8 +184,8 @@ export class Rig {
       hardState,
       seed,
       storage: this.storage,
-      door: this.door,
-      machine: new Sessions(this.machine),
+      listener: this.door,
+      stateMachine: new Sessions(this.machine),
       snapshotEvery,
       leaseMs,
       clusterId,
@@ -209,7 +209,7 @@ export class Rig {
     this.state = state;
   }
 
-  #log(): Log {
+  #log(): Logger {
     const keep = (level: string) => (_values: object, message: string) => void this.logged.push({ level, message });
     return { debug: keep("debug"), info: keep("info"), warn: keep("warn"), error: keep("error") };
   }
@@ -231,7 +231,7 @@ export class Rig {
   /** A client's request; it reaches the core with the next `settle`. */
   ask(request: ClientRequest): Asked {
     const asked: Asked = { answers: [] };
-    this.driver.ask(request, (response) => asked.answers.push(response));
+    this.driver.request(request, (response) => asked.answers.push(response));
     return asked;
   }
 

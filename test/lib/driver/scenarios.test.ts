@@ -42,7 +42,7 @@ const propose = ({ door }: Life, text: string): ClientResponse[] =>
 
 /** A linearizable read, of whatever node. */
 const count = ({ driver }: Life, answers: ClientResponse[]): void =>
-  driver.ask({ type: "read", consistency: "linearizable", query: utf8("count") }, (answer) => answers.push(answer));
+  driver.request({ type: "read", consistency: "linearizable", query: utf8("count") }, (answer) => answers.push(answer));
 
 async function acknowledged({ rig }: Cluster, leader: Life, texts: readonly string[]): Promise<void> {
   const answers = texts.map((text) => propose(leader, text));

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { SessionClient, type SessionClientParts } from "../../../src/lib/client/session-client.ts";
+import { SessionClient, type SessionClientDeps } from "../../../src/lib/client/session-client.ts";
 import { SessionPool } from "../../../src/lib/client/session-pool.ts";
 import type { Reply } from "../../../src/lib/client/transport.ts";
 import { encodeEnvelope, Sessions } from "../../../src/lib/driver/apply/sessions.ts";
@@ -58,7 +58,7 @@ class Cluster {
     return new KvClient(new SessionPool(this.#parts(5_000), sessionsMax));
   }
 
-  #parts(timeoutMs: number): SessionClientParts {
+  #parts(timeoutMs: number): SessionClientDeps {
     const send = (frame: Uint8Array, waitMs: number) => this.#send(frame, waitMs);
     const leadersHeard = () => this.leadersHeard;
     const onLeader = (told: () => void) => {
@@ -70,7 +70,7 @@ class Cluster {
         propose: send,
         read: send,
         onLeader,
-        get leadersHeard() {
+        get leaderAnnouncements() {
           return leadersHeard();
         },
       },

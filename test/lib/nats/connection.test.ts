@@ -5,7 +5,7 @@ import { runInNewContext } from "node:vm";
 import { connect } from "nats";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type Broker, startBroker } from "../../../src/lab/broker/server.ts";
-import { createAppliedWords } from "../../../src/lib/diagnostics/metrics/applied-publisher.ts";
+import { createAppliedPublisher } from "../../../src/lib/diagnostics/metrics/applied-publisher.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";
 import { adoptNats, connectNats, type NatsLink, type NatsOptions } from "../../../src/lib/nats/connection.ts";
 import { noLog } from "../../../src/lib/nats/log.ts";
@@ -558,7 +558,7 @@ test("an adopted connection brings back what we have told to be applied, which i
   cleanups.push(() => transport.close());
   const { clusterName, clusterId, nodeId: id, incarnation } = identityOf("n1");
   await transport.start(identityOf("n1"), new Recorder());
-  const tell = createAppliedWords({ link, clusterName, clusterId, member: { id, incarnation }, keys: () => [] });
+  const tell = createAppliedPublisher({ link, clusterName, clusterId, member: { id, incarnation }, keys: () => [] });
   tell({ from: 1, to: 256, digest: "0123456789abcdef" });
   await link.flush();
   expect([transport.counters.malformed, logged]).toEqual([0, []]);

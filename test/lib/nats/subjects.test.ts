@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import {
-  atDoorOf,
-  eventSpeaker,
+  directSubject,
+  eventSender,
   events,
   fromAll,
   fromTo,
@@ -25,11 +25,11 @@ test("the subjects are those of the design", () => {
   expect(subscriptionToOwnName("zy", "n1")).toBe("graft.zy.from.n1.>");
   expect(liveness("zy", "n1")).toBe("graft-alive.zy.n1");
   expect([proposals("zy"), reads("zy")]).toEqual(["graft.zy.propose", "graft.zy.read"]);
-  expect(atDoorOf("n1", reads("zy"))).toBe("graft.zy.read.n1");
+  expect(directSubject("n1", reads("zy"))).toBe("graft.zy.read.n1");
 });
 
 test("an event names who tells it, and nothing else does", () => {
-  fc.assert(fc.property(name, name, (cluster, id) => eventSpeaker(events(cluster, id)) === id));
+  fc.assert(fc.property(name, name, (cluster, id) => eventSender(events(cluster, id)) === id));
   for (const other of [
     "graft.zy.events",
     "graft.zy.events.*",
@@ -37,7 +37,7 @@ test("an event names who tells it, and nothing else does", () => {
     "graft.zy.form.n1",
     "x.zy.events.n1",
   ])
-    expect(eventSpeaker(other), other).toBeNull();
+    expect(eventSender(other), other).toBeNull();
 });
 
 test("a subject reads back as the names it was made of, even where a name is a word of the subject", () => {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Lease } from "../../../src/lib/core/effect.ts";
-import { LeaseWord, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
+import { LeaseCell, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
 
 /** Both clocks in the hands of the test; `driverMs` has another origin, as `performance.now` has. */
 class Clocks {
@@ -27,8 +27,8 @@ class Clocks {
 function fresh() {
   const clocks = new Clocks();
   const buffer = newLeaseBuffer();
-  const writer = new LeaseWord(buffer, clocks.shared);
-  const reader = new LeaseWord(buffer, clocks.shared);
+  const writer = new LeaseCell(buffer, clocks.shared);
+  const reader = new LeaseCell(buffer, clocks.shared);
   /** `fromMs` and `untilMs` from now on. */
   const lease = (fromMs: number, untilMs: number, term = 7): Lease => {
     const nowMs = clocks.driverMs();
@@ -94,7 +94,7 @@ describe("the lease word", () => {
   test("holds the lease before while its writer still looks at the clocks for the next", () => {
     const { clocks, buffer, reader, lease, write } = fresh();
     write(lease(0, 300));
-    new LeaseWord(buffer, clocks.shared).write(lease(0, 400), () => {
+    new LeaseCell(buffer, clocks.shared).write(lease(0, 400), () => {
       expect(reader.read()).toMatchObject({ endsInMs: 300 });
       return clocks.driverMs();
     });
@@ -137,7 +137,7 @@ describe("the lease word", () => {
 
   test("begins later and ends sooner by the time that passes around the writer's look at its own clock", () => {
     const { clocks, buffer, reader, lease } = fresh();
-    new LeaseWord(buffer, clocks.shared).write(lease(50, 300), () => {
+    new LeaseCell(buffer, clocks.shared).write(lease(50, 300), () => {
       clocks.nowMs += 10;
       const atMs = clocks.driverMs();
       clocks.nowMs += 10;

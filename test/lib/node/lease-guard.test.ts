@@ -1,20 +1,20 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { LeaseWord, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
-import { LeadDesk } from "../../../src/lib/node/lease-guard.ts";
+import { LeaseCell, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
+import { LeaseGuard } from "../../../src/lib/node/lease-guard.ts";
 
 /** The clocks are those of the fake timers, so that a lease passes as timers fire. */
 const CLOCKS = { monotonicNs: () => BigInt(Date.now()) * 1_000_000n, wallMs: () => Date.now() };
 
 class Node {
   readonly buffer: SharedArrayBuffer;
-  readonly #word: LeaseWord;
-  readonly desk: LeadDesk;
+  readonly #word: LeaseCell;
+  readonly desk: LeaseGuard;
 
   constructor(readerClocks = CLOCKS) {
     const buffer = newLeaseBuffer();
     this.buffer = buffer;
-    this.#word = new LeaseWord(buffer, CLOCKS);
-    this.desk = new LeadDesk("n1", new LeaseWord(buffer, readerClocks));
+    this.#word = new LeaseCell(buffer, CLOCKS);
+    this.desk = new LeaseGuard("n1", new LeaseCell(buffer, readerClocks));
   }
 
   /** Written, as the node's thread does it, without a word to anybody. */
@@ -28,7 +28,7 @@ class Node {
   renewAndTell(forMs: number, how: { readonly inMs?: number } = {}): void {
     const nowMs = Date.now();
     const lease = { fromMs: nowMs + (how.inMs ?? 0), untilMs: nowMs + forMs, term: 3, marginMs: 6 };
-    if (this.#word.write(lease, () => Date.now())) this.desk.look();
+    if (this.#word.write(lease, () => Date.now())) this.desk.poll();
   }
 
   clear(): void {
@@ -86,9 +86,9 @@ describe("lead", () => {
     await vi.advanceTimersByTimeAsync(1_000);
     expect(seen).toEqual([]);
     node.renew(300);
-    node.desk.look();
+    node.desk.poll();
     node.renew(300);
-    node.desk.look();
+    node.desk.poll();
     await vi.advanceTimersByTimeAsync(0);
     expect(seen).toEqual(["began under 3"]);
   });
@@ -175,7 +175,7 @@ describe("lead", () => {
     void node.desk.lead(run);
     await vi.advanceTimersByTimeAsync(0);
     node.clear();
-    node.desk.look();
+    node.desk.poll();
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
@@ -186,7 +186,7 @@ describe("lead", () => {
     void node.desk.lead(run);
     await vi.advanceTimersByTimeAsync(0);
     node.renew(300, { term: 4 });
-    node.desk.look();
+    node.desk.poll();
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
@@ -267,7 +267,7 @@ describe.each([0, 1, 2, 3, 4, 5])("where the thread loses its core after %i look
     void node.desk.lead(run);
     await vi.advanceTimersByTimeAsync(0);
     left = looks;
-    node.desk.look();
+    node.desk.poll();
     while (left >= 0) monotonicNs();
     return seen;
   }

@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { startCluster } from "../../../src/lab/cluster/cluster.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { type ClusterOptions, checkOptions, SIZE_MAX } from "../../../src/lib/node/options.ts";
+import { CLUSTER_SIZE_MAX, type ClusterOptions, checkOptions } from "../../../src/lib/node/options.ts";
 
 function refusal(options: ClusterOptions): GraftError {
   try {
@@ -17,7 +17,7 @@ function refusal(options: ClusterOptions): GraftError {
   return expect.fail("nothing was refused");
 }
 
-const LARGEST = { size: SIZE_MAX, name: "a_B-9".repeat(12) };
+const LARGEST = { size: CLUSTER_SIZE_MAX, name: "a_B-9".repeat(12) };
 
 describe("options that hold together", () => {
   test("get their defaults", () => {
@@ -114,10 +114,10 @@ describe("the lease", () => {
 });
 
 describe("an option that is refused is named, with its value and what is allowed", () => {
-  test.each([0, -1, 1.5, SIZE_MAX + 1, Number.NaN, Number.POSITIVE_INFINITY])("size %s", (size) => {
+  test.each([0, -1, 1.5, CLUSTER_SIZE_MAX + 1, Number.NaN, Number.POSITIVE_INFINITY])("size %s", (size) => {
     const error = refusal({ size });
     expect(error.code).toBe("INVALID_OPTION");
-    expect(error.values).toEqual({ option: "size", value: String(size), allowed: `1 to ${SIZE_MAX}` });
+    expect(error.values).toEqual({ option: "size", value: String(size), allowed: `1 to ${CLUSTER_SIZE_MAX}` });
   });
 
   test.each(["", "a b", "a.b", "*", ">", "ä", "x".repeat(65), "a\n"])("name %j", (name) => {

@@ -1,13 +1,13 @@
 /** The dry run of whole nodes that a worker does before its own node's start, or beside it. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import type { Standing } from "../../../src/lib/core/effect.ts";
+import type { RoleStatus } from "../../../src/lib/core/effect.ts";
 import { DEFAULT_TIMING, type Timing } from "../../../src/lib/core/types.ts";
 import { Rehearsal } from "../../../src/lib/node/rehearsal.ts";
 
 const SHORT: Timing = { ...DEFAULT_TIMING, electionTimeoutMinMs: 12, electionTimeoutMaxMs: 24, heartbeatMs: 3 };
-const ALONE: Standing = { role: "follower", term: 1, leader: null };
-const FOLLOWS: Standing = { ...ALONE, leader: "n2" };
-const LEADS: Standing = { role: "leader", term: 2, leader: "n1" };
+const ALONE: RoleStatus = { role: "follower", term: 1, leader: null };
+const FOLLOWS: RoleStatus = { ...ALONE, leader: "n2" };
+const LEADS: RoleStatus = { role: "leader", term: 2, leader: "n1" };
 
 /** Those that are made from now on by whoever asks this thread's globals. */
 function watchTimers() {

@@ -2,7 +2,7 @@
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { loadMachine, machineUrl, openWithItsMachine } from "../../../src/lib/node/state-machine-module.ts";
+import { loadMachine, machineUrl, openWithMachineCheck } from "../../../src/lib/node/state-machine-module.ts";
 import { testFolder } from "../../support/live-cluster.ts";
 
 const INVALID = { code: "INVALID_OPTION", values: { option: "stateMachine" } };
@@ -13,19 +13,19 @@ test.each([true, false])(
     const folder = await testFolder();
     let opened = 0;
     const open = async (): Promise<number> => ++opened;
-    expect(await openWithItsMachine(folder, isOwn, open)).toBe(1);
+    expect(await openWithMachineCheck(folder, isOwn, open)).toBe(1);
     const before = await readdir(folder);
-    await expect(openWithItsMachine(folder, !isOwn, open)).rejects.toMatchObject(INVALID);
+    await expect(openWithMachineCheck(folder, !isOwn, open)).rejects.toMatchObject(INVALID);
     expect([opened, await readdir(folder)]).toEqual([1, before]);
-    expect(await openWithItsMachine(folder, isOwn, open)).toBe(2);
+    expect(await openWithMachineCheck(folder, isOwn, open)).toBe(2);
   },
 );
 
 test("a folder that was not opened is given no mark", async () => {
   const folder = await testFolder();
-  const fails = openWithItsMachine(folder, true, () => Promise.reject(new Error("in use")));
+  const fails = openWithMachineCheck(folder, true, () => Promise.reject(new Error("in use")));
   await expect(fails).rejects.toThrow("in use");
-  expect(await openWithItsMachine(folder, false, async () => "opened")).toBe("opened");
+  expect(await openWithMachineCheck(folder, false, async () => "opened")).toBe("opened");
 });
 
 test.each([

@@ -3,7 +3,7 @@ import { type Broker, startBroker } from "../../../src/lab/broker/server.ts";
 import { createRequester, type RequestOutcome } from "../../../src/lib/client/requester.ts";
 import { connectNats, type NatsLink } from "../../../src/lib/nats/connection.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../src/lib/ports/client-listener.ts";
-import { createNatsDoor } from "../../../src/lib/server/client-listener.ts";
+import { createNatsClientListener } from "../../../src/lib/server/client-listener.ts";
 import { encodeBatch } from "../../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";
@@ -30,7 +30,7 @@ async function linkTo(name: string, url = broker.url): Promise<NatsLink> {
 
 async function node(name: string) {
   const link = await linkTo(name);
-  const door = createNatsDoor({ link, clusterName: "zy", nodeId: name });
+  const door = createNatsClientListener({ link, clusterName: "zy", nodeId: name });
   const requests: ClientRequest[] = [];
   const serve = (request: ClientRequest, respond: Respond): void => {
     requests.push(request.type === "propose" ? { ...request, command: new Uint8Array(request.command) } : request);
@@ -92,7 +92,7 @@ describe("an attempt that arrives twice", () => {
   test("is not refused once it was taken, though the door was shut between the copies", async () => {
     const { link, door } = await node("n1");
     const asking = await linkTo("client");
-    door.open(() => door.shut());
+    door.open(() => door.close());
     await link.flush();
     for (let copy = 0; copy < 2; copy++) asking.publish(PROPOSE, command, "_INBOX.first");
     await settled(asking, link);
@@ -112,7 +112,7 @@ describe("the door", () => {
     expect(responseOf(await ask(PROPOSE, propose))).toMatchObject({ type: "ok", index: 1 });
     expect(responseOf(await ask(READ, read))).toMatchObject({ type: "ok", index: 2 });
     expect(requests).toEqual([propose, read]);
-    door.shut();
+    door.close();
     await link.flush();
     expect([await ask(PROPOSE, propose), await ask(READ, read)]).toEqual([
       { kind: "noResponders" },
@@ -186,7 +186,7 @@ describe("the door", () => {
     // Answers in the order in which they are asked: the first shuts the door before the second is read.
     door.open((request, respond) => {
       serve(request, respond);
-      door.shut();
+      door.close();
     });
     await settled(link, asking);
     const bytes = codec.encodeRequest(propose);
@@ -229,7 +229,7 @@ describe("the door", () => {
     const link = await linkTo("n1");
     const watching = vi.spyOn(link, "watch");
     const logged: unknown[] = [];
-    createNatsDoor({ link, clusterName: "zy", nodeId: "n1", log: (...line) => logged.push(line) });
+    createNatsClientListener({ link, clusterName: "zy", nodeId: "n1", log: (...line) => logged.push(line) });
     const refuse = watching.mock.calls[0]?.[0].onPublicationRefused;
     for (const subject of ["graft.zy.events.n1", "replies.a.1", "_INBOX.a.2"]) refuse?.(subject, "not permitted");
     const values = { subject: "replies.a.1", reason: "not permitted" };
@@ -240,7 +240,7 @@ describe("the door", () => {
     const line = await WeakLine.start(broker.port);
     cleanups.push(() => line.close());
     const link = await linkTo("n1", line.url);
-    const door = createNatsDoor({ link, clusterName: "zy", nodeId: "n1" });
+    const door = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
     const asked = new Promise<Respond>((resolve) => door.open((_, respond) => resolve(respond)));
     await settled(link);
     const { requester } = await client();

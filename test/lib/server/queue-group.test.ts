@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import { type Broker, startBroker } from "../../../src/lab/broker/server.ts";
 import { connectNats } from "../../../src/lib/nats/connection.ts";
 import { LEADERS } from "../../../src/lib/nats/subjects.ts";
-import { createNatsDoor } from "../../../src/lib/server/client-listener.ts";
+import { createNatsClientListener } from "../../../src/lib/server/client-listener.ts";
 import { CLEAN_REQUESTS, EXTRA_MEMBERS, ROLL_CALL_MS } from "../../../src/lib/server/queue-group.ts";
 import type { NatsLink } from "../../../src/lib/transport/link-transport.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
@@ -46,10 +46,10 @@ async function settle(): Promise<void> {
 }
 
 async function leader(nodeId: string, link?: NatsLink) {
-  const door = createNatsDoor({ link: link ?? (await connect()), clusterName: "zy", nodeId, clock });
+  const door = createNatsClientListener({ link: link ?? (await connect()), clusterName: "zy", nodeId, clock });
   const node = { door, executed: 0, open: () => door.open((_, respond) => respond(done(++node.executed))) };
   node.open();
-  onTestFinished(() => door.shut());
+  onTestFinished(() => door.close());
   await settle();
   return node;
 }
@@ -127,7 +127,7 @@ test("the additional subscriptions end when the dead member has gone, and when t
   expect(await send(subject, CLEAN_REQUESTS)).toEqual({ ok: CLEAN_REQUESTS });
   // Each `send` leaves its inbox behind.
   expect(broker.stats().subscriptions).toBe(before + 1 - (EXTRA_MEMBERS + 1));
-  node.door.shut();
+  node.door.close();
   await settle();
   expect(broker.stats().subscriptions).toBe(2);
 });
@@ -135,7 +135,7 @@ test("the additional subscriptions end when the dead member has gone, and when t
 test("a leader that has stopped comparing starts again when another node announces that it listens", async () => {
   await leader("n1");
   await send("graft.zy.propose", CLEAN_REQUESTS);
-  (await leader("n2")).door.shut();
+  (await leader("n2")).door.close();
   await deadMember("graft.zy.propose");
   expect(await send("graft.zy.propose", 20)).toEqual({ ok: 10, "UNCERTAIN:true": 10 });
 });

@@ -5,8 +5,8 @@
 import { describe, expect, test } from "vitest";
 import {
   type Choose,
+  type FileOperation,
   MemoryFileSystem,
-  type Operation,
   type OperationType,
 } from "../../../src/lab/memory/memory-file-system.ts";
 import type { Entry } from "../../../src/lib/core/entry.ts";
@@ -105,7 +105,7 @@ async function onceThereIsRoom(storage: Storage, work: () => Promise<void>): Pro
     await work();
   } catch (error) {
     if (!isGraftError(error) || error.code !== "DISK_FULL") throw error;
-    storage.retryRoom();
+    storage.recheckSpace();
     await settle();
     await work();
   }
@@ -252,13 +252,13 @@ describe("a log with entries, after a crash", () => {
 });
 
 /** A sync is never tried again; nor is the end of a segment that has a successor, for which room was kept. */
-function goesOnAfter({ type, path, bytes }: Operation, { acknowledged }: Run): boolean {
+function goesOnAfter({ type, path, bytes }: FileOperation, { acknowledged }: Run): boolean {
   if (acknowledged === 0) return false;
   if (type === "write") return path.includes("snapshot") || bytes > SEAL_BYTES + END_MARK_BYTES;
   return type === "create" || type === "rename";
 }
 
-function failOnce(disk: MemoryFileSystem, failing: number, code: string): Operation {
+function failOnce(disk: MemoryFileSystem, failing: number, code: string): FileOperation {
   const failed = { type: "open" as OperationType, path: "", bytes: 0 };
   let left = failing;
   disk.failOperation = (operation) => {

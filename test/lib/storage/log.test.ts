@@ -310,11 +310,11 @@ describe("a disk that is full", () => {
     const storage = await open(disk);
     disk.failOperation = ({ type }) => (type === "create" ? noRoom() : null);
     await fillUp(storage);
-    storage.retryRoom();
+    storage.recheckSpace();
     await settle();
     expect(storage.full).toBe(true);
     disk.failOperation = null;
-    storage.retryRoom();
+    storage.recheckSpace();
     await settle();
     expect(storage.full).toBe(false);
   });
@@ -327,7 +327,7 @@ describe("a disk that is full", () => {
       await fillUp(storage);
       expect(storage.full).toBe(true);
       disk.failOperation = null;
-      storage.retryRoom();
+      storage.recheckSpace();
       await settle();
       expect(storage.full).toBe(false);
       await append(storage, vote(9, null));
@@ -341,7 +341,7 @@ describe("a disk that is full", () => {
     disk.failOperation = ({ type }) => (type === "create" ? noRoom() : null);
     await fillUp(storage);
     disk.failOperation = ({ type }) => (type === "sync" ? Object.assign(new Error("EIO"), { code: "EIO" }) : null);
-    storage.retryRoom();
+    storage.recheckSpace();
     await settle();
     expect(storage.full).toBe(false);
     disk.failOperation = null;
@@ -360,7 +360,7 @@ describe("a disk that is full", () => {
     for (let term = 2; term < 9; term++) await append(storage, vote(term, "n1"));
     await append(storage, write({ type: "noOp", index: index + 1, term: 8 }));
     disk.failOperation = null;
-    storage.retryRoom();
+    storage.recheckSpace();
     await settle();
     expect(storage.full).toBe(false);
     await append(storage, write(...commands(8, index + 2, index + 9)));
@@ -386,7 +386,7 @@ describe("a disk that is full", () => {
     expect((await refusal(append(storage, write(...commands(1, 4, 6))))).code).toBe("DISK_FULL");
     expect(storage.full).toBe(true);
     disk.failOperation = null;
-    storage.retryRoom();
+    storage.recheckSpace();
     expect(storage.full).toBe(false);
     await append(storage, write(...commands(1, 4, 6)));
     disk.crash(loseAll);

@@ -4,11 +4,11 @@ import type { Entry } from "../../../src/lib/core/entry.ts";
 import { ByteWriter } from "../../../src/lib/storage/bytes.ts";
 import {
   applyBatch,
+  type BatchRecords,
   checkpointState,
-  decodeFacts,
-  type Facts,
-  NO_FACTS,
-  writeFacts,
+  decodeRecords,
+  NO_RECORDS,
+  writeRecords,
 } from "../../../src/lib/storage/record.ts";
 import { formation, NOTHING, vote } from "./support.ts";
 
@@ -34,7 +34,7 @@ const bodyOf = fc.oneof(
 const entriesOf: fc.Arbitrary<Entry[]> = fc
   .tuple(index, fc.array(fc.tuple(fc.maxSafeNat(), bodyOf), { maxLength: 6 }))
   .map(([first, bodies]) => bodies.map(([term, body], i) => ({ ...body, term, index: first + i })));
-const factsOf: fc.Arbitrary<Facts> = fc.record({
+const factsOf: fc.Arbitrary<BatchRecords> = fc.record({
   identity: fc.option(fc.record({ clusterName: text, nodeId: text, incarnation: text })),
   formation: fc.option(fc.record({ clusterId: text, configuration: configurationOf })),
   hardState: fc.option(fc.record({ term: fc.maxSafeNat(), votedFor: fc.option(memberOf) })),
@@ -43,11 +43,11 @@ const factsOf: fc.Arbitrary<Facts> = fc.record({
   entries: entriesOf,
   sealedBy: fc.option(index),
 });
-const nothing = NO_FACTS;
+const nothing = NO_RECORDS;
 
-function encodeFacts(facts: Facts): Buffer {
+function encodeFacts(records: BatchRecords): Buffer {
   const writer = new ByteWriter();
-  writeFacts(writer, facts);
+  writeRecords(writer, facts);
   return writer.bytes();
 }
 
@@ -55,7 +55,7 @@ describe("records", () => {
   test("come back as they were written", () => {
     fc.assert(
       fc.property(factsOf, (facts) => {
-        expect(decodeFacts(encodeFacts(facts))).toEqual({ ok: true, facts });
+        expect(decodeRecords(encodeFacts(facts))).toEqual({ ok: true, records: facts });
       }),
     );
   });
@@ -63,15 +63,15 @@ describe("records", () => {
   test("cut anywhere but between two are malformed", () => {
     const bytes = encodeFacts({ ...nothing, hardState: vote(7, "n2").hardState });
     for (let length = 1; length < bytes.length; length++) {
-      expect(decodeFacts(bytes.subarray(0, length)), `cut to ${length}`).toEqual({ ok: false, problem: "malformed" });
+      expect(decodeRecords(bytes.subarray(0, length)), `cut to ${length}`).toEqual({ ok: false, problem: "malformed" });
     }
   });
 
   test("never make a value out of arbitrary bytes that does not encode again", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
-        const decoded = decodeFacts(Buffer.from(bytes));
-        if (decoded.ok) expect(decodeFacts(encodeFacts(decoded.facts))).toEqual(decoded);
+        const decoded = decodeRecords(Buffer.from(bytes));
+        if (decoded.ok) expect(decodeRecords(encodeFacts(decoded.records))).toEqual(decoded);
       }),
     );
   });
@@ -83,16 +83,16 @@ describe("records", () => {
   test("refuse to read a term beyond the safe integers", () => {
     const bytes = encodeFacts({ ...nothing, hardState: { term: 1, votedFor: null } });
     bytes[5 + 6] = 0x20;
-    expect(decodeFacts(bytes)).toEqual({ ok: false, problem: "malformed" });
+    expect(decodeRecords(bytes)).toEqual({ ok: false, problem: "malformed" });
   });
 
   test("of an unknown kind are named, unless a newer version marked them as skippable", () => {
     const known = encodeFacts({ ...nothing, hardState: { term: 3, votedFor: null } });
     const record = (kind: number): Buffer => Buffer.from([kind, 2, 0, 0, 0, 9, 9]);
-    expect(decodeFacts(Buffer.concat([known, record(77)]))).toEqual({ ok: false, problem: "unknownKind", kind: 77 });
-    expect(decodeFacts(Buffer.concat([record(129), known]))).toMatchObject({
+    expect(decodeRecords(Buffer.concat([known, record(77)]))).toEqual({ ok: false, problem: "unknownKind", kind: 77 });
+    expect(decodeRecords(Buffer.concat([record(129), known]))).toMatchObject({
       ok: true,
-      facts: { hardState: { term: 3 } },
+      records: { hardState: { term: 3 } },
     });
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { MemoryFileSystem, type Operation } from "../../../src/lab/memory/memory-file-system.ts";
+import { type FileOperation, MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
 import { configurationOfVoters } from "../../../src/lib/core/types.ts";
 import type { StorageBatch } from "../../../src/lib/ports/storage.ts";
 import { append, FOLDER, formation, INCARNATION, loseAll, NOTHING, open, refusal, reopen, vote } from "./support.ts";
@@ -8,7 +8,7 @@ const ioError = (code: string): Error => Object.assign(new Error(`${code}: i/o e
 
 function traced(disk: MemoryFileSystem): string[] {
   const trace: string[] = [];
-  disk.onOperation = ({ type, path }: Operation) => {
+  disk.onOperation = ({ type, path }: FileOperation) => {
     trace.push(`${type} ${path.slice(FOLDER.length + 1)}`);
   };
   return trace;

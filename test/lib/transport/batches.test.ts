@@ -3,7 +3,7 @@ import { type Broker, startBroker } from "../../../src/lab/broker/server.ts";
 import { createRequester, type RequestOutcome } from "../../../src/lib/client/requester.ts";
 import { connectNats, type NatsLink } from "../../../src/lib/nats/connection.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../src/lib/ports/client-listener.ts";
-import { createNatsDoor } from "../../../src/lib/server/client-listener.ts";
+import { createNatsClientListener } from "../../../src/lib/server/client-listener.ts";
 import { answersFrom, batchFrom, encodeAnswers, encodeBatch } from "../../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { VirtualClock } from "./virtual-clock.ts";
@@ -45,7 +45,7 @@ function responseOf(outcome: RequestOutcome): ClientResponse {
 /** A node that leaves the answers to the test. */
 async function door() {
   const link = await linkTo();
-  const door = createNatsDoor({ link, clusterName: "zy", nodeId: "n1" });
+  const door = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
   const asked: { request: ClientRequest; respond: Respond }[] = [];
   door.open((request, respond) => asked.push({ request, respond }));
   await link.flush();
@@ -74,7 +74,7 @@ async function asker(clock?: VirtualClock, url?: string) {
   const ask = (bytes: Uint8Array, timeoutMs = WAIT_MS): void => {
     const place = outcomes.length;
     outcomes.push({ kind: "timedOut" });
-    requester.ask(PROPOSE, bytes, timeoutMs, (outcome) => {
+    requester.submit(PROPOSE, bytes, timeoutMs, (outcome) => {
       outcomes[place] = outcome.kind === "reply" ? { kind: "reply", bytes: outcome.bytes.slice() } : outcome;
     });
   };
@@ -225,7 +225,7 @@ describe("a new leader", () => {
     });
     await other.flush();
     const { link: asking, requester, outcomes, ask } = await asker();
-    createNatsDoor({ link, clusterName: "zy", nodeId: "n1" }).open((_, respond) => respond(done(7)));
+    createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" }).open((_, respond) => respond(done(7)));
     await heard;
     await asking.flush();
     ask(proposal(1));
@@ -256,7 +256,7 @@ describe("a new leader", () => {
     for (const text of ["", "{", "null", '{"type":"stops"}']) await say(text);
     expect([client.requester.waiting, told]).toEqual([2, 0]);
     for (let count = 0; count < 2; count += 1) await say('{"type":"listens","node":"n2"}');
-    expect([client.requester.waiting, told, client.requester.leadersHeard]).toEqual([0, 1, 2]);
+    expect([client.requester.waiting, told, client.requester.leaderAnnouncements]).toEqual([0, 1, 2]);
     expect(client.outcomes).toEqual([{ kind: "leaderChanged" }, { kind: "leaderChanged" }]);
   });
 });
@@ -310,7 +310,7 @@ describe("a batch at the door", () => {
     const { link, door: opened } = await door();
     opened.open((_, respond) => {
       respond(done(1));
-      opened.shut();
+      opened.close();
     });
     await link.flush();
     const client = await asker();

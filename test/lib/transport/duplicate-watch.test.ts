@@ -1,23 +1,23 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { DoubleWatch, PRESENCE_GAP_MS } from "../../../src/lib/transport/duplicate-watch.ts";
+import { DuplicateWatch, PRESENCE_GAP_MS } from "../../../src/lib/transport/duplicate-watch.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
 class Twin {
   readonly presencesMs: number[] = [];
   readonly named: string[] = [];
   found = 0;
-  readonly watch: DoubleWatch;
+  readonly watch: DuplicateWatch;
 
   constructor(clock: VirtualClock, send: (answers: string) => void = () => {}) {
-    this.watch = new DoubleWatch({
+    this.watch = new DuplicateWatch({
       clock,
       publishPresence: (answers) => {
         this.presencesMs.push(clock.nowMs());
         this.named.push(answers);
         send(answers);
       },
-      onDouble: () => {
+      onDuplicate: () => {
         this.found += 1;
       },
     });
@@ -28,7 +28,7 @@ describe("one frame of a foreign boot", () => {
   test("draws a presence at once that names it, and no verdict", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
-    twin.watch.heard("other", false);
+    twin.watch.handleForeignBoot("other", false);
     clock.advance(10_000);
     expect([twin.named, twin.found]).toEqual([["other"], 0]);
   });
@@ -37,18 +37,18 @@ describe("one frame of a foreign boot", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     for (let ms = 0; ms < 5_000; ms += 1) {
-      twin.watch.heard("other", false);
+      twin.watch.handleForeignBoot("other", false);
       clock.advance(1);
     }
     expect(twin.found).toBe(0);
-    twin.watch.heard("other", true);
+    twin.watch.handleForeignBoot("other", true);
     expect(twin.found).toBe(1);
   });
 
   test("is answered once, where several came since the last answer: the last of them", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
-    for (const boot of ["first", "second", "third"]) twin.watch.heard(boot, false);
+    for (const boot of ["first", "second", "third"]) twin.watch.handleForeignBoot(boot, false);
     clock.advance(PRESENCE_GAP_MS);
     expect(twin.named).toEqual(["first", "third"]);
   });
@@ -58,7 +58,7 @@ test("presences in answer are 50 ms apart or more, however many frames come", ()
   const clock = new VirtualClock();
   const twin = new Twin(clock);
   for (let life = 0; life < 500; life += 1) {
-    twin.watch.heard(`life-${life}`, false);
+    twin.watch.handleForeignBoot(`life-${life}`, false);
     clock.advance(1);
   }
   const gaps = twin.presencesMs.slice(1).map((atMs, index) => atMs - (twin.presencesMs[index] ?? 0));
@@ -70,7 +70,7 @@ test("a boot is told once to be a double", () => {
   const clock = new VirtualClock();
   const twin = new Twin(clock);
   for (let count = 0; count < 10; count += 1) {
-    twin.watch.heard("other", true);
+    twin.watch.handleForeignBoot("other", true);
     clock.advance(60);
   }
   expect(twin.found).toBe(1);
@@ -81,7 +81,7 @@ test("silence is waited for: it comes when the farewell is out, at once where th
   const twin = new Twin(clock);
   await twin.watch.silent();
   const other = new Twin(clock);
-  other.watch.heard("x", true);
+  other.watch.handleForeignBoot("x", true);
   let isSilent = false;
   const silent = other.watch.silent().then(() => {
     isSilent = true;
@@ -92,7 +92,7 @@ test("silence is waited for: it comes when the farewell is out, at once where th
   await silent;
   expect(clock.waiting).toBe(0);
   const stopped = new Twin(clock);
-  stopped.watch.heard("x", true);
+  stopped.watch.handleForeignBoot("x", true);
   stopped.watch.stop();
   await stopped.watch.silent();
   expect(clock.waiting).toBe(0);
@@ -112,7 +112,9 @@ test("two doubles both find out, whatever the delays and whoever speaks first, a
         const twins: Twin[] = [];
         const send = (to: number, delayMs: number) => (answers: string) => {
           const namesIt = answers === `boot-${to}`;
-          clock.at(clock.nowMs() + delayMs + jitterMs(), () => twins[to]?.watch.heard(`boot-${1 - to}`, namesIt));
+          clock.at(clock.nowMs() + delayMs + jitterMs(), () =>
+            twins[to]?.watch.handleForeignBoot(`boot-${1 - to}`, namesIt),
+          );
         };
         twins.push(new Twin(clock, send(1, there)), new Twin(clock, send(0, back)));
         send(1, there)("");

@@ -70,7 +70,7 @@ describe("a source that is left out", () => {
   test("of the 503: nobody is asked after, and no answer counts", async () => {
     const link = new ScriptedLink();
     const { detector, gone } = detectorOver(link, "n1", { ...ALL_HINTS, noResponders: false });
-    detector.heard("n2");
+    detector.handleHeartbeat("n2");
     await turn();
     link.deserted.add(ALIVE);
     detector.probe("n2");
@@ -90,7 +90,7 @@ describe("that nobody listens where the leader would", () => {
   test("is a hint, of a leader that was found there while it was heard", async () => {
     const link = new ScriptedLink();
     const { detector, gone } = detectorOver(link);
-    detector.heard("n2");
+    detector.handleHeartbeat("n2");
     await turn();
     expect(detector.report).toMatchObject({ noResponders: "proven", probes: 1 });
     detector.probe("n2");
@@ -105,7 +105,7 @@ describe("that nobody listens where the leader would", () => {
     link.deserted.add("graft-alive.zy.n3");
     const { detector, gone } = detectorOver(link);
     detector.probe("n2");
-    detector.heard("n2");
+    detector.handleHeartbeat("n2");
     detector.probe("n2");
     await turn();
     detector.probe("n3");
@@ -117,7 +117,7 @@ describe("that nobody listens where the leader would", () => {
     link.deserted.add(ALIVE);
     const { detector, clock, gone, logged } = detectorOver(link);
     for (let count = 0; count < 50; count += 1) {
-      detector.heard("n2");
+      detector.handleHeartbeat("n2");
       detector.probe("n2");
       await turn();
       clock.advance(100);
@@ -132,7 +132,7 @@ describe("that nobody listens where the leader would", () => {
     link.deserted.add(ALIVE);
     const { detector, clock, gone } = detectorOver(link);
     const hear = async (): Promise<void> => {
-      detector.heard("n2");
+      detector.handleHeartbeat("n2");
       await turn();
     };
     await hear();
@@ -150,11 +150,11 @@ describe("that nobody listens where the leader would", () => {
   test("is believed no more of a leader that was heard after it", async () => {
     const link = new ScriptedLink();
     const { detector, gone } = detectorOver(link);
-    detector.heard("n2");
+    detector.handleHeartbeat("n2");
     await turn();
     link.deserted.add(ALIVE);
     detector.probe("n2");
-    detector.heard("n2");
+    detector.handleHeartbeat("n2");
     detector.probe("n2");
     expect([gone, detector.report.noResponders]).toEqual([["n2"], "broken"]);
   });
@@ -162,13 +162,13 @@ describe("that nobody listens where the leader would", () => {
   test("on an earlier connection of ours says nothing", async () => {
     const link = new ScriptedLink();
     const { detector, gone } = detectorOver(link);
-    detector.heard("n2");
+    detector.handleHeartbeat("n2");
     await turn();
     detector.reset();
     link.deserted.add(ALIVE);
     detector.probe("n2");
     expect(gone).toEqual([]);
-    detector.heard("n2");
+    detector.handleHeartbeat("n2");
     link.tell("_INBOX.test.*", NOTHING, "_INBOX.test.0-n2", true);
     expect([gone, detector.report.noResponders]).toEqual([[], "unproven"]);
   });
@@ -224,7 +224,7 @@ describe("over a broker", () => {
   test("a node that has gone is told of by the event, under its connection's name, and found missing", async () => {
     const url = await brokerUrl();
     const [n1, n2] = [await node(url, "n1"), await node(url, "n2")];
-    n1.detector.heard("n2");
+    n1.detector.handleHeartbeat("n2");
     await n1.link.flush();
     const { connection } = n2.link;
     expect(connection).toMatch(/^.+\/\d+$/);
@@ -250,7 +250,7 @@ describe("over a broker", () => {
       () => {},
     );
     await tap.flush();
-    n1.detector.heard("n2");
+    n1.detector.handleHeartbeat("n2");
     await n1.link.flush();
     await n2.link.close();
     n1.detector.probe("n2");

@@ -6,8 +6,8 @@ import type { Body } from "../../../src/lib/core/message.ts";
 import { BATCH_BYTES_MAX } from "../../../src/lib/core/replication.ts";
 import { BATCH_ENTRIES_MAX } from "../../../src/lib/core/state.ts";
 import { type Configuration, configurationOfVoters, type Member } from "../../../src/lib/core/types.ts";
-import { COMMAND_BYTES_MAX } from "../../../src/lib/driver/requests/admission.ts";
-import { PIECE_BYTES } from "../../../src/lib/driver/snapshots/snapshot-manager.ts";
+import { ENVELOPE_BYTES_MAX } from "../../../src/lib/driver/requests/admission.ts";
+import { SNAPSHOT_CHUNK_BYTES } from "../../../src/lib/driver/snapshots/snapshot-manager.ts";
 import { FRAME_BYTES_SENT_MAX } from "../../../src/lib/node/open-node.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 
@@ -42,7 +42,7 @@ function batch(entries: readonly Entry[]): Body {
 }
 
 test.each([
-  ["the largest command", batch(commands(COMMAND_BYTES_MAX, 3))],
+  ["the largest command", batch(commands(ENVELOPE_BYTES_MAX, 3))],
   ["as many empty commands as a batch takes", batch(commands(0, 10_000))],
   ["a batch of small commands", batch(commands(100, 10_000))],
   ["a batch of middling commands", batch(commands(3_000, 1_000))],
@@ -54,8 +54,8 @@ test.each([
       last: AT_THE_END,
       configuration: JOINT,
       totalBytes: LARGEST,
-      offset: LARGEST - PIECE_BYTES,
-      data: new Uint8Array(PIECE_BYTES),
+      offset: LARGEST - SNAPSHOT_CHUNK_BYTES,
+      data: new Uint8Array(SNAPSHOT_CHUNK_BYTES),
     } as const,
   ],
 ])("%s fits", (_, body) => expect(frameBytes(body)).toBeLessThanOrEqual(FRAME_BYTES_SENT_MAX));

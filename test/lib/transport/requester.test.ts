@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { MemoryLink, MemoryNats } from "../../../src/lab/memory/memory-nats.ts";
 import { createRequester, type RequestOutcome } from "../../../src/lib/client/requester.ts";
-import { atDoorOf, events, LEADERS, whoListens } from "../../../src/lib/nats/subjects.ts";
-import { createNatsDoor } from "../../../src/lib/server/client-listener.ts";
+import { directSubject, events, LEADERS, whoListens } from "../../../src/lib/nats/subjects.ts";
+import { createNatsClientListener } from "../../../src/lib/server/client-listener.ts";
 import { type LinkWatcher, RETRY_WAIT_MS } from "../../../src/lib/transport/link-transport.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { VirtualClock } from "../driver/virtual-clock.ts";
@@ -87,7 +87,7 @@ test("requests of one turn share no message that is larger than the server takes
   const requester = createRequester({ link, clusterName: "zy", clock });
   const outcomes: string[] = [];
   for (const size of [1500, 1500, 1500, 4096, 1500])
-    requester.ask(PROPOSE, new Uint8Array(size), 1000, ({ kind }) => outcomes.push(kind));
+    requester.submit(PROPOSE, new Uint8Array(size), 1000, ({ kind }) => outcomes.push(kind));
   clock.settle();
   expect(outcomes).toHaveLength(5);
   expect(link.sizes).toHaveLength(4);
@@ -114,7 +114,7 @@ describe("a node that has said that it listens", () => {
       );
     listen(nats.connect(), "n1", PROPOSE, LEADERS);
     const [leader, link] = [nats.connect(), new GuardedLink(nats)];
-    const door = listen(leader, "n2", atDoorOf("n2", PROPOSE));
+    const door = listen(leader, "n2", directSubject("n2", PROPOSE));
     const requester = createRequester({ link, clusterName: "zy", clock });
     const ask = async (): Promise<string> => {
       const outcome = requester.request(PROPOSE, new Uint8Array([1]), 100);
@@ -145,7 +145,7 @@ describe("a node that has said that it listens", () => {
 
   test("and may not be asked alone, is asked as any leader is", async () => {
     const { heard, link, ask, tells } = scene();
-    link.refused = atDoorOf("n2", PROPOSE);
+    link.refused = directSubject("n2", PROPOSE);
     tells();
     expect([await ask(), heard]).toEqual(["timedOut", []]);
     tells();
@@ -179,7 +179,7 @@ describe("a client that has not heard who listens", () => {
         () => undefined,
         queue,
       );
-    const door = createNatsDoor({ link: nats.connect(), clusterName: "zy", nodeId: "n2" });
+    const door = createNatsClientListener({ link: nats.connect(), clusterName: "zy", nodeId: "n2" });
     let isSlow = false;
     const open = (): void => {
       door.open((_, respond) => {
@@ -196,7 +196,7 @@ describe("a client that has not heard who listens", () => {
       const requester = createRequester({ link, clusterName: "zy", clock });
       const outcomes: string[] = [];
       const ask = (bytes = REGISTER, timeoutMs = 1000): void => {
-        requester.ask(PROPOSE, bytes, timeoutMs, ({ kind }) => outcomes.push(kind));
+        requester.submit(PROPOSE, bytes, timeoutMs, ({ kind }) => outcomes.push(kind));
         clock.settle();
       };
       return { link, requester, outcomes, ask };
@@ -263,7 +263,7 @@ describe("a client that has not heard who listens", () => {
     const outcomes: RequestOutcome[] = [];
     for (const end of ["close", "flap"] as const) {
       const { link, requester } = connect();
-      requester.ask(PROPOSE, REGISTER, 1000, (outcome) => outcomes.push(outcome));
+      requester.submit(PROPOSE, REGISTER, 1000, (outcome) => outcomes.push(outcome));
       clock.settle();
       if (end === "close") requester.close();
       else link.flap();

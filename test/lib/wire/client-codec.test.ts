@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { createClientCodec, type DecodedRequest } from "../../../src/lib/wire/client-codec.ts";
-import { Proposal } from "../../../src/lib/wire/proposal.ts";
+import { ClientProposal } from "../../../src/lib/wire/proposal.ts";
 import { ClientRequest, ClientResponse } from "../../../src/lib/wire/schema.ts";
 import { request, response } from "./arbitraries.ts";
 import { bytesField, textField, varintField } from "./bytes.ts";
@@ -42,7 +42,7 @@ test("so has a proposal, in each session that it comes to, and another session c
   };
   fc.assert(
     fc.property(sessions, fc.uint8Array({ maxLength: 300 }), (all, command) => {
-      const proposal = new Proposal(command);
+      const proposal = new ClientProposal(command);
       const messages = all.map(([clientId, sequence]) => proposal.inSession(clientId, sequence));
       const expected = all.map(([clientId, sequence]) => wire(clientId, sequence, command));
       expect(messages.map((bytes) => Buffer.from(bytes))).toEqual(expected);
@@ -51,7 +51,7 @@ test("so has a proposal, in each session that it comes to, and another session c
   );
   const large = new Uint8Array(256 * 1024).fill(7);
   const most = Number.MAX_SAFE_INTEGER;
-  expect(wire(most, most, large).equals(new Proposal(large).inSession(most, most))).toBe(true);
+  expect(wire(most, most, large).equals(new ClientProposal(large).inSession(most, most))).toBe(true);
 });
 
 /** A command is a view of what was decoded: a copy of it as it is now. */

@@ -84,9 +84,9 @@ describe("encode", () => {
   test("throws on any unsafe number of any body", () => {
     for (const bad of unsafe) {
       const bodies: Body[] = [
-        { type: "preVoteRequest", nextTerm: bad, last: { index: 1, term: 1 }, isHinted: false, lot: 0 },
-        { type: "preVoteRequest", nextTerm: 1, last: { index: bad, term: 1 }, isHinted: false, lot: 0 },
-        { type: "preVoteRequest", nextTerm: 1, last: { index: 1, term: bad }, isHinted: false, lot: 0 },
+        { type: "preVoteRequest", nextTerm: bad, last: { index: 1, term: 1 }, isHinted: false, tiebreaker: 0 },
+        { type: "preVoteRequest", nextTerm: 1, last: { index: bad, term: 1 }, isHinted: false, tiebreaker: 0 },
+        { type: "preVoteRequest", nextTerm: 1, last: { index: 1, term: bad }, isHinted: false, tiebreaker: 0 },
         { type: "preVoteResponse", nextTerm: bad, granted: true },
         { type: "voteRequest", last: { index: bad, term: 1 }, transfer: false },
         { type: "voteRequest", last: { index: 1, term: bad }, transfer: false },

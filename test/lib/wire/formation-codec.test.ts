@@ -1,7 +1,7 @@
 /** What nodes say while a cluster is formed, as bytes. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { FormationBody, FormationWord } from "../../../src/lib/ports/formation.ts";
+import type { FormationBody, FormationMessage } from "../../../src/lib/ports/formation.ts";
 import { createFormationCodec, FORMATION_BYTES_MAX } from "../../../src/lib/wire/formation-codec.ts";
 import { noKeys } from "../../../src/lib/wire/signature.ts";
 import { count, name } from "./arbitraries.ts";
@@ -9,7 +9,7 @@ import { count, name } from "./arbitraries.ts";
 const member = fc.record({ id: name, incarnation: name });
 const members = fc.uniqueArray(member, { minLength: 1, maxLength: 6, selector: ({ id }) => id });
 
-const word: fc.Arbitrary<FormationWord> = fc
+const word: fc.Arbitrary<FormationMessage> = fc
   .record({ members, clusterId: name, proposer: member, size: fc.integer({ min: 0, max: 99 }), leaseMs: count })
   .chain(({ members: list, clusterId, proposer, size, leaseMs }) => {
     const from = list[0] ?? proposer;
@@ -34,7 +34,7 @@ const word: fc.Arbitrary<FormationWord> = fc
 const codec = createFormationCodec("zy", noKeys);
 const key = (byte: number) => () => [new Uint8Array(32).fill(byte)];
 const N1 = { id: "n1", incarnation: "i1" };
-const FREE: FormationWord = { from: N1, size: 3, leaseMs: 300, body: { type: "free" } };
+const FREE: FormationMessage = { from: N1, size: 3, leaseMs: 300, body: { type: "free" } };
 
 describe("a word of the formation", () => {
   test("reads back as it was said", () => {
@@ -57,7 +57,7 @@ describe("a word of the formation", () => {
     fc.assert(
       fc.property(bytes, (frame) => {
         const decoded = codec.decode(frame);
-        if (decoded.ok) expect(codec.decode(codec.encode(decoded.word))).toEqual(decoded);
+        if (decoded.ok) expect(codec.decode(codec.encode(decoded.message))).toEqual(decoded);
       }),
     );
   });
@@ -73,7 +73,7 @@ describe("a word of the formation", () => {
   });
 
   test("a proposal is refused that does not name its proposer, or names one id twice", () => {
-    const proposing = (list: FormationWord["from"][]): FormationWord => ({
+    const proposing = (list: FormationMessage["from"][]): FormationMessage => ({
       ...FREE,
       body: { type: "proposing", proposal: { clusterId: "c", proposer: N1, members: list, leaseMs: 300 } },
     });

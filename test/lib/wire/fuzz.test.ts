@@ -41,7 +41,7 @@ function validFrames(): Uint8Array[] {
   ];
   const bodies: (Body | null)[] = [
     null,
-    { type: "preVoteRequest", nextTerm: 301, last, isHinted: false, lot: 7 },
+    { type: "preVoteRequest", nextTerm: 301, last, isHinted: false, tiebreaker: 7 },
     { type: "preVoteResponse", nextTerm: Number.MAX_SAFE_INTEGER, granted: true },
     { type: "voteRequest", last, transfer: true },
     { type: "voteResponse", granted: true, early: true },

@@ -47,12 +47,12 @@ const golden: [string, Frame, string][] = [
   ["presence in answer", { ...frameOf(null, null), answers: "twin" }, "8201060a047477696e"],
   [
     "preVoteRequest",
-    frameOf({ type: "preVoteRequest", nextTerm: 301, last, isHinted: false, lot: 0 }, null),
+    frameOf({ type: "preVoteRequest", nextTerm: 301, last, isHinted: false, tiebreaker: 0 }, null),
     `${TERM_300}8a010808ad02100c18ab02`,
   ],
   [
     "preVoteRequest with a lot",
-    frameOf({ type: "preVoteRequest", nextTerm: 301, last, isHinted: false, lot: 300 }, null),
+    frameOf({ type: "preVoteRequest", nextTerm: 301, last, isHinted: false, tiebreaker: 300 }, null),
     `${TERM_300}8a010b08ad02100c18ab0228ac02`,
   ],
   [

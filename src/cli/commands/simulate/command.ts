@@ -12,12 +12,12 @@ import { PROFILES } from "../../../lab/simulator/faults/profiles.ts";
 import { simulate, type Verdict } from "../../../lab/simulator/run.ts";
 import { parseRanges, type Recipe, replayCommand, runRecipe } from "../../../lab/simulator/shrink.ts";
 import { reasonOf } from "../../../lib/errors.ts";
-import { tellShrunk } from "./shrink-report.ts";
+import { shrinkAndReport } from "./shrink-report.ts";
 import { summaryOf, summaryText } from "./summary.ts";
 import { usage } from "./usage.ts";
-import { durationMs, languageOf, wholeNumber } from "./values.ts";
+import { durationOption, languageOf, wholeNumberOption } from "./values.ts";
 
-export interface CommandWorld {
+export interface CampaignCommandEnvironment {
   readonly args: readonly string[];
   readonly stdout: { write(text: string): unknown };
   readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };
@@ -32,7 +32,7 @@ export interface CommandWorld {
   readonly writeFile: (path: string, text: string) => Promise<void>;
 }
 
-interface Wanted {
+interface CampaignSettings {
   readonly seeds: number;
   readonly seed: number;
   readonly nodes: number | null;
@@ -57,23 +57,23 @@ const SEEDS_MAX = 10_000_000;
 /** As a shell says it of who was interrupted. */
 const EXIT_STOPPED = 130;
 
-export async function runSimulateCommand(world: CommandWorld): Promise<number> {
-  let wanted: Wanted | Language;
+export async function runSimulateCommand(environment: CampaignCommandEnvironment): Promise<number> {
+  let settings: CampaignSettings | Language;
   try {
-    wanted = parse(world);
+    settings = parse(environment);
   } catch (error) {
-    world.stderr.write(`${reasonOf(error)}\n`);
+    environment.stderr.write(`${reasonOf(error)}\n`);
     return 2;
   }
-  if (typeof wanted === "string") {
-    world.stdout.write(usage(wanted));
+  if (typeof settings === "string") {
+    environment.stdout.write(usage(settings));
     return 0;
   }
-  return wanted.trace === null ? runAll(world, wanted) : traceOne(world, wanted, wanted.trace);
+  return settings.trace === null ? runAll(environment, settings) : traceOne(environment, settings, settings.trace);
 }
 
 /** A language: help is wanted, in that one. */
-function parse({ args, cores, language }: CommandWorld): Wanted | Language {
+function parse({ args, cores, language }: CampaignCommandEnvironment): CampaignSettings | Language {
   const { values } = parseArgs({
     args: [...args],
     options: {
@@ -92,21 +92,26 @@ function parse({ args, cores, language }: CommandWorld): Wanted | Language {
       help: { type: "boolean", short: "h", default: false },
     },
   });
-  const asked = languageOf(values.lang);
-  if (values.help) return asked;
+  const requested = languageOf(values.lang);
+  if (values.help) return requested;
   const faultMs = values["fault-ms"];
   const isPart = values.skip !== undefined || faultMs !== undefined;
   if (isPart && values.trace === undefined) throw new RangeError("--skip and --fault-ms go with --trace FILE");
   return {
-    seeds: wholeNumber("seeds", values.seeds ?? String(values.minutes === undefined ? SEEDS : SEEDS_MAX), 1, SEEDS_MAX),
-    seed: wholeNumber("seed", values.seed, 0, Number.MAX_SAFE_INTEGER - SEEDS_MAX),
-    nodes: values.nodes === undefined ? null : wholeNumber("nodes", values.nodes, 3, 7),
+    seeds: wholeNumberOption(
+      "seeds",
+      values.seeds ?? String(values.minutes === undefined ? SEEDS : SEEDS_MAX),
+      1,
+      SEEDS_MAX,
+    ),
+    seed: wholeNumberOption("seed", values.seed, 0, Number.MAX_SAFE_INTEGER - SEEDS_MAX),
+    nodes: values.nodes === undefined ? null : wholeNumberOption("nodes", values.nodes, 3, 7),
     profile: values.faults === undefined ? null : profileOf(values.faults),
-    limitMs: values.minutes === undefined ? null : durationMs("minutes", values.minutes, "m", 1, 100_000),
-    threads: wholeNumber("threads", values.threads, 1, 256),
+    limitMs: values.minutes === undefined ? null : durationOption("minutes", values.minutes, "m", 1, 100_000),
+    threads: wholeNumberOption("threads", values.threads, 1, 256),
     trace: values.trace ?? null,
     skip: values.skip === undefined ? [] : parseRanges(values.skip),
-    faultMs: faultMs === undefined ? null : durationMs("fault-ms", faultMs, "ms", 0, 86_400_000),
+    faultMs: faultMs === undefined ? null : durationOption("fault-ms", faultMs, "ms", 0, 86_400_000),
     shrink: !values["no-shrink"],
     json: values.json,
   };
@@ -117,9 +122,9 @@ function profileOf(name: string): string {
   throw new RangeError(`--faults ${name}: allowed are ${Object.keys(PROFILES).join(", ")}`);
 }
 
-async function runAll(world: CommandWorld, wanted: Wanted): Promise<number> {
-  const { seeds, seed, nodes, profile, limitMs, threads, json } = wanted;
-  const { stdout, stderr, nowMs, cpuMs, isStopped = () => false } = world;
+async function runAll(environment: CampaignCommandEnvironment, settings: CampaignSettings): Promise<number> {
+  const { seeds, seed, nodes, profile, limitMs, threads, json } = settings;
+  const { stdout, stderr, nowMs, cpuMs, isStopped = () => false } = environment;
   const startedMs = nowMs();
   const usedBeforeMs = cpuMs();
   const untilMs = limitMs === null ? Number.POSITIVE_INFINITY : startedMs + limitMs;
@@ -133,16 +138,16 @@ async function runAll(world: CommandWorld, wanted: Wanted): Promise<number> {
     onProgress: (done, simulatedMs) => {
       if (stderr.isTTY !== true) return;
       const spentMs = nowMs() - startedMs;
-      const part = Math.min(1, Math.max(done / seeds, limitMs === null ? 0 : spentMs / limitMs));
+      const fraction = Math.min(1, Math.max(done / seeds, limitMs === null ? 0 : spentMs / limitMs));
       const rates = `${perSecond(done, spentMs)} a second, ${hours(simulatedMs)} h simulated`;
-      stderr.write(`\r${bar(part)} ${done} seeds, ${rates}`);
+      stderr.write(`\r${bar(fraction)} ${done} seeds, ${rates}`);
     },
   });
   if (stderr.isTTY === true) stderr.write("\n");
   const { failed } = campaign;
   if (failed !== null) {
-    stderr.write(`${failureText(failed, wanted)}\n`);
-    if (wanted.shrink) await tellShrunk(world, { seed: failed.seed, nodes, profile });
+    stderr.write(`${seedFailureText(failed, settings)}\n`);
+    if (settings.shrink) await shrinkAndReport(environment, { seed: failed.seed, nodes, profile });
   }
   const summary = summaryOf(campaign, nowMs() - startedMs, cpuMs() - usedBeforeMs);
   stdout.write(json ? `${JSON.stringify(summary)}\n` : summaryText(summary));
@@ -154,32 +159,36 @@ async function runAll(world: CommandWorld, wanted: Wanted): Promise<number> {
   return EXIT_STOPPED;
 }
 
-async function traceOne({ stdout, stderr, writeFile }: CommandWorld, wanted: Wanted, path: string): Promise<number> {
-  const { seed, json } = wanted;
+async function traceOne(
+  { stdout, stderr, writeFile }: CampaignCommandEnvironment,
+  settings: CampaignSettings,
+  path: string,
+): Promise<number> {
+  const { seed, json } = settings;
   const lines: string[] = [];
-  const verdict = await runRecipe(wanted, simulate, (line) => lines.push(line));
+  const verdict = await runRecipe(settings, simulate, (line) => lines.push(line));
   await writeFile(path, `${lines.join("\n")}\n`);
   const isGood = verdict.violations.length === 0;
-  if (!isGood) stderr.write(`${failureText(verdict, wanted)}\n`);
+  if (!isGood) stderr.write(`${seedFailureText(verdict, settings)}\n`);
   stdout.write(json ? `${JSON.stringify(verdict)}\n` : `seed ${seed}: ${lines.length} lines in ${path}\n`);
   return isGood ? 0 : 1;
 }
 
 /** `asked`: how the run was asked for. */
-export function failureText(
+export function seedFailureText(
   { seed, violations, traceHash }: Verdict,
-  asked: Pick<SeedsTask, "nodes" | "profile"> & Partial<Pick<Recipe, "skip" | "faultMs">>,
+  requested: Pick<SeedsTask, "nodes" | "profile"> & Partial<Pick<Recipe, "skip" | "faultMs">>,
 ): string {
   const found = violations.map(({ checker, atMs, what }) => `  ${checker}, at ${atMs.toFixed(3)} ms: ${what}`);
-  const { skip = [], faultMs = null } = asked;
-  const replay = replayCommand({ ...asked, seed, skip, faultMs });
+  const { skip = [], faultMs = null } = requested;
+  const replay = replayCommand({ ...requested, seed, skip, faultMs });
   return [`seed ${seed} fails (trace ${traceHash})`, ...found, `  ${replay}`].join("\n");
 }
 
 const BAR_CELLS = 20;
 
-const bar = (part: number): string => {
-  const cells = Math.floor(part * BAR_CELLS);
+const bar = (fraction: number): string => {
+  const cells = Math.floor(fraction * BAR_CELLS);
   return `[${"#".repeat(cells)}${".".repeat(BAR_CELLS - cells)}]`;
 };
 

@@ -6,12 +6,12 @@
  * path to it is printed; 3: there were more than N states, so that the search ended before; 2: the command was not understood.
  */
 import { parseArgs } from "node:util";
-import { CoreWords, type Language, messageText } from "../../../lab/simulator/core-text.ts";
+import { CoreText, type Language, messageText } from "../../../lab/simulator/core-text.ts";
 import { checkModel, type ModelVerdict, type PathStep } from "../../../lab/simulator/model-check.ts";
 import { reasonOf } from "../../../lib/errors.ts";
-import { languageOf, wholeNumber } from "./values.ts";
+import { languageOf, wholeNumberOption } from "./values.ts";
 
-export interface ModelWorld {
+export interface ModelCommandEnvironment {
   readonly args: readonly string[];
   readonly stdout: { write(text: string): unknown };
   readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };
@@ -74,10 +74,10 @@ const ZH: Readonly<Record<Key, string>> = {
 
 type Values = Readonly<Record<string, string | number>>;
 
-const say = (language: Language, key: Key, values: Values = {}): string =>
+const translate = (language: Language, key: Key, values: Values = {}): string =>
   (language === "zh" ? ZH : EN)[key].replace(/\{([A-Za-z]+)\}/g, (_, name: string) => String(values[name] ?? ""));
 
-interface Wanted {
+interface ModelSettings {
   readonly depth: number;
   readonly states: number;
   readonly json: boolean;
@@ -86,20 +86,20 @@ interface Wanted {
 
 export const wantsModel = (args: readonly string[]): boolean => args.includes("--model");
 
-export function runModelCommand(world: ModelWorld): number {
-  const { stdout, stderr, nowMs } = world;
-  let wanted: Wanted | Language;
+export function runModelCommand(environment: ModelCommandEnvironment): number {
+  const { stdout, stderr, nowMs } = environment;
+  let settings: ModelSettings | Language;
   try {
-    wanted = parse(world);
+    settings = parse(environment);
   } catch (error) {
     stderr.write(`${reasonOf(error)}\n`);
     return 2;
   }
-  if (typeof wanted === "string") {
-    stdout.write(say(wanted, "usage"));
+  if (typeof settings === "string") {
+    stdout.write(translate(settings, "usage"));
     return 0;
   }
-  const { depth, states: statesMax, json, language } = wanted;
+  const { depth, states: statesMax, json, language } = settings;
   const startedMs = nowMs();
   const verdict = checkModel({
     depth,
@@ -107,7 +107,7 @@ export function runModelCommand(world: ModelWorld): number {
     termMax: TERM_MAX,
     crashes: CRASHES,
     onLevel: (level, states) => {
-      if (!json) stdout.write(`${say(language, "level", { depth: level, states })}\n`);
+      if (!json) stdout.write(`${translate(language, "level", { depth: level, states })}\n`);
     },
   });
   const seconds = (nowMs() - startedMs) / 1000;
@@ -117,7 +117,7 @@ export function runModelCommand(world: ModelWorld): number {
 }
 
 /** A language: help is wanted, in that one. */
-function parse({ args, language }: ModelWorld): Wanted | Language {
+function parse({ args, language }: ModelCommandEnvironment): ModelSettings | Language {
   const { values } = parseArgs({
     args: [...args],
     options: {
@@ -129,18 +129,23 @@ function parse({ args, language }: ModelWorld): Wanted | Language {
       help: { type: "boolean", short: "h", default: false },
     },
   });
-  const asked = languageOf(values.lang);
-  if (values.help) return asked;
-  const depth = wholeNumber("depth", values.depth, 1, 1_000);
-  return { depth, states: wholeNumber("states", values.states, 1, 50_000_000), json: values.json, language: asked };
+  const requested = languageOf(values.lang);
+  if (values.help) return requested;
+  const depth = wholeNumberOption("depth", values.depth, 1, 1_000);
+  return {
+    depth,
+    states: wholeNumberOption("states", values.states, 1, 50_000_000),
+    json: values.json,
+    language: requested,
+  };
 }
 
 function report(verdict: ModelVerdict, seconds: string, language: Language): string[] {
   const { depth, states, transitions, isCut, isComplete, violation } = verdict;
-  if (violation !== null) return [...pathLines(violation, language), say(language, "found", { states, seconds })];
+  if (violation !== null) return [...pathLines(violation, language), translate(language, "found", { states, seconds })];
   const values = { depth, states, transitions, seconds };
-  if (isComplete) return [say(language, "done", values), say(language, "complete")];
-  return [say(language, isCut ? "cut" : "done", values)];
+  if (isComplete) return [translate(language, "done", values), translate(language, "complete")];
+  return [translate(language, isCut ? "cut" : "done", values)];
 }
 
 function summary(verdict: ModelVerdict, seconds: number, language: Language) {
@@ -164,23 +169,23 @@ function summary(verdict: ModelVerdict, seconds: number, language: Language) {
 /** The shortest path to what breaks a rule, an event a line, with what came of it below. */
 export function pathLines({ what, path }: NonNullable<ModelVerdict["violation"]>, language: Language): string[] {
   return [
-    say(language, "violated", { events: path.length, what }),
+    translate(language, "violated", { events: path.length, what }),
     ...path.flatMap((step, place) => stepLines(step, place + 1, language)),
   ];
 }
 
 function stepLines({ node, event, transition }: PathStep, place: number, language: Language): string[] {
-  const words = new CoreWords(node, language);
+  const formatter = new CoreText(node, language);
   const head = `${String(place).padStart(3)}. ${eventLine(node, event, language)}`;
-  if (transition === null) return [head, `       ${say(language, "ends")}`];
+  if (transition === null) return [head, `       ${translate(language, "ends")}`];
   const effects = transition.steps.flatMap((one) => one.effects).filter(({ type }) => type !== "wakeAt");
-  return [head, ...effects.map((effect) => `       ${words.effect(effect)}`)];
+  return [head, ...effects.map((effect) => `       ${formatter.effect(effect)}`)];
 }
 
 function eventLine(node: string, event: PathStep["event"], language: Language): string {
-  if (event.type === "crash") return say(language, "crash", { node, kept: event.kept });
-  if (event.type !== "hear") return say(language, event.type, { node });
+  if (event.type === "crash") return translate(language, "crash", { node, kept: event.kept });
+  if (event.type !== "hear") return translate(language, event.type, { node });
   const { message, leaderIsFresh } = event;
-  const line = say(language, "hear", { node, from: message.from.id, what: messageText(message) });
-  return leaderIsFresh ? line : line + say(language, "stale");
+  const line = translate(language, "hear", { node, from: message.from.id, what: messageText(message) });
+  return leaderIsFresh ? line : line + translate(language, "stale");
 }

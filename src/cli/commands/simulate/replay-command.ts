@@ -5,7 +5,7 @@
  * the recording cannot be read.
  */
 import { parseArgs } from "node:util";
-import { CoreWords, type Language } from "../../../lab/simulator/core-text.ts";
+import { CoreText, type Language } from "../../../lab/simulator/core-text.ts";
 import { type Replayed, type ReplayedStep, replay } from "../../../lab/simulator/replay.ts";
 import {
   decodeRecording,
@@ -16,7 +16,7 @@ import {
 import { GraftError, isGraftError, reasonOf } from "../../../lib/errors.ts";
 import { languageOf } from "./values.ts";
 
-export interface ReplayWorld {
+export interface ReplayCommandEnvironment {
   readonly args: readonly string[];
   readonly stdout: { write(text: string): unknown };
   readonly stderr: { write(text: string): unknown };
@@ -68,10 +68,10 @@ const ZH: Readonly<Record<Key, string>> = {
 
 type Values = Readonly<Record<string, string | number>>;
 
-const say = (language: Language, key: Key, values: Values = {}): string =>
+const translate = (language: Language, key: Key, values: Values = {}): string =>
   (language === "zh" ? ZH : EN)[key].replace(/\{([A-Za-z]+)\}/g, (_, name: string) => String(values[name] ?? ""));
 
-interface Wanted {
+interface ReplaySettings {
   readonly file: string;
   readonly trace: boolean;
   readonly json: boolean;
@@ -80,33 +80,33 @@ interface Wanted {
 
 export const wantsReplay = (args: readonly string[]): boolean => args.some((arg) => /^--replay(=|$)/.test(arg));
 
-export async function runReplayCommand(world: ReplayWorld): Promise<number> {
-  const { stdout, stderr } = world;
-  let wanted: Wanted | Language;
+export async function runReplayCommand(environment: ReplayCommandEnvironment): Promise<number> {
+  const { stdout, stderr } = environment;
+  let settings: ReplaySettings | Language;
   try {
-    wanted = parse(world);
+    settings = parse(environment);
   } catch (error) {
     stderr.write(`${bareReasonOf(error)}\n`);
     return 2;
   }
-  if (typeof wanted === "string") {
-    stdout.write(say(wanted, "usage"));
+  if (typeof settings === "string") {
+    stdout.write(translate(settings, "usage"));
     return 0;
   }
-  const { file, language } = wanted;
+  const { file, language } = settings;
   try {
-    const recording = decodeRecording(await world.readFile(file, RECORDING_BYTES_MAX));
-    return show(world, wanted, recording);
+    const recording = decodeRecording(await environment.readFile(file, RECORDING_BYTES_MAX));
+    return show(environment, settings, recording);
   } catch (error) {
-    stderr.write(`${say(language, "unreadable", { file, reason: bareReasonOf(error) })}\n`);
+    stderr.write(`${translate(language, "unreadable", { file, reason: bareReasonOf(error) })}\n`);
     const code = isGraftError(error) ? error.code : "RECORDING_UNREADABLE";
-    if (wanted.json) stdout.write(`${JSON.stringify({ replay: file, verdict: "unreadable", error: { code } })}\n`);
+    if (settings.json) stdout.write(`${JSON.stringify({ replay: file, verdict: "unreadable", error: { code } })}\n`);
     return 2;
   }
 }
 
 /** A language: help is wanted, in that one. */
-function parse({ args, language }: ReplayWorld): Wanted | Language {
+function parse({ args, language }: ReplayCommandEnvironment): ReplaySettings | Language {
   const { values } = parseArgs({
     args: [...args],
     options: {
@@ -117,52 +117,59 @@ function parse({ args, language }: ReplayWorld): Wanted | Language {
       help: { type: "boolean", short: "h", default: false },
     },
   });
-  const asked = languageOf(values.lang);
-  if (values.help) return asked;
+  const requested = languageOf(values.lang);
+  if (values.help) return requested;
   const { replay: file, trace, json } = values;
-  if (file === undefined || file === "") throw new RangeError(say(asked, "usage"));
-  return { file, trace, json, language: asked };
+  if (file === undefined || file === "") throw new RangeError(translate(requested, "usage"));
+  return { file, trace, json, language: requested };
 }
 
 /** Lines of a trace go to stdout; beside `--json`, to stderr. */
-function show({ stdout, stderr }: ReplayWorld, wanted: Wanted, recording: Recording): number {
-  const { file, json, language } = wanted;
+function show({ stdout, stderr }: ReplayCommandEnvironment, settings: ReplaySettings, recording: Recording): number {
+  const { file, json, language } = settings;
   const { header } = recording;
-  const words = new CoreWords(header.node, language);
+  const formatter = new CoreText(header.node, language);
   const trace = json ? stderr : stdout;
-  const tell = (step: ReplayedStep): void => void trace.write(`${linesOf(words, language, step).join("\n")}\n`);
-  const replayed = replay(recording, wanted.trace ? tell : () => undefined);
-  if (json) stdout.write(`${JSON.stringify(summary(file, header, replayed, words, language))}\n`);
-  else stdout.write(`${report(header, replayed, words, language).join("\n")}\n`);
+  const printStep = (step: ReplayedStep): void =>
+    void trace.write(`${linesOf(formatter, language, step).join("\n")}\n`);
+  const replayed = replay(recording, settings.trace ? printStep : () => undefined);
+  if (json) stdout.write(`${JSON.stringify(summary(file, header, replayed, formatter, language))}\n`);
+  else stdout.write(`${report(header, replayed, formatter, language).join("\n")}\n`);
   return replayed.difference === null ? 0 : 1;
 }
 
-function linesOf(words: CoreWords, language: Language, { number, nowMs, event, now, error }: ReplayedStep): string[] {
-  const first = say(language, "line", { step: number, at: nowMs.toFixed(3), event: words.event(event) });
-  if (error !== null) return [first, `    ${say(language, "threw", { message: error.message })}`];
-  return [first, ...(now ?? []).map((effect) => `    ${words.effect(effect)}`)];
+function linesOf(
+  formatter: CoreText,
+  language: Language,
+  { number, nowMs, event, now, error }: ReplayedStep,
+): string[] {
+  const first = translate(language, "line", { step: number, at: nowMs.toFixed(3), event: formatter.event(event) });
+  if (error !== null) return [first, `    ${translate(language, "threw", { message: error.message })}`];
+  return [first, ...(now ?? []).map((effect) => `    ${formatter.effect(effect)}`)];
 }
 
-function report(header: RecordingHeader, replayed: Replayed, words: CoreWords, language: Language): string[] {
+function report(header: RecordingHeader, replayed: Replayed, formatter: CoreText, language: Language): string[] {
   const { node, cluster, firstStep, steps, writtenAtMs, fault } = header;
   const { difference, broken, fromMs, untilMs } = replayed;
   const seconds = (((untilMs ?? 0) - (fromMs ?? 0)) / 1000).toFixed(1);
   const at = new Date(writtenAtMs).toISOString();
   const last = firstStep + steps - 1;
   const lines = [
-    say(language, "kept", { node, cluster, first: firstStep, last, seconds, at }),
-    fault === null ? say(language, "asked") : say(language, "fault", { code: fault.code, message: fault.message }),
+    translate(language, "kept", { node, cluster, first: firstStep, last, seconds, at }),
+    fault === null
+      ? translate(language, "asked")
+      : translate(language, "fault", { code: fault.code, message: fault.message }),
   ];
-  if (broken !== null) lines.push(say(language, "broken", { step: broken.step, message: broken.message }));
+  if (broken !== null) lines.push(translate(language, "broken", { step: broken.step, message: broken.message }));
   if (difference === null) {
-    lines.push(say(language, "same", { steps: replayed.steps, hash: replayed.stateHash.slice(0, 16) }));
+    lines.push(translate(language, "same", { steps: replayed.steps, hash: replayed.stateHash.slice(0, 16) }));
     return lines;
   }
-  lines.push(say(language, difference.kind, { step: difference.step?.number ?? firstStep - 1 }));
-  return difference.step === null ? lines : [...lines, ...linesOf(words, language, difference.step)];
+  lines.push(translate(language, difference.kind, { step: difference.step?.number ?? firstStep - 1 }));
+  return difference.step === null ? lines : [...lines, ...linesOf(formatter, language, difference.step)];
 }
 
-function summary(file: string, header: RecordingHeader, replayed: Replayed, words: CoreWords, language: Language) {
+function summary(file: string, header: RecordingHeader, replayed: Replayed, formatter: CoreText, language: Language) {
   const { node, cluster, firstStep, fault } = header;
   const { steps, difference, broken, stateHash } = replayed;
   const step = difference?.step ?? null;
@@ -180,7 +187,7 @@ function summary(file: string, header: RecordingHeader, replayed: Replayed, word
         : {
             kind: difference.kind,
             step: step?.number ?? null,
-            lines: step === null ? [] : linesOf(words, language, step),
+            lines: step === null ? [] : linesOf(formatter, language, step),
           },
     broken,
     stateHash,

@@ -4,7 +4,7 @@
  */
 import { rangesText, replayCommand, runRecipe, type Shrunk, shrink } from "../../../lab/simulator/shrink.ts";
 
-export interface ShrinkWorld {
+export interface ShrinkReportEnvironment {
   readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };
   readonly writeFile: (path: string, text: string) => Promise<void>;
 }
@@ -13,8 +13,8 @@ export interface ShrinkWorld {
 const RUNS_MAX = 300;
 
 /** Makes the run smaller, tells how, and leaves `seed-S.trace.txt` and `seed-S.json` in the working directory. */
-export async function tellShrunk(
-  { stderr, writeFile }: ShrinkWorld,
+export async function shrinkAndReport(
+  { stderr, writeFile }: ShrinkReportEnvironment,
   failing: { readonly seed: number; readonly nodes: number | null; readonly profile?: string | null },
 ): Promise<void> {
   const onRun = (runs: number): void => {

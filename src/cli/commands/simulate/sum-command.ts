@@ -6,7 +6,7 @@ import { parseArgs } from "node:util";
 import { reasonOf } from "../../../lib/errors.ts";
 import { parseSummary, type Summary, summaryText, summed } from "./summary.ts";
 
-export interface SumWorld {
+export interface SumCommandEnvironment {
   readonly args: readonly string[];
   readonly stdout: { write(text: string): unknown };
   readonly stderr: { write(text: string): unknown };
@@ -15,7 +15,7 @@ export interface SumWorld {
 
 export const wantsSum = (args: readonly string[]): boolean => args.includes("--sum");
 
-export async function runSumCommand({ args, stdout, stderr, readFile }: SumWorld): Promise<number> {
+export async function runSumCommand({ args, stdout, stderr, readFile }: SumCommandEnvironment): Promise<number> {
   try {
     const { values, positionals } = parseArgs({
       args: [...args],
@@ -31,7 +31,7 @@ export async function runSumCommand({ args, stdout, stderr, readFile }: SumWorld
   }
 }
 
-async function read(path: string, readFile: SumWorld["readFile"]): Promise<Summary> {
+async function read(path: string, readFile: SumCommandEnvironment["readFile"]): Promise<Summary> {
   const text = await readFile(path);
   const summary = parseSummary(text.trimEnd().split("\n").at(-1) ?? "");
   if (summary === null) throw new RangeError(`${path} does not end with the summary of a campaign`);

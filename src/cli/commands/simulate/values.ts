@@ -38,7 +38,7 @@ export function languageOf(name: string): Language {
   throw new RangeError(`--lang ${name}: allowed are ${LANGUAGES.join(", ")}`);
 }
 
-export function wholeNumber(option: string, text: string, min: number, max: number): number {
+export function wholeNumberOption(option: string, text: string, min: number, max: number): number {
   const value = Number(text);
   if (/^\d+$/.test(text) && value >= min && value <= max) return value;
   throw new RangeError(`--${option} ${text}: allowed is a whole number from ${min} to ${max}`);
@@ -47,7 +47,7 @@ export function wholeNumber(option: string, text: string, min: number, max: numb
 const BARE_UNIT_MS = { ms: 1, m: 60_000 } as const;
 
 /** Parses a duration to whole milliseconds. A number without a unit is in `unit`, and so is `max`. */
-export function durationMs(
+export function durationOption(
   option: string,
   text: string,
   unit: keyof typeof BARE_UNIT_MS,

@@ -5,18 +5,18 @@
 import type { Index, Member } from "../../../lib/core/types.ts";
 import type { AppliedBlock } from "../../../lib/ports/applied.ts";
 import { nameOf } from "./elections.ts";
-import type { Docket } from "./invariants.ts";
+import type { ViolationLog } from "./invariants.ts";
 
 const BLOCKS_KEPT = 4096;
 
 export class AppliedEntries {
-  readonly #docket: Docket;
+  readonly #violations: ViolationLog;
   readonly #blocks = new Map<string, { readonly digest: string; readonly by: Member }>();
   #highestIndex: Index = 0;
   #compared = 0;
 
-  constructor(docket: Docket) {
-    this.#docket = docket;
+  constructor(violations: ViolationLog) {
+    this.#violations = violations;
   }
 
   get appliedIndex(): Index {
@@ -28,14 +28,14 @@ export class AppliedEntries {
     return this.#compared;
   }
 
-  heard(member: Member, { from, to, digest }: AppliedBlock): void {
+  handle(member: Member, { from, to, digest }: AppliedBlock): void {
     this.#highestIndex = Math.max(this.#highestIndex, to);
     const key = `${from}-${to}`;
     const known = this.#blocks.get(key);
     if (known === undefined) return this.#keep(key, digest, member);
     this.#compared += 1;
     if (known.digest !== digest)
-      this.#docket.report(
+      this.#violations.report(
         "appliedEntries",
         `${key} ${member.id}`,
         `${nameOf(member)} has applied other entries from ${from} to ${to} than ${nameOf(known.by)}`,

@@ -10,7 +10,7 @@ import { crc32 } from "node:zlib";
 import type { Entry } from "../../../lib/core/entry.ts";
 import type { Message } from "../../../lib/core/message.ts";
 import type { Index, Term } from "../../../lib/core/types.ts";
-import type { Docket } from "./invariants.ts";
+import type { ViolationLog } from "./invariants.ts";
 
 const INDEXES_KEPT = 20_000;
 /** So many more may be held until the oldest are forgotten, all at once. */
@@ -18,7 +18,7 @@ const FORGET_EVERY = 5_000;
 const LEADERS_KEPT = 8;
 
 /** What a leader of a term has told. */
-interface Told {
+interface LeaderLog {
   readonly by: string;
   commitIndex: Index;
   /** What it has at an index: the term of the entry there. */
@@ -33,8 +33,8 @@ interface Committed {
 }
 
 export class Commitments {
-  readonly #docket: Docket;
-  readonly #told = new Map<Term, Told>();
+  readonly #violations: ViolationLog;
+  readonly #leaderLog = new Map<Term, LeaderLog>();
   readonly #committed = new Map<Index, Committed>();
   /** By index and term of the entry. */
   readonly #contents = new Map<Index, Map<Term, string>>();
@@ -42,8 +42,8 @@ export class Commitments {
   /** Nothing is held of those before it. */
   #oldestIndex: Index = 1;
 
-  constructor(docket: Docket) {
-    this.#docket = docket;
+  constructor(violations: ViolationLog) {
+    this.#violations = violations;
   }
 
   /** The highest index that a leader has called committed. */
@@ -51,28 +51,28 @@ export class Commitments {
     return this.#highestIndex;
   }
 
-  heard({ from, term, body }: Message): void {
+  handle({ from, term, body }: Message): void {
     if (body.type !== "heartbeat" && body.type !== "appendEntries") return;
-    const told = this.#of(term, from.id);
-    if (told.by !== from.id) return; // two lead one term: whose log is whose cannot be told
+    const leaderLog = this.#of(term, from.id);
+    if (leaderLog.by !== from.id) return; // two lead one term: whose log is whose cannot be told
     if (body.type === "appendEntries") {
       const { prev, entries } = body;
-      if (prev.index >= this.#oldestIndex) this.#has(term, told, prev.index, prev.term);
-      for (const entry of entries) if (entry.index >= this.#oldestIndex) this.#sends(term, told, entry);
+      if (prev.index >= this.#oldestIndex) this.#has(term, leaderLog, prev.index, prev.term);
+      for (const entry of entries) if (entry.index >= this.#oldestIndex) this.#sends(term, leaderLog, entry);
     }
-    this.#commits(term, told, body.commitIndex);
+    this.#commits(term, leaderLog, body.commitIndex);
   }
 
-  #of(term: Term, by: string): Told {
-    const known = this.#told.get(term);
+  #of(term: Term, by: string): LeaderLog {
+    const known = this.#leaderLog.get(term);
     if (known !== undefined) return known;
-    const told = { by, commitIndex: 0, terms: new Map<Index, Term>() };
-    this.#told.set(term, told);
-    if (this.#told.size > LEADERS_KEPT) this.#told.delete(Math.min(...this.#told.keys()));
-    return told;
+    const leaderLog = { by, commitIndex: 0, terms: new Map<Index, Term>() };
+    this.#leaderLog.set(term, leaderLog);
+    if (this.#leaderLog.size > LEADERS_KEPT) this.#leaderLog.delete(Math.min(...this.#leaderLog.keys()));
+    return leaderLog;
   }
 
-  #sends(term: Term, told: Told, entry: Entry): void {
+  #sends(term: Term, leaderLog: LeaderLog, entry: Entry): void {
     const { index } = entry;
     const ofIndex = this.#contents.get(index) ?? new Map<Term, string>();
     this.#contents.set(index, ofIndex);
@@ -80,45 +80,45 @@ export class Commitments {
     const known = ofIndex.get(entry.term);
     ofIndex.set(entry.term, known ?? content);
     if (known !== undefined && known !== content)
-      this.#docket.report(
+      this.#violations.report(
         "logMatching",
         `${index} ${entry.term}`,
-        `${told.by} sends ${content} as entry ${index}:t${entry.term}, which was ${known} before`,
+        `${leaderLog.by} sends ${content} as entry ${index}:t${entry.term}, which was ${known} before`,
       );
-    this.#has(term, told, index, entry.term);
+    this.#has(term, leaderLog, index, entry.term);
   }
 
-  #has(inTerm: Term, told: Told, index: Index, term: Term): void {
-    told.terms.set(index, term);
+  #has(inTerm: Term, leaderLog: LeaderLog, index: Index, term: Term): void {
+    leaderLog.terms.set(index, term);
     const committed = this.#committed.get(index);
     if (committed !== undefined && inTerm >= committed.inTerm && committed.term !== term)
-      this.#docket.report(
+      this.#violations.report(
         "committedEntries",
         `${index} ${term}`,
-        `${told.by} leads term ${inTerm} and has ${index}:t${term}, where ${committed.by} committed ${index}:t${committed.term} in term ${committed.inTerm}`,
+        `${leaderLog.by} leads term ${inTerm} and has ${index}:t${term}, where ${committed.by} committed ${index}:t${committed.term} in term ${committed.inTerm}`,
       );
-    else if (committed === undefined && index <= told.commitIndex) this.#commit(inTerm, told, index, term);
+    else if (committed === undefined && index <= leaderLog.commitIndex) this.#commit(inTerm, leaderLog, index, term);
   }
 
-  #commits(term: Term, told: Told, commitIndex: Index): void {
-    if (commitIndex < told.commitIndex) {
-      const what = `${told.by} goes back in term ${term} from commitIndex ${told.commitIndex} to ${commitIndex}`;
-      return this.#docket.report("commitIndex", `${told.by} ${term}`, what);
+  #commits(term: Term, leaderLog: LeaderLog, commitIndex: Index): void {
+    if (commitIndex < leaderLog.commitIndex) {
+      const what = `${leaderLog.by} goes back in term ${term} from commitIndex ${leaderLog.commitIndex} to ${commitIndex}`;
+      return this.#violations.report("commitIndex", `${leaderLog.by} ${term}`, what);
     }
-    const from = Math.max(told.commitIndex, commitIndex - INDEXES_KEPT) + 1;
-    told.commitIndex = commitIndex;
+    const from = Math.max(leaderLog.commitIndex, commitIndex - INDEXES_KEPT) + 1;
+    leaderLog.commitIndex = commitIndex;
     for (let index = from; index <= commitIndex; index += 1) {
-      const ofEntry = told.terms.get(index);
-      if (ofEntry !== undefined) this.#commit(term, told, index, ofEntry);
+      const ofEntry = leaderLog.terms.get(index);
+      if (ofEntry !== undefined) this.#commit(term, leaderLog, index, ofEntry);
     }
     this.#moveOn(commitIndex);
   }
 
-  #commit(inTerm: Term, { by }: Told, index: Index, term: Term): void {
+  #commit(inTerm: Term, { by }: LeaderLog, index: Index, term: Term): void {
     const known = this.#committed.get(index);
     if (known === undefined) this.#committed.set(index, { term, by, inTerm });
     else if (known.term !== term)
-      this.#docket.report(
+      this.#violations.report(
         "committedEntries",
         `${index} ${term}`,
         `${by} commits ${index}:t${term} in term ${inTerm}, and ${known.by} committed ${index}:t${known.term} in term ${known.inTerm}`,
@@ -131,7 +131,7 @@ export class Commitments {
     const oldest = this.#highestIndex - INDEXES_KEPT + 1;
     if (oldest < this.#oldestIndex + FORGET_EVERY) return;
     this.#oldestIndex = oldest;
-    const terms = [...this.#told.values()].map((told) => told.terms);
+    const terms = [...this.#leaderLog.values()].map((leaderLog) => leaderLog.terms);
     for (const held of [this.#committed, this.#contents, ...terms])
       for (const index of held.keys()) if (index < oldest) held.delete(index);
   }

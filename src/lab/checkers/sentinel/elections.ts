@@ -9,13 +9,13 @@
 import type { Message } from "../../../lib/core/message.ts";
 import type { Member, Term } from "../../../lib/core/types.ts";
 import type { Frame } from "../../../lib/ports/codec.ts";
-import type { Docket } from "./invariants.ts";
+import type { ViolationLog } from "./invariants.ts";
 
 const TERMS_KEPT = 1024;
 
 type Kind = Message["body"]["type"];
 
-interface Life {
+interface Instance {
   readonly boot: string;
   /** By kind of message: of the last. */
   readonly terms: Map<Kind, Term>;
@@ -28,16 +28,16 @@ export const nameOf = ({ id, incarnation }: Member): string => `${id}~${incarnat
 const keyOf = ({ id, incarnation }: Member): string => `${id}~${incarnation}`;
 
 export class Elections {
-  readonly #docket: Docket;
+  readonly #violations: ViolationLog;
   /** By member, in the order in which they were first heard. */
-  readonly #lives = new Map<string, Life[]>();
+  readonly #instances = new Map<string, Instance[]>();
   readonly #leaders = new Map<Term, { readonly from: Member; readonly boot: string }>();
   /** By member and term: whom it has voted for. */
   readonly #votes = new Map<Term, Map<string, string>>();
   #highestTerm = 0;
 
-  constructor(docket: Docket) {
-    this.#docket = docket;
+  constructor(violations: ViolationLog) {
+    this.#violations = violations;
   }
 
   get highestTerm(): Term {
@@ -49,7 +49,7 @@ export class Elections {
     return this.#leaders.size;
   }
 
-  heard({ from, boot }: Frame, message: Message): void {
+  handle({ from, boot }: Frame, message: Message): void {
     this.#inTerm(from, boot, message);
     const { term, body } = message;
     if (LEADERS_ONLY.has(body.type)) this.#leads(term, from, boot);
@@ -58,30 +58,34 @@ export class Elections {
 
   #inTerm(from: Member, boot: string, { term, body }: Message): void {
     this.#highestTerm = Math.max(this.#highestTerm, term);
-    const { life, earlier } = this.#lifeOf(from, boot);
-    const last = life.terms.get(body.type) ?? 0;
+    const { instance, earlier } = this.#instanceOf(from, boot);
+    const last = instance.terms.get(body.type) ?? 0;
     if (term < last) this.#wentBack(from, boot, last, term);
-    life.terms.set(body.type, Math.max(last, term));
+    instance.terms.set(body.type, Math.max(last, term));
     if (!PROMISES.has(body.type)) return;
     const before = Math.max(0, ...earlier.map(({ promised }) => promised));
     if (term < before) this.#wentBack(from, boot, before, term);
-    life.promised = Math.max(life.promised, term);
+    instance.promised = Math.max(instance.promised, term);
   }
 
-  #lifeOf(from: Member, boot: string): { readonly life: Life; readonly earlier: readonly Life[] } {
-    const lives = this.#lives.get(keyOf(from)) ?? [];
-    this.#lives.set(keyOf(from), lives);
-    const at = lives.findIndex((life) => life.boot === boot);
-    const known = lives[at];
-    if (known !== undefined) return { life: known, earlier: lives.slice(0, at) };
-    const life = { boot, terms: new Map<Kind, Term>(), promised: 0 };
-    const earlier = [...lives];
-    lives.push(life);
-    return { life, earlier };
+  #instanceOf(from: Member, boot: string): { readonly instance: Instance; readonly earlier: readonly Instance[] } {
+    const instances = this.#instances.get(keyOf(from)) ?? [];
+    this.#instances.set(keyOf(from), instances);
+    const at = instances.findIndex((instance) => instance.boot === boot);
+    const known = instances[at];
+    if (known !== undefined) return { instance: known, earlier: instances.slice(0, at) };
+    const instance = { boot, terms: new Map<Kind, Term>(), promised: 0 };
+    const earlier = [...instances];
+    instances.push(instance);
+    return { instance, earlier };
   }
 
   #wentBack(from: Member, boot: string, before: Term, term: Term): void {
-    this.#docket.report("term", `${keyOf(from)} ${boot}`, `${nameOf(from)} goes back from term ${before} to ${term}`);
+    this.#violations.report(
+      "term",
+      `${keyOf(from)} ${boot}`,
+      `${nameOf(from)} goes back from term ${before} to ${term}`,
+    );
   }
 
   /** Who comes back after a crash must win anew: another life of the same member is another leader. */
@@ -92,13 +96,17 @@ export class Elections {
       forgetOldest(this.#leaders);
       this.#voteIs(from, term, from.id);
     } else if (keyOf(before.from) !== keyOf(from))
-      this.#docket.report(
+      this.#violations.report(
         "oneLeader",
         `${term} ${keyOf(from)}`,
         `${nameOf(before.from)} and ${nameOf(from)} both lead term ${term}`,
       );
     else if (before.boot !== boot)
-      this.#docket.report("oneLeader", `${term} ${boot}`, `${nameOf(from)} leads term ${term} again after a restart`);
+      this.#violations.report(
+        "oneLeader",
+        `${term} ${boot}`,
+        `${nameOf(from)} leads term ${term} again after a restart`,
+      );
   }
 
   #voteIs(from: Member, term: Term, candidate: string): void {
@@ -108,7 +116,7 @@ export class Elections {
     const before = votes.get(keyOf(from));
     votes.set(keyOf(from), before ?? candidate);
     if (before !== undefined && before !== candidate)
-      this.#docket.report(
+      this.#violations.report(
         "oneVote",
         `${term} ${keyOf(from)}`,
         `${nameOf(from)} votes for ${before} and for ${candidate} in term ${term}`,

@@ -7,8 +7,8 @@
 
 import type { ElectionMessage } from "../../../lib/compat/ports.ts";
 import type { NodeId, Term } from "../../../lib/core/types.ts";
-import { Docket, type OnBreach } from "./invariants.ts";
-import type { Sighted } from "./sentinel.ts";
+import { type OnViolation, ViolationLog } from "./invariants.ts";
+import type { SentinelStats } from "./sentinel.ts";
 
 const TERMS_KEPT = 1024;
 
@@ -19,7 +19,7 @@ interface InTerm {
 }
 
 export class GraftSentinel {
-  readonly #docket: Docket;
+  readonly #violations: ViolationLog;
   readonly #terms = new Map<Term, InTerm>();
   /** By node and kind of message: the term of the last. A vote may leave later than a request of the next term. */
   readonly #lastTerms = new Map<string, Term>();
@@ -27,11 +27,11 @@ export class GraftSentinel {
   #highestTerm = 0;
   #leaders = 0;
 
-  constructor(onBreach: OnBreach) {
-    this.#docket = new Docket(onBreach);
+  constructor(onViolation: OnViolation) {
+    this.#violations = new ViolationLog(onViolation);
   }
 
-  hear(message: ElectionMessage): void {
+  handle(message: ElectionMessage): void {
     this.#messages += 1;
     this.#highestTerm = Math.max(this.#highestTerm, message.term);
     switch (message.type) {
@@ -47,7 +47,7 @@ export class GraftSentinel {
     }
   }
 
-  get sighted(): Sighted {
+  get sighted(): SentinelStats {
     const [frames, term, leaders] = [this.#messages, this.#highestTerm, this.#leaders];
     return { frames, term, leaders, committedIndex: 0, comparisons: 0 };
   }
@@ -56,7 +56,8 @@ export class GraftSentinel {
     const key = `${node} ${type}`;
     const last = this.#lastTerms.get(key) ?? 0;
     this.#lastTerms.set(key, Math.max(last, term));
-    if (term < last) this.#docket.report("term", `${key} ${last}`, `${node} goes back from term ${last} to ${term}`);
+    if (term < last)
+      this.#violations.report("term", `${key} ${last}`, `${node} goes back from term ${last} to ${term}`);
   }
 
   #leads(term: Term, leader: NodeId): void {
@@ -66,7 +67,11 @@ export class GraftSentinel {
       this.#leaders += 1;
       this.#votes(term, leader, leader);
     } else if (inTerm.leader !== leader)
-      this.#docket.report("oneLeader", `${term} ${leader}`, `${inTerm.leader} and ${leader} both lead term ${term}`);
+      this.#violations.report(
+        "oneLeader",
+        `${term} ${leader}`,
+        `${inTerm.leader} and ${leader} both lead term ${term}`,
+      );
   }
 
   #votes(term: Term, voter: NodeId, candidate: NodeId): void {
@@ -74,7 +79,7 @@ export class GraftSentinel {
     const before = votes.get(voter);
     votes.set(voter, before ?? candidate);
     if (before !== undefined && before !== candidate)
-      this.#docket.report(
+      this.#violations.report(
         "oneVote",
         `${term} ${voter}`,
         `${voter} votes for ${before} and for ${candidate} in term ${term}`,

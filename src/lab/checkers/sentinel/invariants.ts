@@ -2,7 +2,7 @@
  * What a sentinel has found. Law: what is told is a proof: of two things that were said, and cannot both be right; each pair is
  * told once, however often it is said again.
  */
-export type SentinelLaw =
+export type SentinelInvariant =
   /** At most one leader in a term (Figure 3, election safety). */
   | "oneLeader"
   /** A vote is given once in a term. */
@@ -18,30 +18,30 @@ export type SentinelLaw =
   /** Nodes apply the same entries (Figure 3, state machine safety). */
   | "appliedEntries";
 
-export interface Breach {
-  readonly law: SentinelLaw;
+export interface SentinelViolation {
+  readonly law: SentinelInvariant;
   readonly what: string;
 }
 
 /** Told once of each breach. */
-export type OnBreach = (breach: Breach) => void;
+export type OnViolation = (breach: SentinelViolation) => void;
 
 /** Of all that can be broken in a long run, enough to see what is wrong. */
-const BREACHES_MAX = 100;
+const VIOLATIONS_MAX = 100;
 
-export class Docket {
-  readonly #onBreach: OnBreach;
+export class ViolationLog {
+  readonly #onViolation: OnViolation;
   readonly #known = new Set<string>();
 
-  constructor(onBreach: OnBreach) {
-    this.#onBreach = onBreach;
+  constructor(onViolation: OnViolation) {
+    this.#onViolation = onViolation;
   }
 
   /** `about`: what is told once under this law. */
-  report(law: SentinelLaw, about: string, what: string): void {
+  report(law: SentinelInvariant, about: string, what: string): void {
     const key = `${law} ${about}`;
-    if (this.#known.has(key) || this.#known.size >= BREACHES_MAX) return;
+    if (this.#known.has(key) || this.#known.size >= VIOLATIONS_MAX) return;
     this.#known.add(key);
-    this.#onBreach({ law, what });
+    this.#onViolation({ law, what });
   }
 }

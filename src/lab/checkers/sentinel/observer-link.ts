@@ -12,101 +12,106 @@ import { connectNats } from "../../../lib/nats/connection.ts";
 import { natsRefused, natsUnreachable } from "../../../lib/nats/errors.ts";
 import { noLog } from "../../../lib/nats/log.ts";
 import type { NatsOptions } from "../../../lib/nats/options.ts";
-import { appliedSpeaker, parseSubject, subscriptionToAllFrom } from "../../../lib/nats/subjects.ts";
+import { appliedSender, parseSubject, subscriptionToAllFrom } from "../../../lib/nats/subjects.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
-import type { AppliedWord } from "../../../lib/ports/applied.ts";
+import type { AppliedMessage } from "../../../lib/ports/applied.ts";
 import type { Codec, Frame } from "../../../lib/ports/codec.ts";
 import { openClusterKeys } from "../../../lib/transport/cluster-keys.ts";
 import type { LinkFrame, NatsLink } from "../../../lib/transport/link-transport.ts";
-import { decodeAppliedWord } from "../../../lib/wire/applied-message.ts";
+import { decodeAppliedMessage } from "../../../lib/wire/applied-message.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
 import { type KeySource, noKeys } from "../../../lib/wire/signature.ts";
 
-export interface RaftEars {
+export interface RaftHandlers {
   onFrame(frame: Frame): void;
-  onApplied(word: AppliedWord): void;
+  onApplied(word: AppliedMessage): void;
 }
 
-export interface Overhearing {
-  readonly counters: Readonly<OverhearCounters>;
+export interface ObserverLink {
+  readonly counters: Readonly<ObserverCounters>;
   close(): Promise<void>;
 }
 
-export interface OverhearCounters {
+export interface ObserverCounters {
   /** Not understood, or not signed by the cluster. */
   unreadable: number;
   /** How often the connection was lost. */
   gaps: number;
 }
 
-export interface OverhearOptions extends NatsOptions {
+export interface ObserverLinkOptions extends NatsOptions {
   readonly cluster: string;
   readonly clusterKeyFile?: string;
 }
 
 /** Protocol `raft`. @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION */
-export async function overhearRaft(options: OverhearOptions, ears: RaftEars): Promise<Overhearing> {
+export async function observeRaft(options: ObserverLinkOptions, handlers: RaftHandlers): Promise<ObserverLink> {
   const { cluster, clusterKeyFile } = options;
   const keys = clusterKeyFile === undefined ? noKeys : openClusterKeys(clusterKeyFile, realClock, noLog);
   const counters = { unreadable: 0, gaps: 0 };
   const codec = createCodec({ keys });
-  return listening(options, counters, [
-    [subscriptionToAllFrom(cluster), (frame) => raftHeard(frame, codec, keys, ears) || missed(counters)],
+  return listen(options, counters, [
+    [subscriptionToAllFrom(cluster), (frame) => handleRaftFrame(frame, codec, keys, handlers) || missed(counters)],
   ]);
 }
 
-function missed(counters: OverhearCounters): void {
+function missed(counters: ObserverCounters): void {
   counters.unreadable += 1;
 }
 
 /** False: not understood. */
-function raftHeard({ subject, bytes }: LinkFrame, codec: Codec, keys: KeySource, ears: RaftEars): boolean {
-  const speaker = appliedSpeaker(subject);
-  if (speaker !== null) {
-    const decoded = decodeAppliedWord(bytes, keys());
-    if (decoded.ok && decoded.word.member.id === speaker) ears.onApplied(decoded.word);
-    return decoded.ok && decoded.word.member.id === speaker;
+function handleRaftFrame(
+  { subject, bytes }: LinkFrame,
+  codec: Codec,
+  keys: KeySource,
+  handlers: RaftHandlers,
+): boolean {
+  const sender = appliedSender(subject);
+  if (sender !== null) {
+    const decoded = decodeAppliedMessage(bytes, keys());
+    if (decoded.ok && decoded.message.member.id === sender) handlers.onApplied(decoded.message);
+    return decoded.ok && decoded.message.member.id === sender;
   }
   const addresses = parseSubject(subject);
   const decoded = codec.decode(bytes);
   if (addresses === null || !decoded.ok || decoded.frame.from.id !== addresses.from) return false;
   if ((decoded.frame.message?.to ?? null) !== addresses.to) return false;
-  ears.onFrame(decoded.frame);
+  handlers.onFrame(decoded.frame);
   return true;
 }
 
 /** Protocol `graft`. Votes go to the candidate, whatever its cluster: what those of another cluster say is heard as well. */
-export async function overhearGraft(
-  options: OverhearOptions,
+export async function observeGraft(
+  options: ObserverLinkOptions,
   onMessage: (message: ElectionMessage) => void,
-): Promise<Overhearing> {
+): Promise<ObserverLink> {
   const { cluster } = options;
   const counters = { unreadable: 0, gaps: 0 };
-  const hears =
+  const handlerFor =
     (kind: ElectionMessage["type"]) =>
     ({ subject, bytes }: LinkFrame): void => {
       const decoded = decodeElection(kind, bytes, subject.split(".")[1] ?? "");
       if (decoded.ok) onMessage(decoded.message);
       else missed(counters);
     };
-  return listening(options, counters, [
-    [heartbeats(cluster), hears("heartbeat")],
-    [voteRequests(cluster), hears("voteRequest")],
-    ["graft.*.vote_response", hears("voteResponse")],
+  return listen(options, counters, [
+    [heartbeats(cluster), handlerFor("heartbeat")],
+    [voteRequests(cluster), handlerFor("voteRequest")],
+    ["graft.*.vote_response", handlerFor("voteResponse")],
   ]);
 }
 
-type Ear = readonly [subject: string, hear: (frame: LinkFrame) => void];
+type SubjectHandler = readonly [subject: string, hear: (frame: LinkFrame) => void];
 
 /** Resolves once the server has heard of every subscription. */
-async function listening(
-  options: OverhearOptions,
-  counters: OverhearCounters,
-  ears: readonly Ear[],
-): Promise<Overhearing> {
+async function listen(
+  options: ObserverLinkOptions,
+  counters: ObserverCounters,
+  handlers: readonly SubjectHandler[],
+): Promise<ObserverLink> {
   const link = await connectNats(options);
   const refusals: string[] = [];
-  for (const [subject, hear] of ears) link.subscribe(subject, hear, (reason) => void refusals.push(reason));
+  for (const [subject, handle] of handlers) link.subscribe(subject, handle, (reason) => void refusals.push(reason));
   const onDown = (): void => {
     counters.gaps += 1;
   };

@@ -5,15 +5,15 @@
  * differ by their id, are judged each for itself.
  */
 import type { Index, Term } from "../../../lib/core/types.ts";
-import type { AppliedWord } from "../../../lib/ports/applied.ts";
+import type { AppliedMessage } from "../../../lib/ports/applied.ts";
 import type { Frame } from "../../../lib/ports/codec.ts";
 import { AppliedEntries } from "./applied.ts";
 import { Commitments } from "./commitments.ts";
 import { Elections } from "./elections.ts";
-import { Docket, type OnBreach } from "./invariants.ts";
+import { type OnViolation, ViolationLog } from "./invariants.ts";
 
 /** What a sentinel has seen, so that a silence can be told from a good run. */
-export interface Sighted {
+export interface SentinelStats {
   readonly frames: number;
   /** The highest. */
   readonly term: Term;
@@ -24,7 +24,7 @@ export interface Sighted {
   readonly comparisons: number;
 }
 
-interface Watched {
+interface ClusterCheckers {
   readonly elections: Elections;
   readonly commitments: Commitments;
   readonly applied: AppliedEntries;
@@ -34,29 +34,29 @@ interface Watched {
 const CLUSTERS_MAX = 16;
 
 export class Sentinel {
-  readonly #onBreach: OnBreach;
-  readonly #clusters = new Map<string, Watched>();
+  readonly #onViolation: OnViolation;
+  readonly #clusters = new Map<string, ClusterCheckers>();
   #frames = 0;
 
-  constructor(onBreach: OnBreach) {
-    this.#onBreach = onBreach;
+  constructor(onViolation: OnViolation) {
+    this.#onViolation = onViolation;
   }
 
-  hear(frame: Frame): void {
+  handle(frame: Frame): void {
     this.#frames += 1;
-    const watched = this.#of(frame.clusterId);
-    if (frame.message === null || watched === null) return;
-    watched.elections.heard(frame, frame.message);
-    watched.commitments.heard(frame.message);
+    const checkers = this.#of(frame.clusterId);
+    if (frame.message === null || checkers === null) return;
+    checkers.elections.handle(frame, frame.message);
+    checkers.commitments.handle(frame.message);
   }
 
-  hearApplied({ clusterId, member, block }: AppliedWord): void {
-    this.#of(clusterId)?.applied.heard(member, block);
+  handleApplied({ clusterId, member, block }: AppliedMessage): void {
+    this.#of(clusterId)?.applied.handle(member, block);
   }
 
-  get sighted(): Sighted {
+  get sighted(): SentinelStats {
     const clusters = [...this.#clusters.values()];
-    const highest = (of: (watched: Watched) => number): number => Math.max(0, ...clusters.map(of));
+    const highest = (of: (checkers: ClusterCheckers) => number): number => Math.max(0, ...clusters.map(of));
     return {
       frames: this.#frames,
       term: highest(({ elections }) => elections.highestTerm),
@@ -66,17 +66,17 @@ export class Sentinel {
     };
   }
 
-  #of(clusterId: string): Watched | null {
+  #of(clusterId: string): ClusterCheckers | null {
     const known = this.#clusters.get(clusterId);
     if (known !== undefined) return known;
     if (this.#clusters.size >= CLUSTERS_MAX) return null;
-    const docket = new Docket(this.#onBreach);
-    const watched = {
-      elections: new Elections(docket),
-      commitments: new Commitments(docket),
-      applied: new AppliedEntries(docket),
+    const violations = new ViolationLog(this.#onViolation);
+    const checkers = {
+      elections: new Elections(violations),
+      commitments: new Commitments(violations),
+      applied: new AppliedEntries(violations),
     };
-    this.#clusters.set(clusterId, watched);
-    return watched;
+    this.#clusters.set(clusterId, checkers);
+    return checkers;
   }
 }

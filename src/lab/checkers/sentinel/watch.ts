@@ -4,36 +4,36 @@
  */
 
 import { GraftSentinel } from "./graft-sentinel.ts";
-import type { OnBreach } from "./invariants.ts";
-import { type OverhearOptions, overhearGraft, overhearRaft } from "./observer-link.ts";
-import { Sentinel, type Sighted } from "./sentinel.ts";
+import type { OnViolation } from "./invariants.ts";
+import { type ObserverLinkOptions, observeGraft, observeRaft } from "./observer-link.ts";
+import { Sentinel, type SentinelStats } from "./sentinel.ts";
 
-export interface WatchOptions extends OverhearOptions {
+export interface WatchOptions extends ObserverLinkOptions {
   readonly protocol: "raft" | "graft";
 }
 
 /** `unreadable`: frames that no node of the cluster would have understood; `gaps`: how often the connection was away. */
-export type Watched = Sighted & { readonly unreadable: number; readonly gaps: number };
+export type WatchStats = SentinelStats & { readonly unreadable: number; readonly gaps: number };
 
 export interface Watch {
-  readonly sighted: Watched;
+  readonly sighted: WatchStats;
   close(): Promise<void>;
 }
 
 /** Resolves once everything that is said is heard. @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION */
-export async function watchCluster({ protocol, ...options }: WatchOptions, onBreach: OnBreach): Promise<Watch> {
-  const sentinel = protocol === "raft" ? new Sentinel(onBreach) : new GraftSentinel(onBreach);
-  const overhearing =
+export async function watchCluster({ protocol, ...options }: WatchOptions, onViolation: OnViolation): Promise<Watch> {
+  const sentinel = protocol === "raft" ? new Sentinel(onViolation) : new GraftSentinel(onViolation);
+  const observer =
     sentinel instanceof Sentinel
-      ? await overhearRaft(options, {
-          onFrame: (frame) => sentinel.hear(frame),
-          onApplied: (word) => sentinel.hearApplied(word),
+      ? await observeRaft(options, {
+          onFrame: (frame) => sentinel.handle(frame),
+          onApplied: (message) => sentinel.handleApplied(message),
         })
-      : await overhearGraft(options, (message) => sentinel.hear(message));
+      : await observeGraft(options, (message) => sentinel.handle(message));
   return {
     get sighted() {
-      return { ...sentinel.sighted, ...overhearing.counters };
+      return { ...sentinel.sighted, ...observer.counters };
     },
-    close: () => overhearing.close(),
+    close: () => observer.close(),
   };
 }

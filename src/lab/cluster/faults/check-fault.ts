@@ -4,7 +4,7 @@ import { type GraftError, invalidOption, isRecord, optionalOptions } from "../..
 import { unknownNode } from "../../../lib/node/worker/node-handle.ts";
 import { DURATION_MS_MAX } from "../../../lib/platform/timer-duration.ts";
 import { MESSAGE_KINDS } from "../../scenario/language/kinds.ts";
-import type { Fault, LinkWeather } from "../../scenario/language/syntax.ts";
+import type { Fault, LinkCondition } from "../../scenario/language/syntax.ts";
 import type { InjectOptions } from "./active-fault.ts";
 import { checkFaultShape } from "./fault-shape.ts";
 import { isOfBroker, isOfNetwork, isRefused, nodesOf } from "./kinds-of-fault.ts";
@@ -40,7 +40,7 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
     case "partition":
       return checkSides(fault.sides);
     case "link":
-      return checkWeather(fault.weather);
+      return checkLinkCondition(fault.weather);
     case "block":
       return checkKind(fault.filter.kind);
     case "disk":
@@ -62,7 +62,7 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
  * Raft, and TCP below it, take it for granted that what is spoilt is noticed; a frame says nothing of that but by its signature.
  * @throws GraftError INVALID_OPTION
  */
-export function refuseToSpoil(fault: Fault<NodeId>): void {
+export function refuseUnsignedCorruption(fault: Fault<NodeId>): void {
   if (fault.type === "link" && fault.weather.type === "corrupt")
     throw invalidOption("corrupt", fault.weather.chance, "a cluster with a key (clusterKeyFile), or by force");
 }
@@ -86,7 +86,7 @@ function checkSides(sides: readonly (readonly NodeId[])[]): void {
     throw invalidOption("sides", sides.length, "two or more, of one node or more each");
 }
 
-function checkWeather(weather: LinkWeather): void {
+function checkLinkCondition(weather: LinkCondition): void {
   if ("chance" in weather) return between("chance", weather.chance, 0, 1);
   between("minMs", weather.minMs, 0, DURATION_MS_MAX);
   between("maxMs", weather.maxMs, weather.minMs, DURATION_MS_MAX);

@@ -4,9 +4,9 @@
  * has nothing until it votes.
  */
 import type { NodeId } from "../../../lib/core/types.ts";
-import type { Shortage } from "./quorum.ts";
+import type { QuorumShortage } from "./quorum.ts";
 
-export class Copies {
+export class LogCopies {
   readonly #damaged = new Set<NodeId>();
   readonly #lost = new Set<NodeId>();
   readonly #learning = new Set<NodeId>();
@@ -57,7 +57,7 @@ export class Copies {
   }
 
   /** Should those be lost as well. null: there are enough. */
-  shortageWithout(lost: readonly NodeId[], nodes: readonly NodeId[]): Shortage | null {
+  shortageWithout(lost: readonly NodeId[], nodes: readonly NodeId[]): QuorumShortage | null {
     const together = nodes.filter((id) => this.isWhole(id) && !lost.includes(id));
     const needed = Math.floor(nodes.length / 2) + 1;
     return together.length >= needed ? null : { together, needed };

@@ -3,7 +3,7 @@ import type { NodeId } from "../../../lib/core/types.ts";
 import { invalidOption } from "../../../lib/errors.ts";
 import { type DurationRange, parseDurationRange } from "../../../lib/input/duration.ts";
 import { parseDuration } from "../../../lib/platform/timer-duration.ts";
-import type { Fault, LinkWeather } from "../../scenario/language/syntax.ts";
+import type { Fault, LinkCondition } from "../../scenario/language/syntax.ts";
 import type { InjectOptions } from "./active-fault.ts";
 import { checkedFaultOptions } from "./check-fault.ts";
 
@@ -92,7 +92,7 @@ export class LinkFaults {
     for (const { from, to } of this.#links) await this.#do({ type: "block", filter: { kind, from, to } }, options);
   }
 
-  #weather(weather: LinkWeather, options?: FaultOptions): Promise<void> {
+  #weather(weather: LinkCondition, options?: FaultOptions): Promise<void> {
     return this.#do({ type: "link", links: this.#links, weather }, options);
   }
 

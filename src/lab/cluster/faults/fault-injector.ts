@@ -11,10 +11,16 @@ import type { NodeId } from "../../../lib/core/types.ts";
 import { type ErrorCode, GraftError, isGraftError } from "../../../lib/errors.ts";
 import type { Fault } from "../../scenario/language/syntax.ts";
 import { faultText } from "../../scenario/language/write-fault.ts";
-import { all } from "../all.ts";
+import { allOrFirstError } from "../all.ts";
 import type { ActiveFault, InjectOptions } from "./active-fault.ts";
-import { checkedFaultOptions, checkFault, checkLifetime, refuseOthersBroker, refuseToSpoil } from "./check-fault.ts";
-import { Copies } from "./copies.ts";
+import {
+  checkedFaultOptions,
+  checkFault,
+  checkLifetime,
+  refuseOthersBroker,
+  refuseUnsignedCorruption,
+} from "./check-fault.ts";
+import { LogCopies } from "./copies.ts";
 import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
 import {
   isDoneOnce,
@@ -27,18 +33,18 @@ import {
   takesDown,
 } from "./kinds-of-fault.ts";
 import { planFor } from "./node-plan.ts";
-import { type Shortage, shortageOf } from "./quorum.ts";
-import { Returns } from "./returns.ts";
+import { type QuorumShortage, shortageOf } from "./quorum.ts";
+import { Restarts } from "./returns.ts";
 
 /** Of a change of members. */
-const IN_VAIN: readonly ErrorCode[] = ["UNCERTAIN", "TIMED_OUT"];
+const NOT_RETRIED: readonly ErrorCode[] = ["UNCERTAIN", "TIMED_OUT"];
 
-export class FaultDesk {
+export class FaultInjector {
   readonly #cluster: FaultyCluster;
   readonly #active = new Map<number, ActiveFault>();
   readonly #timers = new Map<number, NodeJS.Timeout>();
-  readonly #copies = new Copies();
-  readonly #returns: Returns;
+  readonly #copies = new LogCopies();
+  readonly #restarts: Restarts;
   readonly #ending = new AbortController();
   /** Faults that come about, or end by themselves. */
   readonly #underWay = new Set<Promise<void>>();
@@ -46,7 +52,7 @@ export class FaultDesk {
 
   constructor(cluster: FaultyCluster) {
     this.#cluster = cluster;
-    this.#returns = new Returns(cluster, this.#copies, (id) => this.holdsDown(id));
+    this.#restarts = new Restarts(cluster, this.#copies, (id) => this.holdsDown(id));
   }
 
   get faults(): readonly ActiveFault[] {
@@ -64,19 +70,19 @@ export class FaultDesk {
     checkFault(fault, nodeIds, force);
     const lifetimeMs = forMs === undefined ? lifetimeOf(fault) : forMs;
     if (!hasBroker) refuseOthersBroker(fault);
-    if (!force && !isSigned) refuseToSpoil(fault);
+    if (!force && !isSigned) refuseUnsignedCorruption(fault);
     checkLifetime(lifetimeMs);
     const lastsMs = isDoneOnce(fault) ? 0 : lifetimeMs;
     // Only then, since a fault is told of at once.
     if (!force && this.#shortageBy(fault, lastsMs) !== null) {
-      await this.#lookForCopies();
+      await this.#refreshCopies();
       this.#ending.signal.throwIfAborted();
       const shortage = this.#shortageBy(fault, lastsMs);
       if (shortage !== null) throw breaksQuorum(fault, shortage);
     }
     if (isDoneOnce(fault)) return this.#perform(fault);
     const begun = split(fault).map((part) => this.#begin(part, lifetimeMs));
-    await this.#awaited(this.#comeAbout(begun));
+    await this.#awaited(this.#activate(begun));
   }
 
   /**
@@ -86,11 +92,11 @@ export class FaultDesk {
   async heal(): Promise<void> {
     const [ended] = await Promise.allSettled([this.#endAll(() => true), ...this.#underWay]);
     // Who is in doubt runs, and stays so; and where nobody leads, whoever asks again at once waits as long again, in vain.
-    if (ended.status === "rejected" && isGraftError(ended.reason) && IN_VAIN.includes(ended.reason.code))
+    if (ended.status === "rejected" && isGraftError(ended.reason) && NOT_RETRIED.includes(ended.reason.code))
       throw ended.reason;
     // What else has failed so far is tried once more, now that nothing is in its way.
     if (this.#cluster.hasBroker) await this.#settleBroker();
-    await this.#returns.tryAgain();
+    await this.#restarts.tryAgain();
   }
 
   /** Who heals waits for it. */
@@ -100,21 +106,21 @@ export class FaultDesk {
     return awaited;
   }
 
-  async #comeAbout(begun: readonly ActiveFault[]): Promise<void> {
+  async #activate(begun: readonly ActiveFault[]): Promise<void> {
     try {
-      await this.#spread();
-      await all(begun.map((active) => this.#strike(active)));
+      await this.#distribute();
+      await allOrFirstError(begun.map((active) => this.#strike(active)));
     } catch (error) {
-      await all(begun.map((active) => this.#end(active))).catch(() => undefined);
+      await allOrFirstError(begun.map((active) => this.#end(active))).catch(() => undefined);
       throw error;
     }
   }
 
   /** A node has started, by whosever doing: it is neither down nor paused. A new one hears of what there is. */
   nodeStarted(id: NodeId): void {
-    this.#returns.isBack(id);
+    this.#restarts.isBack(id);
     this.#release(id);
-    if (this.#active.size > 0) this.#spread().catch(() => undefined);
+    if (this.#active.size > 0) this.#distribute().catch(() => undefined);
   }
 
   /** It is neither down nor paused any more. */
@@ -134,7 +140,7 @@ export class FaultDesk {
       this.#awaited(this.#strike(this.#begin({ type: "crash", nodes: [id] }, leftMs))).catch(() => undefined);
     }
     // Its next life is not to tear a write as well.
-    this.#spread().catch(() => undefined);
+    this.#distribute().catch(() => undefined);
   }
 
   /** Its folder is a new one: it has nothing until it votes. What is returned takes that back. */
@@ -153,7 +159,7 @@ export class FaultDesk {
   /** It has caught up. */
   nodeVotes(id: NodeId): void {
     this.#copies.whole(id);
-    this.#returns.isBack(id);
+    this.#restarts.isBack(id);
   }
 
   /** Nothing heals any more: the cluster is about to end, for this `reason`. */
@@ -166,21 +172,21 @@ export class FaultDesk {
       void this.#cluster.faultyBroker().then((broker) => broker.thaw());
   }
 
-  async #lookForCopies(): Promise<void> {
+  async #refreshCopies(): Promise<void> {
     const running = this.#copies.doubtful.filter((id) => this.#nodeOf(id)?.running);
     const found = await Promise.all(running.map((id) => this.#cluster.hasCaughtUp(id)));
     for (const [at, id] of running.entries()) if (found[at] === true) this.#copies.whole(id);
   }
 
   /** A copy that is damaged or lost is made up for from others, so those are counted besides. */
-  #shortageBy(fault: Fault<NodeId>, lifetimeMs: number | null): Shortage | null {
+  #shortageBy(fault: Fault<NodeId>, lifetimeMs: number | null): QuorumShortage | null {
     const losesCopies = fault.type === "corrupt" || fault.type === "wipe";
     const copies = losesCopies ? this.#copies.shortageWithout(fault.nodes, this.#cluster.nodeIds) : null;
     return copies ?? (fault.type === "corrupt" ? null : this.#shortageWith(fault, lifetimeMs));
   }
 
   /** Now, or once others are over that end before it does: what they took away would be there again then. */
-  #shortageWith(fault: Fault<NodeId>, lifetimeMs: number | null): Shortage | null {
+  #shortageWith(fault: Fault<NodeId>, lifetimeMs: number | null): QuorumShortage | null {
     const untilMs = lifetimeMs === null ? Infinity : Date.now() + lifetimeMs;
     const endOf = ({ endsAtMs }: ActiveFault): number => endsAtMs ?? Infinity;
     const sooner = this.faults.filter((active) => endOf(active) < untilMs).sort((a, b) => endOf(a) - endOf(b));
@@ -192,7 +198,7 @@ export class FaultDesk {
   }
 
   /** Whom those held down runs again. What there is no quorum for anyway takes none away. */
-  #shortageAfter(over: readonly ActiveFault[], fault: Fault<NodeId>): Shortage | null {
+  #shortageAfter(over: readonly ActiveFault[], fault: Fault<NodeId>): QuorumShortage | null {
     const { nodeIds: nodes } = this.#cluster;
     const back = over.flatMap((active) => (mayTakeDown(active.fault) ? nodesOf(active.fault) : []));
     const runs = (id: NodeId): boolean => back.includes(id) || this.#cluster.faultyNode(id).running;
@@ -204,8 +210,8 @@ export class FaultDesk {
     return isHarmless ? null : shortage;
   }
 
-  #begin(asked: Fault<NodeId>, lifetimeMs: number | null): ActiveFault {
-    const fault = "forMs" in asked ? { ...asked, forMs: lifetimeMs } : asked;
+  #begin(requested: Fault<NodeId>, lifetimeMs: number | null): ActiveFault {
+    const fault = "forMs" in requested ? { ...requested, forMs: lifetimeMs } : requested;
     const beganAtMs = Date.now();
     this.#last += 1;
     const endsAtMs = lifetimeMs === null ? null : beganAtMs + lifetimeMs;
@@ -228,9 +234,9 @@ export class FaultDesk {
     if (isOfBroker(fault)) return this.#settleBroker();
     if (fault.type === "pause") return each(fault.nodes, () => this.#refreeze(fault.nodes));
     if (!takesDown(fault)) return;
-    await each(nodesOf(fault), (id) => this.#returns.falls(id, this.#takeDown(id, fault.type)));
+    await each(nodesOf(fault), (id) => this.#restarts.falls(id, this.#takeDown(id, fault.type)));
     // A fault that ended while they were still going down found them running.
-    if (!this.#active.has(active.id)) await each(nodesOf(fault), (id) => this.#returns.bringBack(id));
+    if (!this.#active.has(active.id)) await each(nodesOf(fault), (id) => this.#restarts.bringBack(id));
   }
 
   async #takeDown(id: NodeId, type: Fault<NodeId>["type"]): Promise<void> {
@@ -253,15 +259,15 @@ export class FaultDesk {
   }
 
   /** For as long as the nodes that stand still are not awake, they cannot answer. */
-  async #spread(): Promise<void> {
+  async #distribute(): Promise<void> {
     const { nodeIds } = this.#cluster;
     const faults = this.faults.map(({ fault }) => fault);
     const paused = new Set(faults.flatMap((fault) => (fault.type === "pause" ? fault.nodes : [])));
-    await all(
+    await allOrFirstError(
       nodeIds.map(async (id) => {
-        const told = this.#cluster.faultyNode(id).setFaults(planFor(id, faults));
-        if (paused.has(id)) told.catch(() => undefined);
-        else await told;
+        const delivery = this.#cluster.faultyNode(id).setFaults(planFor(id, faults));
+        if (paused.has(id)) delivery.catch(() => undefined);
+        else await delivery;
       }),
     );
   }
@@ -288,12 +294,12 @@ export class FaultDesk {
     return each(nodes, async (id) => {
       if (this.#copies.isLost(id)) {
         this.#release(id);
-        return this.#returns.bringBack(id);
+        return this.#restarts.bringBack(id);
       }
       const node = this.#cluster.faultyNode(id);
       await node.close();
       await node.restart().catch((error: unknown) => {
-        this.#returns.isMissing(id);
+        this.#restarts.isMissing(id);
         throw error;
       });
     });
@@ -306,7 +312,7 @@ export class FaultDesk {
     for (const id of nodes) {
       await this.#cluster.flipBit(id, file);
       this.#copies.damaged(id);
-      this.#returns.isMissing(id);
+      this.#restarts.isMissing(id);
     }
   }
 
@@ -331,8 +337,8 @@ export class FaultDesk {
   async #endAll(which: (fault: Fault<NodeId>) => boolean): Promise<void> {
     const ending = this.faults.filter(({ fault }) => which(fault));
     const last = ending.filter(({ fault }) => mayTakeDown(fault));
-    await all(ending.filter((active) => !last.includes(active)).map((active) => this.#end(active)));
-    await all(last.map((active) => this.#end(active)));
+    await allOrFirstError(ending.filter((active) => !last.includes(active)).map((active) => this.#end(active)));
+    await allOrFirstError(last.map((active) => this.#end(active)));
   }
 
   async #end(active: ActiveFault): Promise<void> {
@@ -340,8 +346,8 @@ export class FaultDesk {
     const { fault } = active;
     if (isOfBroker(fault)) await this.#settleBroker();
     if (fault.type === "pause") await this.#refreeze(fault.nodes);
-    await this.#spread();
-    if (mayTakeDown(fault)) await each(nodesOf(fault), (id) => this.#returns.bringBack(id));
+    await this.#distribute();
+    if (mayTakeDown(fault)) await each(nodesOf(fault), (id) => this.#restarts.bringBack(id));
   }
 
   /** null: it was removed meanwhile. */
@@ -365,7 +371,7 @@ function longestMs(faults: readonly ActiveFault[]): number | null {
   return left.reduce((a, b) => (a === null || b === null ? null : Math.max(a, b)), 0);
 }
 
-function breaksQuorum(fault: Fault<NodeId>, { together, needed }: Shortage): GraftError {
+function breaksQuorum(fault: Fault<NodeId>, { together, needed }: QuorumShortage): GraftError {
   const what = faultText(fault);
   const left = together.length === 0 ? "no node" : together.join(", ");
   const message = `${what} would leave ${left} working together, where ${needed} are needed: refused unless forced`;
@@ -373,5 +379,5 @@ function breaksQuorum(fault: Fault<NodeId>, { together, needed }: Shortage): Gra
 }
 
 const each = async <T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> => {
-  await all(items.map(work));
+  await allOrFirstError(items.map(work));
 };

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../../../lib/core/types.ts";
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
-import type { DiskFault, Fault, LinkWeather } from "../../scenario/language/syntax.ts";
+import type { DiskFault, Fault, LinkCondition } from "../../scenario/language/syntax.ts";
 
 /** Throws INVALID_OPTION, naming `option`, if the value has the wrong shape. */
 type Check = (option: string, value: unknown) => void;
@@ -49,7 +49,7 @@ const kind = satisfying((value) => typeof value === "string" || value === null, 
 const nodes = listOf(node, "an array of node ids");
 const links = listOf(objectWith({ from: nodeOrAny, to: nodeOrAny }), "an array of objects with from and to");
 
-const WEATHER: Record<LinkWeather["type"], Fields> = {
+const LINK_CONDITIONS: Record<LinkCondition["type"], Fields> = {
   drop: { chance: number },
   duplicate: { chance: number },
   corrupt: { chance: number },
@@ -78,7 +78,7 @@ const FAULTS: Partial<Record<Fault<NodeId>["type"], Fields>> = {
   drift: { node, rate: number },
   jump: { node, ms: number },
   cut: { links },
-  link: { links, weather: variantOf(WEATHER) },
+  link: { links, weather: variantOf(LINK_CONDITIONS) },
   partition: { sides: listOf(nodes, "arrays of node ids") },
   block: { filter: objectWith({ kind, from: nodeOrAny, to: nodeOrAny }) },
   heal: {},

@@ -78,7 +78,7 @@ export const faultyCluster = (
   data: DataFolder,
   broker: Promise<BrokerHandle>,
   { nats, clusterKeyFile }: Pick<CheckedOptions, "nats" | "clusterKeyFile">,
-  tell: (event: ClusterEvent) => void,
+  emit: (event: ClusterEvent) => void,
 ): FaultyCluster => ({
   get nodeIds() {
     return cluster.nodeIds;
@@ -106,13 +106,13 @@ export const faultyCluster = (
     );
   },
   flipBit: (id, file) => flipBit(join(data.path, id), file),
-  onBegan: (active) => tell({ type: "faultBegan", statement: faultText(active.fault), active }),
-  onEnded: (active) => tell({ type: "faultEnded", statement: faultText(active.fault), active }),
+  onBegan: (active) => emit({ type: "faultBegan", statement: faultText(active.fault), active }),
+  onEnded: (active) => emit({ type: "faultEnded", statement: faultText(active.fault), active }),
   onStaysDown(node, reason) {
     const error = isGraftError(reason) ? reason : new GraftError("NODE_STOPPED", String(reason), { node });
     if (error.code === "CLUSTER_STOPPED" || !cluster.nodeIds.includes(node)) return;
     // In doubt it runs, and may yet vote.
-    tell({ type: error.code === "UNCERTAIN" ? "nodeReadmitted" : "nodeGivenUp", node, error: plainError(error) });
+    emit({ type: error.code === "UNCERTAIN" ? "nodeReadmitted" : "nodeGivenUp", node, error: plainError(error) });
   },
 });
 

@@ -2,11 +2,11 @@
 import type { NodeId } from "../../../lib/core/types.ts";
 import type { LinkFault } from "../../faults/node-faults.ts";
 import { MESSAGE_KINDS } from "../../scenario/language/kinds.ts";
-import type { Fault, Link } from "../../scenario/language/syntax.ts";
+import type { Fault, FaultLink } from "../../scenario/language/syntax.ts";
 
-const cut = ({ from, to }: Link<NodeId>): LinkFault => ({ from, to, types: null, effect: { type: "cut" } });
+const cut = ({ from, to }: FaultLink<NodeId>): LinkFault => ({ from, to, types: null, effect: { type: "cut" } });
 
-const between = (sides: readonly (readonly NodeId[])[]): Link<NodeId>[] =>
+const between = (sides: readonly (readonly NodeId[])[]): FaultLink<NodeId>[] =>
   sides.flatMap((side) =>
     sides.flatMap((other) => (side === other ? [] : side.flatMap((from) => other.map((to) => ({ from, to }))))),
   );
@@ -35,5 +35,5 @@ export function linkFaults(fault: Fault<NodeId>): readonly LinkFault[] {
 export const isBroken = ({ effect }: LinkFault): boolean =>
   effect.type === "cut" || ((effect.type === "drop" || effect.type === "corrupt") && effect.chance >= 1);
 
-export const covers = ({ from, to }: Link<NodeId>, one: NodeId, other: NodeId): boolean =>
+export const covers = ({ from, to }: FaultLink<NodeId>, one: NodeId, other: NodeId): boolean =>
   (from === null || from === one) && (to === null || to === other);

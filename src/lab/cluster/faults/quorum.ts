@@ -7,7 +7,7 @@ import type { Fault } from "../../scenario/language/syntax.ts";
 import { isOfBroker } from "./kinds-of-fault.ts";
 import { covers, isBroken, linkFaults } from "./links.ts";
 
-export interface Health {
+export interface ClusterHealth {
   readonly nodes: readonly NodeId[];
   /** Those that run. */
   readonly running: readonly NodeId[];
@@ -15,18 +15,18 @@ export interface Health {
 }
 
 /** null: it can. Otherwise who works, the largest group that does, and how many are needed. */
-export interface Shortage {
+export interface QuorumShortage {
   readonly together: readonly NodeId[];
   readonly needed: number;
 }
 
-export function shortageOf({ nodes, running, faults }: Health): Shortage | null {
+export function shortageOf({ nodes, running, faults }: ClusterHealth): QuorumShortage | null {
   const needed = Math.floor(nodes.length / 2) + 1;
   const working = faults.some(isOfBroker) ? [] : running.filter((node) => !faults.some((fault) => stops(fault, node)));
   const broken = faults.flatMap(linkFaults).filter(isBroken);
-  const hears = (one: NodeId, other: NodeId): boolean => !broken.some((link) => covers(link, other, one));
+  const receivesFrom = (one: NodeId, other: NodeId): boolean => !broken.some((link) => covers(link, other, one));
   const groups = working.map((one) =>
-    working.filter((other) => one === other || (hears(one, other) && hears(other, one))),
+    working.filter((other) => one === other || (receivesFrom(one, other) && receivesFrom(other, one))),
   );
   const together = groups.reduce((best, group) => (group.length > best.length ? group : best), []);
   return together.length >= needed ? null : { together, needed };

@@ -8,9 +8,9 @@
  */
 import type { NodeId } from "../../../lib/core/types.ts";
 import { type ErrorCode, isGraftError } from "../../../lib/errors.ts";
-import { all } from "../all.ts";
+import { allOrFirstError } from "../all.ts";
 import { isNatsAway, NATS_AGAIN_MS } from "../restarts.ts";
-import type { Copies } from "./copies.ts";
+import type { LogCopies } from "./copies.ts";
 import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
 
 type Nodes = Pick<FaultyCluster, "nodeIds" | "faultyNode" | "replace" | "onStaysDown">;
@@ -18,7 +18,7 @@ type Nodes = Pick<FaultyCluster, "nodeIds" | "faultyNode" | "replace" | "onStays
 /** Each try starts a worker. */
 const CHANGE_AGAIN_MS = 2_000;
 /** Of a change of members that surely did not happen. */
-const PASSES: readonly ErrorCode[] = ["CHANGE_UNDER_WAY", "TIMED_OUT"];
+const TRANSIENT: readonly ErrorCode[] = ["CHANGE_UNDER_WAY", "TIMED_OUT"];
 
 const isOf = (error: unknown, ...codes: readonly ErrorCode[]): boolean =>
   isGraftError(error) && codes.includes(error.code);
@@ -26,12 +26,12 @@ const isOf = (error: unknown, ...codes: readonly ErrorCode[]): boolean =>
 /** null: it does not pass by itself. */
 function triedAgainAfterMs(error: unknown): number | null {
   if (isNatsAway(error)) return NATS_AGAIN_MS;
-  return isOf(error, ...PASSES) ? CHANGE_AGAIN_MS : null;
+  return isOf(error, ...TRANSIENT) ? CHANGE_AGAIN_MS : null;
 }
 
-export class Returns {
+export class Restarts {
   readonly #cluster: Nodes;
-  readonly #copies: Copies;
+  readonly #copies: LogCopies;
   readonly #isHeldDown: (id: NodeId) => boolean;
   readonly #falls = new Map<NodeId, Promise<unknown>>();
   readonly #underWay = new Map<NodeId, Promise<void>>();
@@ -40,7 +40,7 @@ export class Returns {
   readonly #waiting = new Map<NodeId, number>();
   #replacing: Promise<void> = Promise.resolve();
 
-  constructor(cluster: Nodes, copies: Copies, isHeldDown: (id: NodeId) => boolean) {
+  constructor(cluster: Nodes, copies: LogCopies, isHeldDown: (id: NodeId) => boolean) {
     this.#cluster = cluster;
     this.#copies = copies;
     this.#isHeldDown = isHeldDown;
@@ -64,7 +64,7 @@ export class Returns {
 
   /** Whoever is missing yet. @throws what one of them has to say, after all were tried */
   async tryAgain(): Promise<void> {
-    await all([...this.#missing].map((id) => this.bringBack(id)));
+    await allOrFirstError([...this.#missing].map((id) => this.bringBack(id)));
   }
 
   isMissing(id: NodeId): void {

@@ -5,7 +5,7 @@
 import { type Token, type TokenType, tokensOf } from "./tokens.ts";
 
 /** A word or sign of the language as it is written, or a kind of thing. */
-export type Expected =
+export type ExpectedToken =
   | { readonly type: "literal"; readonly text: string }
   | { readonly type: "kind"; readonly kind: ExpectedKind };
 
@@ -33,21 +33,21 @@ export type ExpectedKind =
   | "size";
 
 /** Where a scenario cannot be understood. */
-export interface ParseProblem {
+export interface SyntaxProblem {
   /** From 1, both. */
   readonly line: number;
   readonly column: number;
   /** The whole line, as written. */
   readonly text: string;
-  readonly expected: readonly Expected[];
+  readonly expected: readonly ExpectedToken[];
   /** What stands there; "": nothing. */
   readonly found: string;
 }
 
 export class ParseError extends Error {
-  readonly problem: ParseProblem;
+  readonly problem: SyntaxProblem;
 
-  constructor(problem: ParseProblem) {
+  constructor(problem: SyntaxProblem) {
     super(`line ${problem.line}, column ${problem.column}`);
     this.name = "ParseError";
     this.problem = problem;
@@ -60,7 +60,7 @@ export class Cursor {
   readonly #tokens: readonly Token[];
   #at = 0;
   /** Asked for where the reading is now. */
-  #expected: Expected[] = [];
+  #expected: ExpectedToken[] = [];
 
   constructor(text: string, line: number) {
     this.text = text;
@@ -88,15 +88,15 @@ export class Cursor {
   }
 
   /** All of the words, or none. */
-  takeAll(...words: readonly string[]): boolean {
-    const [first = "", ...rest] = words;
-    const follows = rest.every((word, offset) => this.#tokens[this.#at + 1 + offset]?.text === word);
+  takeAll(...keywords: readonly string[]): boolean {
+    const [first = "", ...rest] = keywords;
+    const follows = rest.every((keyword, offset) => this.#tokens[this.#at + 1 + offset]?.text === keyword);
     if (!follows) {
-      this.#expected.push({ type: "literal", text: words.join(" ") });
+      this.#expected.push({ type: "literal", text: keywords.join(" ") });
       return false;
     }
     if (!this.take(first)) return false;
-    return rest.every((word) => this.take(word));
+    return rest.every((keyword) => this.take(keyword));
   }
 
   /** Takes a token of one of the types if it is next. */
@@ -117,12 +117,12 @@ export class Cursor {
   }
 
   /** Takes whichever of the words is next. */
-  takeOneOf<Word extends string>(words: readonly Word[]): Word | null {
-    return words.find((word) => this.take(word)) ?? null;
+  takeOneOf<Keyword extends string>(keywords: readonly Keyword[]): Keyword | null {
+    return keywords.find((keyword) => this.take(keyword)) ?? null;
   }
 
-  needOneOf<Word extends string>(words: readonly Word[]): Word {
-    return this.takeOneOf(words) ?? this.fail();
+  needOneOf<Keyword extends string>(keywords: readonly Keyword[]): Keyword {
+    return this.takeOneOf(keywords) ?? this.fail();
   }
 
   /** There must be no more. */
@@ -142,6 +142,8 @@ export class Cursor {
   }
 }
 
-const nameOf = (one: Expected): string => (one.type === "literal" ? `"${one.text}` : one.kind);
+const nameOf = (one: ExpectedToken): string => (one.type === "literal" ? `"${one.text}` : one.kind);
 
-const distinct = (all: readonly Expected[]): Expected[] => [...new Map(all.map((one) => [nameOf(one), one])).values()];
+const distinct = (all: readonly ExpectedToken[]): ExpectedToken[] => [
+  ...new Map(all.map((one) => [nameOf(one), one])).values(),
+];

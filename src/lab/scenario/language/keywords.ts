@@ -5,7 +5,7 @@
 import { parseDurationRange } from "../../../lib/input/duration.ts";
 import type { Cursor } from "./cursor.ts";
 import { MESSAGE_KINDS } from "./kinds.ts";
-import type { Filter, Link, NodeName } from "./syntax.ts";
+import type { FaultLink, Filter, NodeName } from "./syntax.ts";
 
 export const NODE_ID = /^n[1-9]\d?$/;
 
@@ -38,11 +38,11 @@ export class Names {
 }
 
 export function takeNode(cursor: Cursor, names: Names): NodeName | null {
-  return names.isNode(cursor.next.text) ? (cursor.takeType("node", "word")?.text ?? null) : askForNode(cursor);
+  return names.isNode(cursor.next.text) ? (cursor.takeType("node", "word")?.text ?? null) : expectNode(cursor);
 }
 
 /** So that a node is among what was expected. */
-function askForNode(cursor: Cursor): null {
+function expectNode(cursor: Cursor): null {
   cursor.takeType("node");
   return null;
 }
@@ -67,18 +67,18 @@ export function needTime(cursor: Cursor): number {
   return time.value < 0 ? cursor.fail("time", time) : time.value;
 }
 
-export const takeTimeAfter = (cursor: Cursor, word: string): number | null =>
-  cursor.take(word) ? needTime(cursor) : null;
+export const takeTimeAfter = (cursor: Cursor, keyword: string): number | null =>
+  cursor.take(keyword) ? needTime(cursor) : null;
 
 /** How long something lasts: `for 3s`, or `3s` alone. */
 export function takeLifetime(cursor: Cursor): number | null {
   if (cursor.take("for")) return needTime(cursor);
   const isNext = cursor.next.type === "time";
-  return isNext ? needTime(cursor) : askForTime(cursor);
+  return isNext ? needTime(cursor) : expectTime(cursor);
 }
 
 /** So that a time is among what was expected. */
-function askForTime(cursor: Cursor): null {
+function expectTime(cursor: Cursor): null {
   cursor.takeType("time");
   return null;
 }
@@ -131,7 +131,7 @@ export function needFilter(cursor: Cursor, names: Names): Filter<NodeName> {
 }
 
 /** `n1 > n2` one way, `n1 <> n2` both ways; `all` for anybody. */
-export function needLinks(cursor: Cursor, names: Names): Link<NodeName>[] {
+export function needLinks(cursor: Cursor, names: Names): FaultLink<NodeName>[] {
   const one = needEnd(cursor, names);
   const both = cursor.needOneOf([">", "<>"]) === "<>";
   const other = needEnd(cursor, names);

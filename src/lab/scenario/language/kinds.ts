@@ -22,5 +22,5 @@ export const MESSAGE_KINDS: Readonly<Record<string, readonly MessageType[]>> = {
   TimeoutNow: ["timeoutNow"],
 };
 
-export const kindOf = (type: MessageType): string =>
+export const messageKindOf = (type: MessageType): string =>
   Object.entries(MESSAGE_KINDS).find(([, types]) => types.includes(type))?.[0] ?? type;

@@ -6,13 +6,13 @@
 import { DEFAULT_TIMING, timingProblem } from "../../../lib/core/types.ts";
 import type { Cursor } from "./cursor.ts";
 import { type Names, needNode, needNumber, needTime, needTimes } from "./keywords.ts";
-import { type ClusterOptions, NETWORKS } from "./syntax.ts";
+import { NETWORKS, type ScenarioCluster } from "./syntax.ts";
 
 const SIZE_MAX = 9;
 /** Of the shortest election timeout: a lease runs for so much of it. */
 const LEASE_SHARE = 0.9;
 
-type Draft = { -readonly [Key in keyof ClusterOptions]: ClusterOptions[Key] } & { leaseGiven: boolean };
+type Draft = { -readonly [Key in keyof ScenarioCluster]: ScenarioCluster[Key] } & { leaseGiven: boolean };
 
 const draftOf = (size: number): Draft => ({
   size,
@@ -30,7 +30,7 @@ const draftOf = (size: number): Draft => ({
   priorities: new Map(),
 });
 
-export function needClusterOptions(cursor: Cursor, names: Names): ClusterOptions {
+export function needClusterOptions(cursor: Cursor, names: Names): ScenarioCluster {
   const { next } = cursor;
   const size = needNumber(cursor);
   if (size < 1 || size > SIZE_MAX) cursor.fail("size", next);

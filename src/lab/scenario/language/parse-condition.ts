@@ -4,7 +4,14 @@
  */
 import type { Cursor } from "./cursor.ts";
 import { type Names, needFilter, needNode, needNumber, needText, takeNode } from "./keywords.ts";
-import { type Compare, type Condition, type NodeName, type Role, type TermName, WRITE_ANSWERS } from "./syntax.ts";
+import {
+  type Compare,
+  type Condition,
+  type NodeName,
+  type ScenarioRole,
+  type TermName,
+  WRITE_ANSWERS,
+} from "./syntax.ts";
 
 const COMPARISONS: readonly Compare[] = ["=", "!=", ">=", "<=", ">", "<"];
 
@@ -47,7 +54,7 @@ function takeOfNode(cursor: Cursor, names: Names, node: NodeName): Condition | n
   return takeRole(cursor, node) ?? takeMember(cursor, node) ?? takeDoing(cursor, names, node);
 }
 
-const ROLE_WORDS: readonly (readonly [word: string, role: Role])[] = [
+const ROLE_KEYWORDS: readonly (readonly [word: string, role: ScenarioRole])[] = [
   ["leader", "leading"],
   ["follower", "following"],
   ["candidate", "campaigning"],
@@ -56,9 +63,9 @@ const ROLE_WORDS: readonly (readonly [word: string, role: Role])[] = [
 ];
 
 function takeRole(cursor: Cursor, node: NodeName): Condition | null {
-  for (const [word, role] of ROLE_WORDS) {
-    if (cursor.takeAll("not", word)) return { type: "role", node, role, is: false };
-    if (cursor.take(word)) return { type: "role", node, role, is: true };
+  for (const [keyword, role] of ROLE_KEYWORDS) {
+    if (cursor.takeAll("not", keyword)) return { type: "role", node, role, is: false };
+    if (cursor.take(keyword)) return { type: "role", node, role, is: true };
   }
   return null;
 }

@@ -13,7 +13,7 @@ import {
   needTimes,
   takeLifetime,
 } from "./keywords.ts";
-import { type DiskFault, type Fault, type LinkWeather, NODE_FAULTS, type NodeName } from "./syntax.ts";
+import { type DiskFault, type Fault, type LinkCondition, NODE_FAULTS, type NodeName } from "./syntax.ts";
 
 type Rule = (cursor: Cursor, names: Names) => Fault<NodeName>;
 
@@ -31,10 +31,10 @@ function partition(cursor: Cursor, names: Names): Fault<NodeName> {
 function link(cursor: Cursor, names: Names): Fault<NodeName> {
   const links = needLinks(cursor, names);
   const type = cursor.needOneOf(["drop", "duplicate", "delay", "reorder", "corrupt"] as const);
-  return { type: "link", links, weather: needWeather(cursor, type) };
+  return { type: "link", links, weather: needLinkCondition(cursor, type) };
 }
 
-function needWeather(cursor: Cursor, type: LinkWeather["type"]): LinkWeather {
+function needLinkCondition(cursor: Cursor, type: LinkCondition["type"]): LinkCondition {
   if (type === "drop" || type === "duplicate" || type === "corrupt") return { type, chance: needChance(cursor) };
   const [minMs, maxMs] = needTimes(cursor);
   return { type, minMs, maxMs };
@@ -127,8 +127,10 @@ const ofHeld =
     return { type, filter: needFilter(cursor, names) };
   };
 
-const rules = <Word extends string>(words: readonly Word[], rule: (word: Word) => Rule): Record<string, Rule> =>
-  Object.fromEntries(words.map((word) => [word, rule(word)]));
+const rules = <Keyword extends string>(
+  keywords: readonly Keyword[],
+  rule: (keyword: Keyword) => Rule,
+): Record<string, Rule> => Object.fromEntries(keywords.map((keyword) => [keyword, rule(keyword)]));
 
 const FAULTS: Readonly<Record<string, Rule>> = {
   ...rules(NODE_FAULTS, onNodes),
@@ -153,10 +155,10 @@ const FAULTS: Readonly<Record<string, Rule>> = {
   clients,
 };
 
-export const FAULT_WORDS = Object.keys(FAULTS);
+export const FAULT_KEYWORDS = Object.keys(FAULTS);
 
 /** null: none is next. */
 export function takeFault(cursor: Cursor, names: Names): Fault<NodeName> | null {
-  const word = cursor.takeOneOf(FAULT_WORDS);
-  return word === null ? null : (FAULTS[word]?.(cursor, names) ?? null);
+  const keyword = cursor.takeOneOf(FAULT_KEYWORDS);
+  return keyword === null ? null : (FAULTS[keyword]?.(cursor, names) ?? null);
 }

@@ -4,17 +4,17 @@
  */
 import type { Cursor } from "./cursor.ts";
 import { type Names, needNewValue, needNode, needNumber, needText, needTime, takeNode } from "./keywords.ts";
-import type { Operate, Operation } from "./syntax.ts";
+import type { Operate, ScenarioOperation } from "./syntax.ts";
 
 const OPERATION_MS = 10_000;
 /** Of a value of `write N keys` that does not say how large. */
 const VALUE_BYTES = 16;
 
-type Rule = (cursor: Cursor, names: Names) => Operation;
+type Rule = (cursor: Cursor, names: Names) => ScenarioOperation;
 
 const onNode = (cursor: Cursor, names: Names): string | null => (cursor.take("on") ? needNode(cursor, names) : null);
 
-function write(cursor: Cursor, names: Names): Operation {
+function write(cursor: Cursor, names: Names): ScenarioOperation {
   const { next } = cursor;
   const key = needText(cursor, "key");
   if (next.type === "number" && cursor.take("keys")) {
@@ -32,16 +32,16 @@ function needBytes(cursor: Cursor): number {
   return bytes;
 }
 
-function read(cursor: Cursor, names: Names): Operation {
+function read(cursor: Cursor, names: Names): ScenarioOperation {
   const key = needText(cursor, "key");
   const from = cursor.take("from") ? needNode(cursor, names) : null;
   const isStale = cursor.takeOneOf(["linearizable", "stale"]) === "stale";
-  const asked = { type: "read", key, from, isStale } as const;
-  if (!cursor.take("=")) return asked;
-  return { ...asked, value: cursor.take("nothing") ? null : needText(cursor, "value") };
+  const request = { type: "read", key, from, isStale } as const;
+  if (!cursor.take("=")) return request;
+  return { ...request, value: cursor.take("nothing") ? null : needText(cursor, "value") };
 }
 
-function cas(cursor: Cursor, names: Names): Operation {
+function cas(cursor: Cursor, names: Names): ScenarioOperation {
   const key = needText(cursor, "key");
   const expected = cursor.take("nothing") ? null : needText(cursor, "value");
   cursor.need("->");
@@ -64,14 +64,14 @@ const OPERATIONS: Readonly<Record<string, Rule>> = {
   transfer: (cursor, names) => ({ type: "transfer", node: takeNode(cursor, names) }),
 };
 
-export const OPERATION_WORDS = Object.keys(OPERATIONS);
+export const OPERATION_KEYWORDS = Object.keys(OPERATIONS);
 
 /** `begin write k = v`, `try add n4`, `write k = v on n1 fails with OVERLOADED within 2s`. null: no operation is next. */
 export function takeOperate(cursor: Cursor, names: Names): Operate | null {
   const how = cursor.takeOneOf(["begin", "try"]);
-  const word = cursor.takeOneOf(OPERATION_WORDS);
-  if (word === null) return how === null ? null : cursor.fail();
-  const operation = (OPERATIONS[word] ?? cursor.fail())(cursor, names);
+  const keyword = cursor.takeOneOf(OPERATION_KEYWORDS);
+  if (keyword === null) return how === null ? null : cursor.fail();
+  const operation = (OPERATIONS[keyword] ?? cursor.fail())(cursor, names);
   const fails = how === null && cursor.take("fails");
   const code = fails && cursor.take("with") ? needText(cursor, "code") : null;
   const withinMs = how !== "begin" && cursor.take("within") ? needTime(cursor) : OPERATION_MS;

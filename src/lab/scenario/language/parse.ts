@@ -18,14 +18,14 @@ import { Cursor } from "./cursor.ts";
 import { Names, needTime, takeTimeAfter } from "./keywords.ts";
 import { needClusterOptions } from "./parse-cluster.ts";
 import { needCondition } from "./parse-condition.ts";
-import { FAULT_WORDS, takeFault } from "./parse-fault.ts";
-import { OPERATION_WORDS, takeOperate } from "./parse-operation.ts";
+import { FAULT_KEYWORDS, takeFault } from "./parse-fault.ts";
+import { OPERATION_KEYWORDS, takeOperate } from "./parse-operation.ts";
 import {
   type Action,
-  type ClusterOptions,
   type Condition,
   isSimulatedOnly,
   type Scenario,
+  type ScenarioCluster,
   type Statement,
   type Unfit,
 } from "./syntax.ts";
@@ -33,17 +33,17 @@ import {
 const WAIT_MS = 10_000;
 
 /** With which a statement may begin, for who has mistyped one. */
-export const STATEMENT_WORDS: readonly string[] = [
+export const STATEMENT_KEYWORDS: readonly string[] = [
   ...["cluster", "at", "after", "wait", "expect", "let", "begin", "try"],
-  ...OPERATION_WORDS,
-  ...FAULT_WORDS,
+  ...OPERATION_KEYWORDS,
+  ...FAULT_KEYWORDS,
 ];
 
 /** @throws ParseError */
 export function parseScenario(text: string): Scenario {
   const names = new Names();
   const statements: Statement[] = [];
-  let cluster: ClusterOptions | null = null;
+  let cluster: ScenarioCluster | null = null;
   let firstUnfit: Unfit | null = null;
   const lines = text.replace(/^\uFEFF/, "").split(/\r\n?|\n/);
   for (const [at, line] of lines.entries()) {
@@ -60,7 +60,7 @@ export function parseScenario(text: string): Scenario {
   return { cluster, statements, simulatorOnly, nodes: Math.max(cluster.size, names.highest) };
 }
 
-function needCluster(cursor: Cursor, names: Names): ClusterOptions {
+function needCluster(cursor: Cursor, names: Names): ScenarioCluster {
   if (!cursor.takeAll("cluster", "of")) cursor.fail("clusterFirst");
   return needClusterOptions(cursor, names);
 }

@@ -26,7 +26,7 @@ export interface Statement {
 export type Unfit = Pick<Statement, "line" | "text">;
 
 export interface Scenario {
-  readonly cluster: ClusterOptions;
+  readonly cluster: ScenarioCluster;
   /** The first line that only the simulator can play; null: there is none. */
   readonly simulatorOnly: Unfit | null;
   readonly statements: readonly Statement[];
@@ -34,7 +34,7 @@ export interface Scenario {
   readonly nodes: number;
 }
 
-export interface ClusterOptions {
+export interface ScenarioCluster {
   readonly size: number;
   /** By words between processes of their own, all of which start at once; otherwise it is there from the beginning. */
   readonly isSelfFormed: boolean;
@@ -73,7 +73,7 @@ export type Action =
 /** What is asked of the cluster, and answered. */
 export interface Operate {
   readonly type: "operate";
-  readonly operation: Operation;
+  readonly operation: ScenarioOperation;
   /** must: succeeds; begin: is not waited for; try: either way, or no answer; fail: is refused, or has no answer. */
   readonly how: "must" | "begin" | "try" | "fail";
   /** Of a failure; null: any. */
@@ -81,7 +81,7 @@ export interface Operate {
   readonly withinMs: number;
 }
 
-export type Operation =
+export type ScenarioOperation =
   /** `on`: asked of that node itself; null: over NATS, of whoever leads. */
   | { readonly type: "write"; readonly key: string; readonly value: string; readonly on: NodeName | null }
   | {
@@ -114,7 +114,7 @@ export type Condition =
   | { readonly type: "leader"; readonly compare: "=" | "!="; readonly node: NodeName }
   /** Of the cluster: the highest that a running node is in; or of one node. */
   | { readonly type: "term"; readonly node: NodeName | null; readonly compare: Compare; readonly term: TermName }
-  | { readonly type: "role"; readonly node: NodeName; readonly role: Role; readonly is: boolean }
+  | { readonly type: "role"; readonly node: NodeName; readonly role: ScenarioRole; readonly is: boolean }
   /** All that is committed is applied: on all voters that run, or on one node. */
   | { readonly type: "applied"; readonly node: NodeName | null }
   | { readonly type: "stopped"; readonly node: NodeName; readonly code: string | null }
@@ -148,7 +148,7 @@ export type Condition =
 
 export const ROLES = ["leading", "following", "campaigning", "running", "down"] as const;
 /** campaigning: also while it only asks whether it should. */
-export type Role = (typeof ROLES)[number];
+export type ScenarioRole = (typeof ROLES)[number];
 
 export const WRITE_ANSWERS = ["acknowledged", "refused", "unknown", "unanswered", "unacknowledged"] as const;
 /** unacknowledged: any but the first. */
@@ -189,14 +189,14 @@ export type Fault<Node> =
   | { readonly type: "copy"; readonly node: Node; readonly as: string }
   /** Another cluster of the same name and ids on the same NATS; its processes have these names. */
   | { readonly type: "rival"; readonly as: readonly string[] }
-  | { readonly type: "cut"; readonly links: readonly Link<Node>[] }
+  | { readonly type: "cut"; readonly links: readonly FaultLink<Node>[] }
   /** One side alone: from all others. */
   | { readonly type: "partition"; readonly sides: readonly (readonly Node[])[] }
   /** From all others. */
   | { readonly type: "isolate"; readonly nodes: readonly Node[] }
   /** Links, partitions, weather and blocked messages are as new; what is held stays held. */
   | { readonly type: "heal" }
-  | { readonly type: "link"; readonly links: readonly Link<Node>[]; readonly weather: LinkWeather }
+  | { readonly type: "link"; readonly links: readonly FaultLink<Node>[]; readonly weather: LinkCondition }
   /** From now on, until `heal`: lost as they are sent. */
   | { readonly type: "block"; readonly filter: Filter<Node> }
   /** From now on, until `release`: kept on their way. */
@@ -222,17 +222,17 @@ const SIMULATED: readonly Fault<NodeName>["type"][] = [
 ];
 
 /** What statements of that kind begin with. */
-export const SIMULATED_WORDS: readonly string[] = SIMULATED;
+export const SIMULATED_KEYWORDS: readonly string[] = SIMULATED;
 
 export const isSimulatedOnly = ({ type }: Fault<NodeName>): boolean => SIMULATED.includes(type);
 
-export interface Link<Node> {
+export interface FaultLink<Node> {
   /** null: anybody. */
   readonly from: Node | null;
   readonly to: Node | null;
 }
 
-export type LinkWeather =
+export type LinkCondition =
   | { readonly type: "drop"; readonly chance: number }
   | { readonly type: "duplicate"; readonly chance: number }
   /** A bit of the frame is flipped. */

@@ -2,7 +2,7 @@
  * A fault as the scenario language writes it. Law: what is written here is read back as the same fault (`parse-fault`), so a
  * line of a log or of a timeline can be put into a scenario.
  */
-import type { DiskFault, Fault, Filter, Link, LinkWeather, NodeName } from "./syntax.ts";
+import type { DiskFault, Fault, FaultLink, Filter, LinkCondition, NodeName } from "./syntax.ts";
 
 const lasting = (forMs: number | null): string => (forMs === null ? "" : ` for ${forMs}ms`);
 const list = (nodes: readonly NodeName[]): string => nodes.join(" ");
@@ -13,13 +13,13 @@ const filterText = ({ kind, from, to }: Filter<NodeName>): string =>
   `${kind ?? "any"}${from === null ? "" : ` from ${from}`}${to === null ? "" : ` to ${to}`}`;
 
 /** Both ways where the two are each other's opposite; else what the language says in one line: the first. */
-function linksText([one, other]: readonly Link<NodeName>[]): string {
+function linksText([one, other]: readonly FaultLink<NodeName>[]): string {
   if (one === undefined) return "all > all";
   const isBoth = other !== undefined && other.from === one.to && other.to === one.from;
   return `${end(one.from)} ${isBoth ? "<>" : ">"} ${end(one.to)}`;
 }
 
-const weatherText = (how: LinkWeather): string =>
+const conditionText = (how: LinkCondition): string =>
   how.type === "delay" || how.type === "reorder"
     ? `${how.type} ${how.minMs}ms..${how.maxMs}ms`
     : `${how.type} ${percent(how.chance)}`;
@@ -54,7 +54,7 @@ export function faultText(fault: Fault<NodeName>): string {
     case "release":
       return fault.type;
     case "link":
-      return `link ${linksText(fault.links)} ${weatherText(fault.weather)}`;
+      return `link ${linksText(fault.links)} ${conditionText(fault.weather)}`;
     case "block":
     case "hold":
       return `${fault.type} ${filterText(fault.filter)}`;

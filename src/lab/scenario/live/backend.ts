@@ -15,13 +15,13 @@ import { type Watch, watchCluster } from "../../checkers/sentinel/watch.ts";
 import { type Cluster, startChecked } from "../../cluster/cluster.ts";
 import { firstIds } from "../../cluster/cluster-nodes.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
-import type { Answer, Asked, Found, Stage, View } from "../backend.ts";
-import type { ClusterOptions, Fault, Scenario } from "../language/syntax.ts";
+import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../backend.ts";
+import type { Fault, Scenario, ScenarioCluster } from "../language/syntax.ts";
 import { type Failure, type PlayHandlers, play } from "../play.ts";
-import { Dice } from "../rng.ts";
+import { Rng } from "../rng.ts";
 import { LiveClients } from "./clients.ts";
 import { LiveFaults } from "./faults.ts";
-import { LiveAsks } from "./queries.ts";
+import { LiveRequests } from "./queries.ts";
 import { LiveView } from "./view.ts";
 
 export interface LiveOptions extends PlayHandlers {
@@ -44,28 +44,28 @@ const FRESH_MS = 100;
 
 /** Plays `scenario` on a cluster of its own. @throws GraftError where that cannot be started */
 export async function playLive(scenario: Scenario, options: LiveOptions): Promise<LiveVerdict> {
-  const stage = new LiveStage(options);
+  const backend = new LiveBackend(options);
   try {
-    const failure = await play(scenario, stage, options);
-    return { seed: options.seed, failure, elapsedMs: stage.nowMs };
+    const failure = await play(scenario, backend, options);
+    return { seed: options.seed, failure, elapsedMs: backend.nowMs };
   } finally {
-    await stage.end();
+    await backend.end();
   }
 }
 
 interface Begun {
   readonly cluster: Cluster;
   readonly clients: LiveClients;
-  readonly asks: LiveAsks;
+  readonly requests: LiveRequests;
   readonly faults: LiveFaults;
 }
 
-class LiveStage implements Stage {
+class LiveBackend implements Backend {
   readonly kind = "live";
   readonly #options: LiveOptions;
   readonly #history = new History();
   readonly #wakes = new Set<() => void>();
-  readonly #found: Found[] = [];
+  readonly #found: Finding[] = [];
   #view: LiveView | null = null;
   #cluster: Cluster | null = null;
   #watch: Watch | null = null;
@@ -81,61 +81,61 @@ class LiveStage implements Stage {
     return this.#elapsedMs ?? performance.now() - this.#beganMs;
   }
 
-  get found(): readonly Found[] {
+  get found(): readonly Finding[] {
     return [...this.#found, ...(this.#view?.found ?? []), ...(this.#begun?.clients.found ?? [])];
   }
 
-  async begin(options: ClusterOptions, nodes: number): Promise<void> {
+  async begin(options: ScenarioCluster, nodes: number): Promise<void> {
     const view = new LiveView(
       () => this.#nodes(),
       firstIds(nodes),
       () => this.#wake(),
     );
     this.#view = view;
-    const checked = this.#checked(options, (event) => view.hear(event));
+    const checked = this.#checked(options, (event) => view.handle(event));
     const cluster = await startChecked(checked);
     this.#cluster = cluster;
     const { nats } = await cluster.access();
-    const dice = new Dice(`story ${this.#options.seed}`);
+    const rng = new Rng(`story ${this.#options.seed}`);
     const [own, history] = [{ ...nats, cluster: cluster.name }, this.#history];
     const sentinel = { ...own, name: "story-sentinel", protocol: "raft" } as const;
     this.#watch = await watchCluster(sentinel, ({ law, what }) => this.#find(law, what));
     const clients = await LiveClients.connect({
       ...{ servers: nats.servers, security: checked.security, cluster: cluster.name, history },
       nowMs: () => this.nowMs,
-      random: () => dice.unit(),
+      random: () => rng.unit(),
     });
     const formation = await cluster.node("n1").formation();
     const faults = new LiveFaults({ cluster, view, clients, formation });
-    this.#begun = { cluster, clients, faults, asks: new LiveAsks({ cluster, view, clients, faults }) };
+    this.#begun = { cluster, clients, faults, requests: new LiveRequests({ cluster, view, clients, faults }) };
     view.start();
     await this.refresh();
     this.#beganMs = performance.now();
   }
 
-  look(): View {
+  currentView(): ClusterView {
     return this.#seen.view();
   }
 
   /** What is shown is as of now, as far as nodes answer. */
   async refresh(): Promise<void> {
-    await settledWithin(FRESH_MS, this.#seen.look());
+    await settledWithin(FRESH_MS, this.#seen.poll());
   }
 
-  async until(check: (view: View) => boolean, withinMs: number): Promise<boolean> {
+  async until(check: (view: ClusterView) => boolean, withinMs: number): Promise<boolean> {
     const deadlineMs = this.nowMs + withinMs;
     await this.refresh();
     for (;;) {
-      if (check(this.look())) return true;
+      if (check(this.currentView())) return true;
       const leftMs = deadlineMs - this.nowMs;
       if (leftMs <= 0 || this.found.length > 0) return false;
       await this.#change(leftMs);
     }
   }
 
-  async ask(asked: Asked): Promise<Answer> {
-    const answer = await this.#playing.asks.ask(asked);
-    if (!("key" in asked)) await this.refresh();
+  async request(request: ScenarioRequest): Promise<ScenarioAnswer> {
+    const answer = await this.#playing.requests.request(request);
+    if (!("key" in request)) await this.refresh();
     return answer;
   }
 
@@ -196,7 +196,7 @@ class LiveStage implements Stage {
     });
   }
 
-  #checked(options: ClusterOptions, onEvent: (event: ClusterEvent) => void): CheckedOptions {
+  #checked(options: ScenarioCluster, onEvent: (event: ClusterEvent) => void): CheckedOptions {
     const { size, leaseMs, heartbeatMs, snapshotEvery, priorities } = options;
     const [electionTimeoutMinMs, electionTimeoutMaxMs] = options.electionTimeoutMs;
     const { nats, broker } = this.#options;
@@ -218,11 +218,11 @@ class LiveStage implements Stage {
   }
 }
 
-function sizesOf({ keepEntries, batchEntries, segmentBytes, pieceBytes }: ClusterOptions): NodeSizes {
+function sizesOf({ keepEntries, batchEntries, segmentBytes, pieceBytes }: ScenarioCluster): NodeSizes {
   return {
     ...(segmentBytes === null ? {} : { segmentBytes, segmentBytesMax: segmentBytes }),
     ...(keepEntries === null ? {} : { trailingEntries: keepEntries }),
     ...(batchEntries === null ? {} : { batchEntries }),
-    ...(pieceBytes === null ? {} : { pieceBytes }),
+    ...(pieceBytes === null ? {} : { chunkBytes: pieceBytes }),
   };
 }

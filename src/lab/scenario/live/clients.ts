@@ -6,10 +6,10 @@
 import { type ClientConnection, connectKv } from "../../../lib/client/connect.ts";
 import type { KvClient } from "../../../lib/kv/client.ts";
 import type { NatsSecurity } from "../../../lib/ports/nats.ts";
-import type { Call, History, Outcome } from "../../checkers/history.ts";
-import type { Answer, Found } from "../backend.ts";
-import { ask, toldBy } from "../client-call.ts";
-import { type AskNode, answerOf, askNode } from "../node-call.ts";
+import type { Call, History, KvOutcome } from "../../checkers/history.ts";
+import type { Finding, ScenarioAnswer } from "../backend.ts";
+import { callKv, outcomeOfError } from "../client-call.ts";
+import { answerOf, callNode, type NodeRequester } from "../node-call.ts";
 
 export interface LiveClientsOptions {
   readonly servers: readonly string[];
@@ -30,61 +30,65 @@ const THINK_MS = 100;
 
 export class LiveClients {
   readonly #options: LiveClientsOptions;
-  readonly #asking: ClientConnection<KvClient>;
-  readonly #loading: ClientConnection<KvClient>;
-  readonly found: Found[] = [];
+  readonly #scenarioConnection: ClientConnection<KvClient>;
+  readonly #loadConnection: ClientConnection<KvClient>;
+  readonly found: Finding[] = [];
   #load = 0;
   #written = 0;
 
   private constructor(
     options: LiveClientsOptions,
-    asking: ClientConnection<KvClient>,
-    loading: ClientConnection<KvClient>,
+    scenarioConnection: ClientConnection<KvClient>,
+    loadConnection: ClientConnection<KvClient>,
   ) {
     this.#options = options;
-    this.#asking = asking;
-    this.#loading = loading;
+    this.#scenarioConnection = scenarioConnection;
+    this.#loadConnection = loadConnection;
   }
 
   /** @throws GraftError NATS_UNREACHABLE, NATS_REFUSED */
   static async connect(options: LiveClientsOptions): Promise<LiveClients> {
     const { servers, security, cluster } = options;
     const own = { ...security, servers, cluster, name: "scenario", concurrency: CONCURRENCY };
-    const asking = await connectKv({ ...own, callTimeoutMs: CALL_TIMEOUT_MS });
-    return new LiveClients(options, asking, await connectKv({ ...own, callTimeoutMs: LOAD_CALL_TIMEOUT_MS }));
+    const scenarioConnection = await connectKv({ ...own, callTimeoutMs: CALL_TIMEOUT_MS });
+    return new LiveClients(
+      options,
+      scenarioConnection,
+      await connectKv({ ...own, callTimeoutMs: LOAD_CALL_TIMEOUT_MS }),
+    );
   }
 
   /** `node` null: over NATS, of whoever leads. Never rejects. */
-  async ask(key: string, call: Call, node: AskNode | null, isStale: boolean): Promise<Answer> {
-    const { client } = this.#asking;
-    const perform = node === null ? () => ask(client, key, call) : () => askNode(node, key, call, isStale);
+  async perform(key: string, call: Call, node: NodeRequester | null, isStale: boolean): Promise<ScenarioAnswer> {
+    const { client } = this.#scenarioConnection;
+    const perform = node === null ? () => callKv(client, key, call) : () => callNode(node, key, call, isStale);
     return answerOf(await this.#noted("scenario", key, call, isStale, perform));
   }
 
   /** From now on so many ask one thing after another; those of before ask nothing more. */
   load(count: number): void {
     this.#load += 1;
-    for (let client = 1; client <= count; client++) void this.#keepAsking(`load${this.#load}-${client}`, this.#load);
+    for (let client = 1; client <= count; client++) void this.#runLoadClient(`load${this.#load}-${client}`, this.#load);
   }
 
   async close(): Promise<void> {
     this.load(0);
-    await Promise.all([this.#asking.close(), this.#loading.close()]);
+    await Promise.all([this.#scenarioConnection.close(), this.#loadConnection.close()]);
   }
 
-  async #keepAsking(client: string, load: number): Promise<void> {
+  async #runLoadClient(client: string, load: number): Promise<void> {
     const { random } = this.#options;
     while (load === this.#load) {
       const key = `load-${1 + Math.floor(random() * LOAD_KEYS)}`;
       const call = this.#drawn(client, random());
-      await this.#noted(client, key, call, false, () => ask(this.#loading.client, key, call));
+      await this.#noted(client, key, call, false, () => callKv(this.#loadConnection.client, key, call));
       await new Promise((resolve) => setTimeout(resolve, THINK_MS * random()));
     }
   }
 
-  #drawn(client: string, dice: number): Call {
-    if (dice < 0.5) return { type: "get" };
-    if (dice < 0.55) return { type: "delete" };
+  #drawn(client: string, roll: number): Call {
+    if (roll < 0.5) return { type: "get" };
+    if (roll < 0.55) return { type: "delete" };
     this.#written += 1;
     return { type: "put", value: `${client}-${this.#written}` };
   }
@@ -94,11 +98,11 @@ export class LiveClients {
     key: string,
     call: Call,
     isStale: boolean,
-    ask: () => Promise<Outcome>,
-  ): Promise<Outcome> {
+    perform: () => Promise<KvOutcome>,
+  ): Promise<KvOutcome> {
     const { history, nowMs } = this.#options;
     const id = history.begin(client, key, call, nowMs(), isStale);
-    const outcome = await ask().catch((error: unknown) => toldBy(error, this.#onBug));
+    const outcome = await perform().catch((error: unknown) => outcomeOfError(error, this.#onBug));
     history.end(id, outcome, nowMs());
     return outcome;
   }

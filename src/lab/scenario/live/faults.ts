@@ -7,12 +7,12 @@ import { isGraftError } from "../../../lib/errors.ts";
 import { withinMs } from "../../../lib/platform/within.ts";
 import type { Formation } from "../../../lib/ports/storage.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { Refusal } from "../backend.ts";
+import { UnsupportedAction } from "../backend.ts";
 import type { Fault } from "../language/syntax.ts";
 import type { LiveClients } from "./clients.ts";
 import type { LiveView } from "./view.ts";
 
-export interface LiveParts {
+export interface LiveFaultsDeps {
   readonly cluster: Cluster;
   readonly view: LiveView;
   readonly clients: LiveClients;
@@ -25,16 +25,16 @@ const CONNECTION_LOST_MS = 1_000;
 const AT_ONCE_MS = 50;
 
 export class LiveFaults {
-  readonly #parts: LiveParts;
+  readonly #deps: LiveFaultsDeps;
   readonly #wiped = new Set<NodeId>();
 
-  constructor(parts: LiveParts) {
-    this.#parts = parts;
+  constructor(deps: LiveFaultsDeps) {
+    this.#deps = deps;
   }
 
   /** Resolves once it is in force. @throws Refusal */
   async perform(fault: Fault<string>): Promise<void> {
-    const { clients } = this.#parts;
+    const { clients } = this.#deps;
     if (fault.type === "clients") return clients.load(fault.count);
     if (fault.type === "restart") return this.#restart(fault.nodes);
     if (fault.type === "wipe") for (const id of fault.nodes) this.#wiped.add(id);
@@ -45,24 +45,24 @@ export class LiveFaults {
   }
 
   #restart(nodes: readonly NodeId[]): void {
-    const { nodeIds } = this.#parts.cluster;
-    const stranger = nodes.find((id) => !nodeIds.includes(id));
-    if (stranger !== undefined)
-      throw new Refusal(`${stranger} has not been added: this cluster has ${nodeIds.join(", ")}`);
+    const { nodeIds } = this.#deps.cluster;
+    const nonMember = nodes.find((id) => !nodeIds.includes(id));
+    if (nonMember !== undefined)
+      throw new UnsupportedAction(`${nonMember} has not been added: this cluster has ${nodeIds.join(", ")}`);
     for (const id of nodes) void this.start(id);
   }
 
   async #inject(fault: Fault<string>): Promise<void> {
     try {
-      await this.#parts.cluster.inject(fault, { force: true, forMs: lifetimeMs(fault) });
+      await this.#deps.cluster.inject(fault, { force: true, forMs: lifetimeMs(fault) });
     } catch (error) {
-      throw isGraftError(error) ? new Refusal(error.message) : error;
+      throw isGraftError(error) ? new UnsupportedAction(error.message) : error;
     }
   }
 
   /** A node that is down, on whatever is on its disk. Why it refuses is shown. */
   async start(id: NodeId): Promise<void> {
-    const { cluster, view, formation } = this.#parts;
+    const { cluster, view, formation } = this.#deps;
     const node = cluster.node(id);
     if (node.running) return;
     view.starting(id);

@@ -8,13 +8,13 @@ import { isGraftError } from "../../../lib/errors.ts";
 import type { Call } from "../../checkers/history.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { changeThroughLeader } from "../../cluster/member-change.ts";
-import type { Answer, Asked } from "../backend.ts";
-import { type AskDesk, askAt } from "../queries.ts";
+import type { ScenarioAnswer, ScenarioRequest } from "../backend.ts";
+import { dispatchRequest, type RequestTarget } from "../queries.ts";
 import type { LiveClients } from "./clients.ts";
 import type { LiveFaults } from "./faults.ts";
 import type { LiveView } from "./view.ts";
 
-export interface AskParts {
+export interface LiveRequestsDeps {
   readonly cluster: Cluster;
   readonly view: LiveView;
   readonly clients: LiveClients;
@@ -23,15 +23,15 @@ export interface AskParts {
 
 const CHANGE_MS = 30_000;
 const SNAPSHOT_MS = 10_000;
-const LOOK_AGAIN_MS = 20;
-const DONE: Answer = { type: "done", value: null };
+const POLL_MS = 20;
+const DONE: ScenarioAnswer = { type: "done", value: null };
 
-const refused = (code: string): Answer => ({ type: "refused", code });
+const refused = (code: string): ScenarioAnswer => ({ type: "refused", code });
 const pause = (forMs: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, forMs));
 
-export class LiveAsks {
-  readonly #parts: AskParts;
-  readonly #desk: AskDesk = {
+export class LiveRequests {
+  readonly #deps: LiveRequestsDeps;
+  readonly #target: RequestTarget = {
     call: (key, call, at, isStale) => this.#call(key, call, at, isStale),
     snapshot: (id) => this.#snapshot(id),
     transfer: (to) => this.#transfer(to),
@@ -39,14 +39,14 @@ export class LiveAsks {
     admit: (id) => this.#admit(id),
   };
 
-  constructor(parts: AskParts) {
-    this.#parts = parts;
+  constructor(deps: LiveRequestsDeps) {
+    this.#deps = deps;
   }
 
   /** Never rejects. */
-  async ask(asked: Asked): Promise<Answer> {
+  async request(request: ScenarioRequest): Promise<ScenarioAnswer> {
     try {
-      return await askAt(this.#desk, asked);
+      return await dispatchRequest(this.#target, request);
     } catch (error) {
       if (!isGraftError(error)) throw error;
       const isInDoubt = error.code === "UNCERTAIN" || error.code === "TIMED_OUT" || error.code === "NODE_STOPPED";
@@ -54,29 +54,29 @@ export class LiveAsks {
     }
   }
 
-  async #call(key: string, call: Call, at: NodeId | null, isStale: boolean): Promise<Answer> {
-    const { cluster, view, clients } = this.#parts;
-    if (at === null) return clients.ask(key, call, null, isStale);
+  async #call(key: string, call: Call, at: NodeId | null, isStale: boolean): Promise<ScenarioAnswer> {
+    const { cluster, view, clients } = this.#deps;
+    if (at === null) return clients.perform(key, call, null, isStale);
     if (!view.isRunning(at)) return refused("NODE_STOPPED");
     const node = cluster.node(at);
-    return clients.ask(key, call, (request) => node.ask(request), isStale);
+    return clients.perform(key, call, (request) => node.ask(request), isStale);
   }
 
-  async #transfer(to: NodeId | null): Promise<Answer> {
-    const { cluster } = this.#parts;
+  async #transfer(to: NodeId | null): Promise<ScenarioAnswer> {
+    const { cluster } = this.#deps;
     if (cluster.leader === null) return refused("NO_LEADER");
     await cluster.node(cluster.leader).transferLeadership(to);
     return DONE;
   }
 
-  async #change(change: MemberChange): Promise<Answer> {
-    await changeThroughLeader(this.#parts.cluster, change, CHANGE_MS);
+  async #change(change: MemberChange): Promise<ScenarioAnswer> {
+    await changeThroughLeader(this.#deps.cluster, change, CHANGE_MS);
     return DONE;
   }
 
   /** It is started first where it does not run; a node that never was gets the next id, which must be this. */
-  async #admit(id: NodeId): Promise<Answer> {
-    const { cluster, faults } = this.#parts;
+  async #admit(id: NodeId): Promise<ScenarioAnswer> {
+    const { cluster, faults } = this.#deps;
     if (!cluster.nodeIds.includes(id)) {
       if (id !== cluster.nextId) return refused("UNKNOWN_NODE");
       await cluster.add();
@@ -88,15 +88,15 @@ export class LiveAsks {
   }
 
   /** Done once one is durable that holds all that was applied when it was asked for. */
-  async #snapshot(id: NodeId): Promise<Answer> {
-    const { cluster, view } = this.#parts;
+  async #snapshot(id: NodeId): Promise<ScenarioAnswer> {
+    const { cluster, view } = this.#deps;
     if (!view.isRunning(id)) return refused("NODE_STOPPED");
     const node = cluster.node(id);
     const { appliedIndex } = await node.report();
     await node.takeSnapshot();
-    for (let leftMs = SNAPSHOT_MS; leftMs > 0; leftMs -= LOOK_AGAIN_MS) {
+    for (let leftMs = SNAPSHOT_MS; leftMs > 0; leftMs -= POLL_MS) {
       if ((await node.report()).snapshotIndex >= appliedIndex) return DONE;
-      await pause(LOOK_AGAIN_MS);
+      await pause(POLL_MS);
     }
     return { type: "unknown", code: "TIMED_OUT" };
   }

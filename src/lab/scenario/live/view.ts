@@ -10,7 +10,7 @@ import type { Index, NodeId, Term } from "../../../lib/core/types.ts";
 import type { NodeReport } from "../../../lib/driver/report.ts";
 import { LeaseWatch } from "../../chaos/lease-watch.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
-import type { Found, NodeView, SaidVote, View } from "../backend.ts";
+import type { ClusterView, Finding, GrantedVote, NodeView } from "../backend.ts";
 
 /** As much of a node as is looked at. */
 export interface SeenNode {
@@ -19,7 +19,7 @@ export interface SeenNode {
   report(): Promise<NodeReport>;
 }
 
-interface Sight {
+interface ObservedNode {
   isRunning: boolean;
   role: RoleName;
   term: Term;
@@ -30,16 +30,16 @@ interface Sight {
   isAsked: boolean;
 }
 
-const LOOK_EVERY_MS = 20;
+const POLL_MS = 20;
 
 export class LiveView {
-  readonly found: Found[] = [];
+  readonly found: Finding[] = [];
   readonly #nodes: () => readonly SeenNode[];
   /** Those that stand ready to be added as well. */
   readonly #ids: readonly NodeId[];
   readonly #onChange: () => void;
-  readonly #sights = new Map<NodeId, Sight>();
-  readonly #votes = new Map<string, SaidVote>();
+  readonly #observedNodes = new Map<NodeId, ObservedNode>();
+  readonly #votes = new Map<string, GrantedVote>();
   readonly #leases = new LeaseWatch((what) => this.found.push({ checker: "leases", what }));
   #committedIndex: Index = 0;
   #timer: NodeJS.Timeout | null = null;
@@ -51,7 +51,7 @@ export class LiveView {
   }
 
   start(): void {
-    this.#timer = setInterval(() => void this.look(), LOOK_EVERY_MS);
+    this.#timer = setInterval(() => void this.poll(), POLL_MS);
   }
 
   stop(): void {
@@ -59,11 +59,11 @@ export class LiveView {
     this.#timer = null;
   }
 
-  hear(event: ClusterEvent): void {
-    if (event.type === "nodeStarted") this.#reborn(event.node);
+  handle(event: ClusterEvent): void {
+    if (event.type === "nodeStarted") this.#started(event.node);
     if (event.type === "nodeStopped") this.#gone(event.node, event.error?.code ?? null);
-    if (event.type === "stateChange") this.#standing(event.node, event.to, event.term);
-    this.#leases.look(this.#nodes());
+    if (event.type === "stateChange") this.#setRole(event.node, event.to, event.term);
+    this.#leases.poll(this.#nodes());
     this.#onChange();
   }
 
@@ -79,22 +79,22 @@ export class LiveView {
   }
 
   isRunning(node: NodeId): boolean {
-    return this.#sights.get(node)?.isRunning === true;
+    return this.#observedNodes.get(node)?.isRunning === true;
   }
 
   /** Of its present or latest life. */
   report(node: NodeId): NodeReport | null {
-    return this.#sights.get(node)?.report ?? null;
+    return this.#observedNodes.get(node)?.report ?? null;
   }
 
   /** Asks all that run and are not being asked; resolves with the last answer. */
-  async look(): Promise<void> {
-    this.#leases.look(this.#nodes());
-    const asked = this.#nodes().filter(({ id }) => this.isRunning(id) && !this.#sight(id).isAsked);
-    await Promise.all(asked.map((node) => this.#ask(node)));
+  async poll(): Promise<void> {
+    this.#leases.poll(this.#nodes());
+    const due = this.#nodes().filter(({ id }) => this.isRunning(id) && !this.#sight(id).isAsked);
+    await Promise.all(due.map((node) => this.#pollNode(node)));
   }
 
-  view(): View {
+  view(): ClusterView {
     const known = this.#nodes().map(({ id }) => id);
     const ids = [...known, ...this.#ids.filter((id) => !known.includes(id))];
     return {
@@ -128,9 +128,9 @@ export class LiveView {
 
   /** As the one of the newest term knows it, a leader first. */
   #membershipOf(id: NodeId): NodeView["membership"] {
-    const rank = ({ isRunning, role, term }: Sight): number =>
+    const rank = ({ isRunning, role, term }: ObservedNode): number =>
       isRunning ? 2 * term + (role === "leader" ? 1 : 0) : -1;
-    const [knowing] = [...this.#sights.values()]
+    const [knowing] = [...this.#observedNodes.values()]
       .filter(({ report }) => report !== null)
       .sort((a, b) => rank(b) - rank(a));
     const incarnation = this.report(id)?.incarnation;
@@ -140,21 +140,21 @@ export class LiveView {
     return knowing?.report?.learners.some(isSuch) ? "learner" : "none";
   }
 
-  #sight(node: NodeId): Sight {
-    const known = this.#sights.get(node);
+  #sight(node: NodeId): ObservedNode {
+    const known = this.#observedNodes.get(node);
     if (known !== undefined) return known;
-    const sight: Sight = {
+    const sight: ObservedNode = {
       ...{ isRunning: false, role: "follower", term: 0 },
       ...{ report: null, stopCode: null, told: 0, isAsked: false },
     };
-    this.#sights.set(node, sight);
+    this.#observedNodes.set(node, sight);
     return sight;
   }
 
-  #reborn(node: NodeId): void {
+  #started(node: NodeId): void {
     const sight = this.#sight(node);
     Object.assign(sight, { isRunning: true, role: "follower", stopCode: null, report: null, told: sight.told + 1 });
-    void this.look();
+    void this.poll();
   }
 
   #gone(node: NodeId, code: string | null): void {
@@ -162,12 +162,12 @@ export class LiveView {
     Object.assign(sight, { isRunning: false, stopCode: code, told: sight.told + 1 });
   }
 
-  #standing(node: NodeId, role: RoleName, term: Term): void {
+  #setRole(node: NodeId, role: RoleName, term: Term): void {
     const sight = this.#sight(node);
     Object.assign(sight, { role, term, told: sight.told + 1 });
   }
 
-  async #ask(node: SeenNode): Promise<void> {
+  async #pollNode(node: SeenNode): Promise<void> {
     const sight = this.#sight(node.id);
     const { told } = sight;
     sight.isAsked = true;

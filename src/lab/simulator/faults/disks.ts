@@ -6,7 +6,7 @@
 import { decodeSegmentHeader, findBatches } from "../../../lib/storage/segment.ts";
 import { isSegmentName } from "../../../lib/storage/segment-file.ts";
 import type { SimulatedNode } from "../node.ts";
-import { type FaultTools, mendDisk, type Repertoire } from "./tools.ts";
+import { type FaultTable, type FaultTools, mendDisk } from "./tools.ts";
 
 interface Place {
   readonly path: string;
@@ -14,8 +14,8 @@ interface Place {
   readonly bytes: Buffer;
 }
 
-export function diskFaults(tools: FaultTools): Repertoire {
-  const { dice, cluster, loop } = tools;
+export function diskFaults(tools: FaultTools): FaultTable {
+  const { rng, cluster, loop } = tools;
 
   function failDisk(node: SimulatedNode, fail: NonNullable<SimulatedNode["files"]["failOperation"]>): void {
     const { files } = node;
@@ -40,8 +40,8 @@ export function diskFaults(tools: FaultTools): Repertoire {
   function fillDisk(): string | null {
     const victim = tools.victim();
     if (victim === null) return null;
-    const isHard = dice.chance(0.5);
-    victim.files.landedOfFailed = ({ bytes }) => dice.below(bytes + 1);
+    const isHard = rng.chance(0.5);
+    victim.files.landedOfFailed = ({ bytes }) => rng.below(bytes + 1);
     failDisk(victim, ({ type, path }) => {
       if (type !== "write" || !(isHard || path.endsWith(".new"))) return null;
       victim.metFullDisk = true;
@@ -54,7 +54,7 @@ export function diskFaults(tools: FaultTools): Repertoire {
 
   function loseDisk(): string | null {
     if (!cluster.canSpareADisk()) return null;
-    const victim = dice.pick(cluster.voters());
+    const victim = rng.pick(cluster.voters());
     victim.die("power");
     cluster.replaceDisk(victim);
     return victim.id;
@@ -66,13 +66,13 @@ export function diskFaults(tools: FaultTools): Repertoire {
    */
   function flipBit(placeOf: (victim: SimulatedNode) => Place | null): string | null {
     if (!cluster.canSpareADisk()) return null;
-    const victim = dice.pick(cluster.voters());
+    const victim = rng.pick(cluster.voters());
     victim.die("power");
     const place = placeOf(victim);
     if (place === null) return `${victim.id}, and nothing to damage`;
     const { path, bytes } = place;
-    const at = dice.below(bytes.length);
-    victim.files.corrupt(path, at, Uint8Array.of((bytes[at] ?? 0) ^ (1 << dice.below(8))));
+    const at = rng.below(bytes.length);
+    victim.files.corrupt(path, at, Uint8Array.of((bytes[at] ?? 0) ^ (1 << rng.below(8))));
     victim.isDamaged = true;
     return `${path} at ${at}`;
   }
@@ -94,7 +94,7 @@ export function diskFaults(tools: FaultTools): Repertoire {
       const end = lastBatchAt(bytes);
       return end === null ? [] : [{ path, bytes: bytes.subarray(0, end) }];
     });
-    return found.length === 0 ? null : dice.pick(found);
+    return found.length === 0 ? null : rng.pick(found);
   };
 
   return {

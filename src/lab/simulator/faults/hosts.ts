@@ -1,9 +1,9 @@
 /** Machines and processes: they die, stop for a while, or sleep; and their clocks are set. Law: what survives is the disk. */
 import type { SimulatedNode } from "../node.ts";
-import type { FaultTools, Repertoire } from "./tools.ts";
+import type { FaultTable, FaultTools } from "./tools.ts";
 
-export function machineFaults(tools: FaultTools): Repertoire {
-  const { dice, cluster } = tools;
+export function machineFaults(tools: FaultTools): FaultTable {
+  const { rng, cluster } = tools;
   const onVictim = (strike: (victim: SimulatedNode) => unknown): string | null => {
     const victim = tools.victim();
     return victim === null || strike(victim) === false ? null : victim.id;
@@ -19,6 +19,6 @@ export function machineFaults(tools: FaultTools): Repertoire {
     pause: () => onVictim((victim) => tools.pause(victim, tools.durationMs())),
     suspend: () => onVictim((victim) => tools.suspend(victim, tools.durationMs())),
     // Forward: back, and then asleep for as long, would be more than the model promises anything for.
-    wallJump: () => onVictim((victim) => victim.setWall(dice.scaled(1, 100_000))),
+    wallJump: () => onVictim((victim) => victim.setWall(rng.scaled(1, 100_000))),
   };
 }

@@ -1,23 +1,23 @@
 /** What operators ask for: members come and go, the lead is handed over, and the lease duration changes. Law: nobody is removed while a disk is replaced. */
-import type { FaultTools, Repertoire } from "./tools.ts";
+import type { FaultTable, FaultTools } from "./tools.ts";
 
-export function memberFaults({ cluster, dice, timing }: FaultTools): Repertoire {
+export function memberFaults({ cluster, rng, timing }: FaultTools): FaultTable {
   return {
     transfer: () => {
       const { leader } = cluster;
       if (leader === null) return null;
-      const to = dice.chance(0.5) ? dice.pick(cluster.nodes).id : null;
+      const to = rng.chance(0.5) ? rng.pick(cluster.nodes).id : null;
       leader.host?.input(() => void leader.driver?.transferLeadership(to).catch(() => undefined));
       return `${leader.id} to ${to ?? "whom it likes"}`;
     },
     changeLease: () => {
-      const leaseMs = Math.max(0, Math.ceil(timing.electionTimeoutMinMs * dice.pick([0, 0.3, 0.6, 1, 1, 1])) - 1);
+      const leaseMs = Math.max(0, Math.ceil(timing.electionTimeoutMinMs * rng.pick([0, 0.3, 0.6, 1, 1, 1])) - 1);
       cluster.preferLease(leaseMs);
       return `to ${leaseMs} ms`;
     },
     removeMember: () => {
       if (cluster.isReplacing || cluster.voters().length < 2) return null;
-      const { id } = dice.pick(cluster.voters());
+      const { id } = rng.pick(cluster.voters());
       cluster.change({ type: "remove", id });
       return id;
     },
@@ -25,7 +25,7 @@ export function memberFaults({ cluster, dice, timing }: FaultTools): Repertoire 
       const voters = cluster.voters();
       const outside = cluster.nodes.filter((node) => node.driver !== null && !voters.includes(node));
       if (cluster.isReplacing || outside.length === 0) return null;
-      const member = cluster.memberOf(dice.pick(outside));
+      const member = cluster.memberOf(rng.pick(outside));
       if (member === null) return null;
       cluster.change({ type: "add", member });
       return member.id;

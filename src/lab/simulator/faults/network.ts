@@ -1,25 +1,25 @@
 /** The network and the broker. Law: what is cut is cut for a while; a connection that is lost comes back. */
-import { cutLink, type Storm } from "../link-conditions.ts";
-import type { FaultTools, Repertoire } from "./tools.ts";
+import { cutLink, type LinkRule } from "../link-conditions.ts";
+import type { FaultTable, FaultTools } from "./tools.ts";
 
 /** Heartbeats, votes and answers pass; a batch of entries does not. */
 const SMALL_FRAME_BYTES = [200, 250, 300, 500] as const;
 
-const bothWays = (one: string, other: string): Storm[] => [cutLink(one, other), cutLink(other, one)];
+const bothWays = (one: string, other: string): LinkRule[] => [cutLink(one, other), cutLink(other, one)];
 
-export function networkFaults(tools: FaultTools): Repertoire {
-  const { dice, cluster, broker, timing } = tools;
+export function networkFaults(tools: FaultTools): FaultTable {
+  const { rng, cluster, broker, timing } = tools;
 
   function cut(isBothWays: boolean): string | null {
-    const [one, other] = dice.shuffled(cluster.nodes);
+    const [one, other] = rng.shuffled(cluster.nodes);
     if (one === undefined || other === undefined) return null;
     tools.storms(isBothWays ? bothWays(one.id, other.id) : [cutLink(one.id, other.id)], tools.durationMs());
     return `${one.id} ${isBothWays ? "<>" : ">"} ${other.id}`;
   }
 
   function partition(): string {
-    const shuffled = dice.shuffled(cluster.nodes);
-    const side = shuffled.slice(0, 1 + dice.below(shuffled.length - 1));
+    const shuffled = rng.shuffled(cluster.nodes);
+    const side = shuffled.slice(0, 1 + rng.below(shuffled.length - 1));
     const rest = shuffled.filter((node) => !side.includes(node));
     tools.storms(
       side.flatMap((a) => rest.flatMap((b) => bothWays(a.id, b.id))),
@@ -32,15 +32,15 @@ export function networkFaults(tools: FaultTools): Repertoire {
   function deafOrMute(): string | null {
     const victim = tools.victim();
     if (victim === null) return null;
-    const isDeaf = dice.chance(0.5);
+    const isDeaf = rng.chance(0.5);
     tools.storms([isDeaf ? cutLink(null, victim.id) : cutLink(victim.id, null)], tools.durationMs());
     return `${victim.id} is ${isDeaf ? "deaf" : "mute"}`;
   }
 
   function storm(): string {
-    const chance = (max: number): number => (dice.chance(0.5) ? dice.scaled(0.005, max) : 0);
+    const chance = (max: number): number => (rng.chance(0.5) ? rng.scaled(0.005, max) : 0);
     const loss = chance(0.4);
-    const reorderMs = dice.scaled(1, timing.electionTimeoutMaxMs * 2);
+    const reorderMs = rng.scaled(1, timing.electionTimeoutMaxMs * 2);
     const one = { from: null, to: null, loss, duplication: chance(0.3), reordering: chance(1), reorderMs };
     tools.storms([one], tools.durationMs());
     return `loss ${loss.toFixed(3)}`;
@@ -50,8 +50,8 @@ export function networkFaults(tools: FaultTools): Repertoire {
   function blackHole(): string | null {
     const victim = tools.victim();
     if (victim === null) return null;
-    const overBytes = dice.pick(SMALL_FRAME_BYTES);
-    const direction = dice.chance(0.5) ? cutLink(victim.id, null) : cutLink(null, victim.id);
+    const overBytes = rng.pick(SMALL_FRAME_BYTES);
+    const direction = rng.chance(0.5) ? cutLink(victim.id, null) : cutLink(null, victim.id);
     tools.storms([{ ...direction, overBytes }], tools.durationMs());
     return `${direction.from ?? "all"} > ${direction.to ?? "all"} above ${overBytes} bytes`;
   }
@@ -61,14 +61,14 @@ export function networkFaults(tools: FaultTools): Repertoire {
     const leader = cluster.nodes.find((node) => node.isLeader);
     const victim = leader ?? tools.victim();
     if (victim?.link === undefined || victim.link === null) return null;
-    broker.tellEnded(victim.link.connection);
+    broker.emitDisconnect(victim.link.connection);
     return victim.id;
   }
 
   return {
     disconnect: () => {
       const victim = tools.victim();
-      victim?.link?.lose(dice.scaled(0.1, tools.durationMs()), tools.durationMs());
+      victim?.link?.lose(rng.scaled(0.1, tools.durationMs()), tools.durationMs());
       return victim?.id ?? null;
     },
     clog: () => {

@@ -2,7 +2,7 @@
  * Which faults a run knows, and how often it meets each. Law: the seed decides, unless a profile is asked for. Some runs know
  * nothing but crashes, others all at once; either finds what the other hides (swarm testing, Groce and others, 2012).
  */
-import type { Dice } from "../../scenario/rng.ts";
+import type { Rng } from "../../scenario/rng.ts";
 
 interface Profile {
   /** What these runs are about; the other kinds happen there as well, but less. Empty: anything. */
@@ -63,23 +63,23 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
 
 export const profileNamed = (name: string): Profile => PROFILES[name] ?? about();
 
-export const drawProfile = (dice: Dice): string => (dice.chance(0.2) ? "any" : dice.pick(Object.keys(PROFILES)));
+export const drawProfile = (rng: Rng): string => (rng.chance(0.2) ? "any" : rng.pick(Object.keys(PROFILES)));
 
 /** How often each kind is drawn, in proportion; a kind that is not in it never happens. */
-export function drawWeights(dice: Dice, profile: string, kinds: readonly string[]): Map<string, number> {
+export function drawWeights(rng: Rng, profile: string, kinds: readonly string[]): Map<string, number> {
   const { kinds: main } = profileNamed(profile);
-  const mood = dice.between(0.15, 0.9);
+  const mood = rng.between(0.15, 0.9);
   const weights = new Map<string, number>();
   for (const kind of kinds) {
     const isMain = main.includes(kind);
-    if (dice.chance(isMain ? 0.8 : main.length > 0 ? mood / 2 : mood))
-      weights.set(kind, dice.scaled(0.3, 3) * (isMain ? 4 : 1));
+    if (rng.chance(isMain ? 0.8 : main.length > 0 ? mood / 2 : mood))
+      weights.set(kind, rng.scaled(0.3, 3) * (isMain ? 4 : 1));
   }
   return weights.size > 0 ? weights : new Map(kinds.map((kind) => [kind, 1]));
 }
 
-export function pickWeighted(dice: Dice, weights: ReadonlyMap<string, number>): string {
-  let left = dice.unit() * [...weights.values()].reduce((sum, weight) => sum + weight, 0);
+export function pickWeighted(rng: Rng, weights: ReadonlyMap<string, number>): string {
+  let left = rng.unit() * [...weights.values()].reduce((sum, weight) => sum + weight, 0);
   for (const [kind, weight] of weights) {
     left -= weight;
     if (left < 0) return kind;

@@ -9,23 +9,23 @@
 
 import { featureLevelOf } from "../../../lib/core/types.ts";
 import { RANDOM_IDS_LEVEL } from "../../../lib/driver/requests/client-ids.ts";
-import { Judge } from "../checkers.ts";
-import { type FaultTools, mendDisk, type Repertoire } from "./tools.ts";
+import { Checkers } from "../checkers.ts";
+import { type FaultTable, type FaultTools, mendDisk } from "./tools.ts";
 
-export function rollbackFaults(tools: FaultTools): Repertoire {
-  const { cluster, dice, loop, timing, history } = tools;
+export function rollbackFaults(tools: FaultTools): FaultTable {
+  const { cluster, rng, loop, timing, history } = tools;
 
   function rollBack(): string | null {
     // At feature level 1 a restore does repeat client ids.
     if (cluster.isReplacing || featureLevelOf(cluster.configuration()) < RANDOM_IDS_LEVEL) return null;
     const backupAtMs = loop.nowMs;
-    const clients = dice.shuffled(tools.clients);
+    const clients = rng.shuffled(tools.clients);
     const [early, late] = [clients.splice(0, Math.ceil(clients.length / 2)), clients];
-    const unheard = new Judge(() => loop.nowMs, timing);
+    const ignored = new Checkers(() => loop.nowMs, timing);
     for (const node of cluster.nodes) {
       node.die("power");
       mendDisk(node);
-      node.runOnCopy(unheard);
+      node.runOnCopy(ignored);
     }
     // Both groups register right after a start from the same log, so their entries tend to get the same indexes.
     for (const client of early) client.restartSoon();

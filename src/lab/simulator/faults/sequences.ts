@@ -4,11 +4,11 @@
  */
 import type { Body } from "../../../lib/core/message.ts";
 import type { NodeId } from "../../../lib/core/types.ts";
-import { cutLink, type Storm } from "../link-conditions.ts";
+import { cutLink, type LinkRule } from "../link-conditions.ts";
 import type { SimulatedNode } from "../node.ts";
-import type { FaultTools, Repertoire } from "./tools.ts";
+import type { FaultTable, FaultTools } from "./tools.ts";
 
-const WORDS: readonly Body["type"][] = [
+const MESSAGE_TYPES: readonly Body["type"][] = [
   "voteRequest",
   "voteResponse",
   "appendEntries",
@@ -20,20 +20,20 @@ const WORDS: readonly Body["type"][] = [
   "timeoutNow",
 ];
 
-const cutOff = (one: SimulatedNode, from: readonly SimulatedNode[]): Storm[] =>
+const cutOff = (one: SimulatedNode, from: readonly SimulatedNode[]): LinkRule[] =>
   from.flatMap(({ id }) => [cutLink(id, one.id), cutLink(one.id, id)]);
 
-export function plots(tools: FaultTools): Repertoire {
-  const { dice, cluster, loop, timing } = tools;
+export function faultSequences(tools: FaultTools): FaultTable {
+  const { rng, cluster, loop, timing } = tools;
 
   /** Somebody, and perhaps others with it, is struck in the middle of what it has begun to say. */
-  function strickenAfterWords(): string | null {
+  function faultAfterMessage(): string | null {
     const node = tools.victim();
     if (node === null) return null;
-    const said = dice.pick(WORDS);
+    const said = rng.pick(MESSAGE_TYPES);
     const all = cluster.nodes;
-    const others = dice.shuffled(all).slice(0, dice.chance(0.5) ? dice.below(all.length + 1) : 0);
-    const [blow, strike] = dice.pick([
+    const others = rng.shuffled(all).slice(0, rng.chance(0.5) ? rng.below(all.length + 1) : 0);
+    const [blow, strike] = rng.pick([
       ["dies", (struck: SimulatedNode) => struck.die("power")],
       ["dies", (struck: SimulatedNode) => struck.die("power")],
       ["pauses", (struck: SimulatedNode) => tools.pause(struck, tools.durationMs())],
@@ -53,12 +53,12 @@ export function plots(tools: FaultTools): Repertoire {
   function brokenElection(): string | null {
     const { leader } = cluster;
     if (leader === null) return null;
-    if (dice.chance(0.5)) for (const node of cluster.nodes) tools.stickDisk(node, tools.durationMs() / 4);
+    if (rng.chance(0.5)) for (const node of cluster.nodes) tools.stickDisk(node, tools.durationMs() / 4);
     leader.die("kill");
-    const said = dice.pick(["voteResponse", "voteResponse", "voteRequest", "heartbeat", "appendAck"] as const);
-    const alone = dice.chance(0.4);
-    const run = (speaker: SimulatedNode, to: NodeId | null): void => {
-      speaker.die("power");
+    const said = rng.pick(["voteResponse", "voteResponse", "voteRequest", "heartbeat", "appendAck"] as const);
+    const alone = rng.chance(0.4);
+    const run = (sender: SimulatedNode, to: NodeId | null): void => {
+      sender.die("power");
       if (!alone) cluster.nodes.find(({ id }) => id === to)?.die("power");
     };
     tools.set({ node: null, said, run });
@@ -67,9 +67,9 @@ export function plots(tools: FaultTools): Repertoire {
 
   /** Commands that nobody waits for, each an entry of its own: to register sessions changes nothing that anybody reads. */
   function flood(node: SimulatedNode, forMs: number): void {
-    for (let left = dice.chance(0.6) ? dice.below(20) : 0; left > 0; left--)
-      tools.later(dice.unit() * forMs, () =>
-        node.host?.input(() => node.driver?.ask({ type: "register" }, () => undefined)),
+    for (let left = rng.chance(0.6) ? rng.below(20) : 0; left > 0; left--)
+      tools.later(rng.unit() * forMs, () =>
+        node.host?.input(() => node.driver?.request({ type: "register" }, () => undefined)),
       );
   }
 
@@ -83,7 +83,7 @@ export function plots(tools: FaultTools): Repertoire {
     const forMs = tools.timeoutsMs(0.5, 4);
     tools.storms(cutOff(leader, nodes), forMs);
     flood(leader, forMs);
-    if (dice.chance(0.5))
+    if (rng.chance(0.5))
       tools.later(forMs, () => {
         if (cluster.leader !== leader) cluster.leader?.die("kill");
       });
@@ -104,11 +104,11 @@ export function plots(tools: FaultTools): Repertoire {
   function sleepingLeader(): string | null {
     const { leader, nodes } = cluster;
     if (leader === null) return null;
-    const run = (speaker: SimulatedNode): void => {
+    const run = (sender: SimulatedNode): void => {
       const forMs = tools.timeoutsMs(0.8, 3);
-      if (!tools.suspend(speaker, forMs)) return;
-      tools.later(dice.scaled(timing.heartbeatMs / 100, timing.heartbeatMs), () =>
-        tools.storms(cutOff(speaker, nodes), tools.noticedSleepMs + forMs + tools.timeoutsMs(0.2, 1)),
+      if (!tools.suspend(sender, forMs)) return;
+      tools.later(rng.scaled(timing.heartbeatMs / 100, timing.heartbeatMs), () =>
+        tools.storms(cutOff(sender, nodes), tools.noticedSleepMs + forMs + tools.timeoutsMs(0.2, 1)),
       );
     };
     tools.set({ node: leader, said: "heartbeat", within: 0.02, run });
@@ -123,15 +123,15 @@ export function plots(tools: FaultTools): Repertoire {
     const { leader } = cluster;
     if (leader === null) return null;
     const others = tools.othersThan(leader);
-    const favoured = others.slice(0, 1 + dice.below(Math.max(1, Math.floor(others.length / 2))));
+    const favoured = others.slice(0, 1 + rng.below(Math.max(1, Math.floor(others.length / 2))));
     const spurned = cluster.nodes.filter((node) => node !== leader && !favoured.includes(node));
     const forMs = tools.timeoutsMs(0.1, 1.5);
     const afterMs = tools.timeoutsMs(0, 3);
     tools.storms(cutOff(leader, spurned), forMs + afterMs);
     flood(leader, forMs);
-    if (dice.chance(0.5)) for (const node of favoured) tools.stickDisk(node, forMs + tools.timeoutsMs(0, 3));
+    if (rng.chance(0.5)) for (const node of favoured) tools.stickDisk(node, forMs + tools.timeoutsMs(0, 3));
     tools.later(forMs, () => {
-      if (dice.chance(0.5)) leader.die(dice.pick(["kill", "power"]));
+      if (rng.chance(0.5)) leader.die(rng.pick(["kill", "power"]));
       else tools.storms(cutOff(leader, favoured), afterMs);
     });
     return `${leader.id} reaches ${favoured.map(({ id }) => id).join() || "nobody"}`;
@@ -141,23 +141,23 @@ export function plots(tools: FaultTools): Repertoire {
    * A bare majority still hears the leader; of it, all but the leader begin a new life while the leader is cut off. Those who
    * were not heard for long, and those who have just started, may elect another at once.
    */
-  function bornWitnesses(): string | null {
+  function restartedMajority(): string | null {
     const { leader } = cluster;
     if (leader === null) return null;
     const voters = cluster.voters().filter((node) => node !== leader);
-    const witnesses = dice.shuffled(voters).slice(0, Math.floor((voters.length + 1) / 2));
-    const strangers = cluster.nodes.filter((node) => node !== leader && !witnesses.includes(node));
+    const supporters = rng.shuffled(voters).slice(0, Math.floor((voters.length + 1) / 2));
+    const cutOffNodes = cluster.nodes.filter((node) => node !== leader && !supporters.includes(node));
     const estrangedMs = tools.timeoutsMs(1, 2);
     const forMs = tools.timeoutsMs(1, 2);
-    tools.storms(cutOff(leader, strangers), estrangedMs + forMs);
+    tools.storms(cutOff(leader, cutOffNodes), estrangedMs + forMs);
     tools.later(estrangedMs, () => {
-      tools.storms(cutOff(leader, witnesses), forMs);
-      for (const witness of witnesses) witness.die("kill");
+      tools.storms(cutOff(leader, supporters), forMs);
+      for (const supporter of supporters) supporter.die("kill");
       tools.later(1, () => {
-        for (const witness of witnesses) cluster.restart(witness);
+        for (const supporter of supporters) cluster.restart(supporter);
       });
     });
-    return `of ${leader.id}: ${witnesses.map(({ id }) => id).join()}`;
+    return `of ${leader.id}: ${supporters.map(({ id }) => id).join()}`;
   }
 
   /**
@@ -171,45 +171,45 @@ export function plots(tools: FaultTools): Repertoire {
     const awayMs = tools.timeoutsMs(2, 8);
     tools.storms(cutOff(absent, nodes), awayMs);
     tools.later(awayMs, () => {
-      const reorderMs = timing.electionTimeoutMaxMs * dice.scaled(0.01, 1);
+      const reorderMs = timing.electionTimeoutMaxMs * rng.scaled(0.01, 1);
       const storm = { from: null, to: absent.id, loss: 0, duplication: 0.3, reordering: 0.5, reorderMs };
-      if (dice.chance(0.5)) tools.storms([storm], tools.timeoutsMs(0.5, 3));
-      if (dice.chance(0.7)) tools.stickDisk(absent, tools.timeoutsMs(0.05, 2));
+      if (rng.chance(0.5)) tools.storms([storm], tools.timeoutsMs(0.5, 3));
+      if (rng.chance(0.7)) tools.stickDisk(absent, tools.timeoutsMs(0.05, 2));
     });
-    const change = (speaker: SimulatedNode): void => {
-      if (dice.chance(0.5)) tools.stickDisk(absent, timing.electionTimeoutMinMs * dice.scaled(0.01, 1));
-      const [heir] = tools.othersThan(absent).filter((node) => node !== speaker);
-      if (heir === undefined || dice.chance(0.2)) speaker.die("kill");
-      else speaker.host?.input(() => void speaker.driver?.transferLeadership(heir.id).catch(() => undefined));
+    const change = (sender: SimulatedNode): void => {
+      if (rng.chance(0.5)) tools.stickDisk(absent, timing.electionTimeoutMinMs * rng.scaled(0.01, 1));
+      const [successor] = tools.othersThan(absent).filter((node) => node !== sender);
+      if (successor === undefined || rng.chance(0.2)) sender.die("kill");
+      else sender.host?.input(() => void sender.driver?.transferLeadership(successor.id).catch(() => undefined));
       tools.later(tools.timeoutsMs(0.05, 3), () => absent.die("power"));
     };
-    tools.set({ node: null, said: dice.pick(["installSnapshot", "snapshotAck"] as const), run: change });
+    tools.set({ node: null, said: rng.pick(["installSnapshot", "snapshotAck"] as const), run: change });
     return absent.id;
   }
 
   /** The lead changes hands again and again, with all clocks running. */
-  function restlessLead(): string | null {
+  function repeatedTransfers(): string | null {
     if (cluster.leader === null) return null;
-    let times = 2 + dice.below(4);
+    let times = 2 + rng.below(4);
     const strike = (): void => {
       const { leader } = cluster;
       leader?.host?.input(() => void leader.driver?.transferLeadership(null).catch(() => undefined));
       times -= 1;
-      if (times > 0) tools.later(timing.electionTimeoutMinMs * dice.scaled(0.05, 1), strike);
+      if (times > 0) tools.later(timing.electionTimeoutMinMs * rng.scaled(0.05, 1), strike);
     };
     strike();
     return `${loop.nowMs.toFixed(0)} ms`;
   }
 
   return {
-    strickenAfterWords,
+    strickenAfterWords: faultAfterMessage,
     brokenElection,
     isolatedLeader,
     comatoseLeader,
     sleepingLeader,
     favourite,
-    bornWitnesses,
+    bornWitnesses: restartedMajority,
     laggard,
-    restlessLead,
+    restlessLead: repeatedTransfers,
   };
 }

@@ -5,21 +5,21 @@
 import type { Body, Message } from "../../../lib/core/message.ts";
 import { leaseMarginMs, type NodeId, type Timing } from "../../../lib/core/types.ts";
 import type { History } from "../../checkers/history.ts";
-import type { Dice } from "../../scenario/rng.ts";
-import type { Broker } from "../broker.ts";
+import type { Rng } from "../../scenario/rng.ts";
+import type { SimulatedBroker } from "../broker.ts";
 import type { SimulatedCluster } from "../cluster.ts";
 import type { EventLoop } from "../event-loop.ts";
-import type { Storm, Weather } from "../link-conditions.ts";
+import type { LinkConditions, LinkRule } from "../link-conditions.ts";
 import type { SimulatedNode } from "../node.ts";
 import type { Trace } from "../trace.ts";
 import type { SimulatedClient } from "../workload.ts";
 
-export interface FaultOptions {
-  readonly dice: Dice;
+export interface FaultDeps {
+  readonly rng: Rng;
   readonly loop: EventLoop;
   readonly cluster: SimulatedCluster;
-  readonly broker: Broker;
-  readonly weather: Weather;
+  readonly broker: SimulatedBroker;
+  readonly weather: LinkConditions;
   readonly timing: Timing;
   readonly trace: Trace;
   readonly clients: readonly SimulatedClient[];
@@ -27,7 +27,7 @@ export interface FaultOptions {
 }
 
 /** Each says what it did; null: there was nothing to do it to. */
-export type Repertoire = Readonly<Record<string, () => string | null>>;
+export type FaultTable = Readonly<Record<string, () => string | null>>;
 
 /** Something happens soon after a node has next said this. */
 export interface Trap {
@@ -36,15 +36,15 @@ export interface Trap {
   readonly said: Body["type"];
   /** In least election timeouts: how soon at most. Default 0.1. */
   readonly within?: number;
-  readonly run: (speaker: SimulatedNode, to: NodeId | null) => void;
+  readonly run: (sender: SimulatedNode, to: NodeId | null) => void;
 }
 
 export class FaultTools {
-  readonly dice: Dice;
+  readonly rng: Rng;
   readonly loop: EventLoop;
   readonly cluster: SimulatedCluster;
-  readonly broker: Broker;
-  readonly weather: Weather;
+  readonly broker: SimulatedBroker;
+  readonly weather: LinkConditions;
   readonly timing: Timing;
   readonly clients: readonly SimulatedClient[];
   readonly history: History;
@@ -53,10 +53,10 @@ export class FaultTools {
   /** Ends the fault that runs alone; null if there is none. */
   #endExclusive: (() => void) | null = null;
 
-  constructor({ dice, loop, cluster, broker, weather, timing, clients, history }: FaultOptions) {
+  constructor({ rng, loop, cluster, broker, weather, timing, clients, history }: FaultDeps) {
     this.clients = clients;
     this.history = history;
-    this.dice = dice;
+    this.rng = rng;
     this.loop = loop;
     this.cluster = cluster;
     this.broker = broker;
@@ -100,25 +100,25 @@ export class FaultTools {
 
   durationMs(): number {
     const { electionTimeoutMinMs, electionTimeoutMaxMs } = this.timing;
-    return this.dice.scaled(electionTimeoutMinMs / 8, electionTimeoutMaxMs * 8);
+    return this.rng.scaled(electionTimeoutMinMs / 8, electionTimeoutMaxMs * 8);
   }
 
   /** So many longest election timeouts, from `min` to `max`. */
   timeoutsMs(min: number, max: number): number {
-    return this.timing.electionTimeoutMaxMs * this.dice.between(min, max);
+    return this.timing.electionTimeoutMaxMs * this.rng.between(min, max);
   }
 
   /** The leader more often than its share. */
   victim(): SimulatedNode | null {
     const { leader, nodes } = this.cluster;
-    if (leader !== null && this.dice.chance(0.4)) return leader;
+    if (leader !== null && this.rng.chance(0.4)) return leader;
     const up = nodes.filter(({ driver }) => driver !== null);
-    return up.length === 0 ? null : this.dice.pick(up);
+    return up.length === 0 ? null : this.rng.pick(up);
   }
 
   /** The nodes that run, but for this one, in any order. */
   othersThan(node: SimulatedNode): SimulatedNode[] {
-    return this.dice.shuffled(this.cluster.nodes.filter((other) => other !== node && other.driver !== null));
+    return this.rng.shuffled(this.cluster.nodes.filter((other) => other !== node && other.driver !== null));
   }
 
   set(trap: Trap): void {
@@ -132,11 +132,11 @@ export class FaultTools {
     if (trap === undefined) return;
     this.#traps = this.#traps.filter((one) => one !== trap);
     const withinMs = this.timing.electionTimeoutMinMs * (trap.within ?? 0.1);
-    this.later(this.dice.scaled(withinMs / 10_000, withinMs), () => trap.run(node, to));
+    this.later(this.rng.scaled(withinMs / 10_000, withinMs), () => trap.run(node, to));
   }
 
   /** While the storms last. */
-  storms(storms: readonly Storm[], forMs: number): void {
+  storms(storms: readonly LinkRule[], forMs: number): void {
     for (const storm of storms) this.weather.begin(storm);
     this.loop.after(forMs, () => {
       for (const storm of storms) this.weather.end(storm);

@@ -4,34 +4,34 @@
  */
 
 import { onceLog, type TransportLog } from "../../nats/log.ts";
-import { eventSpeaker, events, subscriptionToEvents } from "../../nats/subjects.ts";
-import type { EventBoard } from "../../ports/event-bus.ts";
+import { eventSender, events, subscriptionToEvents } from "../../nats/subjects.ts";
+import type { EventBus } from "../../ports/event-bus.ts";
 import type { NatsLink } from "../../transport/link-transport.ts";
 import { objectIn } from "../../wire/json.ts";
 
 const EVENT_BYTES_MAX = 8_192;
 
-export interface EventBoardOptions {
+export interface EventBusOptions {
   readonly link: NatsLink;
   readonly clusterName: string;
   readonly nodeId: string;
   readonly log: TransportLog;
 }
 
-export const createEventBoard = ({ link, clusterName, nodeId, log }: EventBoardOptions): EventBoard => ({
+export const createEventBus = ({ link, clusterName, nodeId, log }: EventBusOptions): EventBus => ({
   listen(onEvent) {
     const subject = subscriptionToEvents(clusterName);
     const logOnce = onceLog(log);
     link.subscribe(
       subject,
       (frame) => {
-        const from = eventSpeaker(frame.subject);
+        const from = eventSender(frame.subject);
         const event = objectIn(frame.bytes, EVENT_BYTES_MAX);
         if (from !== null && event !== null) onEvent(from, event);
       },
       (reason) => logOnce("NATS does not let this node hear why others lost the lead", subject, { subject, reason }),
     );
   },
-  tell: (event) => link.publish(events(clusterName, nodeId), new TextEncoder().encode(JSON.stringify(event))),
+  emit: (event) => link.publish(events(clusterName, nodeId), new TextEncoder().encode(JSON.stringify(event))),
   echo: () => link.flush(),
 });

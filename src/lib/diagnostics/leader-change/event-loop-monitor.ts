@@ -9,26 +9,26 @@
 import type { Clock, Timer } from "../../ports/clock.ts";
 import type { ThreadMeter, ThreadUse } from "../../ports/thread-meter.ts";
 
-export interface PulseStop {
+export interface EventLoopStall {
   readonly kind: "paused" | "blocked" | "starved" | "stood";
   readonly untilMs: number;
   readonly forMs: number;
 }
 
-const STOPS_MAX = 32;
+const STALLS_MAX = 32;
 /** A shorter one is no stop. */
-const STOP_MIN_MS = 20;
+const STALL_MIN_MS = 20;
 const KEPT_MS = 60_000;
 const PERIOD_MIN_MS = 5;
 const PERIOD_MAX_MS = 125;
 /** A heartbeat comes before the timer, also where it comes a little late. */
 const PERIOD_HEARTBEATS = 1.25;
 
-export class Pulse {
+export class EventLoopMonitor {
   readonly #clock: Clock;
   readonly #meter: ThreadMeter;
   readonly #periodMs: number;
-  #stops: PulseStop[] = [];
+  #stalls: EventLoopStall[] = [];
   #timer: Timer | null = null;
   #lastMs: number;
   #lastUse: ThreadUse | null;
@@ -43,16 +43,16 @@ export class Pulse {
   }
 
   /** Those that ended at or after `sinceMs`, in order. */
-  stopsSince(sinceMs: number): readonly PulseStop[] {
-    if (this.#lateMs() >= STOP_MIN_MS) this.#look();
-    return this.#stops.filter(({ untilMs }) => untilMs >= sinceMs);
+  stallsSince(sinceMs: number): readonly EventLoopStall[] {
+    if (this.#lateMs() >= STALL_MIN_MS) this.#sample();
+    return this.#stalls.filter(({ untilMs }) => untilMs >= sinceMs);
   }
 
   /** The thread has its turn for something else. Asked for often, it looks no more than twice a period. */
   beat(nowMs: number): void {
     if (this.#timer === null || nowMs - this.#lastMs < this.#periodMs / 2) return;
     this.#timer.cancel();
-    this.#look();
+    this.#sample();
     this.#arm();
   }
 
@@ -64,7 +64,7 @@ export class Pulse {
 
   #arm(): void {
     this.#timer = this.#clock.at(this.#lastMs + this.#periodMs, () => {
-      this.#look();
+      this.#sample();
       this.#arm();
     });
   }
@@ -73,26 +73,26 @@ export class Pulse {
     return this.#clock.nowMs() - this.#lastMs - this.#periodMs;
   }
 
-  #look(): void {
+  #sample(): void {
     const forMs = this.#lateMs();
     const use = this.#meter.read();
     const before = this.#lastUse;
     this.#lastMs += forMs + this.#periodMs;
     this.#lastUse = use;
-    if (forMs < STOP_MIN_MS) return;
-    this.#stops = this.#stops.filter(({ untilMs }) => untilMs >= this.#lastMs - KEPT_MS);
-    this.#stops.push({ kind: kindOf(forMs, before, use), untilMs: this.#lastMs, forMs });
-    if (this.#stops.length > STOPS_MAX) this.#forgetShortest();
+    if (forMs < STALL_MIN_MS) return;
+    this.#stalls = this.#stalls.filter(({ untilMs }) => untilMs >= this.#lastMs - KEPT_MS);
+    this.#stalls.push({ kind: kindOf(forMs, before, use), untilMs: this.#lastMs, forMs });
+    if (this.#stalls.length > STALLS_MAX) this.#forgetShortest();
   }
 
   /** A long one is worth more than a late one. */
   #forgetShortest(): void {
-    const shortest = this.#stops.reduce((a, b) => (b.forMs < a.forMs ? b : a));
-    this.#stops = this.#stops.filter((stop) => stop !== shortest);
+    const shortest = this.#stalls.reduce((a, b) => (b.forMs < a.forMs ? b : a));
+    this.#stalls = this.#stalls.filter((stall) => stall !== shortest);
   }
 }
 
-function kindOf(forMs: number, before: ThreadUse | null, after: ThreadUse | null): PulseStop["kind"] {
+function kindOf(forMs: number, before: ThreadUse | null, after: ThreadUse | null): EventLoopStall["kind"] {
   if (before === null || after === null) return "stood";
   const ranMs = after.ranMs - before.ranMs;
   const waitedMs = after.waitedMs - before.waitedMs;

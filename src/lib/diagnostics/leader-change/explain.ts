@@ -14,8 +14,8 @@
  */
 import type { Cause } from "../../core/effect.ts";
 import type { NodeId, Term } from "../../core/types.ts";
-import type { Health, Hint, Stop, Testimony, TransferBy } from "./observation.ts";
-import { clipped, SLACK_MS, type Time, worstStop } from "./stalls.ts";
+import type { Hint, NodeHealth, Observation, Stall, TransferBy } from "./observation.ts";
+import { clipped, type Interval, SLACK_MS, worstStall } from "./stalls.ts";
 
 /** All that a change of leader can come of. */
 export const WHY_CAUSES = [
@@ -54,7 +54,7 @@ export interface WhyEvidence {
   /** The old leader's, since a majority had answered it. */
   readonly quorumSilenceMs: number | null;
   /** The old leader's stops about that time. */
-  readonly stops: readonly Stop[];
+  readonly stops: readonly Stall[];
   readonly diskOwesMs: number | null;
   readonly syncMaxMs: number | null;
   readonly reconnects: number | null;
@@ -82,19 +82,19 @@ export interface Why {
   readonly evidence: WhyEvidence;
 }
 
-type Leads = Extract<Testimony, { type: "leads" }>;
-type Lost = Extract<Testimony, { type: "lost" }>;
-type Ended = Extract<Testimony, { type: "ended" }>;
-type Missed = Extract<Testimony, { type: "missed" }>;
+type Leads = Extract<Observation, { type: "leads" }>;
+type Lost = Extract<Observation, { type: "lost" }>;
+type Ended = Extract<Observation, { type: "ended" }>;
+type Missed = Extract<Observation, { type: "missed" }>;
 
 type Verdict = Pick<Why, "cause" | "blamed" | "forMs" | "final">;
 
 /** By so much a supervisor may learn later of an end than the others elect. */
-const TOLD_LATE_MS = 1_000;
+const EXIT_REPORT_DELAY_MS = 1_000;
 /** Who dies is started again within this time by whatever watches over processes; a person takes longer. */
-const REBORN_SOON_MS = 10_000;
+const QUICK_RESTART_MS = 10_000;
 /** Of the silence, that a node must have stood still for that to be its cause. */
-const STOP_SHARE = 0.5;
+const STALL_SHARE = 0.5;
 /** Of the time that a disk has owed an answer: a thread that stood still for so much of it could not have heard one. */
 const DISK_SHARE = 0.8;
 /** No server cuts off a connection that has not been served for less. */
@@ -106,12 +106,12 @@ const TOGETHER_MS = 1_500;
 /** A broker that works answers sooner. */
 const ECHO_SLOW_MS = 250;
 
-export interface Lead {
+export interface LeaderTerm {
   readonly node: NodeId;
   readonly term: Term;
 }
 
-export function explain(leads: Leads, previous: Lead | null, all: readonly Testimony[]): Why {
+export function explain(leads: Leads, previous: LeaderTerm | null, all: readonly Observation[]): Why {
   const lost = previous === null ? null : lostBy(previous, all);
   const ended = previous === null ? null : endOf(previous, leads, lost, all);
   const missed = all.filter(
@@ -123,20 +123,20 @@ export function explain(leads: Leads, previous: Lead | null, all: readonly Testi
   return { leader, term, atMs, previous: previous?.node ?? null, ...verdict, evidence };
 }
 
-interface Case {
+interface Facts {
   readonly leads: Leads;
-  readonly previous: Lead | null;
+  readonly previous: LeaderTerm | null;
   readonly lost: Lost | null;
   readonly ended: Ended | null;
   readonly missed: readonly Missed[];
-  readonly all: readonly Testimony[];
+  readonly all: readonly Observation[];
 }
 
-const lostBy = ({ node, term }: Lead, all: readonly Testimony[]): Lost | null =>
+const lostBy = ({ node, term }: LeaderTerm, all: readonly Observation[]): Lost | null =>
   all.findLast((one): one is Lost => one.type === "lost" && one.node === node && one.term === term) ?? null;
 
 /** The word of who led, of the moment when it won that lead. */
-const beginningOf = ({ node, term }: Lead, all: readonly Testimony[]): Leads | undefined =>
+const beginningOf = ({ node, term }: LeaderTerm, all: readonly Observation[]): Leads | undefined =>
   all.find((one): one is Leads => one.type === "leads" && one.node === node && one.term === term);
 
 /**
@@ -144,20 +144,23 @@ const beginningOf = ({ node, term }: Lead, all: readonly Testimony[]): Leads | u
  * that of the life before, after which this one has started. Who dies right after it has won says nothing of that any more: then
  * it is the latest life that led.
  */
-function endOf(lead: Lead, leads: Leads, lost: Lost | null, all: readonly Testimony[]): Ended | null {
+function endOf(lead: LeaderTerm, leads: Leads, lost: Lost | null, all: readonly Observation[]): Ended | null {
   if (lost !== null && lost.cause !== "closed") return null;
   const won = beginningOf(lead, all);
-  const isBirth = (one: Testimony): boolean =>
+  const isStart = (one: Observation): boolean =>
     one.type === "started" &&
     one.node === lead.node &&
     (won === undefined ? one.atMs <= leads.atMs : one.boot === won.boot);
-  const births = all.filter(isBirth).map(({ atMs }) => atMs);
-  if (births.length === 0 && won === undefined) return null;
-  const sinceMs = births.length > 0 || won === undefined ? Math.max(...births) : won.atMs - SLACK_MS;
+  const startTimes = all.filter(isStart).map(({ atMs }) => atMs);
+  if (startTimes.length === 0 && won === undefined) return null;
+  const sinceMs = startTimes.length > 0 || won === undefined ? Math.max(...startTimes) : won.atMs - SLACK_MS;
   return (
     all.find(
       (one): one is Ended =>
-        one.type === "ended" && one.node === lead.node && one.atMs >= sinceMs && one.atMs <= leads.atMs + TOLD_LATE_MS,
+        one.type === "ended" &&
+        one.node === lead.node &&
+        one.atMs >= sinceMs &&
+        one.atMs <= leads.atMs + EXIT_REPORT_DELAY_MS,
     ) ?? null
   );
 }
@@ -171,11 +174,11 @@ const blame = (cause: WhyCause, node: NodeId | null, forMs: number | null = null
 
 const provisional = (cause: WhyCause, node: NodeId | null): Verdict => ({ ...blame(cause, node), final: false });
 
-function verdictOn(known: Case): Verdict {
+function verdictOn(known: Facts): Verdict {
   const { previous, lost, ended } = known;
   if (previous === null) return blame("firstElection", null);
   if (ended?.how === "crashed") return endedVerdict(ended);
-  if (lost !== null) return byOwnWord(known, lost);
+  if (lost !== null) return fromOwnReport(known, lost);
   if (ended !== null) return endedVerdict(ended);
   return fromSilence(known, previous);
 }
@@ -185,7 +188,7 @@ const isDiskError = (code: string | null): boolean => code === "STORAGE_FAILED" 
 const endedVerdict = ({ node, how, code }: Ended): Verdict =>
   isDiskError(code) ? blame("diskFailed", node) : blame(how === "closed" && code === null ? "shutdown" : "crash", node);
 
-function byOwnWord(known: Case, lost: Lost): Verdict {
+function fromOwnReport(known: Facts, lost: Lost): Verdict {
   const { node, cause, errorCode, health } = lost;
   if (cause === "diskFailed" || isDiskError(errorCode)) return blame("diskFailed", node);
   if (cause === "removed") return blame("removed", node);
@@ -195,9 +198,9 @@ function byOwnWord(known: Case, lost: Lost): Verdict {
   const wasCutOff = cause === "disconnected" || known.leads.hint !== null;
   const owedMs = cause === "diskStalled" ? DISK_SHARE * (health.diskOwesMs ?? 0) : 0;
   const lengthMs = Math.max(wasCutOff ? CUT_OFF_MS : 0, owedMs);
-  const leastMs = STOP_SHARE * silenceOf(known, lost);
-  const stood = stopVerdict(node, health.stops, timeMissed(known, lost), leastMs, lengthMs);
-  if (stood !== null) return stood;
+  const leastMs = STALL_SHARE * silenceOf(known, lost);
+  const stalled = stallVerdict(node, health.stops, timeMissed(known, lost), leastMs, lengthMs);
+  if (stalled !== null) return stalled;
   if (cause === "diskStalled")
     return blame(health.diskFull ? "diskFull" : "diskStalled", node, health.diskOwesMs ?? health.syncMaxMs);
   return byTheNetwork(known, lost);
@@ -211,16 +214,16 @@ const BY: Readonly<Record<TransferBy, WhyCause>> = {
 };
 
 /** It asked this very node, and that campaigned for being asked. */
-function handOver({ leads }: Case, { node, transfer }: Lost): Verdict | null {
+function handOver({ leads }: Facts, { node, transfer }: Lost): Verdict | null {
   if (transfer === null || leads.campaign !== "timeoutNow" || transfer.to !== leads.node) return null;
   return blame(BY[transfer.by], node);
 }
 
-const silenceOf = ({ leads, missed }: Case, { quorumSilenceMs }: Lost): number =>
+const silenceOf = ({ leads, missed }: Facts, { quorumSilenceMs }: Lost): number =>
   Math.max(quorumSilenceMs ?? 0, leads.silenceMs ?? Math.max(0, ...missed.map(({ silenceMs }) => silenceMs ?? 0)));
 
 /** From when the followers had last heard it, or a majority had last answered it, until it knew that it led no more. */
-function timeMissed({ leads, missed }: Case, { atMs, quorumSilenceMs }: Lost): Time {
+function timeMissed({ leads, missed }: Facts, { atMs, quorumSilenceMs }: Lost): Interval {
   const { silenceMs } = leads;
   const since =
     silenceMs === null
@@ -230,13 +233,19 @@ function timeMissed({ leads, missed }: Case, { atMs, quorumSilenceMs }: Lost): T
 }
 
 /** `lengthMs`: see `worstStop`. */
-function stopVerdict(node: NodeId, stops: readonly Stop[], time: Time, leastMs: number, lengthMs = 0): Verdict | null {
-  const worst = worstStop(stops, time, leastMs, lengthMs);
+function stallVerdict(
+  node: NodeId,
+  stops: readonly Stall[],
+  time: Interval,
+  leastMs: number,
+  lengthMs = 0,
+): Verdict | null {
+  const worst = worstStall(stops, time, leastMs, lengthMs);
   return worst && blame(worst.kind === "paused" ? "paused" : "eventLoopBlocked", node, worst.forMs);
 }
 
 /** It ran, and its disk answered: so it was not heard, or did not hear. */
-function byTheNetwork(known: Case, lost: Lost): Verdict {
+function byTheNetwork(known: Facts, lost: Lost): Verdict {
   const { node, atMs, cause, health, natsEchoMs, quorumSilenceMs } = lost;
   const { natsLostAtMs } = health;
   const silenceMs = silenceOf(known, lost);
@@ -256,11 +265,11 @@ function byTheNetwork(known: Case, lost: Lost): Verdict {
   return blame("unknown", null);
 }
 
-const deposed = ({ leads }: Case, node: NodeId): Verdict =>
+const deposed = ({ leads }: Facts, node: NodeId): Verdict =>
   leads.silenceMs === null ? blame("unknown", null) : blame("partition", node, leads.silenceMs);
 
 /** Whether it alone lost NATS, or others did at the same time: not what had befallen them before that lead began. */
-function lostNats(known: Case, lostAtMs: number, node: NodeId): Verdict {
+function lostNats(known: Facts, lostAtMs: number, node: NodeId): Verdict {
   const { leads, missed, all } = known;
   const others = [leads, ...missed, ...all.filter((one): one is Lost => one.type === "lost")];
   const beganAtMs = beganAtMsOf(known);
@@ -275,83 +284,87 @@ function lostNats(known: Case, lostAtMs: number, node: NodeId): Verdict {
 }
 
 /** When the lead that was lost began; -Infinity: nobody has said. */
-const beganAtMsOf = ({ previous, all }: Case): number =>
+const beganAtMsOf = ({ previous, all }: Facts): number =>
   (previous === null ? undefined : beginningOf(previous, all)?.atMs) ?? Number.NEGATIVE_INFINITY;
 
 /**
  * A leader that is well loses its majority where the others end or stand still; but who ran, and did not hear it, disproves that.
  * An end outranks a stop, and nobody is blamed for what befell another.
  */
-function othersThatFailed(known: Case, { node, quorumSilenceMs, atMs }: Lost): Verdict | null {
+function othersThatFailed(known: Facts, { node, quorumSilenceMs, atMs }: Lost): Verdict | null {
   if (quorumSilenceMs === null || quorumSilenceMs === 0) return null;
   const { leads, missed, all } = known;
   const time = { fromMs: atMs - quorumSilenceMs, untilMs: atMs };
-  const tellsOfEnd = (one: Testimony): boolean =>
+  const indicatesEnd = (one: Observation): boolean =>
     one.atMs >= time.fromMs - SLACK_MS && (one.type === "started" || isEnd(one)) && one.node !== node;
-  const ended = new Set(all.filter(tellsOfEnd).map((one) => one.node));
+  const ended = new Set(all.filter(indicatesEnd).map((one) => one.node));
   const ends = [...ended].sort().flatMap((id) => endWithin(id, time, known) ?? []);
   const ran = [leads, ...missed].filter((one) => one.node !== node).sort((a, b) => (a.node < b.node ? -1 : 1));
-  const stops = ran.flatMap((one) => stopWithin(one, time) ?? []);
+  const stops = ran.flatMap((one) => stallWithin(one, time) ?? []);
   const failed = [...ends, ...stops];
   const [first] = failed;
-  const isWitness = leads.node !== node && !failed.some(({ blamed }) => blamed.includes(leads.node));
-  if (first === undefined || (isWitness && ranUnhearing(leads, time, all))) return null;
+  const newLeaderWasRunning = leads.node !== node && !failed.some(({ blamed }) => blamed.includes(leads.node));
+  if (first === undefined || (newLeaderWasRunning && ranWithoutContact(leads, time, all))) return null;
   const alike = failed.filter(({ cause }) => cause === first.cause).flatMap(({ blamed }) => blamed);
   return { ...first, blamed: [...new Set(alike)] };
 }
 
 /** By the word of who watches over it, by its own, or by its next life, unless the one before had ended earlier. */
-function endWithin(id: NodeId, { fromMs, untilMs }: Time, { leads, all }: Case): Verdict | null {
-  const words = all.filter(({ node, atMs }) => node === id && atMs <= leads.atMs).sort((a, b) => a.atMs - b.atMs);
-  const wasBack = (end: Testimony): boolean =>
+function endWithin(id: NodeId, { fromMs, untilMs }: Interval, { leads, all }: Facts): Verdict | null {
+  const ofNode = all.filter(({ node, atMs }) => node === id && atMs <= leads.atMs).sort((a, b) => a.atMs - b.atMs);
+  const wasBack = (end: Observation): boolean =>
     end.atMs < fromMs &&
-    words.some(({ type, atMs }) => type === "started" && atMs > end.atMs && atMs <= fromMs + SLACK_MS);
-  const then = words.filter((one) => one.atMs >= fromMs - SLACK_MS && one.atMs <= untilMs + SLACK_MS && !wasBack(one));
+    ofNode.some(({ type, atMs }) => type === "started" && atMs > end.atMs && atMs <= fromMs + SLACK_MS);
+  const then = ofNode.filter((one) => one.atMs >= fromMs - SLACK_MS && one.atMs <= untilMs + SLACK_MS && !wasBack(one));
   const ended = then.find((one) => one.type === "ended") ?? then.find(isEnd);
   if (ended !== undefined) return ended.type === "ended" ? endedVerdict(ended) : blame("shutdown", id);
-  const birth = words.find(({ type, atMs }) => type === "started" && atMs > fromMs);
-  const before = words.findLast(({ atMs }) => birth !== undefined && atMs < birth.atMs);
+  const start = ofNode.find(({ type, atMs }) => type === "started" && atMs > fromMs);
+  const before = ofNode.findLast(({ atMs }) => start !== undefined && atMs < start.atMs);
   const wasDown = before !== undefined && isEnd(before);
-  if (birth === undefined || wasDown) return null;
-  return birth.atMs <= untilMs + REBORN_SOON_MS ? blame("crash", id) : provisional("gone", id);
+  if (start === undefined || wasDown) return null;
+  return start.atMs <= untilMs + QUICK_RESTART_MS ? blame("crash", id) : provisional("gone", id);
 }
 
 /** Seen by who watches over it, or its own goodbye. */
-const isEnd = (one: Testimony): boolean =>
+const isEnd = (one: Observation): boolean =>
   one.type === "ended" || ((one.type === "missed" || one.type === "lost") && one.cause === "closed");
 
-function stopWithin({ node, health }: Leads | Missed, time: Time): Verdict | null {
-  const stops = health.stops.flatMap((stop) => clipped(stop, time));
-  return stopVerdict(node, stops, time, OTHERS_SHARE * (time.untilMs - time.fromMs));
+function stallWithin({ node, health }: Leads | Missed, time: Interval): Verdict | null {
+  const stops = health.stops.flatMap((stall) => clipped(stall, time));
+  return stallVerdict(node, stops, time, OTHERS_SHARE * (time.untilMs - time.fromMs));
 }
 
 /** Who began to live meanwhile, or heard the old leader until that gave up, is no witness against it. */
-function ranUnhearing({ boot, atMs, askedMs, silenceMs }: Leads, time: Time, all: readonly Testimony[]): boolean {
+function ranWithoutContact(
+  { boot, atMs, askedMs, silenceMs }: Leads,
+  time: Interval,
+  all: readonly Observation[],
+): boolean {
   if (all.some((one) => one.type === "started" && one.boot === boot && one.atMs > time.fromMs)) return false;
   return silenceMs === null || atMs - askedMs - silenceMs < (time.fromMs + time.untilMs) / 2;
 }
 
-function fromSilence({ leads, missed, all }: Case, lead: Lead): Verdict {
+function fromSilence({ leads, missed, all }: Facts, lead: LeaderTerm): Verdict {
   const { node } = lead;
   const won = beginningOf(lead, all);
-  const reborn = all.some(
+  const restarted = all.some(
     (one) =>
       one.type === "started" &&
       one.node === node &&
       won !== undefined &&
       one.boot !== won.boot &&
       one.atMs >= won.atMs &&
-      one.atMs <= leads.atMs + REBORN_SOON_MS,
+      one.atMs <= leads.atMs + QUICK_RESTART_MS,
   );
   // Its end may have come much later, and in good order.
   const outlived = [leads, ...all].some(({ boot, atMs }) => boot === won?.boot && atMs >= leads.atMs);
   const hinted = leads.hint !== null || missed.some(({ hint }) => hint !== null);
   if (!hinted) return provisional("unknown", null);
-  return reborn && !outlived ? blame("crash", node) : provisional("gone", node);
+  return restarted && !outlived ? blame("crash", node) : provisional("gone", node);
 }
 
 function evidenceOf(leads: Leads, lost: Lost | null, ended: Ended | null, missed: readonly Missed[]): WhyEvidence {
-  const health: Health | null = lost?.health ?? null;
+  const health: NodeHealth | null = lost?.health ?? null;
   return {
     silenceMs: leads.silenceMs,
     hint: leads.hint,

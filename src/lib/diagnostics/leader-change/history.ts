@@ -4,28 +4,28 @@
  * not have been heard) changes nothing. Each testimony has the open records explained anew, on a thread that owes heartbeats: so what they
  * cannot rest on is forgotten, or every change of leader would make the next one slower.
  */
-import { explain, type Lead, type Why } from "./explain.ts";
-import type { Testimony } from "./observation.ts";
+import { explain, type LeaderTerm, type Why } from "./explain.ts";
+import type { Observation } from "./observation.ts";
 import { SLACK_MS } from "./stalls.ts";
 
 const RECORDS_MAX = 32;
-const TESTIMONIES_MAX = 1024;
+const OBSERVATIONS_MAX = 1024;
 /** The latest records, which may still be refined. */
 const OPEN_MAX = 8;
 
-export interface Told {
+export interface WhyUpdate {
   readonly why: Why;
   /** It has been told before, and says more now. */
   readonly refined: boolean;
 }
 
-export class WhyBook {
-  readonly #onWhy: (told: Told) => void;
-  #testimonies: Testimony[] = [];
+export class WhyHistory {
+  readonly #onWhy: (update: WhyUpdate) => void;
+  #observations: Observation[] = [];
   /** Oldest first. */
   #records: { readonly why: Why; readonly text: string }[] = [];
 
-  constructor(onWhy: (told: Told) => void) {
+  constructor(onWhy: (update: WhyUpdate) => void) {
     this.#onWhy = onWhy;
   }
 
@@ -34,24 +34,24 @@ export class WhyBook {
     return this.#records.map(({ why }) => why).reverse();
   }
 
-  hear(testimony: Testimony): void {
-    const same = this.#testimonies.findIndex((one) => isSame(one, testimony));
-    if (same >= 0) this.#testimonies.splice(same, 1, testimony);
-    else this.#testimonies.push(testimony);
-    if (this.#testimonies.length > TESTIMONIES_MAX) this.#testimonies = this.#testimonies.slice(-TESTIMONIES_MAX);
-    this.#look();
+  handle(observation: Observation): void {
+    const same = this.#observations.findIndex((one) => isSame(one, observation));
+    if (same >= 0) this.#observations.splice(same, 1, observation);
+    else this.#observations.push(observation);
+    if (this.#observations.length > OBSERVATIONS_MAX) this.#observations = this.#observations.slice(-OBSERVATIONS_MAX);
+    this.#update();
   }
 
   /** Older ones are settled, and what they rest on may have been forgotten. */
-  #look(): void {
-    const leads = this.#testimonies
+  #update(): void {
+    const leads = this.#observations
       .filter((one) => one.type === "leads")
       .sort((a, b) => a.term - b.term)
       .slice(-OPEN_MAX - 1);
     const settled = leads.at(-OPEN_MAX - 1);
-    if (settled !== undefined) this.#testimonies = stillOfUse(this.#testimonies, settled);
+    if (settled !== undefined) this.#observations = stillOfUse(this.#observations, settled);
     for (const [at, lead] of leads.entries())
-      if (lead !== settled) this.#keep(explain(lead, newer(leads[at - 1], lead.previous), this.#testimonies));
+      if (lead !== settled) this.#keep(explain(lead, newer(leads[at - 1], lead.previous), this.#observations));
   }
 
   #keep(why: Why): void {
@@ -70,7 +70,7 @@ export class WhyBook {
  * Of what came before `lead`, each node's last word of each type: it tells since when that node lives, or that it is down. Calendars
  * may be wrong and words late, so "before" is by calendar, by term and by arrival alike.
  */
-function stillOfUse(all: readonly Testimony[], lead: Testimony & Lead): Testimony[] {
+function stillOfUse(all: readonly Observation[], lead: Observation & LeaderTerm): Observation[] {
   const before = all
     .slice(0, all.indexOf(lead))
     .filter((one) => one.atMs < lead.atMs - SLACK_MS && !("term" in one && one.term >= lead.term))
@@ -81,14 +81,14 @@ function stillOfUse(all: readonly Testimony[], lead: Testimony & Lead): Testimon
 }
 
 /** Whom others know to have led, or whom the new leader does: of the later term. */
-function newer(known: Lead | undefined, said: Lead | null): Lead | null {
-  if (known === undefined) return said;
+function newer(known: LeaderTerm | undefined, reported: LeaderTerm | null): LeaderTerm | null {
+  if (known === undefined) return reported;
   const { node, term } = known;
-  return said !== null && said.term > term ? said : { node, term };
+  return reported !== null && reported.term > term ? reported : { node, term };
 }
 
 /** Of one thing that happened: what is said of it last counts. */
-function isSame(a: Testimony, b: Testimony): boolean {
+function isSame(a: Observation, b: Observation): boolean {
   if (a.type !== b.type || a.node !== b.node || a.boot !== b.boot) return false;
   if (a.type === "ended" || b.type === "ended") return a.atMs === b.atMs;
   if (a.type === "started" || b.type === "started") return true;

@@ -13,19 +13,19 @@ import type { NodeId, Term } from "../../core/types.ts";
  * The witness' thread did nothing for a while. paused: it neither ran nor asked to; blocked: it ran something else; starved: it
  * waited for a core; stood: which of these cannot be told here.
  */
-export type StopKind = "paused" | "blocked" | "starved" | "stood";
+export type StallKind = "paused" | "blocked" | "starved" | "stood";
 
-export interface Stop {
-  readonly kind: StopKind;
+export interface Stall {
+  readonly kind: StallKind;
   /** When it ended. */
   readonly atMs: number;
   readonly forMs: number;
 }
 
 /** How the witness has fared lately: up to HEALTH_WINDOW_MS before it speaks. */
-export interface Health {
+export interface NodeHealth {
   /** The longest ones, latest last. */
-  readonly stops: readonly Stop[];
+  readonly stops: readonly Stall[];
   /** How long the disk has owed an answer; null: it owes none. */
   readonly diskOwesMs: number | null;
   /** The longest that the disk took to answer. */
@@ -46,18 +46,18 @@ export type Hint = "connectionEnded" | "noResponders";
 
 export type TransferBy = "request" | "priority" | "shutdown" | "diskFull";
 
-interface Said {
+interface ObservationOrigin {
   readonly node: NodeId;
   /** Random for each life of the witness. */
   readonly boot: string;
   readonly atMs: number;
 }
 
-export type Testimony =
+export type Observation =
   /** A life begins. */
-  | (Said & { readonly type: "started" })
+  | (ObservationOrigin & { readonly type: "started" })
   /** The witness has won `term`. */
-  | (Said & {
+  | (ObservationOrigin & {
       readonly type: "leads";
       readonly term: Term;
       /** Why it campaigned. */
@@ -69,10 +69,10 @@ export type Testimony =
       readonly hint: Hint | null;
       /** From its first question to its election: long where nobody answered. */
       readonly askedMs: number;
-      readonly health: Health;
+      readonly health: NodeHealth;
     })
   /** The witness led `term`, and does no more. */
-  | (Said & {
+  | (ObservationOrigin & {
       readonly type: "lost";
       readonly term: Term;
       readonly cause: Cause;
@@ -84,10 +84,10 @@ export type Testimony =
       readonly transfer: { readonly to: NodeId; readonly by: TransferBy } | null;
       /** How long NATS itself took to answer at that moment; null: it has not, or was not asked. */
       readonly natsEchoMs: number | null;
-      readonly health: Health;
+      readonly health: NodeHealth;
     })
   /** The witness followed `leader` in `term`, and does no more. */
-  | (Said & {
+  | (ObservationOrigin & {
       readonly type: "missed";
       readonly leader: NodeId;
       readonly term: Term;
@@ -95,16 +95,16 @@ export type Testimony =
       readonly cause: Cause;
       readonly silenceMs: number | null;
       readonly hint: Hint | null;
-      readonly health: Health;
+      readonly health: NodeHealth;
     })
   /** Said by who watches over the witness, not by it: its worker has ended. `code`: of the error; null: none. */
-  | (Said & {
+  | (ObservationOrigin & {
       readonly type: "ended";
       readonly how: "crashed" | "closed";
       readonly code: string | null;
     });
 
-export const UNHURT: Health = {
+export const HEALTHY: NodeHealth = {
   stops: [],
   diskOwesMs: null,
   syncMaxMs: 0,

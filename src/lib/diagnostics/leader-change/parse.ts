@@ -2,12 +2,12 @@
  * Testimonies that have come over NATS. Law: what is not one in every field is none; what is left has numbers that are finite, and
  * lists that are short. Anybody who may publish events can lie in them, so nothing but an explanation ever rests on one.
  */
-import type { Testimony } from "./observation.ts";
+import type { Observation } from "./observation.ts";
 
 type Check = (value: unknown) => boolean;
 type Shape = Readonly<Record<string, Check>>;
 
-const STOPS_MAX = 64;
+const STALLS_MAX = 64;
 
 const name: Check = (value) => typeof value === "string" && /^[A-Za-z0-9_-]{1,64}$/.test(value);
 const number: Check = (value) => typeof value === "number" && Number.isFinite(value);
@@ -30,7 +30,7 @@ const shaped =
 const listOf =
   (check: Check): Check =>
   (value) =>
-    Array.isArray(value) && value.length <= STOPS_MAX && value.every(check);
+    Array.isArray(value) && value.length <= STALLS_MAX && value.every(check);
 
 const hint = orNull(oneOf("connectionEnded", "noResponders"));
 
@@ -44,7 +44,7 @@ const health = shaped({
   diskFull: flag,
 });
 
-const SHAPES: Readonly<Record<Testimony["type"], Shape>> = {
+const SHAPES: Readonly<Record<Observation["type"], Shape>> = {
   started: {},
   leads: {
     term,
@@ -68,15 +68,15 @@ const SHAPES: Readonly<Record<Testimony["type"], Shape>> = {
   ended: { how: oneOf("crashed", "closed"), code: orNull(name) },
 };
 
-const isType = (type: unknown): type is Testimony["type"] => typeof type === "string" && Object.hasOwn(SHAPES, type);
+const isType = (type: unknown): type is Observation["type"] => typeof type === "string" && Object.hasOwn(SHAPES, type);
 
-const said = shaped({ node: name, boot: name, atMs: number });
+const hasOrigin = shaped({ node: name, boot: name, atMs: number });
 
-const isTestimony = (value: object): value is Testimony =>
-  "type" in value && isType(value.type) && said(value) && shaped(SHAPES[value.type])(value);
+const isObservation = (value: object): value is Observation =>
+  "type" in value && isType(value.type) && hasOrigin(value) && shaped(SHAPES[value.type])(value);
 
 /** `from`: whom the subject names. null: it is no testimony, not one of `from`, or one that no node gives of itself. */
-export function testimonyFrom(from: string, value: unknown): Testimony | null {
-  if (typeof value !== "object" || value === null || !isTestimony(value)) return null;
+export function parseObservation(from: string, value: unknown): Observation | null {
+  if (typeof value !== "object" || value === null || !isObservation(value)) return null;
   return value.node === from && value.type !== "ended" ? value : null;
 }

@@ -4,20 +4,20 @@
  */
 
 import { appliedBy } from "../../nats/subjects.ts";
-import type { AppliedBlock, AppliedWord } from "../../ports/applied.ts";
+import type { AppliedBlock, AppliedMessage } from "../../ports/applied.ts";
 import type { NatsLink } from "../../transport/link-transport.ts";
-import { encodeAppliedWord } from "../../wire/applied-message.ts";
+import { encodeAppliedMessage } from "../../wire/applied-message.ts";
 import type { KeySource } from "../../wire/signature.ts";
 
-export interface AppliedWordsOptions extends Omit<AppliedWord, "block"> {
+export interface AppliedPublisherOptions extends Omit<AppliedMessage, "block"> {
   readonly link: NatsLink;
   readonly clusterName: string;
   readonly keys: KeySource;
 }
 
-export function createAppliedWords({ link, clusterName, keys, clusterId, member }: AppliedWordsOptions) {
+export function createAppliedPublisher({ link, clusterName, keys, clusterId, member }: AppliedPublisherOptions) {
   const subject = appliedBy(clusterName, member.id);
   return (block: AppliedBlock): void => {
-    if (link.isUp) link.publish(subject, encodeAppliedWord({ clusterId, member, block }, keys()));
+    if (link.isUp) link.publish(subject, encodeAppliedMessage({ clusterId, member, block }, keys()));
   };
 }

@@ -2,7 +2,7 @@
  * A door that counts who comes in and how long they wait. Law: nothing passes otherwise than without it; what is counted
  * stays over all the times that the door was open.
  */
-import type { ClientDoor, ClientRequest, Respond } from "../../ports/client-listener.ts";
+import type { ClientListener, ClientRequest, Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
 
 export interface EndpointTally {
@@ -18,29 +18,29 @@ export interface EndpointTally {
 
 const newTally = (): EndpointTally => ({ requests: 0, answered: 0, errors: 0, lastError: "", totalMs: 0 });
 
-export class MeteredDoor implements ClientDoor {
+export class MeteredListener implements ClientListener {
   /** Registrations too. */
   readonly proposals = newTally();
   readonly reads = newTally();
   isOpen = false;
-  readonly #door: ClientDoor;
+  readonly #listener: ClientListener;
   readonly #clock: Clock;
 
-  constructor(door: ClientDoor, clock: Clock) {
-    this.#door = door;
+  constructor(listener: ClientListener, clock: Clock) {
+    this.#listener = listener;
     this.#clock = clock;
   }
 
   open(onRequest: (request: ClientRequest, respond: Respond) => void): void {
     this.isOpen = true;
-    this.#door.open((request, respond) => {
+    this.#listener.open((request, respond) => {
       onRequest(request, this.#metered(request.type === "read" ? this.reads : this.proposals, respond));
     });
   }
 
-  shut(): void {
+  close(): void {
     this.isOpen = false;
-    this.#door.shut();
+    this.#listener.close();
   }
 
   #metered(tally: EndpointTally, respond: Respond): Respond {

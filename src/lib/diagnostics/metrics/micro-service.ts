@@ -14,7 +14,7 @@ import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { isInbox, LEADERS, proposals, reads } from "../../nats/subjects.ts";
 import type { Clock, WallClock } from "../../ports/clock.ts";
 import type { LinkFrame, NatsLink } from "../../transport/link-transport.ts";
-import type { EndpointTally, MeteredDoor } from "./metered-listener.ts";
+import type { EndpointTally, MeteredListener } from "./metered-listener.ts";
 
 export interface NatsServiceOptions {
   readonly link: NatsLink;
@@ -22,7 +22,7 @@ export interface NatsServiceOptions {
   readonly nodeId: string;
   /** Of the program, as semver has it. */
   readonly version: string;
-  readonly door: MeteredDoor;
+  readonly listener: MeteredListener;
   readonly clock: Clock & WallClock;
   readonly log: TransportLog;
 }
@@ -82,10 +82,10 @@ class Service {
   }
 
   #endpoints(): readonly (readonly [object, EndpointTally])[] {
-    const { clusterName, door } = this.#options;
+    const { clusterName, listener } = this.#options;
     return [
-      [{ name: "propose", subject: proposals(clusterName), queue_group: LEADERS }, door.proposals],
-      [{ name: "read", subject: reads(clusterName), queue_group: LEADERS }, door.reads],
+      [{ name: "propose", subject: proposals(clusterName), queue_group: LEADERS }, listener.proposals],
+      [{ name: "read", subject: reads(clusterName), queue_group: LEADERS }, listener.reads],
     ];
   }
 
@@ -97,7 +97,7 @@ class Service {
       last_error: lastError,
       processing_time: totalNs,
       average_processing_time: answered === 0 ? 0 : Math.round(totalNs / answered),
-      data: { open: this.#options.door.isOpen },
+      data: { open: this.#options.listener.isOpen },
     };
   }
 }

@@ -54,10 +54,10 @@ export class FlightRecorder {
   }
 
   /** Before the core takes its step: `event` at `nowMs`. */
-  takes(event: Event, nowMs: number): void {
+  recordEvent(event: Event, nowMs: number): void {
     this.#guarded(() => {
       this.#endStep();
-      if (this.#writer.length - this.#stepsFrom >= this.#options.bytesMax * CHUNK_SHARE) this.#turnPage();
+      if (this.#writer.length - this.#stepsFrom >= this.#options.bytesMax * CHUNK_SHARE) this.#startNextChunk();
       this.#writer.f64(nowMs);
       this.#writer.write(event);
       this.#owesOutcome = true;
@@ -66,7 +66,7 @@ export class FlightRecorder {
   }
 
   /** After it: what the step gave. Not called where it gave nothing but an exception. */
-  gave(effects: readonly Effect[]): void {
+  recordEffects(effects: readonly Effect[]): void {
     this.#guarded(() => {
       this.#owesOutcome = false;
       this.#writer.u8(1);
@@ -113,7 +113,7 @@ export class FlightRecorder {
     this.#steps = 0;
   }
 
-  #turnPage(): void {
+  #startNextChunk(): void {
     const bytes = Buffer.from(this.#writer.bytes());
     this.#full.push({ bytes, steps: this.#steps });
     this.#fullBytes += bytes.length;

@@ -2,7 +2,9 @@
  * Reads plain values, as `plain-values.ts` draws them. Law: whatever the bytes are, they are read in bounded memory and depth, or
  * refused with MalformedValue.
  */
+
 import { MalformedValue, SMALL, TAGS } from "./plain-values.ts";
+import { propertiesOf } from "./stored-keys.ts";
 
 const DEPTH_MAX = 64;
 /** Of a command, or a piece of a snapshot; far more than a frame holds. */
@@ -144,8 +146,9 @@ export class ValueReader {
       if (key === "__proto__") throw new MalformedValue("a key that is none");
       keys.push(key);
     }
-    this.#shapes.push(keys);
-    return keys;
+    const properties = propertiesOf(keys);
+    this.#shapes.push(properties);
+    return properties;
   }
 
   #fields(keys: readonly string[]): object {

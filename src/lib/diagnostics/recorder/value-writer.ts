@@ -4,6 +4,7 @@
  */
 import type { Command } from "../../core/entry.ts";
 import { SMALL, SMALL_MAX, TAGS } from "./plain-values.ts";
+import { storedKeyOf } from "./stored-keys.ts";
 
 /** What one value may take at the most: a number, or the head of a longer one. */
 const HEAD_BYTES_MAX = 48;
@@ -58,17 +59,17 @@ export class ValueWriter {
   }
 
   u8(value: number): void {
-    this.#room();
+    this.#reserve();
     this.#buffer[this.#length++] = value;
   }
 
   u32(value: number): void {
-    this.#room();
+    this.#reserve();
     this.#length = this.#buffer.writeUInt32LE(value, this.#length);
   }
 
   f64(value: number): void {
-    this.#room();
+    this.#reserve();
     this.#length = this.#buffer.writeDoubleLE(value, this.#length);
   }
 
@@ -101,7 +102,7 @@ export class ValueWriter {
   }
 
   #number(value: number): void {
-    this.#room();
+    this.#reserve();
     if (value >= 0 && Number.isSafeInteger(value) && !Object.is(value, -0)) {
       if (value <= SMALL_MAX) this.#buffer[this.#length++] = SMALL + value;
       else {
@@ -120,7 +121,7 @@ export class ValueWriter {
     this.#texts.set(value, this.#texts.size);
     const length = Buffer.byteLength(value);
     this.#head(TAGS.newText, length);
-    this.#room(length);
+    this.#reserve(length);
     this.#length += this.#buffer.write(value, this.#length, "utf8");
   }
 
@@ -172,11 +173,11 @@ export class ValueWriter {
       for (; next !== null && next.command.length === length; count++)
         next = followerAt(values, from + taken + count + 1, index + taken + count + 1, term);
       taken += count;
-      this.#room();
+      this.#reserve();
       this.#varint(count);
       this.#varint(length);
     }
-    this.#room();
+    this.#reserve();
     this.#varint(0);
     return taken;
   }
@@ -194,12 +195,12 @@ export class ValueWriter {
     const shape = { number: this.#shapeCount++, keys };
     node.shape = shape;
     this.#head(TAGS.newShape, keys.length);
-    for (const key of keys) this.#text(key);
+    for (const key of keys) this.#text(storedKeyOf(key));
     return shape;
   }
 
   #head(tag: number, value: number): void {
-    this.#room();
+    this.#reserve();
     this.#buffer[this.#length++] = tag;
     this.#varint(value);
   }
@@ -211,7 +212,7 @@ export class ValueWriter {
     this.#buffer[this.#length++] = rest;
   }
 
-  #room(bytes = 0): void {
+  #reserve(bytes = 0): void {
     const needed = this.#length + bytes + HEAD_BYTES_MAX;
     if (needed <= this.#buffer.length) return;
     const larger = Buffer.allocUnsafe(Math.max(needed, this.#buffer.length * 2));

@@ -17,7 +17,7 @@ const FNV_BASIS = 2166136261 | 0;
 const GATHERED_BYTES_MAX = 16 * 1024;
 
 export class AppliedBlocks {
-  readonly #tell: (block: AppliedBlock) => void;
+  readonly #onBlock: (block: AppliedBlock) => void;
   /** Up to where it was applied. */
   #index: Index;
   /** Where the block under way begins; null: it was not applied from its beginning. */
@@ -29,9 +29,9 @@ export class AppliedBlocks {
   readonly #gathered = Buffer.allocUnsafeSlow(GATHERED_BYTES_MAX);
   #gatheredBytes = 0;
 
-  constructor(appliedIndex: Index, tell: (block: AppliedBlock) => void) {
+  constructor(appliedIndex: Index, onBlock: (block: AppliedBlock) => void) {
     this.#index = appliedIndex;
-    this.#tell = tell;
+    this.#onBlock = onBlock;
   }
 
   applied(entry: Entry): void {
@@ -71,7 +71,7 @@ export class AppliedBlocks {
   #end(from: Index, to: Index): void {
     this.#from = null;
     this.#digestGathered();
-    this.#tell({ from, to, digest: hex(this.#shape) + hex(this.#content) });
+    this.#onBlock({ from, to, digest: hex(this.#shape) + hex(this.#content) });
   }
 }
 

@@ -14,29 +14,29 @@ import { GraftError, isGraftError, reasonOf } from "../../errors.ts";
 import type { StateMachine } from "../../ports/state-machine.ts";
 
 /** A snapshot that has been begun. Who does not read it to its end gives it back by `return`, even where nothing was read. */
-export interface Snapshot extends AsyncIterableIterator<Uint8Array> {
+export interface SnapshotStream extends AsyncIterableIterator<Uint8Array> {
   return(): Promise<IteratorResult<Uint8Array>>;
 }
 
 const DONE = { done: true, value: undefined } as const;
 
-export class CheckedMachine implements StateMachine {
-  readonly #machine: StateMachine;
+export class CheckedStateMachine implements StateMachine {
+  readonly #stateMachine: StateMachine;
 
-  constructor(machine: StateMachine) {
-    this.#machine = machine;
+  constructor(stateMachine: StateMachine) {
+    this.#stateMachine = stateMachine;
   }
 
   apply(command: Uint8Array, index: number): Uint8Array {
-    return bytesOf("apply", this.#machine.apply(command, index));
+    return bytesOf("apply", this.#stateMachine.apply(command, index));
   }
 
   query(query: Uint8Array): Uint8Array {
-    return bytesOf("query", this.#machine.query(query));
+    return bytesOf("query", this.#stateMachine.query(query));
   }
 
-  snapshot(): Snapshot {
-    const chunks = checked(this.#machine);
+  snapshot(): SnapshotStream {
+    const chunks = checked(this.#stateMachine);
     let first: Promise<IteratorResult<Uint8Array>> | null = chunks.next();
     first.catch(() => undefined); // told to whoever reads it
     return {
@@ -54,7 +54,7 @@ export class CheckedMachine implements StateMachine {
 
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     try {
-      await this.#machine.restore(chunks);
+      await this.#stateMachine.restore(chunks);
     } catch (cause) {
       if (isGraftError(cause)) throw cause;
       const reason = reasonOf(cause);
@@ -68,9 +68,9 @@ export class CheckedMachine implements StateMachine {
   }
 }
 
-async function* checked(machine: StateMachine): AsyncGenerator<Uint8Array, undefined> {
+async function* checked(stateMachine: StateMachine): AsyncGenerator<Uint8Array, undefined> {
   try {
-    const chunks = machine.snapshot();
+    const chunks = stateMachine.snapshot();
     for await (const chunk of chunks) yield bytesOf("snapshot", chunk);
   } catch (error) {
     throw snapshotFailed(error);

@@ -27,7 +27,7 @@
 import { GraftError } from "../../errors.ts";
 import type { ClientRequest, ClientResponse } from "../../ports/client-listener.ts";
 import type { StateMachine } from "../../ports/state-machine.ts";
-import { CheckedMachine, type Snapshot } from "./checked-state-machine.ts";
+import { CheckedStateMachine, type SnapshotStream } from "./checked-state-machine.ts";
 
 export const SESSIONS_MAX = 10_000;
 export const RESULTS_BYTES_MAX = 64 * 1024 * 1024;
@@ -101,14 +101,14 @@ export function encodeRegistration(clientId: number): Uint8Array {
 }
 
 export class Sessions {
-  readonly #machine: CheckedMachine;
+  readonly #stateMachine: CheckedStateMachine;
   /** By client id. */
   #sessions = new Map<number, Session>();
   /** Of all their results. */
   #resultsBytes = 0;
 
-  constructor(machine: StateMachine) {
-    this.#machine = new CheckedMachine(machine);
+  constructor(stateMachine: StateMachine) {
+    this.#stateMachine = new CheckedStateMachine(stateMachine);
   }
 
   get count(): number {
@@ -127,7 +127,7 @@ export class Sessions {
     if (kind === REGISTER && envelope.length === 1) return this.#register(index, index);
     if (kind === REGISTER_WITH_ID && envelope.length === REGISTER_WITH_ID_BYTES)
       return this.#register(readU64(envelope, 1), index);
-    if (kind === NO_SESSION) return done(index, this.#machine.apply(envelope.subarray(1), index));
+    if (kind === NO_SESSION) return done(index, this.#stateMachine.apply(envelope.subarray(1), index));
     if (kind !== IN_SESSION || envelope.length < IN_SESSION_HEADER_BYTES) return NOT_UNDERSTOOD;
     const clientId = readU64(envelope, 1);
     const sequence = readU64(envelope, 9);
@@ -136,20 +136,20 @@ export class Sessions {
   }
 
   query(query: Uint8Array): Uint8Array {
-    return this.#machine.query(query);
+    return this.#stateMachine.query(query);
   }
 
   /** Both halves are taken now, and read later. */
-  snapshot(): Snapshot {
+  snapshot(): SnapshotStream {
     const leastRecentFirst = [...this.#sessions].sort(([, a], [, b]) => a.usedAt - b.usedAt);
     const section = encodeSection(leastRecentFirst);
-    const machine = this.#machine.snapshot();
+    const stateMachine = this.#stateMachine.snapshot();
     return {
       next: async () => {
         const own = section.next();
-        return own.done === true ? machine.next() : own;
+        return own.done === true ? stateMachine.next() : own;
       },
-      return: () => machine.return(),
+      return: () => stateMachine.return(),
       [Symbol.asyncIterator]() {
         return this;
       },
@@ -160,7 +160,7 @@ export class Sessions {
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     const { section, rest } = await sectionOf(chunks);
     const sessions = decodeSection(section);
-    await this.#machine.restore(rest);
+    await this.#stateMachine.restore(rest);
     this.#sessions = sessions;
     this.#resultsBytes = 0;
     for (const { result } of sessions.values()) this.#resultsBytes += result.length;
@@ -196,7 +196,7 @@ export class Sessions {
       this.#sessions.set(clientId, { ...session, usedAt: index });
       return outcomeIn(session, sequence);
     }
-    const result = new Uint8Array(this.#machine.apply(command, index));
+    const result = new Uint8Array(this.#stateMachine.apply(command, index));
     this.#sessions.set(clientId, { sequence, index, result, usedAt: index });
     this.#resultsBytes += result.length - session.result.length;
     this.#expire();
@@ -275,17 +275,17 @@ function* encodeSection(sessions: readonly (readonly [number, Session])[]): Iter
     1,
   );
   header.writeUInt32BE(sessions.length, SNAPSHOT_HEADER_BYTES);
-  let parts: Uint8Array[] = [header];
+  let buffers: Uint8Array[] = [header];
   let bytes = header.length;
   for (const [clientId, session] of sessions) {
-    parts.push(encodeSession(clientId, session), session.result);
+    buffers.push(encodeSession(clientId, session), session.result);
     bytes += SESSION_HEADER_BYTES + session.result.length;
     if (bytes < CHUNK_BYTES) continue;
-    yield Buffer.concat(parts);
-    parts = [];
+    yield Buffer.concat(buffers);
+    buffers = [];
     bytes = 0;
   }
-  if (parts.length > 0) yield Buffer.concat(parts);
+  if (buffers.length > 0) yield Buffer.concat(buffers);
 }
 
 /** Without its result, which follows. */
@@ -310,14 +310,14 @@ async function sectionOf(chunks: AsyncIterable<Uint8Array>) {
 
 /** `bytes` and what follows, `length` at least. Put together once: to do so with each chunk would cost the square of them. */
 async function filled(bytes: Buffer, length: number, source: AsyncIterator<Uint8Array>): Promise<Buffer> {
-  const parts: Uint8Array[] = [bytes];
+  const buffers: Uint8Array[] = [bytes];
   for (let missing = length - bytes.length; missing > 0; ) {
     const next = await source.next();
     if (next.done === true) throw unreadable("it ends within the sessions");
-    parts.push(next.value);
+    buffers.push(next.value);
     missing -= next.value.length;
   }
-  return Buffer.concat(parts);
+  return Buffer.concat(buffers);
 }
 
 async function* continued(first: Uint8Array, source: AsyncIterator<Uint8Array>): AsyncIterable<Uint8Array> {

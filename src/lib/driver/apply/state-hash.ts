@@ -5,8 +5,8 @@
 import { createHash } from "node:crypto";
 import type { Index } from "../../core/types.ts";
 import type { Clock } from "../../ports/clock.ts";
-import type { MachineHost } from "./state-machine-host.ts";
-import { inTurns } from "./time-slices.ts";
+import type { StateMachineHost } from "./state-machine-host.ts";
+import { inTimeSlices } from "./time-slices.ts";
 
 export interface StateHash {
   readonly appliedIndex: Index;
@@ -15,9 +15,9 @@ export interface StateHash {
 }
 
 /** As of now, whatever is applied while it is computed. */
-export async function hashOf(host: MachineHost, clock: Clock): Promise<StateHash> {
+export async function hashOf(host: StateMachineHost, clock: Clock): Promise<StateHash> {
   const { appliedIndex } = host;
   const hash = createHash("sha256");
-  for await (const chunk of inTurns(host.snapshot(), clock)) hash.update(chunk);
+  for await (const chunk of inTimeSlices(host.snapshot(), clock)) hash.update(chunk);
   return { appliedIndex, hash: hash.digest("hex") };
 }

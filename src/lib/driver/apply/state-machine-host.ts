@@ -11,10 +11,10 @@ import type { Index } from "../../core/types.ts";
 import { GraftError, isGraftError, reasonOf } from "../../errors.ts";
 import type { ClientResponse } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
-import { type Command, failure, type RequestDesk } from "../requests/pending-proposals.ts";
+import { failure, type PendingProposals, type WriteRequest } from "../requests/pending-proposals.ts";
 import type { Applied } from "../snapshots/snapshot-pace.ts";
 import type { AppliedBlocks } from "./applied-blocks.ts";
-import type { Snapshot } from "./checked-state-machine.ts";
+import type { SnapshotStream } from "./checked-state-machine.ts";
 import type { Sessions } from "./sessions.ts";
 
 const NOTHING = new Uint8Array();
@@ -23,9 +23,9 @@ const TURN_MS = 10;
 /** Entries between two looks at the clock, each of which may cost as much as a small command. The first looks come sooner. */
 const UNTIMED_MAX = 16;
 
-export class MachineHost {
-  readonly #machine: Sessions;
-  readonly #requests: RequestDesk;
+export class StateMachineHost {
+  readonly #stateMachine: Sessions;
+  readonly #requests: PendingProposals;
   readonly #clock: Pick<Clock, "nowMs">;
   readonly #blocks: AppliedBlocks | null;
   #appliedIndex: Index;
@@ -39,15 +39,15 @@ export class MachineHost {
 
   /** `blocks` null: nobody is told what was applied. */
   constructor(
-    machine: Sessions,
-    requests: RequestDesk,
+    stateMachine: Sessions,
+    requests: PendingProposals,
     appliedIndex: Index,
     clock: Pick<Clock, "nowMs">,
     blocks: AppliedBlocks | null = null,
   ) {
     this.#clock = clock;
     this.#blocks = blocks;
-    this.#machine = machine;
+    this.#stateMachine = stateMachine;
     this.#requests = requests;
     this.#appliedIndex = appliedIndex;
   }
@@ -82,13 +82,13 @@ export class MachineHost {
   }
 
   /** What became of a command that comes again, where that is known. */
-  outcomeOf(request: Command): ClientResponse | null {
-    return request.type === "propose" ? this.#machine.outcomeOf(request.clientId, request.sequence) : null;
+  outcomeOf(request: WriteRequest): ClientResponse | null {
+    return request.type === "propose" ? this.#stateMachine.outcomeOf(request.clientId, request.sequence) : null;
   }
 
   query(query: Uint8Array): ClientResponse {
     try {
-      return { type: "ok", index: this.#appliedIndex, result: this.#machine.query(query) };
+      return { type: "ok", index: this.#appliedIndex, result: this.#stateMachine.query(query) };
     } catch (error) {
       const message = reasonOf(error);
       return failure("INVALID_REQUEST", message, false, null);
@@ -96,8 +96,8 @@ export class MachineHost {
   }
 
   /** The state as of `appliedIndex`, whatever is applied while it is read. */
-  snapshot(): Snapshot {
-    return this.#machine.snapshot();
+  snapshot(): SnapshotStream {
+    return this.#stateMachine.snapshot();
   }
 
   /** A snapshot is going to be taken up: from now on entries wait, until as many were restored as were announced. */
@@ -107,7 +107,7 @@ export class MachineHost {
 
   /** Replaces the state by that of a snapshot which ends at `index`, then applies what came meanwhile. */
   async restore(index: Index, chunks: AsyncIterable<Uint8Array>): Promise<void> {
-    await this.#machine.restore(chunks);
+    await this.#stateMachine.restore(chunks);
     this.#appliedIndex = index;
     this.#restores -= 1;
     this.apply([]);
@@ -115,11 +115,11 @@ export class MachineHost {
 
   #applyUntil(endsMs: number): void {
     let done = 0;
-    let lookAt = 1;
+    let nextClockCheck = 1;
     for (const entry of this.#waiting) {
-      if (done === lookAt) {
+      if (done === nextClockCheck) {
         if (this.#clock.nowMs() >= endsMs) break;
-        lookAt += Math.min(done, UNTIMED_MAX);
+        nextClockCheck += Math.min(done, UNTIMED_MAX);
       }
       if (entry.index > this.#appliedIndex) this.#applyOne(entry);
       done += 1;
@@ -139,7 +139,7 @@ export class MachineHost {
 
   #execute(command: Uint8Array, index: Index): ClientResponse {
     try {
-      return this.#machine.apply(command, index);
+      return this.#stateMachine.apply(command, index);
     } catch (cause) {
       if (isGraftError(cause) && cause.code === "APPLY_FAILED") throw cause;
       const reason = reasonOf(cause);

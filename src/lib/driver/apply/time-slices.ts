@@ -7,7 +7,7 @@ import type { Clock } from "../../ports/clock.ts";
 
 const TURN_BYTES = 64 * 1024;
 
-export async function* inTurns(
+export async function* inTimeSlices(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   clock: Pick<Clock, "afterInput">,
 ): AsyncIterable<Uint8Array> {

@@ -11,15 +11,15 @@ import type { ServerState } from "../../core/state.ts";
 import type { ClientRequest, Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
 import { encodeEnvelope, encodeRegistration, SESSION_EXPIRED } from "../apply/sessions.ts";
-import type { MachineHost } from "../apply/state-machine-host.ts";
-import type { DiskRoom } from "../disk-space.ts";
-import type { SnapshotKeeper } from "../snapshots/snapshot-manager.ts";
+import type { StateMachineHost } from "../apply/state-machine-host.ts";
+import type { DiskSpace } from "../disk-space.ts";
+import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
-import { type Command, failure, type RequestDesk, refused, STOPPED } from "./pending-proposals.ts";
-import { ReadTurns } from "./read-queue.ts";
+import { failure, type PendingProposals, refused, STOPPED, type WriteRequest } from "./pending-proposals.ts";
+import { ReadQueue } from "./read-queue.ts";
 
 /** Of a command with what the session adds. */
-export const COMMAND_BYTES_MAX = 257 * 1024;
+export const ENVELOPE_BYTES_MAX = 257 * 1024;
 
 /** Of the queries that wait for their reads to be allowed. The core, which bounds their number, sees none of them. */
 export const QUERY_BYTES_MAX = 32 * 1024 * 1024;
@@ -32,39 +32,39 @@ const NO_SNAPSHOT = "the state machine gives no snapshot, and the log is full: n
  */
 const EXECUTED_WITHIN_MS = 1_000;
 
-const SLOW_MACHINE = "the state machine is behind with what it has to execute: not executed, try again later";
+const SLOW_STATE_MACHINE = "the state machine is behind with what it has to execute: not executed, try again later";
 
 const NOT_READY = "the new leader has not settled the feature level yet: not executed, try again";
 
 const NOTHING: readonly Event[] = [];
 
-export interface IntakeParts {
+export interface AdmissionDeps {
   readonly state: ServerState;
   readonly clock: Clock;
-  readonly requests: RequestDesk;
+  readonly requests: PendingProposals;
   readonly clientIds: ClientIds;
-  readonly host: MachineHost;
-  readonly room: DiskRoom;
-  readonly snapshots: SnapshotKeeper;
+  readonly host: StateMachineHost;
+  readonly diskSpace: DiskSpace;
+  readonly snapshots: SnapshotManager;
   /** Who leads, as far as the world was told. */
   readonly leader: () => string | null;
   /** Something waits for the next drain. */
   readonly onWaiting: () => void;
 }
 
-export class Intake {
-  readonly #parts: IntakeParts;
-  readonly #readTurns: ReadTurns;
+export class Admission {
+  readonly #deps: AdmissionDeps;
+  readonly #readQueue: ReadQueue;
   #proposals: Proposal[] = [];
   #reads: number[] = [];
   /** Of all queries that wait, also of those that the core has been asked for. */
   #queryBytes = 0;
   /** When last looked at, a command had waited too long for the machine. */
-  #isMachineSlow = false;
+  #isStateMachineSlow = false;
 
-  constructor(parts: IntakeParts) {
-    this.#parts = parts;
-    this.#readTurns = new ReadTurns(parts);
+  constructor(deps: AdmissionDeps) {
+    this.#deps = deps;
+    this.#readQueue = new ReadQueue(deps);
   }
 
   /** Reads that the core has not been asked for yet. */
@@ -73,71 +73,76 @@ export class Intake {
   }
 
   /** `respond` is called once, sometimes before this returns. */
-  ask(request: ClientRequest, respond: Respond): void {
-    const { clientIds } = this.#parts;
-    if (request.type === "read") return this.#askToRead(request, respond);
+  request(request: ClientRequest, respond: Respond): void {
+    const { clientIds } = this.#deps;
+    if (request.type === "read") return this.#admitRead(request, respond);
     if (request.type === "register") return this.#register(request, respond);
-    if (request.clientId === 0) return this.#askToExecute(request, respond);
+    if (request.clientId === 0) return this.#admitCommand(request, respond);
     const clientId = clientIds.sessionIdOf(request.clientId);
     if (clientId === null) return respond(SESSION_EXPIRED);
-    this.#askToExecute({ ...request, clientId }, respond);
+    this.#admitCommand({ ...request, clientId }, respond);
   }
 
   /** An id that a restore could repeat is given out only while old or unreachable members keep the feature level at 1. */
-  #register(request: Command, respond: Respond): void {
-    const { state, clock, clientIds, leader } = this.#parts;
+  #register(request: WriteRequest, respond: Respond): void {
+    const { state, clock, clientIds, leader } = this.#deps;
     if (enabledFeatureLevel(state) >= RANDOM_IDS_LEVEL)
-      return this.#askToExecute(request, respond, () => encodeRegistration(clientIds.draw()));
+      return this.#admitCommand(request, respond, () => encodeRegistration(clientIds.draw()));
     if (isFeatureLevelImminent(state, RANDOM_IDS_LEVEL, clock.nowMs()))
       return respond(failure("NOT_LEADER", NOT_READY, false, leader()));
-    this.#askToExecute(request, clientIds.withOffset(respond));
+    this.#admitCommand(request, clientIds.withOffset(respond));
   }
 
   /** `request` names its session as the log does. */
-  #askToExecute(request: Command, respond: Respond, encode: (request: Command) => Uint8Array = encodeEnvelope): void {
-    const { requests, host, room, snapshots, clock, leader } = this.#parts;
+  #admitCommand(
+    request: WriteRequest,
+    respond: Respond,
+    encode: (request: WriteRequest) => Uint8Array = encodeEnvelope,
+  ): void {
+    const { requests, host, diskSpace, snapshots, clock, leader } = this.#deps;
     if (requests.joins(request, respond)) return;
     const outcome = host.outcomeOf(request);
     if (outcome !== null) return respond(outcome);
-    if (room.full) return respond(room.refusal(leader()));
-    if (this.#isMachineSlow && host.isBehind) return respond(failure("OVERLOADED", SLOW_MACHINE, false, leader()));
+    if (diskSpace.full) return respond(diskSpace.refusal(leader()));
+    if (this.#isStateMachineSlow && host.isBehind)
+      return respond(failure("OVERLOADED", SLOW_STATE_MACHINE, false, leader()));
     if (snapshots.isOverdue) {
       snapshots.takeOverdue(clock.nowMs());
       return respond(failure("OVERLOADED", NO_SNAPSHOT, false, leader()));
     }
     const command = encode(request);
-    if (command.length > COMMAND_BYTES_MAX) {
-      const message = `a command of ${command.length} bytes: allowed are ${COMMAND_BYTES_MAX}`;
+    if (command.length > ENVELOPE_BYTES_MAX) {
+      const message = `a command of ${command.length} bytes: allowed are ${ENVELOPE_BYTES_MAX}`;
       return respond(failure("TOO_LARGE", message, false, null));
     }
     this.#proposals.push({ requestId: requests.openCommand(clock.nowMs(), respond, request), command });
-    this.#parts.onWaiting();
+    this.#deps.onWaiting();
   }
 
-  #askToRead({ consistency, query }: Extract<ClientRequest, { type: "read" }>, respond: Respond): void {
-    const { requests, clock, leader } = this.#parts;
-    if (consistency === "stale") return this.#readTurns.serve(query, respond);
+  #admitRead({ consistency, query }: Extract<ClientRequest, { type: "read" }>, respond: Respond): void {
+    const { requests, clock, leader } = this.#deps;
+    if (consistency === "stale") return this.#readQueue.serve(query, respond);
     if (this.#queryBytes >= QUERY_BYTES_MAX) return respond(refused("overloaded", leader()));
     this.#queryBytes += query.length;
     const answer: Respond = (response) => {
       this.#queryBytes -= query.length;
       respond(response);
     };
-    this.#reads.push(requests.openRead(clock.nowMs(), answer, () => this.#readTurns.serve(query, answer)));
-    this.#parts.onWaiting();
+    this.#reads.push(requests.openRead(clock.nowMs(), answer, () => this.#readQueue.serve(query, answer)));
+    this.#deps.onWaiting();
   }
 
   beginTurn(): void {
-    this.#readTurns.beginTurn();
+    this.#readQueue.beginTurn();
   }
 
   /** What the core is to be asked now. Reads that it has allowed before are served first. */
   take(nowMs: number): readonly Event[] {
-    this.#readTurns.goOn();
-    const { requests, host } = this.#parts;
-    this.#isMachineSlow = host.isBehind && nowMs - requests.oldestCommandMs > EXECUTED_WITHIN_MS;
+    this.#readQueue.serveWaiting();
+    const { requests, host } = this.#deps;
+    this.#isStateMachineSlow = host.isBehind && nowMs - requests.oldestCommandMs > EXECUTED_WITHIN_MS;
     const [proposals, requestIds] = [this.#proposals, this.#reads];
-    if ((proposals.length === 0 && requestIds.length === 0) || this.#letsWait(nowMs)) return NOTHING;
+    if ((proposals.length === 0 && requestIds.length === 0) || this.#shouldHold(nowMs)) return NOTHING;
     this.#proposals = [];
     this.#reads = [];
     const events: Event[] = [];
@@ -148,12 +153,12 @@ export class Intake {
 
   /** The node stops: what it had no time for is not served any more. */
   close(): void {
-    this.#readTurns.close(STOPPED);
+    this.#readQueue.close(STOPPED);
   }
 
   /** Who asks for votes has the lead in a moment, and takes them then; or it has not, and refuses them then. */
-  #letsWait(nowMs: number): boolean {
-    const { state, requests } = this.#parts;
+  #shouldHold(nowMs: number): boolean {
+    const { state, requests } = this.#deps;
     if (state.role.name !== "candidate" || nowMs >= requests.expiresAtMs) return false;
     const bytes = this.#proposals.reduce((sum, { command }) => sum + command.length, 0);
     return bytes < UNCOMMITTED_BYTES_MAX && this.#proposals.length < UNCOMMITTED_ENTRIES_MAX;

@@ -28,36 +28,36 @@ export class NumberedQueue<T> {
     const slots = this.#slots;
     if (this.#size === 0) this.#base = number;
     for (; number < this.#base; this.#base -= 1) slots.unshift(undefined);
-    const place = number - this.#base;
-    while (slots.length <= place) slots.push(undefined);
-    if (slots[place] === undefined) this.#size += 1;
-    slots[place] = value;
-    this.#head = Math.min(this.#head, place);
+    const slot = number - this.#base;
+    while (slots.length <= slot) slots.push(undefined);
+    if (slots[slot] === undefined) this.#size += 1;
+    slots[slot] = value;
+    this.#head = Math.min(this.#head, slot);
   }
 
   /** undefined: nothing waits under this number. */
   take(number: number): T | undefined {
-    const place = number - this.#base;
-    const value = place >= 0 && place < this.#slots.length ? this.#slots[place] : undefined;
+    const slot = number - this.#base;
+    const value = slot >= 0 && slot < this.#slots.length ? this.#slots[slot] : undefined;
     if (value === undefined) return undefined;
-    this.#slots[place] = undefined;
+    this.#slots[slot] = undefined;
     this.#size -= 1;
-    this.#moveUp();
+    this.#compact();
     return value;
   }
 
   /** In the order of their numbers. */
   takeAll(isWanted: (value: T, number: number) => boolean = () => true): T[] {
     const base = this.#base;
-    const wanted = this.#slots.flatMap((value, place) =>
-      value !== undefined && isWanted(value, base + place) ? [{ number: base + place, value }] : [],
+    const wanted = this.#slots.flatMap((value, slot) =>
+      value !== undefined && isWanted(value, base + slot) ? [{ number: base + slot, value }] : [],
     );
     for (const { number } of wanted) this.take(number);
     return wanted.map(({ value }) => value);
   }
 
   /** The empty slots in front are let go once they are half of all. */
-  #moveUp(): void {
+  #compact(): void {
     const slots = this.#slots;
     while (this.#head < slots.length && slots[this.#head] === undefined) this.#head += 1;
     if (2 * this.#head < slots.length) return;

@@ -23,25 +23,25 @@ interface Waiting {
   /** Of its first entry in the log; null: the core has not taken it. */
   index: Index | null;
   /** The leader could not take it yet: it is asked for again. */
-  early: boolean;
+  isDeferred: boolean;
   readonly resolve: () => void;
   readonly reject: (error: GraftError) => void;
 }
 
 /** These refusals end by themselves with the next commit, so the change is asked for again. */
-export const PASSING_REFUSALS: ReadonlySet<Refusal> = new Set(["noOwnCommitYet", "changingSettings"] as const);
+export const TRANSIENT_REFUSALS: ReadonlySet<Refusal> = new Set(["noOwnCommitYet", "changingSettings"] as const);
 
-export class MemberDesk {
+export class PendingConfChanges {
   readonly #clock: Clock;
   readonly #waiting = new Map<number, Waiting>();
   readonly #nextRequestId: () => number;
-  readonly #ask: (requestId: number, change: MemberChange) => void;
+  readonly #submit: (requestId: number, change: MemberChange) => void;
 
   /** `ask` puts the change to the core, which answers through `answer`. */
-  constructor(clock: Clock, nextRequestId: () => number, ask: (requestId: number, change: MemberChange) => void) {
+  constructor(clock: Clock, nextRequestId: () => number, submit: (requestId: number, change: MemberChange) => void) {
     this.#clock = clock;
     this.#nextRequestId = nextRequestId;
-    this.#ask = ask;
+    this.#submit = submit;
   }
 
   /** @throws GraftError INVALID_OPTION, as a rejection, where the change names nobody, or the time is no number */
@@ -52,8 +52,8 @@ export class MemberDesk {
     return new Promise<void>((resolve, reject) => {
       const atMs = this.#clock.nowMs() + timeoutMs;
       const timer = this.#clock.at(atMs, () => this.#giveUp(requestId, timeoutMs));
-      this.#waiting.set(requestId, { change, timer, index: null, early: false, resolve, reject });
-      this.#ask(requestId, change);
+      this.#waiting.set(requestId, { change, timer, index: null, isDeferred: false, resolve, reject });
+      this.#submit(requestId, change);
     });
   }
 
@@ -62,20 +62,19 @@ export class MemberDesk {
     const waiting = this.#waiting.get(requestId);
     if (waiting === undefined) return;
     if (answer.type === "accepted") waiting.index = answer.index;
-    else if (answer.type === "refused" && PASSING_REFUSALS.has(answer.refusal)) waiting.early = true;
+    else if (answer.type === "refused" && TRANSIENT_REFUSALS.has(answer.refusal)) waiting.isDeferred = true;
     else if (answer.type === "refused") this.#take(requestId)?.reject(changeRefused(answer.refusal, waiting.change));
   }
 
   /** To be called when the core has moved. */
-  look(state: ServerState): void {
+  poll(state: ServerState): void {
     if (this.#waiting.size === 0) return;
     const { role, commitIndex } = state;
-    const mayAskAgain =
-      role.name === "leader" && commitIndex >= Math.max(role.firstIndex, configurationIndex(state.log));
+    const mayRetry = role.name === "leader" && commitIndex >= Math.max(role.firstIndex, configurationIndex(state.log));
     for (const [requestId, waiting] of [...this.#waiting]) {
-      if (waiting.early && mayAskAgain) {
-        waiting.early = false;
-        this.#ask(requestId, waiting.change);
+      if (waiting.isDeferred && mayRetry) {
+        waiting.isDeferred = false;
+        this.#submit(requestId, waiting.change);
       }
       const outcome = outcomeOf(waiting, state);
       if (outcome === "done") this.#take(requestId)?.resolve();
@@ -84,24 +83,24 @@ export class MemberDesk {
   }
 
   /** What is not committed by now is out of this node's hands; a leader that has removed itself has committed that. */
-  lostTheLead(state: ServerState): void {
-    this.look(state);
-    for (const [requestId, { index, early, change }] of [...this.#waiting]) {
+  leadershipLost(state: ServerState): void {
+    this.poll(state);
+    for (const [requestId, { index, isDeferred, change }] of [...this.#waiting]) {
       if (index !== null) this.#take(requestId)?.reject(uncertain("the lead was lost before it was done"));
-      else if (early) this.#take(requestId)?.reject(changeRefused("notLeader", change));
+      else if (isDeferred) this.#take(requestId)?.reject(changeRefused("notLeader", change));
     }
   }
 
   /** The node has stopped: what the core has not heard of it never will. */
   close(state: ServerState): void {
-    this.lostTheLead(state);
+    this.leadershipLost(state);
     for (const [requestId, { change }] of [...this.#waiting])
       this.#take(requestId)?.reject(changeRefused("notLeader", change));
   }
 
   #giveUp(requestId: number, timeoutMs: number): void {
     const waiting = this.#take(requestId);
-    if (waiting?.early === true) waiting.reject(tooEarly(timeoutMs));
+    if (waiting?.isDeferred === true) waiting.reject(tooEarly(timeoutMs));
     else waiting?.reject(uncertain(`it was not done within ${timeoutMs} ms`));
   }
 

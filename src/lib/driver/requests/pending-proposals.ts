@@ -11,7 +11,7 @@ import type { Index, Term } from "../../core/types.ts";
 import type { ClientErrorCode, ClientRequest, ClientResponse, Respond } from "../../ports/client-listener.ts";
 import { NumberedQueue } from "./numbered-queue.ts";
 
-export type Command = Exclude<ClientRequest, { type: "read" }>;
+export type WriteRequest = Exclude<ClientRequest, { type: "read" }>;
 
 interface WaitingRead {
   readonly index: Index;
@@ -32,24 +32,24 @@ interface Pending {
   readonly clientId: number;
   readonly sequence: number;
   /** Who sent it again meanwhile; null: nobody. */
-  others: Respond[] | null;
+  duplicates: Respond[] | null;
 }
 
 const NO_SESSION = 0;
 const NONE: ReadonlySet<number> = new Set();
 /** A client asks again a few times; who asks more often is told at once that nothing is known. */
-const OTHERS_MAX = 16;
+const DUPLICATES_MAX = 16;
 
 const PENDING_MS_MAX = 10_000;
 
-export class RequestDesk {
+export class PendingProposals {
   readonly #nextRequestId: () => number;
   /** Asked of the core, not answered by it yet; by their ids. */
   readonly #pending = new NumberedQueue<Pending>();
   /** By the indexes of their entries. */
   readonly #accepted = new NumberedQueue<Pending>();
   /** The newest command of each session that waits, in either of them. */
-  readonly #ofClient = new Map<number, Pending>();
+  readonly #latestByClient = new Map<number, Pending>();
   #reads: WaitingRead[] = [];
   #appliedIndex: Index;
 
@@ -65,24 +65,32 @@ export class RequestDesk {
 
   /** Opens a read; gives its id. `serve` is called once the state is new enough. */
   openRead(nowMs: number, respond: Respond, serve: () => void): number {
-    return this.#open({ openedMs: nowMs, respond, serve, term: 0, clientId: NO_SESSION, sequence: 0, others: null });
+    return this.#open({
+      openedMs: nowMs,
+      respond,
+      serve,
+      term: 0,
+      clientId: NO_SESSION,
+      sequence: 0,
+      duplicates: null,
+    });
   }
 
   /** Opens a command; gives its id. */
-  openCommand(nowMs: number, respond: Respond, request: Command): number {
+  openCommand(nowMs: number, respond: Respond, request: WriteRequest): number {
     const { clientId, sequence } = request.type === "propose" ? request : { clientId: NO_SESSION, sequence: 0 };
-    const pending: Pending = { openedMs: nowMs, respond, serve: null, term: 0, clientId, sequence, others: null };
-    if (clientId !== NO_SESSION) this.#ofClient.set(clientId, pending);
+    const pending: Pending = { openedMs: nowMs, respond, serve: null, term: 0, clientId, sequence, duplicates: null };
+    if (clientId !== NO_SESSION) this.#latestByClient.set(clientId, pending);
     return this.#open(pending);
   }
 
   /** Whether this very command waits already: then `respond` is given the same answer. */
-  joins(request: Command, respond: Respond): boolean {
+  joins(request: WriteRequest, respond: Respond): boolean {
     if (request.type !== "propose" || request.clientId === NO_SESSION) return false;
-    const waiting = this.#ofClient.get(request.clientId);
+    const waiting = this.#latestByClient.get(request.clientId);
     if (waiting === undefined || waiting.sequence !== request.sequence) return false;
-    waiting.others ??= [];
-    if (waiting.others.length < OTHERS_MAX) waiting.others.push(respond);
+    waiting.duplicates ??= [];
+    if (waiting.duplicates.length < DUPLICATES_MAX) waiting.duplicates.push(respond);
     else respond(failure("UNCERTAIN", "it was asked for so often, and waits still: it may yet commit", true, null));
     return true;
   }
@@ -94,9 +102,9 @@ export class RequestDesk {
   }
 
   #settle(pending: Pending, response: ClientResponse): void {
-    if (this.#ofClient.get(pending.clientId) === pending) this.#ofClient.delete(pending.clientId);
+    if (this.#latestByClient.get(pending.clientId) === pending) this.#latestByClient.delete(pending.clientId);
     pending.respond(response);
-    if (pending.others !== null) for (const respond of pending.others) respond(response);
+    if (pending.duplicates !== null) for (const respond of pending.duplicates) respond(response);
   }
 
   /** The core's word. `leader`: who leads, as far as is known. */
@@ -164,15 +172,15 @@ export class RequestDesk {
    * This node leads no more: it will not learn in time what became of what it had accepted; its reads are not confirmed.
    * `unasked`: reads that the core has not been asked for yet, and will be.
    */
-  lostTheLead(leader: string | null, unasked: ReadonlySet<number> = NONE): void {
-    for (const { respond } of this.#pending.takeAll(({ serve }, id) => serve !== null && !unasked.has(id)))
+  leadershipLost(leader: string | null, unsubmitted: ReadonlySet<number> = NONE): void {
+    for (const { respond } of this.#pending.takeAll(({ serve }, id) => serve !== null && !unsubmitted.has(id)))
       respond(failure("NOT_LEADER", "the lead was lost before the read was confirmed", false, leader));
     for (const pending of this.#accepted.takeAll()) this.#settle(pending, uncertain(leader));
   }
 
   /** The node stops: what it had accepted is uncertain, the rest is surely not executed. */
   close(): void {
-    this.lostTheLead(null);
+    this.leadershipLost(null);
     const [pending, reads] = [this.#pending.takeAll(), this.#reads];
     this.#reads = [];
     for (const one of pending) this.#settle(one, STOPPED);

@@ -16,7 +16,7 @@ interface Waiting {
   readonly reject: (error: GraftError) => void;
 }
 
-export class TransferDesk {
+export class PendingTransfers {
   readonly #clock: Clock;
   readonly #waiting = new Map<number, Waiting>();
   readonly #nextRequestId: () => number;
@@ -50,13 +50,13 @@ export class TransferDesk {
     else waiting.resolve();
   }
 
-  lostTheLead(): void {
+  leadershipLost(): void {
     for (const [requestId, { started }] of [...this.#waiting]) if (started) this.#take(requestId)?.resolve();
   }
 
   /** The node has stopped: it leads no more, and what it had not begun it will not begin. */
   close(): void {
-    this.lostTheLead();
+    this.leadershipLost();
     for (const [requestId, { to }] of [...this.#waiting])
       this.#take(requestId)?.reject(transferRefused("notLeader", to));
   }

@@ -20,21 +20,21 @@ interface Waiting {
   readonly sinceMs: number;
 }
 
-export interface ReadTurnsParts {
+export interface ReadQueueDeps {
   readonly host: { query(query: Uint8Array): ClientResponse };
   readonly clock: Pick<Clock, "nowMs">;
   /** Some are left for the next turn. */
   readonly onWaiting: () => void;
 }
 
-export class ReadTurns {
-  readonly #parts: ReadTurnsParts;
+export class ReadQueue {
+  readonly #deps: ReadQueueDeps;
   #waiting: Waiting[] = [];
   /** null: nothing has been served in this turn. */
   #turnEndsMs: number | null = null;
 
-  constructor(parts: ReadTurnsParts) {
-    this.#parts = parts;
+  constructor(deps: ReadQueueDeps) {
+    this.#deps = deps;
   }
 
   beginTurn(): void {
@@ -43,15 +43,15 @@ export class ReadTurns {
 
   /** Served at once, where the turn has time for it. */
   serve(query: Uint8Array, respond: Respond): void {
-    const nowMs = this.#parts.clock.nowMs();
-    if (this.#waiting.length === 0 && this.#hasTime(nowMs)) return respond(this.#parts.host.query(query));
+    const nowMs = this.#deps.clock.nowMs();
+    if (this.#waiting.length === 0 && this.#hasTime(nowMs)) return respond(this.#deps.host.query(query));
     this.#waiting.push({ query, respond, sinceMs: nowMs });
-    if (this.#waiting.length === 1) this.#parts.onWaiting();
+    if (this.#waiting.length === 1) this.#deps.onWaiting();
   }
 
   /** What former turns had no time for, as far as this one has. */
-  goOn(): void {
-    const { host, clock, onWaiting } = this.#parts;
+  serveWaiting(): void {
+    const { host, clock, onWaiting } = this.#deps;
     if (this.#waiting.length === 0) return;
     let done = 0;
     for (const { query, respond, sinceMs } of this.#waiting) {

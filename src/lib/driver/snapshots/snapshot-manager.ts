@@ -21,14 +21,14 @@ import type { Configuration, LogPosition, NodeId, SnapshotMeta, Term } from "../
 import { type GraftError, isGraftError } from "../../errors.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { SnapshotSink, SnapshotStore } from "../../ports/snapshots.ts";
-import type { MachineHost } from "../apply/state-machine-host.ts";
-import { inTurns } from "../apply/time-slices.ts";
+import type { StateMachineHost } from "../apply/state-machine-host.ts";
+import { inTimeSlices } from "../apply/time-slices.ts";
 import { type Applied, SnapshotPace } from "./snapshot-pace.ts";
 
-export const PIECE_BYTES = 64 * 1024;
+export const SNAPSHOT_CHUNK_BYTES = 64 * 1024;
 
 /** The most chunks in flight to one follower. Its send window may allow fewer and smaller ones. */
-const PIECES_UNDER_WAY_MAX = 8;
+const CHUNKS_IN_FLIGHT_MAX = 8;
 
 /** A machine may work long on a snapshot that it then does not give: clients that ask again at once must not keep the node at that. */
 const OVERDUE_MS = 1000;
@@ -46,23 +46,23 @@ export interface SnapshotHandlers extends Pick<Clock, "afterInput"> {
   /** The machine gave no snapshot; what there was before is still there. */
   missed(error: GraftError): void;
   /** The disk has no room for one, be it our own or one that arrives. Told once, until there is one. */
-  noRoom(error: GraftError): void;
+  noSpace(error: GraftError): void;
 }
 
-export class SnapshotKeeper {
+export class SnapshotManager {
   readonly #state: ServerState;
   readonly #store: SnapshotStore;
-  readonly #host: MachineHost;
+  readonly #host: StateMachineHost;
   readonly #pace: SnapshotPace;
-  readonly #pieceBytes: number;
+  readonly #chunkBytesMax: number;
   readonly #handlers: SnapshotHandlers;
   #taking = false;
   /** The machine gave no snapshot when last asked. */
-  #isMachineBroken = false;
+  #isStateMachineBroken = false;
   /** When an overdue one may next be tried. */
   #overdueAtMs = Number.NEGATIVE_INFINITY;
   /** There was no room for the last one, and that was told. */
-  #lacksRoom = false;
+  #isOutOfSpace = false;
   /** Who needs the latest. */
   readonly #receivers = new Map<NodeId, Receiver>();
   #arriving: { readonly term: Term; readonly last: LogPosition; readonly sink: SnapshotSink } | null = null;
@@ -73,15 +73,15 @@ export class SnapshotKeeper {
   constructor(
     state: ServerState,
     store: SnapshotStore,
-    host: MachineHost,
+    host: StateMachineHost,
     every: number,
     handlers: SnapshotHandlers,
-    pieceBytes = PIECE_BYTES,
+    chunkBytesMax = SNAPSHOT_CHUNK_BYTES,
   ) {
     this.#state = state;
     this.#store = store;
     this.#host = host;
-    this.#pieceBytes = pieceBytes;
+    this.#chunkBytesMax = chunkBytesMax;
     this.#handlers = handlers;
     this.#pace = new SnapshotPace(every, { index: store.latest?.last.index ?? 0, bytes: store.latest?.bytes ?? 0 });
   }
@@ -103,17 +103,17 @@ export class SnapshotKeeper {
     this.#taking = true;
     const configuration = configurationAt(this.#state.log, index);
     const chunks = this.#host.snapshot();
-    this.#do(async () => {
+    this.#enqueue(async () => {
       try {
         if (this.#arriving !== null || (this.#store.latest?.last.index ?? 0) >= index) return;
-        const snapshot = await this.#takeIn(last, configuration, chunks);
+        const snapshot = await this.#writeSnapshot(last, configuration, chunks);
         this.#taken(applied, snapshot);
         this.#handlers.push({ type: "snapshotSaved", snapshot });
       } catch (error) {
-        if (!isGivenUp(error)) throw error;
-        this.#isMachineBroken = !isDiskFull(error);
-        if (this.#isMachineBroken) this.#handlers.missed(error);
-        else this.#lackRoom(error);
+        if (!isRecoverable(error)) throw error;
+        this.#isStateMachineBroken = !isDiskFull(error);
+        if (this.#isStateMachineBroken) this.#handlers.missed(error);
+        else this.#reportNoSpace(error);
         this.#pace.missed(applied);
       } finally {
         void chunks.return();
@@ -122,9 +122,9 @@ export class SnapshotKeeper {
     });
   }
 
-  #lackRoom(error: GraftError): void {
-    if (!this.#lacksRoom) this.#handlers.noRoom(error);
-    this.#lacksRoom = true;
+  #reportNoSpace(error: GraftError): void {
+    if (!this.#isOutOfSpace) this.#handlers.noSpace(error);
+    this.#isOutOfSpace = true;
   }
 
   /** One of our own is being written. */
@@ -134,7 +134,7 @@ export class SnapshotKeeper {
 
   /** The machine gives no snapshot, and the log must not grow any more. */
   get isOverdue(): boolean {
-    return this.#isMachineBroken && this.#pace.isOverdue(this.#host.applied);
+    return this.#isStateMachineBroken && this.#pace.isOverdue(this.#host.applied);
   }
 
   /** For each command that is refused meanwhile: without commands nothing is applied, and nothing else would try again. */
@@ -145,8 +145,8 @@ export class SnapshotKeeper {
   }
 
   #taken(at: Applied, { bytes }: SnapshotMeta): void {
-    this.#isMachineBroken = false;
-    this.#lacksRoom = false;
+    this.#isStateMachineBroken = false;
+    this.#isOutOfSpace = false;
     this.#pace.taken(at, bytes);
     this.#receivers.clear();
   }
@@ -156,17 +156,17 @@ export class SnapshotKeeper {
     if (this.#pace.hasMissed) this.takeNow();
   }
 
-  async #takeIn(
+  async #writeSnapshot(
     last: LogPosition,
     configuration: Configuration,
     chunks: AsyncIterable<Uint8Array>,
   ): Promise<SnapshotMeta> {
     const sink = await this.#store.begin(last, configuration);
     try {
-      for await (const chunk of inTurns(chunks, this.#handlers)) await sink.write(chunk);
+      for await (const chunk of inTimeSlices(chunks, this.#handlers)) await sink.write(chunk);
       return await sink.commit();
     } catch (error) {
-      if (isGivenUp(error)) await sink.abort();
+      if (isRecoverable(error)) await sink.abort();
       throw error;
     }
   }
@@ -175,7 +175,7 @@ export class SnapshotKeeper {
    * `to` has the snapshot up to `offset`. Who has got further is sent as many pieces as may be under way; the first piece goes
    * alone, and so does one that may have been lost.
    */
-  sendPieces(to: NodeId, last: LogPosition, offset: number): void {
+  sendChunks(to: NodeId, last: LogPosition, offset: number): void {
     const before = this.#receivers.get(to);
     const isFurther = before !== undefined && offset > before.offset;
     if (before === undefined || isFurther) this.#pace.sent(this.#host.applied);
@@ -183,17 +183,17 @@ export class SnapshotKeeper {
     const bytes = this.#store.latest?.bytes ?? 0;
     const { role } = this.#state;
     const window = role.name === "leader" ? role.progress.get(to)?.window : undefined;
-    const chunkBytes = Math.min(this.#pieceBytes, messageBytes(window));
-    const inFlightBytes = Math.min(PIECES_UNDER_WAY_MAX * this.#pieceBytes, windowBytes(window));
+    const chunkBytes = Math.min(this.#chunkBytesMax, messageBytes(window));
+    const inFlightBytes = Math.min(CHUNKS_IN_FLIGHT_MAX * this.#chunkBytesMax, windowBytes(window));
     const end = isFurther ? Math.min(bytes, offset + inFlightBytes) : offset + 1;
-    for (; sentTo < end; sentTo += chunkBytes) this.#sendPiece(to, last, sentTo, chunkBytes);
+    for (; sentTo < end; sentTo += chunkBytes) this.#sendChunk(to, last, sentTo, chunkBytes);
     this.#receivers.set(to, { offset, sentTo });
   }
 
   /** Unless another snapshot has taken its place, or this node leads no more. */
-  #sendPiece(to: NodeId, last: LogPosition, offset: number, chunkBytes: number): void {
+  #sendChunk(to: NodeId, last: LogPosition, offset: number, chunkBytes: number): void {
     const { term } = this.#state;
-    this.#do(async () => {
+    this.#enqueue(async () => {
       const { latest } = this.#store;
       if (latest === null || latest.last.index !== last.index) return;
       const data = await this.#store.read(offset, chunkBytes);
@@ -204,23 +204,23 @@ export class SnapshotKeeper {
     });
   }
 
-  savePiece(piece: InstallSnapshot): void {
+  saveChunk(chunk: InstallSnapshot): void {
     const { term } = this.#state;
-    this.#do(async () => {
+    this.#enqueue(async () => {
       const { latest } = this.#store;
       // Of another leader, heard before the latest was here.
-      if (latest !== null && latest.last.index > piece.last.index) return;
+      if (latest !== null && latest.last.index > chunk.last.index) return;
       // Still on its way when its leader began with a newer one.
-      if (this.#arriving?.term === term && this.#arriving.last.index > piece.last.index) return;
-      if (latest?.last.index === piece.last.index) {
+      if (this.#arriving?.term === term && this.#arriving.last.index > chunk.last.index) return;
+      if (latest?.last.index === chunk.last.index) {
         this.#handlers.push({ type: "snapshotReceived", snapshot: latest }); // the last piece once more
         return;
       }
       try {
-        await this.#take(term, piece);
+        await this.#writeChunk(term, chunk);
       } catch (error) {
         if (!isDiskFull(error)) throw error;
-        this.#lackRoom(error);
+        this.#reportNoSpace(error);
         const arriving = this.#arriving;
         this.#arriving = null;
         await arriving?.sink.abort();
@@ -228,11 +228,11 @@ export class SnapshotKeeper {
     });
   }
 
-  async #take(term: Term, piece: InstallSnapshot): Promise<void> {
-    const sink = await this.#sinkFor(term, piece);
-    if (piece.offset === sink.offset) await sink.write(piece.data);
-    if (sink.offset < piece.totalBytes) {
-      this.#handlers.push({ type: "snapshotChunkSaved", last: piece.last, offset: sink.offset });
+  async #writeChunk(term: Term, chunk: InstallSnapshot): Promise<void> {
+    const sink = await this.#sinkFor(term, chunk);
+    if (chunk.offset === sink.offset) await sink.write(chunk.data);
+    if (sink.offset < chunk.totalBytes) {
+      this.#handlers.push({ type: "snapshotChunkSaved", last: chunk.last, offset: sink.offset });
       return;
     }
     const snapshot = await sink.commit();
@@ -244,7 +244,7 @@ export class SnapshotKeeper {
   /** The machine takes up the latest snapshot; then it has applied all up to its end. */
   restore(): void {
     this.#host.awaitRestore();
-    this.#do(async () => {
+    this.#enqueue(async () => {
       const { latest } = this.#store;
       if (latest === null) throw new Error("the snapshot to be taken up is gone");
       await this.#host.restore(latest.last.index, latestChunks(this.#store));
@@ -260,7 +260,7 @@ export class SnapshotKeeper {
     return sink;
   }
 
-  #do(work: () => Promise<void>): void {
+  #enqueue(work: () => Promise<void>): void {
     this.#queue = this.#queue.then(work).catch((error: unknown) => this.#handlers.failed(error));
   }
 }
@@ -268,13 +268,13 @@ export class SnapshotKeeper {
 const isDiskFull = (error: unknown): error is GraftError => isGraftError(error) && error.code === "DISK_FULL";
 
 /** It costs the snapshot alone. */
-const isGivenUp = (error: unknown): error is GraftError =>
+const isRecoverable = (error: unknown): error is GraftError =>
   isDiskFull(error) || (isGraftError(error) && error.code === "SNAPSHOT_FAILED");
 
 /** The data of the latest snapshot, from its beginning. */
 export async function* latestChunks(store: SnapshotStore): AsyncIterable<Uint8Array> {
   for (let offset = 0; ; ) {
-    const chunk = await store.read(offset, PIECE_BYTES);
+    const chunk = await store.read(offset, SNAPSHOT_CHUNK_BYTES);
     if (chunk.length === 0) return;
     yield chunk;
     offset += chunk.length;

@@ -17,7 +17,7 @@ const BYTES_MIN = 64 * 1024 * 1024;
 /** What an entry may have on average where more entries than usual are wanted between two snapshots. */
 const ENTRY_BYTES = 640;
 /** A snapshot that was given up is tried again after this part of what lies between two. */
-const RETRY_PART = 1 / 8;
+const RETRY_FRACTION = 1 / 8;
 /**
  * While a snapshot is being sent, and gets further, it stays the latest until the log has grown by so many times the bytes that
  * lie between two, but no longer. Entries do not count then: how many there are says nothing of how long the sending takes.
@@ -63,7 +63,7 @@ export class SnapshotPace {
   }
 
   isDue(now: Applied): boolean {
-    if (this.#missed !== null) return this.#grownSince(this.#missed, now) >= RETRY_PART;
+    if (this.#missed !== null) return this.#grownSince(this.#missed, now) >= RETRY_FRACTION;
     if (this.#isSent(now)) return this.#bytesSince(this.#taken, now) >= SENT_TIMES;
     return this.#grownSince(this.#taken, now) >= 1;
   }

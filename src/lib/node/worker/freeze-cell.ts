@@ -9,11 +9,11 @@ const FOR_EVER_MS = 1e12;
 
 export const newFreezeBuffer = (): SharedArrayBuffer => new SharedArrayBuffer(BigInt64Array.BYTES_PER_ELEMENT);
 
-export class FreezeWord {
-  readonly #words: BigInt64Array;
+export class FreezeCell {
+  readonly #slots: BigInt64Array;
 
   constructor(buffer: SharedArrayBuffer) {
-    this.#words = new BigInt64Array(buffer);
+    this.#slots = new BigInt64Array(buffer);
   }
 
   get isFrozen(): boolean {
@@ -34,23 +34,23 @@ export class FreezeWord {
    * Called in the thread that is to stand still. `tell` says that it does: again where it was thawed, and frozen anew before it woke, for
    * it cannot be asked for that until it is over.
    */
-  freeze(tell: () => void): void {
-    let toldNs: bigint | null = null;
+  freeze(notify: () => void): void {
+    let notifiedNs: bigint | null = null;
     do {
       const untilNs = this.#untilNs;
-      if (untilNs !== toldNs) tell();
-      toldNs = untilNs;
-      Atomics.wait(this.#words, UNTIL_NS, untilNs, leftMs(untilNs));
+      if (untilNs !== notifiedNs) notify();
+      notifiedNs = untilNs;
+      Atomics.wait(this.#slots, UNTIL_NS, untilNs, leftMs(untilNs));
     } while (this.isFrozen);
   }
 
   get #untilNs(): bigint {
-    return Atomics.load(this.#words, UNTIL_NS);
+    return Atomics.load(this.#slots, UNTIL_NS);
   }
 
   #put(untilNs: bigint): void {
-    Atomics.store(this.#words, UNTIL_NS, untilNs);
-    Atomics.notify(this.#words, UNTIL_NS);
+    Atomics.store(this.#slots, UNTIL_NS, untilNs);
+    Atomics.notify(this.#slots, UNTIL_NS);
   }
 }
 

@@ -11,18 +11,18 @@ import type { NodeReport } from "../../driver/report.ts";
 import { GraftError, shownValue } from "../../errors.ts";
 import { withinMs } from "../../platform/within.ts";
 import type { ClientRequest, ClientResponse } from "../../ports/client-listener.ts";
-import type { FormationAsked } from "../../ports/formation.ts";
+import type { FormationRequest } from "../../ports/formation.ts";
 import type { Formation } from "../../ports/storage.ts";
 import { checkedChange, checkedRequest, checkFile, checkTarget, checkTransferable } from "../arguments.ts";
 import type { LeadOptions, RunOptions, Work } from "../lease-guard.ts";
-import { type LifeEnd, NodeLife, type NodeLifeOptions } from "./node-worker.ts";
+import { NodeWorker, type NodeWorkerOptions, type WorkerExit } from "./node-worker.ts";
 import type { NodeEvent, OpenedNode, PlainError } from "./protocol.ts";
 
 export interface NodeHooks {
   /** In the order in which the node told them. */
   onEvent(node: NodeId, event: NodeEvent): void;
   /** Of a node that had started, once its worker is gone. */
-  onStopped(node: NodeId, error: PlainError | null, end: LifeEnd): void;
+  onStopped(node: NodeId, error: PlainError | null, end: WorkerExit): void;
   /** Once it is aborted, no other life begins: whoever asks for one gets its reason. */
   readonly ending?: AbortSignal;
 }
@@ -31,12 +31,12 @@ const CLOSE_MS = 5_000;
 
 export class NodeHandle {
   readonly id: NodeId;
-  readonly #options: NodeLifeOptions;
+  readonly #options: NodeWorkerOptions;
   readonly #natsServers: () => Promise<readonly string[]>;
   readonly #hooks: NodeHooks;
-  #life: NodeLife;
+  #worker: NodeWorker;
   /** The life that somebody has asked to end. */
-  #dismissed: NodeLife | null = null;
+  #dismissed: NodeWorker | null = null;
   #dismissals = 0;
   /** Why no other life begins any more. */
   #retiredFor: GraftError | null = null;
@@ -44,23 +44,23 @@ export class NodeHandle {
   #starting: Promise<unknown> = Promise.resolve();
 
   /** The present one, or the last. */
-  protected get life(): NodeLife {
-    return this.#life;
+  protected get worker(): NodeWorker {
+    return this.#worker;
   }
 
   /** Spawns the worker at once. */
-  constructor(options: NodeLifeOptions, natsServers: () => Promise<readonly string[]>, hooks: NodeHooks) {
+  constructor(options: NodeWorkerOptions, natsServers: () => Promise<readonly string[]>, hooks: NodeHooks) {
     checkTransferable("nats", options.security);
     this.id = options.nodeId;
     this.#options = options;
     this.#natsServers = natsServers;
     this.#hooks = hooks;
-    this.#life = this.#spawn();
+    this.#worker = this.#spawn();
   }
 
   /** Whether its worker lives. */
   get running(): boolean {
-    return !this.#life.over;
+    return !this.#worker.hasExited;
   }
 
   /** How often somebody has asked for its end: a start that was asked for before the latest time counts no more. @internal */
@@ -70,7 +70,7 @@ export class NodeHandle {
 
   /** It goes down on request, or has: nobody but who asks for it starts it again. @internal */
   get isDismissed(): boolean {
-    return this.#dismissed === this.#life;
+    return this.#dismissed === this.#worker;
   }
 
   /**
@@ -78,7 +78,7 @@ export class NodeHandle {
    * by no more than 1%. Answered without asking the node, and false also where that hangs.
    */
   isLeader(): boolean {
-    return this.#life.leads.isLeader();
+    return this.#worker.guard.isLeader();
   }
 
   /**
@@ -86,7 +86,7 @@ export class NodeHandle {
    * @throws GraftError INVALID_OPTION; NODE_STOPPED if the node stops before it leads; the reason of `signal` if that aborts first
    */
   lead<T>(work: Work<T>, options?: LeadOptions): Promise<T> {
-    return this.#life.leads.lead(work, options);
+    return this.#worker.guard.lead(work, options);
   }
 
   /**
@@ -94,28 +94,28 @@ export class NodeHandle {
    * of the node, call it again.
    */
   run(work: Work<unknown>, options?: RunOptions): Promise<void> {
-    return this.#life.leads.run(work, options);
+    return this.#worker.guard.run(work, options);
   }
 
   /** For the supervisor, which would rather not wake it. @internal */
-  get restedMs(): number {
-    return this.#life.restedMs;
+  get idleMs(): number {
+    return this.#worker.idleMs;
   }
 
   /** @throws GraftError NODE_STOPPED */
   report(): Promise<NodeReport> {
-    return this.#life.call((api) => api.report());
+    return this.#worker.call((api) => api.report());
   }
 
   /** Asks this very node, whether it leads or not. @throws GraftError NODE_STOPPED: what was asked may yet be done */
   async ask(request: ClientRequest): Promise<ClientResponse> {
     const checked = checkedRequest(request);
-    return this.#life.call<ClientResponse>(async (api) => api.ask(checked));
+    return this.#worker.call<ClientResponse>(async (api) => api.request(checked));
   }
 
   /** Begins a snapshot of what it has applied; the report tells when it is durable. @throws GraftError NODE_STOPPED */
   takeSnapshot(): Promise<void> {
-    return this.#life.call((api) => api.takeSnapshot());
+    return this.#worker.call((api) => api.takeSnapshot());
   }
 
   /**
@@ -124,8 +124,8 @@ export class NodeHandle {
    */
   async transferLeadership(to: NodeId | null = null): Promise<void> {
     checkTarget(to);
-    const life = this.#life;
-    return life.leads.exemptingCaller(() => life.call((api) => api.transferLeadership(to, "request")));
+    const worker = this.#worker;
+    return worker.guard.exemptingCaller(() => worker.call((api) => api.transferLeadership(to, "request")));
   }
 
   /**
@@ -137,18 +137,18 @@ export class NodeHandle {
    */
   async changeMembers(change: MemberChange, timeoutMs = 60_000): Promise<void> {
     const checked = checkedChange(change, timeoutMs);
-    const life = this.#life;
-    return life.leads.changingMembers(checked, () => life.call((api) => api.changeMembers(checked, timeoutMs)));
+    const worker = this.#worker;
+    return worker.guard.changingMembers(checked, () => worker.call((api) => api.changeMembers(checked, timeoutMs)));
   }
 
   /** Its cluster, with the latest configuration that it knows. @throws GraftError NODE_STOPPED */
   formation(): Promise<Formation> {
-    return this.#life.call((api) => api.formation());
+    return this.#worker.call((api) => api.formation());
   }
 
   /** What its state machine holds, as one value: equal on nodes that have applied the same. @throws GraftError NODE_STOPPED */
   stateHash(): Promise<StateHash> {
-    return this.#life.call((api) => api.stateHash());
+    return this.#worker.call((api) => api.stateHash());
   }
 
   /**
@@ -158,7 +158,7 @@ export class NodeHandle {
    */
   async dumpRecording(file: string | null = null): Promise<string> {
     checkFile(file);
-    return this.#life.call((api) => api.dumpRecording(file));
+    return this.#worker.call((api) => api.dumpRecording(file));
   }
 
   /** Terminates the worker: nothing is flushed, nobody is told. A node that is down is left so. */
@@ -173,13 +173,13 @@ export class NodeHandle {
    */
   async restart(): Promise<void> {
     const dismissals = this.#dismissals;
-    if (this.isDismissed) await this.#life.ended;
-    else if (this.#life.ends) await stopped(this.#life);
+    if (this.isDismissed) await this.#worker.ended;
+    else if (this.#worker.isStopping) await stopped(this.#worker);
     if (dismissals !== this.#dismissals) throw stoppedAgain(this.id);
     if (!this.running) {
       // A node that may not start any more reports that instead.
       if (this.#retiredFor === null && this.#hooks.ending?.aborted !== true) requireLog(this.#options.folder);
-      this.#live();
+      this.#respawn();
       this.#starting = this.#orTerminate(async () => {
         await this.open();
         await this.start();
@@ -190,7 +190,7 @@ export class NodeHandle {
 
   /** Starts on an empty folder as one of the cluster, but not yet as its member; a node that is down gets another life. @internal */
   async join(formation: Formation): Promise<Member> {
-    if (!this.running) this.#live();
+    if (!this.running) this.#respawn();
     const joining = this.#orTerminate(async () => {
       const { incarnation } = await this.open();
       await this.form(formation);
@@ -203,9 +203,9 @@ export class NodeHandle {
 
   /** Removes a node that was started by `startNode` from its cluster. See `RaftNode.close`. @internal */
   async leave(timeoutMs: number): Promise<void> {
-    const life = this.#life;
-    const left = life.call((api) => api.leave(timeoutMs));
-    await Promise.race([life.leads.drain(), left]);
+    const worker = this.#worker;
+    const left = worker.call((api) => api.leave(timeoutMs));
+    await Promise.race([worker.guard.drain(), left]);
     if ((await withinMs(timeoutMs + CLOSE_MS, left)) !== "late") return;
     const reason = "its worker does not answer";
     throw new GraftError("UNCERTAIN", `${this.id} may still be a member: ${reason}`, { node: this.id, reason });
@@ -221,26 +221,26 @@ export class NodeHandle {
       const message = `one program runs all nodes of the cluster ${cluster}: call cluster.remove("${this.id}")`;
       throw new GraftError("CLUSTER_SUPERVISED", message, { cluster });
     }
-    const life = this.#dismiss();
-    const drained = life.leads.drain();
+    const worker = this.#dismiss();
+    const drained = worker.guard.drain();
     // The worker is asked at once and times the drain itself, so the hand-over is on time even if this thread blocks.
-    const handedOver = life.call((api) => api.transferLeadership(null, "shutdown")).catch(() => undefined);
+    const handedOver = worker.call((api) => api.transferLeadership(null, "shutdown")).catch(() => undefined);
     await drained;
     await withinMs(CLOSE_MS, handedOver);
     // Not whichever life there is by now: somebody may have ended this one, and begun another.
-    await stopped(life);
+    await stopped(worker);
   }
 
   /** Drains the `lead()` work, then stops the node without a hand-over. */
   async stop(): Promise<void> {
-    const life = this.#dismiss();
-    await life.leads.drain();
-    await stopped(life);
+    const worker = this.#dismiss();
+    await worker.guard.drain();
+    await stopped(worker);
   }
 
   /** The first step of a stop. See `LeadDesk.drain`. @internal */
   drain(): Promise<void> {
-    return this.#life.leads.drain();
+    return this.#worker.guard.drain();
   }
 
   /** From now on no other life begins: whoever asks for one gets `reason`. @internal */
@@ -251,74 +251,74 @@ export class NodeHandle {
   /** This and what follows are the steps of a start, for whoever takes them one by one: `restart` takes them all. @internal */
   async open(): Promise<OpenedNode> {
     const servers = await this.#natsServers();
-    return this.#life.call((api) => api.open(servers));
+    return this.#worker.call((api) => api.open(servers));
   }
 
   /** @internal */
   form(formation: Formation): Promise<void> {
-    return this.#life.call((api) => api.form(formation));
+    return this.#worker.call((api) => api.form(formation));
   }
 
   /** Before a new cluster of this size is formed. @throws GraftError CLUSTER_EXISTS @internal */
   refuseSecondCluster(size: number, leaseMs: number): Promise<void> {
-    return this.#life.call((api) => api.refuseSecondCluster(size, leaseMs));
+    return this.#worker.call((api) => api.refuseSecondCluster(size, leaseMs));
   }
 
   /** Agrees with other processes on being a cluster; resolves to it once this node is of one. @internal */
-  formAmongOthers(asked: FormationAsked): Promise<Formation> {
-    return this.#life.call((api) => api.formAmongOthers(asked));
+  formAmongOthers(request: FormationRequest): Promise<Formation> {
+    return this.#worker.call((api) => api.formAmongOthers(request));
   }
 
   /** No effect on a node that runs. @internal */
   start(): Promise<void> {
-    return this.#life.call((api) => api.start());
+    return this.#worker.call((api) => api.start());
   }
 
-  #dismiss(): NodeLife {
+  #dismiss(): NodeWorker {
     this.#dismissals += 1;
-    this.#dismissed = this.#life;
-    return this.#life;
+    this.#dismissed = this.#worker;
+    return this.#worker;
   }
 
   /** Of the present life: a crash may end it meanwhile, and somebody else begin the next. */
   async #orTerminate<T>(begin: () => Promise<T>): Promise<T> {
-    const life = this.#life;
+    const worker = this.#worker;
     try {
       return await begin();
     } catch (error) {
-      await life.terminate();
+      await worker.terminate();
       throw error;
     }
   }
 
   /** Another life has begun. */
-  protected begun(): void {}
+  protected onRespawn(): void {}
 
-  #live(): void {
+  #respawn(): void {
     this.#hooks.ending?.throwIfAborted();
     if (this.#retiredFor !== null) throw this.#retiredFor;
-    this.#life = this.#spawn();
-    this.begun();
+    this.#worker = this.#spawn();
+    this.onRespawn();
   }
 
-  #spawn(): NodeLife {
+  #spawn(): NodeWorker {
     let hasStarted = false;
-    const life = new NodeLife(this.#options, (event) => {
+    const worker = new NodeWorker(this.#options, (event) => {
       if (event.type === "started") hasStarted = true;
       this.#hooks.onEvent(this.id, event);
     });
-    void life.ended.then((error) => {
-      if (hasStarted) this.#hooks.onStopped(this.id, error, life.end);
+    void worker.ended.then((error) => {
+      if (hasStarted) this.#hooks.onStopped(this.id, error, worker.end);
     });
-    return life;
+    return worker;
   }
 }
 
-async function stopped(life: NodeLife): Promise<void> {
-  if (life.over) return;
-  const closed = life.call((api) => api.close()).catch(() => undefined);
-  const ended = closed.then(() => life.ended);
-  if ((await withinMs(CLOSE_MS, ended)) === "late") await life.terminate();
+async function stopped(worker: NodeWorker): Promise<void> {
+  if (worker.hasExited) return;
+  const closed = worker.call((api) => api.close()).catch(() => undefined);
+  const ended = closed.then(() => worker.ended);
+  if ((await withinMs(CLOSE_MS, ended)) === "late") await worker.terminate();
 }
 
 const stoppedAgain = (node: string): GraftError =>

@@ -8,21 +8,21 @@ import { type Remote, wrap } from "comlink";
 import nodeEndpoint from "comlink/dist/esm/node-adapter.mjs";
 import { threadStarts, WORKER_LIMITS } from "../../../lab/cluster/memory.ts";
 import { GraftError } from "../../errors.ts";
-import { LeaseWord, newLeaseBuffer } from "../lease-cell.ts";
-import { DRAIN_MS_DEFAULT, LeadDesk } from "../lease-guard.ts";
+import { LeaseCell, newLeaseBuffer } from "../lease-cell.ts";
+import { DRAIN_MS_DEFAULT, LeaseGuard } from "../lease-guard.ts";
 import { installErrorTransfer } from "./error-transfer.ts";
-import { FreezeWord, newFreezeBuffer } from "./freeze-cell.ts";
+import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
 import { makeWayForOthers } from "./os-thread.ts";
 import type { NodeApi, NodeEvent, NodeWorkerData, PlainError } from "./protocol.ts";
 import { workerFile } from "./worker-file.ts";
 
-export type NodeLifeOptions = Omit<NodeWorkerData, "events" | "lease" | "freeze" | "drainMs"> & {
+export type NodeWorkerOptions = Omit<NodeWorkerData, "events" | "lease" | "freeze" | "drainMs"> & {
   /** Default 10,000. */
   readonly drainMs?: number;
 };
 
 /** How a life ended. */
-export interface LifeEnd {
+export interface WorkerExit {
   /** Of the calendar: when the worker was gone. */
   readonly atMs: number;
   /** closed: it said so itself, whatever the reason; terminated: on request; died: neither. */
@@ -34,17 +34,17 @@ const LINGER_MS = 500;
 
 installErrorTransfer();
 
-export class NodeLife {
+export class NodeWorker {
   readonly #nodeId: string;
   readonly #worker: Worker;
   readonly #api: Remote<NodeApi>;
   readonly #calls = new Set<(error: GraftError) => void>();
-  readonly leads: LeadDesk;
-  readonly #freeze: FreezeWord;
+  readonly guard: LeaseGuard;
+  readonly #freeze: FreezeCell;
   #error: PlainError | null = null;
-  #over = false;
-  #takesNoPart = false;
-  #saidStopped = false;
+  #hasExited = false;
+  #hasAnnouncedStop = false;
+  #hasReportedStop = false;
   #isTerminated = false;
   #exitedAtMs = 0;
   #threadId: number | null = null;
@@ -54,14 +54,14 @@ export class NodeLife {
   /** Resolves when the worker is gone: with what it died of, or null where it was closed or terminated on request. */
   readonly ended: Promise<PlainError | null>;
 
-  constructor(options: NodeLifeOptions, onEvent: (event: NodeEvent) => void) {
+  constructor(options: NodeWorkerOptions, onEvent: (event: NodeEvent) => void) {
     this.#nodeId = options.nodeId;
     const { port1, port2 } = new MessageChannel();
     const lease = newLeaseBuffer();
     const { drainMs = DRAIN_MS_DEFAULT } = options;
-    this.leads = new LeadDesk(options.nodeId, new LeaseWord(lease), drainMs);
+    this.guard = new LeaseGuard(options.nodeId, new LeaseCell(lease), drainMs);
     const freeze = newFreezeBuffer();
-    this.#freeze = new FreezeWord(freeze);
+    this.#freeze = new FreezeCell(freeze);
     const workerData: NodeWorkerData = { ...options, drainMs, lease, freeze, events: port2 };
     this.#worker = new Worker(workerFile("raft-node"), {
       workerData,
@@ -74,18 +74,18 @@ export class NodeLife {
       if (event.type === "thread") this.#threadId = event.id;
       if (event.type === "freezing") this.#onFreezing();
       if (event.type === "started") this.#hasStarted();
-      if (event.type === "announce" && event.announcement.to.role === "stopped") this.#takesNoPart = true;
+      if (event.type === "announce" && event.announcement.to.role === "stopped") this.#hasAnnouncedStop = true;
       if (event.type === "stopped") {
         this.#error = event.error;
-        this.#saidStopped = true;
+        this.#hasReportedStop = true;
         setTimeout(() => void this.#worker.terminate(), LINGER_MS).unref();
       }
-      if (event.type === "lease") this.leads.look();
+      if (event.type === "lease") this.guard.poll();
       onEvent(event);
     });
     this.#worker.on("error", (error: unknown) => {
       // What the state machine has left running is no news of a node that has said why it ended.
-      if (!this.#saidStopped) this.#error = diedOf(this.#nodeId, error);
+      if (!this.#hasReportedStop) this.#error = uncaughtError(this.#nodeId, error);
     });
     this.ended = this.#end(port1);
     // Only then: a caller may start the node again at once, and whoever waits for the end is told before.
@@ -93,28 +93,28 @@ export class NodeLife {
   }
 
   /** Once it is over. */
-  get end(): LifeEnd {
-    const how = this.#saidStopped ? "closed" : this.#isTerminated ? "terminated" : "died";
+  get end(): WorkerExit {
+    const how = this.#hasReportedStop ? "closed" : this.#isTerminated ? "terminated" : "died";
     return { atMs: this.#exitedAtMs, how };
   }
 
-  get over(): boolean {
-    return this.#over;
+  get hasExited(): boolean {
+    return this.#hasExited;
   }
 
   /** It is going down by itself: the node says so before its worker is gone. */
-  get ends(): boolean {
-    return !this.#over && (this.#takesNoPart || this.#saidStopped);
+  get isStopping(): boolean {
+    return !this.#hasExited && (this.#hasAnnouncedStop || this.#hasReportedStop);
   }
 
   /** For how long its thread has waited for something to do. */
-  get restedMs(): number {
+  get idleMs(): number {
     return this.#worker.performance.eventLoopUtilization().idle;
   }
 
   /** @throws GraftError NODE_STOPPED where the worker is gone, or goes before it answers; else whatever the node throws. */
   call<T>(invoke: (api: Remote<NodeApi>) => Promise<T>): Promise<T> {
-    if (this.#over) return Promise.reject(this.#stopped());
+    if (this.#hasExited) return Promise.reject(this.#stopped());
     return new Promise<T>((resolve, reject) => {
       this.#calls.add(reject);
       invoke(this.#api)
@@ -143,7 +143,7 @@ export class NodeLife {
   /** At once, flushing nothing. */
   async terminate(): Promise<void> {
     this.#isTerminated = true;
-    if (!this.#over) makeWayForOthers(this.#threadId);
+    if (!this.#hasExited) makeWayForOthers(this.#threadId);
     await this.#worker.terminate();
     await this.ended;
   }
@@ -153,14 +153,14 @@ export class NodeLife {
     const exited = new Promise<void>((resolve) =>
       this.#worker.once("exit", (exitCode) => {
         this.#exitedAtMs = Date.now();
-        if (!this.#isTerminated && !this.#saidStopped) this.#error ??= leftWith(this.#nodeId, exitCode);
+        if (!this.#isTerminated && !this.#hasReportedStop) this.#error ??= exitError(this.#nodeId, exitCode);
         resolve();
       }),
     );
     await Promise.all([exited, once(events, "close")]);
-    this.#over = true;
+    this.#hasExited = true;
     this.#hasStarted();
-    this.leads.close(this.#error === null ? null : errorFrom(this.#error));
+    this.guard.close(this.#error === null ? null : errorFrom(this.#error));
     return this.#error;
   }
 
@@ -181,7 +181,7 @@ export class NodeLife {
 export const errorFrom = ({ code, message, values }: PlainError): GraftError => new GraftError(code, message, values);
 
 /** Nobody caught it, in the worker: its class, code and stack are all that tells where it came from. */
-function diedOf(node: string, thrown: unknown): PlainError {
+function uncaughtError(node: string, thrown: unknown): PlainError {
   const error = thrown instanceof Error ? thrown : new Error(String(thrown));
   const errorCode = "code" in error && typeof error.code === "string" ? { errorCode: error.code } : {};
   return {
@@ -193,7 +193,7 @@ function diedOf(node: string, thrown: unknown): PlainError {
 }
 
 /** It was ended by what nobody threw: `process.exit`, for one. */
-function leftWith(node: string, exitCode: number): PlainError {
+function exitError(node: string, exitCode: number): PlainError {
   const reason = `the worker left with exit code ${exitCode}`;
   return { code: "NODE_STOPPED", message: reason, values: { node, reason, exitCode } };
 }

@@ -6,20 +6,20 @@ import type { MessagePort } from "node:worker_threads";
 import type { NodeFaults } from "../../../lab/faults/node-faults.ts";
 import type { MemberChange } from "../../core/event.ts";
 import type { Configuration, LogPosition, Preferences, Timing } from "../../core/types.ts";
-import type { Told } from "../../diagnostics/leader-change/history.ts";
-import type { Testimony, TransferBy } from "../../diagnostics/leader-change/observation.ts";
+import type { WhyUpdate } from "../../diagnostics/leader-change/history.ts";
+import type { Observation, TransferBy } from "../../diagnostics/leader-change/observation.ts";
 import type { StateHash } from "../../driver/apply/state-hash.ts";
 import type { Announcement } from "../../driver/driver-deps.ts";
 import type { NodeReport } from "../../driver/report.ts";
 import type { ErrorCode, ErrorValues } from "../../errors.ts";
 import type { ClientRequest, ClientResponse } from "../../ports/client-listener.ts";
-import type { FormationAsked, FormationWait } from "../../ports/formation.ts";
+import type { FormationRequest, FormationWait } from "../../ports/formation.ts";
 import type { NatsSecurity } from "../../ports/nats.ts";
 import type { Formation } from "../../ports/storage.ts";
 import type { HintSources } from "../../ports/transport.ts";
-import type { Recording } from "../options.ts";
+import type { RecordingSettings } from "../options.ts";
 
-export type { FormationAsked, FormationWait } from "../../ports/formation.ts";
+export type { FormationRequest, FormationWait } from "../../ports/formation.ts";
 
 export const LOG_LEVELS = ["trace", "debug", "info", "warn", "error", "fatal", "silent"] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
@@ -30,7 +30,7 @@ export interface NodeSizes {
   readonly segmentBytesMax?: number;
   readonly trailingEntries?: number;
   readonly batchEntries?: number;
-  readonly pieceBytes?: number;
+  readonly chunkBytes?: number;
 }
 
 export interface NodeWorkerData {
@@ -48,7 +48,7 @@ export interface NodeWorkerData {
   readonly preferences?: Preferences;
   /** How long a planned hand-over waits for `lead()` work. */
   readonly drainMs: number;
-  readonly recording: Recording | null;
+  readonly recording: RecordingSettings | null;
   /** Who the node is to NATS; `{node}` in it stands for its id. */
   readonly security: NatsSecurity;
   /** null: frames are not signed. */
@@ -83,11 +83,11 @@ export interface NodeApi {
   /** Before `form`, of a new cluster of this size: CLUSTER_EXISTS where another answers to its name. */
   refuseSecondCluster(size: number, leaseMs: number): Promise<void>;
   /** In place of `form`, also where the folder is not new: with other processes, which it goes on to answer. */
-  formAmongOthers(asked: FormationAsked): Promise<Formation>;
+  formAmongOthers(request: FormationRequest): Promise<Formation>;
   start(): Promise<void>;
   report(): NodeReport;
   /** As a program on its machine does, which asks this very node. */
-  ask(request: ClientRequest): Promise<ClientResponse>;
+  request(request: ClientRequest): Promise<ClientResponse>;
   takeSnapshot(): void;
   transferLeadership(to: string | null, by: TransferBy): Promise<void>;
   changeMembers(change: MemberChange, timeoutMs: number): Promise<void>;
@@ -125,9 +125,9 @@ export type NodeEvent =
   /** The shared lease has begun or ended, or a drain has. */
   | { readonly type: "lease" }
   /** What it has measured when a lead began or ended. */
-  | { readonly type: "testimony"; readonly testimony: Testimony }
+  | { readonly type: "testimony"; readonly observation: Observation }
   /** Why the lead has changed, as far as it has heard. */
-  | { readonly type: "why"; readonly told: Told }
+  | { readonly type: "why"; readonly update: WhyUpdate }
   /** One line of JSON, as pino writes it, without its newline. */
   | { readonly type: "log"; readonly line: string }
   /** It ends in the middle of a write, as it was asked to. */

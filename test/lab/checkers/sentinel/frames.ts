@@ -1,6 +1,6 @@
 /** Frames by hand, and a sentinel that they are said to. */
 
-import type { Breach } from "../../../../src/lab/checkers/sentinel/invariants.ts";
+import type { SentinelViolation } from "../../../../src/lab/checkers/sentinel/invariants.ts";
 import { Sentinel } from "../../../../src/lab/checkers/sentinel/sentinel.ts";
 import type { Entry } from "../../../../src/lib/core/entry.ts";
 import type { Body } from "../../../../src/lib/core/message.ts";
@@ -43,10 +43,10 @@ export const append = (speaker: string, term: Term, entries: readonly Entry[], c
 };
 
 /** What is found in these frames, in this order. */
-export function breachesOf(...frames: readonly Frame[]): Breach[] {
-  const breaches: Breach[] = [];
+export function breachesOf(...frames: readonly Frame[]): SentinelViolation[] {
+  const breaches: SentinelViolation[] = [];
   const sentinel = new Sentinel((breach) => breaches.push(breach));
-  for (const one of frames) sentinel.hear(one);
+  for (const one of frames) sentinel.handle(one);
   return breaches;
 }
 

@@ -21,7 +21,7 @@ function lawsBrokenBy(...messages: readonly ElectionMessage[]): string[] {
     const subjectOf = message.type === "voteResponse" ? message.candidate : "";
     const decoded = decodeElection(message.type, encodeElection(message), subjectOf);
     if (!decoded.ok) throw new Error(decoded.problem);
-    sentinel.hear(decoded.message);
+    sentinel.handle(decoded.message);
   }
   return laws;
 }

@@ -151,7 +151,7 @@ describe("what was applied", () => {
     const breaches: string[] = [];
     const sentinel = new Sentinel(({ law, what }) => breaches.push(`${law}: ${what}`));
     for (const [at, digest] of digests.entries())
-      sentinel.hearApplied({ clusterId: "c1", member: memberOf(`n${at + 1}`), block: { from: 1, to: 256, digest } });
+      sentinel.handleApplied({ clusterId: "c1", member: memberOf(`n${at + 1}`), block: { from: 1, to: 256, digest } });
     return { breaches, sighted: sentinel.sighted };
   };
 
@@ -168,6 +168,6 @@ describe("what was applied", () => {
 
 test("a sentinel tells what it has seen, so that its silence means something", () => {
   const sentinel = new Sentinel(() => {});
-  for (const one of [heartbeat("n1", 4, 9), heartbeat("n2", 6, 12)]) sentinel.hear(one);
+  for (const one of [heartbeat("n1", 4, 9), heartbeat("n2", 6, 12)]) sentinel.handle(one);
   expect(sentinel.sighted).toEqual({ frames: 2, term: 6, leaders: 2, committedIndex: 12, comparisons: 0 });
 });

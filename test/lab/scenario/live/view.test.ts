@@ -24,9 +24,9 @@ test("a voter that has just started again, and was not heard yet, is one still, 
     [],
     () => undefined,
   );
-  for (const id of ["n1", "n2"]) view.hear({ type: "nodeStarted", node: id });
-  await view.look();
-  await view.look();
+  for (const id of ["n1", "n2"]) view.handle({ type: "nodeStarted", node: id });
+  await view.poll();
+  await view.poll();
   expect(view.view().nodes).toMatchObject([
     { id: "n1", membership: "voter", appliedIndex: 9 },
     { id: "n2", membership: "voter", appliedIndex: 0 },

@@ -1,6 +1,6 @@
 /** How long a thread stood still, and what it did meanwhile: by a clock and a meter that the test works by hand. */
 import { describe, expect, test } from "vitest";
-import { Pulse } from "../../../../src/lib/diagnostics/leader-change/event-loop-monitor.ts";
+import { EventLoopMonitor } from "../../../../src/lib/diagnostics/leader-change/event-loop-monitor.ts";
 import type { Clock } from "../../../../src/lib/ports/clock.ts";
 import type { ThreadUse } from "../../../../src/lib/ports/thread-meter.ts";
 
@@ -58,7 +58,7 @@ function start() {
     return bench.use;
   };
   const meter = { read, close: () => undefined };
-  const pulse = new Pulse(bench, meter, 100);
+  const pulse = new EventLoopMonitor(bench, meter, 100);
   bench.runs(1_000);
   const beats = (times: number, everyMs: number): void => {
     for (let nth = 0; nth < times; nth += 1) {
@@ -73,7 +73,7 @@ describe("a thread that stands still", () => {
   test("is none where its timers are in time, or a little late", () => {
     const { bench, pulse } = start();
     bench.stands(60, 0, 0);
-    expect(pulse.stopsSince(0)).toEqual([]);
+    expect(pulse.stallsSince(0)).toEqual([]);
   });
 
   test.each([
@@ -84,15 +84,15 @@ describe("a thread that stands still", () => {
   ] as const)("was %s where it ran for %i ms and waited for %i", (kind, ranMs, waitedMs) => {
     const { bench, pulse } = start();
     bench.stands(3_125, ranMs, waitedMs);
-    expect(pulse.stopsSince(0)).toEqual([{ kind, untilMs: 4_125, forMs: 3_000 }]);
+    expect(pulse.stallsSince(0)).toEqual([{ kind, untilMs: 4_125, forMs: 3_000 }]);
   });
 
   test("is known before its timer fires, and once", () => {
     const { bench, pulse } = start();
     bench.stands(3_125, 0, 0, false);
-    expect(pulse.stopsSince(0)).toHaveLength(1);
+    expect(pulse.stallsSince(0)).toHaveLength(1);
     bench.runs(500);
-    expect(pulse.stopsSince(0)).toHaveLength(1);
+    expect(pulse.stallsSince(0)).toHaveLength(1);
   });
 
   test("is looked for at each turn of the thread, so that no timer wakes one that has enough to do", () => {
@@ -102,7 +102,7 @@ describe("a thread that stands still", () => {
     expect(bench.fired).toBe(firedBefore);
     bench.stands(525, 500, 0, false);
     pulse.beat(bench.nowMs());
-    expect(pulse.stopsSince(0)).toEqual([{ kind: "blocked", untilMs: bench.nowMs(), forMs: 400 }]);
+    expect(pulse.stallsSince(0)).toEqual([{ kind: "blocked", untilMs: bench.nowMs(), forMs: 400 }]);
     pulse.close();
     const readBefore = bench.read;
     bench.runs(1_000);
@@ -121,19 +121,19 @@ describe("a thread that stands still", () => {
     const { bench, pulse } = start();
     bench.use = null;
     bench.stands(3_125, 0, 0);
-    expect(pulse.stopsSince(0)).toMatchObject([{ kind: "stood" }]);
+    expect(pulse.stallsSince(0)).toMatchObject([{ kind: "stood" }]);
   });
 
   test("is forgotten after a while, and the longest of many last", () => {
     const { bench, pulse } = start();
     bench.stands(3_125, 0, 0);
     for (let nth = 0; nth < 100; nth += 1) bench.stands(150, 0, 0);
-    const stops = pulse.stopsSince(0);
+    const stops = pulse.stallsSince(0);
     expect(stops).toHaveLength(32);
     expect(stops[0]).toMatchObject({ forMs: 3_000 });
     bench.runs(70_000);
     bench.stands(150, 0, 0);
-    expect(pulse.stopsSince(0)).toHaveLength(1);
+    expect(pulse.stallsSince(0)).toHaveLength(1);
     pulse.close();
     expect(bench.cancelled).toBe(1);
   });

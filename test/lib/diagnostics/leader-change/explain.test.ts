@@ -2,19 +2,19 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { explain, WHY_CAUSES, type WhyCause } from "../../../../src/lib/diagnostics/leader-change/explain.ts";
-import { WhyBook } from "../../../../src/lib/diagnostics/leader-change/history.ts";
+import { WhyHistory } from "../../../../src/lib/diagnostics/leader-change/history.ts";
 import {
-  type Health,
-  type Stop,
-  type StopKind,
-  type Testimony,
+  HEALTHY,
+  type NodeHealth,
+  type Observation,
+  type Stall,
+  type StallKind,
   type TransferBy,
-  UNHURT,
 } from "../../../../src/lib/diagnostics/leader-change/observation.ts";
-import { testimonyFrom } from "../../../../src/lib/diagnostics/leader-change/parse.ts";
+import { parseObservation } from "../../../../src/lib/diagnostics/leader-change/parse.ts";
 
-type Leads = Extract<Testimony, { type: "leads" }>;
-type Lost = Extract<Testimony, { type: "lost" }>;
+type Leads = Extract<Observation, { type: "leads" }>;
+type Lost = Extract<Observation, { type: "lost" }>;
 
 /** When n2 was elected. */
 const T = 100_000;
@@ -30,7 +30,7 @@ const leads = (more: Partial<Leads> = {}): Leads => ({
   silenceMs: 800,
   hint: null,
   askedMs: 10,
-  health: UNHURT,
+  health: HEALTHY,
   ...more,
 });
 
@@ -47,14 +47,26 @@ const lost = (more: Partial<Lost> = {}): Lost => ({
   quorumSilenceMs: null,
   transfer: null,
   natsEchoMs: null,
-  health: UNHURT,
+  health: HEALTHY,
   ...more,
 });
 
-const ended = (more: object = {}): Testimony =>
-  ({ type: "ended", node: "n1", boot: "supervisor", atMs: T - 500, how: "crashed", code: null, ...more }) as Testimony;
+const ended = (more: object = {}): Observation =>
+  ({
+    type: "ended",
+    node: "n1",
+    boot: "supervisor",
+    atMs: T - 500,
+    how: "crashed",
+    code: null,
+    ...more,
+  }) as Observation;
 
-const missed = (node: string, health: Partial<Health> = {}, hint: "connectionEnded" | null = null): Testimony => ({
+const missed = (
+  node: string,
+  health: Partial<NodeHealth> = {},
+  hint: "connectionEnded" | null = null,
+): Observation => ({
   type: "missed",
   node,
   boot: `b-${node}`,
@@ -65,17 +77,17 @@ const missed = (node: string, health: Partial<Health> = {}, hint: "connectionEnd
   cause: "votedForOther",
   silenceMs: 700,
   hint,
-  health: { ...UNHURT, ...health },
+  health: { ...HEALTHY, ...health },
 });
 
-const started = (node: string, atMs: number): Testimony => ({ type: "started", node, boot: `b${node[1]}`, atMs });
+const started = (node: string, atMs: number): Observation => ({ type: "started", node, boot: `b${node[1]}`, atMs });
 const goodbye = (node: string, atMs: number) =>
-  ({ ...missed(node), boot: "before", atMs, cause: "closed" }) as Testimony;
+  ({ ...missed(node), boot: "before", atMs, cause: "closed" }) as Observation;
 /** It ran, and nobody answered it from 4 s before n2 was elected. */
 const unanswered = lost({ cause: "lostQuorum", atMs: T - 3_000, quorumSilenceMs: 1_000, natsEchoMs: 1 });
 
-const stop = (kind: StopKind, forMs: number, atMs = T + 50): Stop => ({ kind, atMs, forMs });
-const hurt = (more: Partial<Health>): Health => ({ ...UNHURT, ...more });
+const stop = (kind: StallKind, forMs: number, atMs = T + 50): Stall => ({ kind, atMs, forMs });
+const hurt = (more: Partial<NodeHealth>): NodeHealth => ({ ...HEALTHY, ...more });
 const to = (by: TransferBy) => ({
   cause: "heardHigherTerm" as const,
   transfer: { to: "n2", by },
@@ -87,7 +99,7 @@ interface Row {
   readonly leads?: Leads;
   /** When n1 had begun to lead. */
   readonly ledAtMs?: number;
-  readonly said: readonly Testimony[];
+  readonly said: readonly Observation[];
   readonly cause: WhyCause;
   readonly blamed?: readonly string[];
   readonly forMs?: number;
@@ -445,8 +457,8 @@ describe("one cause is named", () => {
   });
 
   test("and who died before it could say that it had won is known by its end, unless that was of an earlier life", () => {
-    const started = (atMs: number): Testimony => ({ type: "started", node: "n1", boot: "b1", atMs });
-    const causeOf = (...said: Testimony[]): WhyCause => explain(leads(), { node: "n1", term: 1 }, said).cause;
+    const started = (atMs: number): Observation => ({ type: "started", node: "n1", boot: "b1", atMs });
+    const causeOf = (...said: Observation[]): WhyCause => explain(leads(), { node: "n1", term: 1 }, said).cause;
     expect(causeOf(started(T - 900), ended(), leads())).toBe("crash");
     expect(causeOf(started(T - 100), ended(), leads())).not.toBe("crash");
     expect(causeOf(ended(), leads())).not.toBe("crash");
@@ -483,24 +495,26 @@ describe("one cause is named", () => {
 describe("the book", () => {
   test("tells a record once, and again when a later word changes it", () => {
     const told: string[] = [];
-    const book = new WhyBook(({ why, refined }) => told.push(`${why.term} ${why.cause}${refined ? " refined" : ""}`));
+    const book = new WhyHistory(({ why, refined }) =>
+      told.push(`${why.term} ${why.cause}${refined ? " refined" : ""}`),
+    );
     const paused = lost({ health: hurt({ stops: [stop("paused", 3_100)] }) });
-    for (const testimony of [led, leads(), leads(), paused, paused]) book.hear(testimony);
+    for (const testimony of [led, leads(), leads(), paused, paused]) book.handle(testimony);
     expect(told).toEqual(["1 firstElection", "2 unknown", "2 paused refined"]);
     expect(book.whys.map(({ term }) => term)).toEqual([2, 1]);
   });
 
   test("takes the leader that it knows, where the new one had not heard of it", () => {
-    const book = new WhyBook(() => undefined);
-    for (const testimony of [led, leads({ previous: null }), ended()]) book.hear(testimony);
+    const book = new WhyHistory(() => undefined);
+    for (const testimony of [led, leads({ previous: null }), ended()]) book.handle(testimony);
     expect(book.whys[0]).toMatchObject({ previous: "n1", cause: "crash" });
   });
 
   test("keeps 32 records, however many there are, and changes none that is old", () => {
     let told = 0;
-    const book = new WhyBook(() => told++);
+    const book = new WhyHistory(() => told++);
     for (let term = 1; term <= 300; term += 1)
-      book.hear(leads({ node: `n${term % 3}`, term, atMs: term, previous: null }));
+      book.handle(leads({ node: `n${term % 3}`, term, atMs: term, previous: null }));
     expect(book.whys.length).toBe(32);
     expect(told).toBe(300);
   });
@@ -511,31 +525,31 @@ describe("what comes over NATS", () => {
     "is taken where it is whole and the speaker's own: %#",
     (one) => {
       const sent: unknown = JSON.parse(JSON.stringify(one));
-      expect(testimonyFrom(one.node, sent)).toEqual(one.type === "ended" ? null : one);
-      expect(testimonyFrom("n9", sent)).toBeNull();
+      expect(parseObservation(one.node, sent)).toEqual(one.type === "ended" ? null : one);
+      expect(parseObservation("n9", sent)).toBeNull();
     },
   );
 
   test("is dropped where a field is missing or of another kind", () => {
-    const whole: Testimony[] = [led, lost(), missed("n1"), { type: "started", node: "n1", boot: "b", atMs: 1 }];
+    const whole: Observation[] = [led, lost(), missed("n1"), { type: "started", node: "n1", boot: "b", atMs: 1 }];
     for (const one of whole)
       for (const key of Object.keys(one))
         for (const wrong of [undefined, {}, [], "a b", Number.NaN, "x".repeat(65)])
-          expect(testimonyFrom("n1", { ...one, [key]: wrong }), `${one.type}.${key}`).toBeNull();
+          expect(parseObservation("n1", { ...one, [key]: wrong }), `${one.type}.${key}`).toBeNull();
   });
 
   test("is dropped where it is none at all", () => {
-    fc.assert(fc.property(fc.anything(), (value) => testimonyFrom("n1", value) === null));
+    fc.assert(fc.property(fc.anything(), (value) => parseObservation("n1", value) === null));
   });
 });
 
 describe("a book that has seen many changes", () => {
   const nodeOf = (term: number): string => `n${1 + (term % 2)}`;
   const won = (term: number): Leads => leads({ node: nodeOf(term), boot: `b${1 + (term % 2)}`, term, atMs: term * T });
-  function bookOf(first: readonly Testimony[], terms: number): WhyBook {
-    const book = new WhyBook(() => undefined);
-    for (const one of first) book.hear(one);
-    for (let term = 2; term <= terms; term++) book.hear(won(term));
+  function bookOf(first: readonly Observation[], terms: number): WhyHistory {
+    const book = new WhyHistory(() => undefined);
+    for (const one of first) book.handle(one);
+    for (let term = 2; term <= terms; term++) book.handle(won(term));
     return book;
   }
 
@@ -547,21 +561,21 @@ describe("a book that has seen many changes", () => {
     };
     const book = bookOf([new Proxy(won(1), { get })], 20);
     looks = 0;
-    book.hear(won(21));
+    book.handle(won(21));
     expect(looks).toBe(0);
   });
 
   test("still knows since when a node lives, which wins and dies before it can say so", () => {
     const lives = [started("n3", 3_000), { ...started("n3", 1_000), boot: "before" }];
     const book = bookOf([...lives, ended({ node: "n3", atMs: 2_000, how: "closed" })], 20);
-    book.hear(ended({ node: "n3", atMs: 21 * T }));
-    book.hear({ ...won(22), previous: { node: "n3", term: 21 } });
+    book.handle(ended({ node: "n3", atMs: 21 * T }));
+    book.handle({ ...won(22), previous: { node: "n3", term: 21 } });
     expect(book.whys[0]).toMatchObject({ term: 22, cause: "crash", blamed: ["n3"] });
   });
 
   test("keeps the words of a node whose calendar is far behind", () => {
     const book = bookOf([], 20);
-    for (const term of [14, 16, 18]) book.hear(lost({ term, atMs: term, cause: "diskStalled" }));
+    for (const term of [14, 16, 18]) book.handle(lost({ term, atMs: term, cause: "diskStalled" }));
     expect(book.whys.filter(({ cause }) => cause === "diskStalled").map(({ term }) => term)).toEqual([19, 17, 15]);
   });
 });

@@ -1,11 +1,11 @@
 /** What nodes tell each other of a change of leader, over a NATS that the test takes away. */
 import { expect, test } from "vitest";
-import type { Effect, Standing } from "../../../../src/lib/core/effect.ts";
+import type { Effect, RoleStatus } from "../../../../src/lib/core/effect.ts";
 import type { Event } from "../../../../src/lib/core/event.ts";
 import { initialState } from "../../../../src/lib/core/state.ts";
 import { configurationOfVoters, DEFAULT_TIMING, type NodeId } from "../../../../src/lib/core/types.ts";
 import type { Why } from "../../../../src/lib/diagnostics/leader-change/explain.ts";
-import { Witness } from "../../../../src/lib/diagnostics/leader-change/recorder.ts";
+import { LeaderChangeRecorder } from "../../../../src/lib/diagnostics/leader-change/recorder.ts";
 import { VirtualClock } from "../../driver/virtual-clock.ts";
 
 type Cause = Extract<Effect, { type: "announce" }>["cause"];
@@ -23,8 +23,8 @@ class World {
   /** All of them at once; `leader` null: they know of none. */
   hear(leader: NodeId | null, term: number, cause: Cause, event: Event): void {
     for (const node of this.nodes) {
-      const to: Standing = { role: node.id === leader ? "leader" : "follower", term, leader };
-      node.witness.take({ type: "announce", from: node.standing, to, cause }, event, this.clock.nowMs())();
+      const to: RoleStatus = { role: node.id === leader ? "leader" : "follower", term, leader };
+      node.witness.observe({ type: "announce", from: node.standing, to, cause }, event, this.clock.nowMs())();
       node.standing = to;
     }
     this.clock.pass(TOLD_MS);
@@ -33,24 +33,28 @@ class World {
   /** All share one clock here, so the others elect `leader` as the sleep begins. */
   sleep(asleep: NodeId, leader: NodeId, forMs: number): void {
     const hears = (node: (typeof this.nodes)[number], cause: Cause): void => {
-      const to: Standing = { role: node.id === leader ? "leader" : "follower", term: 2, leader };
-      node.witness.take({ type: "announce", from: node.standing, to, cause }, { type: "wake" }, this.clock.nowMs())();
+      const to: RoleStatus = { role: node.id === leader ? "leader" : "follower", term: 2, leader };
+      node.witness.observe(
+        { type: "announce", from: node.standing, to, cause },
+        { type: "wake" },
+        this.clock.nowMs(),
+      )();
     };
     for (const node of this.nodes.filter(({ id }) => id !== asleep))
       hears(node, node.id === leader ? "electionWon" : "heardLeader");
     this.clock.pass(TOLD_MS);
     this.clock.sleep(forMs);
     for (const node of this.nodes.filter(({ id }) => id === asleep)) {
-      node.witness.after({ type: "suspended" }, this.clock.nowMs());
+      node.witness.afterStep({ type: "suspended" }, this.clock.nowMs());
       hears(node, "heardHigherTerm");
     }
     this.clock.pass(TOLD_MS);
   }
 
-  #witness(id: NodeId): Witness {
+  #witness(id: NodeId): LeaderChangeRecorder {
     const board = {
       listen: (listener: (from: string, event: unknown) => void) => void this.#listeners.push(listener),
-      tell: (event: object) => {
+      emit: (event: object) => {
         if (this.isNatsThere) for (const listener of this.#listeners) listener(id, event);
         return this.isNatsThere;
       },
@@ -61,19 +65,19 @@ class World {
     const configuration = configurationOfVoters([self]);
     const state = initialState({ self, configuration, hardState, timing: DEFAULT_TIMING, seed: 1 });
     const parts = {
-      board,
+      bus: board,
       meter: { read: () => null, close: () => undefined },
       boot: `b-${id}`,
-      onTestimony: () => undefined,
+      onObservation: () => undefined,
       onWhy: ({ why }: { readonly why: Why }) => void this.latest.set(id, why),
     };
-    const witness = new Witness(parts, state, this.clock, () => ({ diskFull: false, reconnects: 0 }));
+    const witness = new LeaderChangeRecorder(parts, state, this.clock, () => ({ diskFull: false, reconnects: 0 }));
     witness.start();
     return witness;
   }
 }
 
-const FRESH: Standing = { role: "follower", term: 0, leader: null };
+const FRESH: RoleStatus = { role: "follower", term: 0, leader: null };
 
 test("a leader that all lost with NATS, and that leads again, is not blamed by anybody", () => {
   const world = new World();

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { MeteredDoor } from "../../../../src/lib/diagnostics/metrics/metered-listener.ts";
+import { MeteredListener } from "../../../../src/lib/diagnostics/metrics/metered-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/ports/client-listener.ts";
 import { VirtualClock } from "../../transport/virtual-clock.ts";
 
@@ -14,11 +14,11 @@ test("counts requests, answers, errors and the time between, over all times that
     open(onRequest: typeof knock) {
       knock = onRequest;
     },
-    shut() {
+    close() {
       shut += 1;
     },
   };
-  const door = new MeteredDoor(inner, clock);
+  const door = new MeteredListener(inner, clock);
   const waiting: Respond[] = [];
   const heard: ClientResponse[] = [];
   door.open((_, respond) => waiting.push(respond));
@@ -28,7 +28,7 @@ test("counts requests, answers, errors and the time between, over all times that
   const error = { type: "error", code: "OVERLOADED", message: "full", mayHaveExecuted: false, leader: null } as const;
   waiting[0]?.(OK);
   waiting[1]?.(error);
-  door.shut();
+  door.close();
   door.open((_, respond) => respond(OK));
   knock(READ, (answer) => heard.push(answer));
   expect(heard).toEqual([OK, error, OK]);

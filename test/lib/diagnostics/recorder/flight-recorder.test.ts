@@ -23,8 +23,8 @@ function recorded({ first, taken }: Life, bytesMax: number): { recorder: FlightR
   const state = structuredClone(first);
   const recorder = recorderOf(state, bytesMax);
   for (const { event, nowMs } of taken) {
-    recorder.takes(event, nowMs);
-    recorder.gave(step(state, event, nowMs));
+    recorder.recordEvent(event, nowMs);
+    recorder.recordEffects(step(state, event, nowMs));
   }
   return { recorder, state };
 }
@@ -83,10 +83,10 @@ describe("a recording", () => {
     const from = { id: "n9", incarnation: "other" };
     const body = { type: "heartbeat", round: 1, commitIndex: 0 } as const;
     const event = { type: "receive", message: { from, to: self.id, term, body } } as const;
-    recorder.takes(event, 1e6);
+    recorder.recordEvent(event, 1e6);
     expect(() => step(state, event, 1e6)).toThrow("n9 leads term");
-    recorder.takes({ type: "stop" }, 1e6);
-    recorder.gave(step(state, { type: "stop" }, 1e6));
+    recorder.recordEvent({ type: "stop" }, 1e6);
+    recorder.recordEffects(step(state, { type: "stop" }, 1e6));
     const fault = { code: "INVARIANT_BROKEN", message: "m" };
     const recording = decodeRecording(Buffer.from(recorder.recording(fault)));
     expect(recording.header).toMatchObject({ cluster: "c", node: self.id, fault, writtenAtMs: 1e12 });
@@ -99,8 +99,8 @@ describe("a recording", () => {
     const { life } = busyLeader(1);
     const { recorder } = recorded(life, 1e6);
     const strange = { type: "wakeAt" as const, atMs: 1, why: () => 1 };
-    recorder.gave([strange]);
-    recorder.takes({ type: "wake" }, 1);
+    recorder.recordEffects([strange]);
+    recorder.recordEvent({ type: "wake" }, 1);
     expect(() => recorder.recording(null)).toThrow(GraftError);
     expect(() => recorder.recording(null)).toThrow("keeps no recording: a function is no plain value");
   });

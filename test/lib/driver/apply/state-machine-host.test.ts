@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import type { Entry } from "../../../../src/lib/core/entry.ts";
 import { encodeEnvelope, Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
-import { MachineHost } from "../../../../src/lib/driver/apply/state-machine-host.ts";
-import { RequestDesk } from "../../../../src/lib/driver/requests/pending-proposals.ts";
+import { StateMachineHost } from "../../../../src/lib/driver/apply/state-machine-host.ts";
+import { PendingProposals } from "../../../../src/lib/driver/requests/pending-proposals.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import type { ClientResponse } from "../../../../src/lib/ports/client-listener.ts";
 import { JournalMachine } from "../journal-machine.ts";
@@ -18,20 +18,20 @@ const command = (index: number, text = `c${index}`, term = 1): Entry => ({
 const noOp = (index: number, term = 1): Entry => ({ type: "noOp", index, term });
 
 let machine: JournalMachine;
-let desk: RequestDesk;
-let host: MachineHost;
+let desk: PendingProposals;
+let host: StateMachineHost;
 const clock = new VirtualClock();
 
 beforeEach(() => {
   machine = new JournalMachine();
   let lastRequestId = 0;
-  desk = new RequestDesk(0, () => ++lastRequestId);
-  host = new MachineHost(new Sessions(machine), desk, 0, clock);
+  desk = new PendingProposals(0, () => ++lastRequestId);
+  host = new StateMachineHost(new Sessions(machine), desk, 0, clock);
 });
 
 /** The bytes of a snapshot after these commands. */
 async function snapshotOf(...texts: string[]): Promise<Uint8Array[]> {
-  const other = new MachineHost(new Sessions(new JournalMachine()), desk, 0, clock);
+  const other = new StateMachineHost(new Sessions(new JournalMachine()), desk, 0, clock);
   other.apply(texts.map((text, i) => command(i + 1, text)));
   const chunks: Uint8Array[] = [];
   for await (const chunk of other.snapshot()) chunks.push(chunk);
@@ -202,7 +202,7 @@ test("a snapshot is the state of its moment, though it is read while more is app
   const read: Uint8Array[] = [];
   for await (const chunk of chunks) read.push(chunk);
   const other = new JournalMachine();
-  const copy = new MachineHost(new Sessions(other), desk, 0, clock);
+  const copy = new StateMachineHost(new Sessions(other), desk, 0, clock);
   copy.awaitRestore();
   await copy.restore(2, stream(read));
   expect(other.journal).toEqual(["a", "b"]);

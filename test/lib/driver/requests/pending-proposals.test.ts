@@ -1,25 +1,25 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import type { Answer } from "../../../../src/lib/core/effect.ts";
-import { type Command, RequestDesk } from "../../../../src/lib/driver/requests/pending-proposals.ts";
+import { PendingProposals, type WriteRequest } from "../../../../src/lib/driver/requests/pending-proposals.ts";
 import type { ClientResponse } from "../../../../src/lib/ports/client-listener.ts";
 
 const OK: ClientResponse = { type: "ok", index: 5, result: new Uint8Array([1]) };
 const accepted = (index: number, term = 1): Answer => ({ type: "accepted", index, term });
 const readAt = (index: number): Answer => ({ type: "readAt", index });
 
-let desk: RequestDesk;
+let desk: PendingProposals;
 let answers: ClientResponse[];
 let served: number;
 
 beforeEach(() => {
   let lastRequestId = 0;
-  desk = new RequestDesk(3, () => ++lastRequestId);
+  desk = new PendingProposals(3, () => ++lastRequestId);
   answers = [];
   served = 0;
 });
 
 const keep = (response: ClientResponse): void => void answers.push(response);
-const commandOf = (clientId: number, sequence: number): Command => ({
+const commandOf = (clientId: number, sequence: number): WriteRequest => ({
   type: "propose",
   clientId,
   sequence,
@@ -52,7 +52,7 @@ describe("a command", () => {
 
   test("that was accepted when the lead is lost may yet commit, and is not said to be refused", () => {
     desk.answer(openCommand(), accepted(5), null);
-    desk.lostTheLead("n2");
+    desk.leadershipLost("n2");
     expect(answers).toMatchObject([{ code: "UNCERTAIN", mayHaveExecuted: true, leader: "n2" }]);
     desk.executed(5, 1, OK);
     expect(answers).toHaveLength(1);
@@ -70,7 +70,7 @@ describe("a command", () => {
 
   test("that the core has not seen when the lead is lost is still the core's to refuse", () => {
     const requestId = openCommand();
-    desk.lostTheLead("n2");
+    desk.leadershipLost("n2");
     expect(answers).toEqual([]);
     desk.answer(requestId, { type: "refused", refusal: "notLeader" }, "n2");
     expect(told()).toEqual([{ code: "NOT_LEADER", may: false }]);
@@ -89,7 +89,7 @@ describe("a command of a session that comes again", () => {
     desk.answer(asked, accepted(5), null);
     const late = again(7, 3);
     expect([early.joined, late.joined, desk.waiting]).toEqual([true, true, 1]);
-    desk.lostTheLead("n2");
+    desk.leadershipLost("n2");
     const uncertain = { code: "UNCERTAIN", mayHaveExecuted: true };
     expect([answers, early.heard, late.heard]).toMatchObject([[uncertain], [uncertain], [uncertain]]);
   });
@@ -119,7 +119,7 @@ describe("a command of a session that comes again", () => {
     desk.executed(5, 1, OK);
     desk.answer(openCommand(commandOf(8, 1)), { type: "refused", refusal: "overloaded" }, null);
     desk.answer(openCommand(commandOf(9, 1)), accepted(6), null);
-    desk.lostTheLead(null);
+    desk.leadershipLost(null);
     openCommand(commandOf(6, 1));
     desk.close();
     for (const [clientId, sequence] of [
@@ -164,7 +164,7 @@ describe("a read", () => {
 
   test("that is not confirmed when the lead is lost is refused", () => {
     const requestId = openRead();
-    desk.lostTheLead("n2");
+    desk.leadershipLost("n2");
     desk.answer(requestId, readAt(1), null);
     expect(answers).toMatchObject([{ code: "NOT_LEADER", mayHaveExecuted: false, leader: "n2" }]);
     expect(served).toBe(0);
@@ -172,7 +172,7 @@ describe("a read", () => {
 
   test("that was confirmed before the lead was lost is served all the same: it is of a time when this node led", () => {
     desk.answer(openRead(), readAt(5), null);
-    desk.lostTheLead("n2");
+    desk.leadershipLost("n2");
     desk.applied(5);
     expect([served, answers]).toEqual([1, []]);
   });
@@ -191,7 +191,7 @@ describe("a read", () => {
   test("that is asked anew by whoever hears of the loss is not refused in the same breath", () => {
     const again = (): void => void desk.openRead(0, keep, () => undefined);
     desk.openRead(0, again, () => undefined);
-    desk.lostTheLead(null);
+    desk.leadershipLost(null);
     expect(answers).toEqual([]);
     expect(desk.waiting).toBe(1);
   });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Answer, Refusal } from "../../../../src/lib/core/effect.ts";
-import { TransferDesk } from "../../../../src/lib/driver/requests/pending-transfers.ts";
+import { PendingTransfers } from "../../../../src/lib/driver/requests/pending-transfers.ts";
 import { follower, heartbeat, heartbeatAck, leader, readyLeader, startedNode, TIMING } from "../rig.ts";
 import { VirtualClock } from "../virtual-clock.ts";
 
@@ -11,7 +11,7 @@ const refused = (refusal: Refusal): Answer => ({ type: "refused", refusal });
 const open = (to: string | null = "n2") => {
   const clock = new VirtualClock();
   let lastRequestId = 0;
-  const desk = new TransferDesk(clock, () => ++lastRequestId);
+  const desk = new PendingTransfers(clock, () => ++lastRequestId);
   return { clock, desk, ...desk.open(to, TIMEOUT_MS) };
 };
 
@@ -19,7 +19,7 @@ describe("who waits for a hand-over", () => {
   test("is done when the lead is lost after it has begun", async () => {
     const { desk, requestId, done, clock } = open();
     desk.answer(requestId, { type: "started" });
-    desk.lostTheLead();
+    desk.leadershipLost();
     await expect(done).resolves.toBeUndefined();
     expect(clock.alarms).toBe(0);
   });
@@ -74,14 +74,14 @@ describe("who waits for a hand-over", () => {
     const { clock, desk, requestId, done } = open();
     desk.answer(requestId, refused("notLeader"));
     desk.answer(requestId, { type: "done" });
-    desk.lostTheLead();
+    desk.leadershipLost();
     clock.pass(TIMEOUT_MS);
     await expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
   });
 
   test("is not told that it is done by a change of roles before the core has answered", async () => {
     const { desk, requestId, done } = open();
-    desk.lostTheLead();
+    desk.leadershipLost();
     desk.answer(requestId, refused("notLeader"));
     await expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
   });

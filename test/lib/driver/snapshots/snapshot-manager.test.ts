@@ -5,12 +5,12 @@ import type { InstallSnapshot, Message } from "../../../../src/lib/core/message.
 import { initialState, type ServerState } from "../../../../src/lib/core/state.ts";
 import { type Configuration, configurationOfVoters } from "../../../../src/lib/core/types.ts";
 import { encodeEnvelope, Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
-import { MachineHost } from "../../../../src/lib/driver/apply/state-machine-host.ts";
-import { RequestDesk } from "../../../../src/lib/driver/requests/pending-proposals.ts";
+import { StateMachineHost } from "../../../../src/lib/driver/apply/state-machine-host.ts";
+import { PendingProposals } from "../../../../src/lib/driver/requests/pending-proposals.ts";
 import {
   latestChunks,
   type SnapshotHandlers,
-  SnapshotKeeper,
+  SnapshotManager,
 } from "../../../../src/lib/driver/snapshots/snapshot-manager.ts";
 import type { GraftError } from "../../../../src/lib/errors.ts";
 import { JournalMachine } from "../journal-machine.ts";
@@ -32,7 +32,7 @@ const command = (index: number): Entry => ({
 class Desk {
   readonly machine = new JournalMachine();
   readonly sessions = new Sessions(this.machine);
-  readonly host = new MachineHost(this.sessions, new RequestDesk(0, () => 1), 0, new VirtualClock());
+  readonly host = new StateMachineHost(this.sessions, new PendingProposals(0, () => 1), 0, new VirtualClock());
   readonly store: MemorySnapshots;
   readonly state: ServerState;
   readonly events: Event[] = [];
@@ -40,7 +40,7 @@ class Desk {
   readonly failures: unknown[] = [];
   readonly missed: GraftError[] = [];
   readonly noRoom: string[] = [];
-  readonly keeper: SnapshotKeeper;
+  readonly keeper: SnapshotManager;
 
   constructor({
     every = 10,
@@ -63,10 +63,10 @@ class Desk {
       send: (message) => this.sent.push(message),
       failed: (error) => this.failures.push(error),
       missed: (error) => this.missed.push(error),
-      noRoom: (error) => this.noRoom.push(error.code),
+      noSpace: (error) => this.noRoom.push(error.code),
       afterInput: (callback) => setImmediate(callback),
     };
-    this.keeper = new SnapshotKeeper(this.state, store, this.host, every, handlers, pieceBytes);
+    this.keeper = new SnapshotManager(this.state, store, this.host, every, handlers, pieceBytes);
   }
 
   /** The machine applies all up to `index`, one entry at a time. */
@@ -249,7 +249,7 @@ describe("a snapshot of one's own", () => {
     };
     for (const [at, snapshot] of [whole, none].entries()) {
       Object.assign(desk.machine, { snapshot });
-      desk.keeper.savePiece(pieceOf(new Uint8Array(10), 0, 10, 500 + at));
+      desk.keeper.saveChunk(pieceOf(new Uint8Array(10), 0, 10, 500 + at));
       desk.applyTo(10 * (at + 1));
       desk.keeper.takeNow();
       await settled();
@@ -272,7 +272,7 @@ describe("a snapshot of one's own", () => {
     desk.lead();
     desk.applyTo(10);
     for (let offset = 0; offset < 15; offset += 1) {
-      desk.keeper.sendPieces("n2", { index: 10, term: 1 }, offset);
+      desk.keeper.sendChunks("n2", { index: 10, term: 1 }, offset);
       desk.applyTo(15 + 5 * offset);
       await settled();
     }
@@ -288,7 +288,7 @@ describe("a snapshot of one's own", () => {
     desk.lead();
     desk.applyTo(12);
     while (desk.store.latest?.last.index === 10) {
-      desk.keeper.sendPieces("n2", { index: 10, term: 1 }, 4);
+      desk.keeper.sendChunks("n2", { index: 10, term: 1 }, 4);
       desk.applyTo(desk.host.appliedIndex + 1);
       await settled();
     }
@@ -368,7 +368,7 @@ describe("a snapshot of one's own", () => {
 
   test("waits while one arrives, and is taken again once the log has overtaken that one", async () => {
     const desk = new Desk({ every: 10 });
-    desk.keeper.savePiece(pieceOf(new Uint8Array(10), 0, 4, 50));
+    desk.keeper.saveChunk(pieceOf(new Uint8Array(10), 0, 4, 50));
     desk.applyTo(40);
     await settled();
     expect(desk.store.journal).toEqual(["begin 50", "write 0+4"]);
@@ -383,21 +383,21 @@ describe("a snapshot that arrives and finds no room", () => {
   test("is given up without an answer, told of once, and taken from its beginning once there is some", async () => {
     const desk = new Desk();
     const data = await snapshotBytes();
-    desk.keeper.savePiece(pieceOf(data, 0, 4));
+    desk.keeper.saveChunk(pieceOf(data, 0, 4));
     await settled();
     desk.store.full = true;
-    desk.keeper.savePiece(pieceOf(data, 4, 8));
+    desk.keeper.saveChunk(pieceOf(data, 4, 8));
     await settled();
     expect(desk.store.journal.at(-1)).toBe("abort 500");
     expect([desk.events.length, desk.failures]).toEqual([1, []]);
-    desk.keeper.savePiece(pieceOf(data, 0, 4));
+    desk.keeper.saveChunk(pieceOf(data, 0, 4));
     await settled();
     expect(desk.noRoom).toEqual(["DISK_FULL"]);
     desk.store.full = false;
-    desk.keeper.savePiece(pieceOf(data, 4, 8));
+    desk.keeper.saveChunk(pieceOf(data, 4, 8));
     await settled();
     expect(desk.offset).toBe(0);
-    desk.keeper.savePiece(pieceOf(data, 0, data.length));
+    desk.keeper.saveChunk(pieceOf(data, 0, data.length));
     await settled();
     expect(desk.events.at(-1)).toMatchObject({ type: "snapshotReceived" });
   });
@@ -408,8 +408,8 @@ describe("a piece that is asked for", () => {
     const data = new Uint8Array(PIECE_BYTES + 10).map((_, i) => i);
     const desk = new Desk({ store: await storeWith(7, data) });
     desk.lead();
-    desk.keeper.sendPieces("n2", { index: 7, term: 1 }, 0);
-    desk.keeper.sendPieces("n2", { index: 7, term: 1 }, PIECE_BYTES);
+    desk.keeper.sendChunks("n2", { index: 7, term: 1 }, 0);
+    desk.keeper.sendChunks("n2", { index: 7, term: 1 }, PIECE_BYTES);
     await settled();
     const common = { type: "installSnapshot", last: { index: 7, term: 1 }, configuration, totalBytes: data.length };
     expect(desk.sent).toEqual([
@@ -423,7 +423,7 @@ describe("a piece that is asked for", () => {
     desk.lead();
     const sentOnceItHas = async (offset: number): Promise<number[]> => {
       desk.sent.length = 0;
-      desk.keeper.sendPieces("n2", { index: 7, term: 1 }, offset);
+      desk.keeper.sendChunks("n2", { index: 7, term: 1 }, offset);
       await settled();
       return desk.sent.map(({ body }) => (body.type === "installSnapshot" ? body.offset : -1));
     };
@@ -441,7 +441,7 @@ describe("a piece that is asked for", () => {
   test("of a snapshot that a newer one has replaced is not sent", async () => {
     const desk = new Desk({ store: await storeWith(9, new Uint8Array(4)) });
     desk.lead();
-    desk.keeper.sendPieces("n2", { index: 7, term: 1 }, 0);
+    desk.keeper.sendChunks("n2", { index: 7, term: 1 }, 0);
     await settled();
     expect(desk.sent).toEqual([]);
   });
@@ -452,7 +452,7 @@ describe("a piece that is asked for", () => {
   ])("is not sent any more where the node %s by the time it is read", async (_what, change) => {
     const desk = new Desk({ store: await storeWith(7, new Uint8Array(4)) });
     desk.lead();
-    desk.keeper.sendPieces("n2", { index: 7, term: 1 }, 0);
+    desk.keeper.sendChunks("n2", { index: 7, term: 1 }, 0);
     change(desk.state);
     await settled();
     expect(desk.sent).toEqual([]);
@@ -464,10 +464,10 @@ describe("pieces that arrive", () => {
 
   test("are put together in order, and the last one makes it the latest, durably, before it is told", async () => {
     const desk = new Desk();
-    desk.keeper.savePiece(pieceOf(data, 0, 4));
+    desk.keeper.saveChunk(pieceOf(data, 0, 4));
     await settled();
     expect(desk.events).toEqual([{ type: "snapshotChunkSaved", last: { index: 500, term: 1 }, offset: 4 }]);
-    desk.keeper.savePiece(pieceOf(data, 4, 10));
+    desk.keeper.saveChunk(pieceOf(data, 4, 10));
     await settled();
     expect(desk.events.at(-1)).toEqual({
       type: "snapshotReceived",
@@ -479,8 +479,8 @@ describe("pieces that arrive", () => {
   test("of an older snapshot, heard before a newer one was here, does not take its place: the log may begin behind that", async () => {
     const desk = new Desk({ entries: 0 });
     const data = Uint8Array.from({ length: 10 }, (_, i) => i);
-    desk.keeper.savePiece(pieceOf(data, 0, 10, 500));
-    desk.keeper.savePiece(pieceOf(data, 0, 10, 499));
+    desk.keeper.saveChunk(pieceOf(data, 0, 10, 500));
+    desk.keeper.saveChunk(pieceOf(data, 0, 10, 499));
     await settled();
     expect(desk.store.latest?.last.index).toBe(500);
     expect(desk.events).toHaveLength(1);
@@ -489,13 +489,13 @@ describe("pieces that arrive", () => {
 
   test("out of order or once more are not written, and are answered with where to go on", async () => {
     const desk = new Desk();
-    desk.keeper.savePiece(pieceOf(data, 0, 4));
+    desk.keeper.saveChunk(pieceOf(data, 0, 4));
     for (const [from, to] of [
       [6, 8],
       [0, 4],
       [3, 5],
     ] as const) {
-      desk.keeper.savePiece(pieceOf(data, from, to));
+      desk.keeper.saveChunk(pieceOf(data, from, to));
       await settled();
       expect(desk.offset).toBe(4);
     }
@@ -504,18 +504,18 @@ describe("pieces that arrive", () => {
 
   test("of a snapshot of which there is nothing yet are answered with zero unless they begin it", async () => {
     const desk = new Desk();
-    desk.keeper.savePiece(pieceOf(data, 4, 8));
+    desk.keeper.saveChunk(pieceOf(data, 4, 8));
     await settled();
     expect(desk.offset).toBe(0);
   });
 
   test("of a newer snapshot replace those of an older one, from their own beginning", async () => {
     const desk = new Desk();
-    desk.keeper.savePiece(pieceOf(data, 0, 4, 500));
-    desk.keeper.savePiece(pieceOf(data, 0, 7, 600));
+    desk.keeper.saveChunk(pieceOf(data, 0, 4, 500));
+    desk.keeper.saveChunk(pieceOf(data, 0, 7, 600));
     await settled();
     expect(desk.offset).toBe(7);
-    desk.keeper.savePiece(pieceOf(data, 7, 10, 600));
+    desk.keeper.saveChunk(pieceOf(data, 7, 10, 600));
     await settled();
     expect(desk.store.latest?.last.index).toBe(600);
     expect(desk.failures).toEqual([]);
@@ -523,23 +523,23 @@ describe("pieces that arrive", () => {
 
   test("of an older one that come late do not take the place of what has arrived of the newer", async () => {
     const desk = new Desk();
-    desk.keeper.savePiece(pieceOf(data, 0, 7, 600));
-    desk.keeper.savePiece(pieceOf(data, 4, 8, 500));
-    desk.keeper.savePiece(pieceOf(data, 7, 10, 600));
+    desk.keeper.saveChunk(pieceOf(data, 0, 7, 600));
+    desk.keeper.saveChunk(pieceOf(data, 4, 8, 500));
+    desk.keeper.saveChunk(pieceOf(data, 7, 10, 600));
     await settled();
     expect(desk.store.latest?.last.index).toBe(600);
   });
 
   test("of two leaders are not put together, though their snapshots end at the same place", async () => {
     const desk = new Desk();
-    desk.keeper.savePiece(pieceOf(data, 0, 4));
+    desk.keeper.saveChunk(pieceOf(data, 0, 4));
     await settled();
     desk.state.term = 2;
     const other = data.map((byte) => 100 + byte);
-    desk.keeper.savePiece(pieceOf(other, 4, 10));
+    desk.keeper.saveChunk(pieceOf(other, 4, 10));
     await settled();
     expect(desk.offset).toBe(0);
-    desk.keeper.savePiece(pieceOf(other, 0, 10));
+    desk.keeper.saveChunk(pieceOf(other, 0, 10));
     await settled();
     expect(await desk.store.read(0, 100)).toEqual(other);
   });
@@ -551,7 +551,7 @@ describe("pieces that arrive", () => {
       [4, 10],
       [4, 10],
     ] as const)
-      desk.keeper.savePiece(pieceOf(data, from, to));
+      desk.keeper.saveChunk(pieceOf(data, from, to));
     await settled();
     expect(desk.events.map(({ type }) => type)).toEqual(["snapshotChunkSaved", "snapshotReceived", "snapshotReceived"]);
     expect(desk.store.journal.filter((line) => line.startsWith("begin"))).toEqual(["begin 500"]);
@@ -559,7 +559,7 @@ describe("pieces that arrive", () => {
 
   test("of an empty snapshot are one, which is the last", async () => {
     const desk = new Desk();
-    desk.keeper.savePiece(pieceOf(new Uint8Array(), 0, 0));
+    desk.keeper.saveChunk(pieceOf(new Uint8Array(), 0, 0));
     await settled();
     expect(desk.events).toMatchObject([{ type: "snapshotReceived", snapshot: { bytes: 0 } }]);
   });
@@ -587,7 +587,7 @@ describe("a snapshot that is taken up", () => {
   test("is read to its end before another may take its place", async () => {
     const desk = new Desk({ store: await storeWith(2, await snapshotBytes()) });
     desk.keeper.restore();
-    desk.keeper.savePiece(pieceOf(new Uint8Array(3), 0, 3));
+    desk.keeper.saveChunk(pieceOf(new Uint8Array(3), 0, 3));
     await settled();
     expect(desk.machine.journal).toEqual(["c1", "c2"]);
     expect(desk.store.latest?.last.index).toBe(500);

@@ -3,23 +3,23 @@ import { runInNewContext } from "node:vm";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
-import { NodeLife, type NodeLifeOptions } from "../../../../src/lib/node/worker/node-worker.ts";
+import { NodeWorker, type NodeWorkerOptions } from "../../../../src/lib/node/worker/node-worker.ts";
 import { makeWayForOthers } from "../../../../src/lib/node/worker/os-thread.ts";
 import type { NodeEvent } from "../../../../src/lib/node/worker/protocol.ts";
-import { lifeOptions, nobodysAddress, silentServer, testFolder } from "../../../support/live-cluster.ts";
+import { nobodysAddress, silentServer, testFolder, workerOptions } from "../../../support/live-cluster.ts";
 
 vi.mock("../../../../src/lib/node/worker/os-thread.ts", { spy: true });
 
 interface Spawned {
-  readonly life: NodeLife;
+  readonly life: NodeWorker;
   readonly events: NodeEvent[];
-  readonly options: NodeLifeOptions;
+  readonly options: NodeWorkerOptions;
 }
 
-async function spawn(options: Partial<NodeLifeOptions> = {}): Promise<Spawned> {
-  const all = lifeOptions(await testFolder(), options);
+async function spawn(options: Partial<NodeWorkerOptions> = {}): Promise<Spawned> {
+  const all = workerOptions(await testFolder(), options);
   const events: NodeEvent[] = [];
-  const life = new NodeLife(all, (event) => events.push(event));
+  const life = new NodeWorker(all, (event) => events.push(event));
   onTestFinished(() => life.terminate());
   return { life, events, options: all };
 }
@@ -59,7 +59,7 @@ describe("a call to a worker", () => {
   test("that is gone is rejected with NODE_STOPPED, and does not reach for it", async () => {
     const { life } = await spawn();
     await life.terminate();
-    expect(life.over).toBe(true);
+    expect(life.hasExited).toBe(true);
     const call = life.call(() => expect.fail("the worker was called"));
     expect(await errorOf(call)).toMatchObject(STOPPED);
   });
@@ -70,7 +70,7 @@ describe("a call to a worker", () => {
     const error = await errorOf(life.call((api) => api.open([server])));
     expect(error).toBeInstanceOf(GraftError);
     expect(error).toMatchObject({ code: "NATS_UNREACHABLE", message: expect.stringContaining(server.slice(7)) });
-    expect(life.over).toBe(false);
+    expect(life.hasExited).toBe(false);
   });
 
   test("is forgotten once it is answered", async () => {
@@ -161,12 +161,12 @@ describe("the end of a worker", () => {
   });
 
   test("by an exception is told with what it died of, and pending calls are rejected", async () => {
-    const broken: NodeLifeOptions["logLevel"] = JSON.parse('"no such level"');
+    const broken: NodeWorkerOptions["logLevel"] = JSON.parse('"no such level"');
     const { life } = await spawn({ logLevel: broken });
     const call = errorOf(life.call((api) => api.report()));
     expect(await life.ended).toMatchObject({ code: "NODE_STOPPED", message: expect.stringContaining("no such level") });
     expect(await call).toMatchObject({ code: "NODE_STOPPED" });
-    expect(life.over).toBe(true);
+    expect(life.hasExited).toBe(true);
   });
 });
 
@@ -184,9 +184,9 @@ test("a worker that is to stand still hears nothing more, not even what was sent
 
 describe("a worker that is terminated", () => {
   test("leaves the cores to those that live on, and once it is gone nobody's priority is touched", async () => {
-    const options = lifeOptions(await testFolder());
-    const { life, first } = await new Promise<{ life: NodeLife; first: NodeEvent }>((resolve) => {
-      const life = new NodeLife(options, (first) => resolve({ life, first }));
+    const options = workerOptions(await testFolder());
+    const { life, first } = await new Promise<{ life: NodeWorker; first: NodeEvent }>((resolve) => {
+      const life = new NodeWorker(options, (first) => resolve({ life, first }));
     });
     const id = process.platform === "linux" ? expect.any(Number) : null;
     expect(first).toEqual({ type: "thread", id });
