@@ -4,12 +4,12 @@
  *
  *   node disk-node.mjs FOLDER       propose COUNT BYTES | report | journal | close
  */
+import { randomBytes } from "node:crypto";
 import { createInterface } from "node:readline";
 import { initialState } from "../../src/lib/core/state.ts";
 import { configurationOfVoters } from "../../src/lib/core/types.ts";
 import { Sessions } from "../../src/lib/driver/apply/sessions.ts";
 import { Driver } from "../../src/lib/driver/driver.ts";
-import { realEnvironment } from "../../src/lib/node/environment.ts";
 import { realClock } from "../../src/lib/platform/real-clock.ts";
 import type { ClientListener } from "../../src/lib/ports/client-listener.ts";
 import type { Logger } from "../../src/lib/ports/log.ts";
@@ -57,7 +57,7 @@ const driver = new Driver({
   storage,
   listener: door,
   stateMachine: new Sessions(machine),
-  randomHex: realEnvironment.randomHex,
+  randomHex: () => randomBytes(16).toString("hex"),
   snapshotEvery: Number.POSITIVE_INFINITY,
   transport: nobody,
   clock: realClock,
