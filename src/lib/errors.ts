@@ -1,40 +1,60 @@
 /**
- * Operating errors: what can go wrong without a bug. Each has a stable `code`; `values` fill the message of that code in
- * the user's language (`cli/messages`), and the English message here is for logs and programs.
+ * The codes of operating errors: failures that can happen without a bug. The codes are stable, so programs can test for
+ * them. Each comment below gives the cause and the remedy.
  */
 export type ErrorCode =
-  /** An option is out of range: nothing was started. Correct it. */
+  /** An option or argument has an invalid value. Nothing was started. Correct the value that the message names. */
   | "INVALID_OPTION"
-  /** No NATS server answered at the address. Start one, or correct the address. */
+  /** No NATS server responded at the address. Start a server, or correct the address. */
   | "NATS_UNREACHABLE"
-  /** The server refused the credentials, or a permission is missing. */
+  /**
+   * The NATS server refused the credentials, or a permission is missing. Correct the credentials or the server's
+   * permissions.
+   */
   | "NATS_REFUSED"
-  /** The connection went away: the node follows, and does not campaign, until it is back. Says nothing of the other nodes. */
+  /**
+   * The connection to NATS was lost, which says nothing about the other nodes. The node is a follower and does not
+   * campaign until it has reconnected. Check the NATS server and the network.
+   */
   | "NATS_LOST"
-  /** The connection that a program has lent the node is closed for good, so it has stopped. Make it with `maxReconnectAttempts: -1`. */
+  /**
+   * The connection that the application passed in is permanently closed, so the node has stopped. Create the connection
+   * with `maxReconnectAttempts: -1`, and start the node again.
+   */
   | "NATS_CLOSED"
-  /** The server takes smaller messages than a node must send: raise its max_payload. */
+  /**
+   * The NATS server's size limit is below the largest message that a node must send. Raise the server's `max_payload`.
+   */
   | "NATS_PAYLOAD_TOO_SMALL"
-  /** No nats-server on PATH. Install it, or use the embedded broker. */
+  /** There is no nats-server on PATH. Install it, or use the embedded broker. */
   | "NATS_SERVER_NOT_FOUND"
-  /** The nats-server that was to be started did not come up. `reason` holds its last words. */
+  /**
+   * The nats-server process did not start. `values.reason` holds its last output; correct the problem reported there.
+   */
   | "BROKER_FAILED"
-  /** The data is of a cluster of another size. Ask for that size; nothing was changed. */
+  /** The data belongs to a cluster of another size. Nothing was changed. Start with that size. */
   | "CLUSTER_SIZE_DIFFERS"
   /**
-   * The cluster exists, and this node's folder is new. Nothing was changed. If `reason` is "dataLost" (a member has lost its data) or
-   * "notMember", start the node with `join`. If it is "supervised", add the node in the program that runs the cluster.
+   * The cluster already exists, and this node's data folder is new. Nothing was changed. If `values.reason` is
+   * "dataLost" (a member has lost its data) or "notMember", start the node with `join`. If it is "supervised", add the
+   * node in the program that runs the cluster.
    */
   | "CLUSTER_FULL"
-  /** The members of its cluster have removed this node, or given its place to another folder: it has stopped. To join again, it needs an empty folder. */
+  /**
+   * The cluster has removed this node, or replaced it with another data folder, so the node has stopped. To add it
+   * again, start it with `join` and an empty folder.
+   */
   | "NODE_REMOVED"
-  /** On these NATS servers a cluster of this name runs already, and this would be a second. Nothing was started: give it another. */
+  /** A cluster of this name already runs on these NATS servers. Nothing was started. Choose another name. */
   | "CLUSTER_EXISTS"
-  /** The data folder is held by a running node. */
+  /** A running node has locked the data folder. Stop that node, or use another folder. */
   | "DATA_FOLDER_IN_USE"
-  /** The data folder belongs to another node or cluster; nothing in it was changed. */
+  /**
+   * The data folder belongs to another node or cluster. Nothing in it was changed. Use another folder, or correct the
+   * id and cluster name.
+   */
   | "DATA_FOLDER_OF_ANOTHER"
-  /** The data folder cannot be read or written. */
+  /** The data folder cannot be read or written. Check its path and permissions. */
   | "DATA_FOLDER_UNREADABLE"
   /**
    * The data folder, or a file of its log, was deleted, replaced or unmounted while the node ran. The node has stopped, because a
@@ -42,97 +62,169 @@ export type ErrorCode =
    */
   | "DATA_FOLDER_LOST"
   /**
-   * Damage before the end of the log, or to the snapshot: the node must not vote on what is left. Nothing was changed. Put the
-   * folder aside and let the node come back as a new member: a new incarnation, which learns before it votes.
+   * The snapshot, or the log before its end, is damaged, and the node must not vote with the remaining data. Nothing
+   * was changed. Move the folder aside and let the node `join` as a new incarnation, which catches up as a learner
+   * before it votes.
    */
   | "LOG_DAMAGED"
-  /** Protocol graft: the node's state file is gone, and its vote with it. Put the folder aside; the node comes back as another. */
+  /**
+   * Protocol graft: the state file is missing, so the node's vote is lost. Move the folder aside; the node then starts
+   * as a new node.
+   */
   | "STATE_MISSING"
-  /** Protocol graft: the state file is empty, as Go leaves it where it is killed while it writes; the vote is lost. As above. */
+  /**
+   * Protocol graft: the state file is empty, which happens when a Go node is killed during a write. The vote is lost.
+   * Move the folder aside; the node then starts as a new node.
+   */
   | "STATE_EMPTY"
-  /** Protocol graft: the state file is damaged. As above. */
+  /** Protocol graft: the state file is damaged. Move the folder aside; the node then starts as a new node. */
   | "STATE_CORRUPT"
-  /** Protocol graft: a vote or term was not saved. It was withheld, the node leads no more, goes on, and will try again. */
+  /**
+   * Protocol graft: a vote or term could not be saved. The node withheld it and stepped down, but keeps running and
+   * will retry. Check the disk.
+   */
   | "STATE_NOT_SAVED"
-  /** Protocol graft: two nodes lead one term. Somebody voted twice, as Go nodes can, or more nodes run than the size says. */
+  /**
+   * Protocol graft: two nodes lead the same term. A node voted twice, as Go nodes can, or more nodes run than the
+   * cluster size allows. Check the size, and replace the Go nodes.
+   */
   | "TWO_LEADERS"
-  /** A hook of the application threw, or gave what it must not: the vote was refused, or not asked for. Correct the hook. */
+  /**
+   * An application hook threw or returned an invalid value, so the node refused a vote or did not request one. Correct
+   * the hook.
+   */
   | "HOOK_FAILED"
-  /** A write or sync failed: the node has stopped, and what it knew last is on its disk. Mend the disk, then restart. */
+  /**
+   * A write or fsync failed, so the node has stopped. Its disk holds the last durable state. Repair the disk, then
+   * restart.
+   */
   | "STORAGE_FAILED"
-  /** There is no room on the disk: nothing was written, and the node goes on. Make room. */
+  /** The disk is full. Nothing was written, and the node keeps running. Free some disk space. */
   | "DISK_FULL"
-  /** The state machine's module cannot be loaded, or gives no machine: nothing was started. Correct it. */
+  /**
+   * The state machine's module cannot be loaded, or does not provide a state machine. Nothing was started. Correct the
+   * module or its path.
+   */
   | "MACHINE_UNUSABLE"
-  /** The state machine threw on a committed entry: the node has stopped rather than diverge. A bug in the machine. */
+  /**
+   * The state machine threw on a committed entry, and the node has stopped rather than diverge. Fix the state machine,
+   * then restart.
+   */
   | "APPLY_FAILED"
   /**
-   * The state machine's `snapshot` threw, or gave something else than bytes. The node goes on with the snapshot before it, and
-   * its log grows, up to a bound at which commands are refused. A bug in the machine: correct it, then restart.
+   * The state machine's `snapshot` threw, or produced something other than bytes. The node keeps its previous snapshot,
+   * and its log grows up to a limit at which commands are refused. Fix the state machine, then restart.
    */
   | "SNAPSHOT_FAILED"
-  /** Another process runs under this node's id: this one has stopped; on copies of the same data, both have. Keep one of them. */
+  /**
+   * Another process runs with this node's id, so this node has stopped. If both use copies of the same data, both have
+   * stopped. Run only one of them.
+   */
   | "DUPLICATE_ID"
-  /** The node's worker is not running: the call had no answer, and may or may not have had its effect. */
+  /**
+   * The node is not running. The call got no response, and may or may not have taken effect. Restart the node, or use
+   * another one.
+   */
   | "NODE_STOPPED"
-  /** The cluster was closed, before or meanwhile: nothing is started any more. Start it again on its data folder. */
+  /**
+   * The cluster was closed before or during the call, and starts nothing any more. Start it again on its data folder.
+   */
   | "CLUSTER_STOPPED"
-  /** No such node in this cluster. */
+  /** The cluster has no node with this id. Check the id against the list of members. */
   | "UNKNOWN_NODE"
-  /** It is a learner: it receives the log, and cannot lead before it votes. Nothing was changed. */
+  /**
+   * The node is a learner, which receives the log but cannot lead. Nothing was changed. Wait until it is a voter, or
+   * choose another node.
+   */
   | "NOT_A_VOTER"
-  /** The work must stop: the lease has ended, or (`reason` is "handover") the leader is about to give it up and waits for the work. */
+  /**
+   * The lease has ended, or (`values.reason` is "handover") the leader is about to give it up and waits for the work.
+   * Stop the work that depends on leadership.
+   */
   | "LEAD_LOST"
-  /** The node runs: what was asked is for one that is down. Nothing was changed. */
+  /** The operation needs a stopped node, and this node is running. Nothing was changed. Stop the node first. */
   | "NODE_RUNNING"
-  /** It is a member, learner or voter, under this very incarnation. Nothing was changed. */
+  /** This incarnation is already a learner or a voter. Nothing was changed, and nothing needs to be done. */
   | "ALREADY_MEMBER"
-  /** The fault would leave no majority that works together. Nothing was changed; `force` does it all the same. */
+  /** The fault would leave no working majority. Nothing was changed. Heal another fault first, or pass `force`. */
   | "FAULT_BREAKS_QUORUM"
-  /** Without its last voter there is no cluster. Nothing was changed. */
+  /** The change would remove the cluster's last voter. Nothing was changed. Add another voter first. */
   | "LAST_VOTER"
   /**
-   * Of the voters that would be left, too few answer to change anything ever again. Nothing was changed. Bring back those that are
-   * down, or remove or replace them first.
+   * Too few of the remaining voters respond, so the cluster could never commit again. Nothing was changed. Restart the
+   * voters that are down, or remove or replace them first.
    */
   | "TOO_FEW_VOTERS"
-  /** One program runs all nodes of this cluster, and says who they are. Nothing was changed: add and remove them there. */
+  /**
+   * One program runs all nodes of this cluster and decides its members. Nothing was changed. Add and remove nodes in
+   * that program.
+   */
   | "CLUSTER_SUPERVISED"
-  /** One change of members at a time, and none while the lead is handed over. Nothing was changed: try again later. */
+  /** Another membership change or a leadership transfer is in progress. Nothing was changed. Try again later. */
   | "CHANGE_UNDER_WAY"
-  /** Only the leader can do this: ask it. Nothing was changed. */
+  /** Only the leader can do this. Nothing was changed. Send the request to the leader. */
   | "NOT_LEADER"
-  /** Nothing happened within the time allowed. */
+  /** The operation did not complete in time. Check that a majority is running and connected, or allow more time. */
   | "TIMED_OUT"
-  /** Too much waits to be committed: the command was not executed. Try again later. */
+  /** Too many commands wait to be committed. The command was not executed. Try again later. */
   | "OVERLOADED"
-  /** A command, query or result is larger than can be carried. Nothing was executed. */
+  /** A command, query or result exceeds the size limit. Nothing was executed. Split the data into smaller requests. */
   | "TOO_LARGE"
-  /** The cluster has forgotten the client's session; the command was not executed. */
+  /** The cluster no longer knows the client's session. The command was not executed. Send it again in a new session. */
   | "SESSION_EXPIRED"
-  /** The outcome is not known: the command was executed, or may yet be. `reason` says what was heard last. */
+  /**
+   * The outcome is unknown: the command may have been executed, or may still be. `values.reason` holds the last
+   * failure. Read the state to find out, or repeat the command only if that is harmless.
+   */
   | "UNCERTAIN"
-  /** The client was closed before, or meanwhile: nothing was executed. Open another. */
+  /** The client was closed before or during the call. Nothing was executed. Open a new client. */
   | "CLIENT_CLOSED"
-  /** Nobody led the cluster for as long as was waited: nothing was executed. */
+  /**
+   * The cluster had no leader for the whole wait. Nothing was executed. Check that a majority is running and connected,
+   * then try again.
+   */
   | "NO_LEADER"
-  /** The cluster did not understand the request: nothing was executed. */
+  /**
+   * The cluster did not understand the request. Nothing was executed. Correct the request; sending it again will not
+   * help.
+   */
   | "INVALID_REQUEST"
-  /** A snapshot is not of a form that this version reads: nothing was changed. */
+  /**
+   * A snapshot has a format that this version cannot read. Nothing was changed. Use the version and state machine that
+   * wrote it.
+   */
   | "SNAPSHOT_UNREADABLE"
-  /** The node keeps no recording: start it with `record`. Nothing was written. */
+  /** The node keeps no recording. Nothing was written. Start the node with `record`. */
   | "NOT_RECORDING"
-  /** The recording could not be written there: give a file that does not exist, in a folder that can be written. */
+  /** The recording could not be written. Give the name of a file that does not exist yet, in a writable folder. */
   | "RECORDING_NOT_WRITTEN"
-  /** A recording is damaged, or of another version: nothing was replayed. */
+  /**
+   * The recording is damaged, or was made by another version. Nothing was replayed. Use an intact copy and the version
+   * that made it.
+   */
   | "RECORDING_UNREADABLE"
-  /** The node's worker has died by itself too often within a time, and is not started again. Its log tells of what it died. */
+  /**
+   * The node's worker crashed too often in a short time, and is not restarted again. Find the cause in its log, then
+   * start the node again.
+   */
   | "RESTARTS_EXHAUSTED"
-  /** The node broke one of its own invariants and stopped: a bug; please report it. */
+  /** The node violated one of its own invariants and stopped. This is a bug in graft-ts; please report it. */
   | "INVARIANT_BROKEN";
 
+/** The details of an error, such as the option or node concerned. They fill the translated message for its code. */
 export type ErrorValues = Readonly<Record<string, string | number>>;
 
+/**
+ * An operating error. Programs should test `code`, which is stable. The English `message` is for logs, and may change.
+ *
+ * @example
+ * try {
+ *   await node.propose(command);
+ * } catch (error) {
+ *   if (!(error instanceof GraftError)) throw error;
+ *   console.error(error.code, error.values);
+ * }
+ */
 export class GraftError extends Error {
   readonly code: ErrorCode;
   readonly values: ErrorValues;
@@ -213,13 +305,27 @@ export function optionalOptions<T extends object>(option: string, given: T | und
 export const numberIfNumeric = (value: unknown): unknown =>
   typeof value === "string" && value.trim() !== "" && !Number.isNaN(Number(value)) ? Number(value) : value;
 
-/** An address as it may be shown, understood or not: whatever stands before an `@` may be a password, which may hold one too. */
+/**
+ * Removes the credentials from an address, even a malformed one. Everything before the last `@` goes, because a
+ * password may contain `@`.
+ */
 export const withoutCredentials = (address: string): string => address.replace(/^([a-z+]+:\/\/)?.*@/is, "$1");
 
+/**
+ * Returns true if `error` is a GraftError. Unlike `instanceof`, it also recognizes one from another copy of this package.
+ *
+ * @example
+ * try {
+ *   await node.propose(command);
+ * } catch (error) {
+ *   if (!isGraftError(error) || error.code !== "OVERLOADED") throw error;
+ *   // The command was not executed, so it is safe to propose it again.
+ * }
+ */
 export const isGraftError = (error: unknown): error is GraftError =>
   error instanceof Error && error.name === "GraftError" && "code" in error;
 
-/** What went wrong, of whatever was thrown. */
+/** Returns the message of any thrown value. */
 export function reasonOf(error: unknown): string {
   try {
     return error instanceof Error ? error.message : String(error);
@@ -228,5 +334,5 @@ export function reasonOf(error: unknown): string {
   }
 }
 
-/** What the system, or a library, calls the error, such as ENOENT; "": nothing. */
+/** Returns the code that the system or a library gave the error, such as ENOENT, or "" if there is none. */
 export const codeOf = (error: unknown): string => (error instanceof Error && "code" in error ? String(error.code) : "");

@@ -1,4 +1,6 @@
-/** Work that nobody asked for, so that a thread's event loop is late. Law: between two pieces of it the loop turns. */
+/**
+ * Blocks a thread for `busyMs` out of every `everyMs`, to delay its event loop. The loop runs between two busy periods.
+ */
 export interface BusyPattern {
   readonly busyMs: number;
   readonly everyMs: number;
@@ -8,7 +10,10 @@ export class BusyLoop {
   #busy: BusyPattern | null = null;
   #timer: NodeJS.Timeout | undefined;
 
-  /** Of the same again: it goes on as it was, or one that is told often would never come to its work. */
+  /**
+   * Setting the same pattern again does not restart the timer. Otherwise frequent calls would postpone the busy period
+   * forever.
+   */
   set(busy: BusyPattern | null): void {
     if (busy?.busyMs === this.#busy?.busyMs && busy?.everyMs === this.#busy?.everyMs) return;
     clearTimeout(this.#timer);

@@ -1,7 +1,8 @@
 /**
- * Messages of one sender that are late. Laws: none arrives before its time; and none before one that came earlier, which timers of
- * their own would not keep: they count whole ms.
+ * Delays the messages of one sender. No message is delivered before its time or before an earlier message. Separate
+ * timers would not keep that order, because they count whole milliseconds.
  */
+
 interface DelayedMessage {
   readonly atMs: number;
   readonly deliver: () => void;

@@ -1,6 +1,6 @@
 /**
- * The ports of one worker, made so that they can be broken. Law: the node behind them is the one that runs without them; what it
- * has of the outside is all that changes.
+ * Wraps the ports of one worker so that faults can be injected. The node runs the same code as in production; only its
+ * file system, clock and connection change.
  */
 import type { NodeId } from "../../lib/core/types.ts";
 import { GraftError, withoutCredentials } from "../../lib/errors.ts";
@@ -14,7 +14,7 @@ import { FaultyFileSystem } from "./faulty-file-system.ts";
 import { FaultyLink } from "./faulty-link.ts";
 import type { NodeFaults } from "./node-faults.ts";
 
-/** As much of a node's world as faults are put into. */
+/** The part of a node's environment into which faults are injected. */
 export interface Ports<Options, Keys> {
   readonly fileSystem: FileSystem;
   readonly clock: Clock & WallClock;
@@ -25,7 +25,7 @@ export interface Ports<Options, Keys> {
 export interface FaultPortsOptions {
   readonly clusterName: string;
   readonly nodeId: NodeId;
-  /** Ends the thread at once (`faulty-file-system`). */
+  /** Ends the thread at once after a torn write (`faulty-file-system.ts`). */
   readonly onTorn: () => void;
 }
 
@@ -34,7 +34,7 @@ export class FaultPorts {
   readonly #busy = new BusyLoop();
   #faults: NodeFaults | null = null;
   #subscribers: ((faults: NodeFaults) => void)[] = [];
-  /** Of its own, since a codec remembers what it has read. */
+  /** A separate codec for inspecting frames, because a codec keeps state from the frames that it has decoded. */
   #codec: Codec | null = null;
 
   constructor(options: FaultPortsOptions) {
@@ -47,7 +47,7 @@ export class FaultPorts {
     for (const notify of this.#subscribers) notify(faults);
   }
 
-  /** `ports`, with those that can be broken in the place of theirs. */
+  /** Returns `ports` with the file system, the clock and the connection replaced by their faulty versions. */
   over<Options extends { readonly servers: string | readonly string[] }, Keys, All extends Ports<Options, Keys>>(
     ports: All & Ports<Options, Keys>,
   ): All {

@@ -1,6 +1,8 @@
 /**
- * A clock that can be made to run fast or slow, and a calendar that leaps. Laws: the clock never goes back, nor leaps, also
- * when its rate changes; no timer fires before its moment by this clock; without a fault it is the machine's own.
+ * A clock that can run fast or slow, with a wall clock that can jump.
+ *
+ * `nowMs` never decreases or jumps, even when the rate changes. No timer fires before its time on this clock. Without a
+ * fault, the clock equals the host's.
  */
 import type { Clock, Timer, WallClock } from "../../lib/ports/clock.ts";
 
@@ -11,12 +13,12 @@ export interface ClockFaults {
 
 export class FaultyClock implements Clock, WallClock {
   readonly #inner: Clock & WallClock;
-  /** Where both clocks stood when the rate was last changed. */
+  /** The readings of the inner clock and of this clock when the rate last changed. */
   #innerBaseMs = 0;
   #baseMs = 0;
   #rate = 1;
   #wallAheadMs = 0;
-  /** It has never had another rate. */
+  /** The rate has never been changed. */
   #isUnaltered = true;
 
   constructor(inner: Clock & WallClock) {
@@ -37,7 +39,7 @@ export class FaultyClock implements Clock, WallClock {
     return this.#isUnaltered ? this.#inner.nowMs() : this.#at(this.#inner.nowMs());
   }
 
-  /** One quartz drives both. */
+  /** The wall clock drifts along with the monotonic clock, because one oscillator drives both. */
   wallMs(): number {
     const wallMs = this.#inner.wallMs() + this.#wallAheadMs;
     if (this.#isUnaltered) return wallMs;

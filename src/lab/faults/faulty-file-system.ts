@@ -1,9 +1,10 @@
 /**
- * A disk that can be broken on command. Laws: while there is no fault every call goes straight through; a fault is met by what
- * is asked for from then on; and what waits on a stuck disk is done when the disk is well again.
+ * A file system into which disk faults can be injected. Without a fault, every call passes straight through. A fault
+ * affects the calls made after it is set. Calls that wait on a stuck disk complete when the fault ends.
  *
- * A full disk has no room for files that are yet to be, nor for more than a few bytes in those that are: as on a file system that
- * writes everything anew. The few are for what the log must not be without: votes and terms (DESIGN 5).
+ * A full disk refuses all writes to new files, and all but very small writes to existing ones, like a copy-on-write
+ * file system. The small writes stand for the space that the log reserves for votes and terms (docs/architecture.md,
+ * Storage).
  */
 
 import type { File, FileLock, FileSystem } from "../../lib/ports/file-system.ts";
@@ -14,7 +15,7 @@ export interface DiskFaults {
   readonly tornWrite: boolean;
 }
 
-/** More than a batch with a vote takes, less than one with a command of a few words. */
+/** Larger than a batch with a vote, and smaller than a batch with a short command. */
 const RESERVED_SPACE_BYTES = 128;
 const UNFINISHED = /\.new$/;
 const LOG_SEGMENT = /segment-\d+\.log$/;
@@ -30,12 +31,12 @@ export class FaultyFileSystem implements FileSystem {
   readonly #onTorn: () => void;
   #bad: BadDisk | null = null;
   #tears = false;
-  /** Files that are open, by the names that they have now. */
+  /** The open files, under their current names. */
   readonly #open = new Set<OpenFile>();
-  /** Whoever waits for the disk to be well again. */
+  /** Resumes the calls that wait for a stuck disk. */
   #waiting: (() => void)[] = [];
 
-  /** `onTorn`: half of a write is there; whoever wrote is to be gone when this returns. */
+  /** `onTorn` is called when half of a write has reached the file. It must end the writing thread before it returns. */
   constructor(inner: FileSystem, onTorn: () => void) {
     this.#inner = inner;
     this.#onTorn = onTorn;
@@ -104,7 +105,7 @@ export class FaultyFileSystem implements FileSystem {
     this.#tears = false;
     await file.write(bytes.subarray(0, Math.ceil(bytes.length / 2)), position);
     this.#onTorn();
-    await new Promise(() => {}); // nobody is told that it was written
+    await new Promise(() => {}); // The write never completes.
   }
 
   async #sync(sync: () => Promise<void>): Promise<void> {

@@ -1,12 +1,12 @@
 /**
- * A connection to NATS that can be broken on command.
+ * A NATS connection into which network faults can be injected. Without a fault, every call passes straight through.
  *
- * Laws: while there is no fault every call goes straight through; messages between nodes alone suffer from bad links, for
- * clients are reached by another way; and a connection that is cut off is truly closed, so that the server tells others of its
- * end, and another one is made when the fault is over, as the NATS client would.
+ * Link faults affect only messages between nodes, because clients use another path. A disconnect fault really closes
+ * the connection, so the server reports its end to the other nodes. When the fault ends, a new connection is opened, as
+ * the NATS client would do.
  *
- * Between nodes that cannot hear each other the question whether somebody lives (503) is not asked either: it is silent, as
- * where the servers have lost each other but not their tables. That a connection has ended is still told to all.
+ * Liveness probes (503) between partitioned nodes are dropped too, as if the NATS servers had lost each other but kept
+ * their routing tables. Disconnect events still reach every node.
  */
 import type { NodeId } from "../../lib/core/types.ts";
 import { liveness, parseSubject } from "../../lib/nats/subjects.ts";
@@ -26,7 +26,7 @@ export interface FaultyLinkDeps {
   readonly clusterName: string;
   readonly nodeId: NodeId;
   readonly connect: () => Promise<NatsLink>;
-  /** To look into frames with. null: there is none yet. */
+  /** Returns the codec for inspecting frames, or null if there is none yet. */
   readonly codec: () => Codec | null;
   readonly random: Random;
 }
@@ -36,7 +36,7 @@ interface TrackedSubscription {
   readonly onFrame: (frame: LinkFrame) => void;
   readonly onRefused: (reason: string) => void;
   readonly queue: string | undefined;
-  /** null: it is to be made with the next connection. */
+  /** null while disconnected. The subscription is created again on the next connection. */
   inner: LinkSubscription | null;
 }
 
@@ -46,15 +46,15 @@ export class FaultyLink implements NatsLink {
   readonly #deps: FaultyLinkDeps;
   #inner: NatsLink;
   #rules: readonly LinkFault[] = [];
-  /** null: nothing is held. */
+  /** The operations held back by a clog, or null if the link is not clogged. */
   #clog: (() => void)[] | null = null;
   #isCutOff = false;
   #isClosed = false;
-  /** Counts connections: what an earlier one says is of no interest. */
+  /** Counts connections, so that events from an earlier connection can be ignored. */
   #generation = 0;
   readonly #kept = new Set<TrackedSubscription>();
   readonly #watchers: LinkWatcher[] = [];
-  /** Where something is on its way that is late, by sender. */
+  /** The delayed messages in flight, by sender. */
   readonly #delayQueues = new Map<NodeId, DelayQueue>();
 
   constructor(deps: FaultyLinkDeps, inner: NatsLink) {
@@ -87,7 +87,7 @@ export class FaultyLink implements NatsLink {
     else this.#unclog();
   }
 
-  /** No fault at all, and none of which something is still on its way. */
+  /** No fault is active, and no delayed message is still in flight. */
   get #isHealthy(): boolean {
     return this.#rules.length === 0 && this.#clog === null && !this.#isCutOff && this.#delayQueues.size === 0;
   }
@@ -152,7 +152,7 @@ export class FaultyLink implements NatsLink {
     inner.watch({
       onDown: (reason) => {
         if (generation !== this.#generation) return;
-        // What was held belongs to a connection that is no more.
+        // The held operations belong to the connection that has just ended.
         if (this.#clog !== null) this.#clog = [];
         for (const watcher of this.#watchers) watcher.onDown?.(reason);
       },
@@ -197,7 +197,10 @@ export class FaultyLink implements NatsLink {
     }
   }
 
-  /** `behind`: whose earlier messages it does not overtake; null: nobody's. */
+  /**
+   * Delivers a frame after `ms`, and after earlier frames from the sender `behind`. If `behind` is null, the frame may
+   * overtake others.
+   */
   #deliverLater(behind: NodeId | null, ms: number, frame: LinkFrame, onFrame: (frame: LinkFrame) => void): void {
     const generation = this.#generation;
     const arrive = (): void => {
@@ -217,7 +220,10 @@ export class FaultyLink implements NatsLink {
     return decoded?.ok ? (decoded.frame.message?.body.type ?? null) : null;
   }
 
-  /** What is for one node that cannot be reached; or asks after one that cannot be heard. */
+  /**
+   * Returns true for a direct frame to an unreachable node, and for a liveness probe across a link that is cut in
+   * either direction.
+   */
   #reachesNobody(subject: string): boolean {
     const { clusterName, nodeId } = this.#deps;
     if (this.#rules.length === 0) return false;
@@ -237,7 +243,7 @@ export class FaultyLink implements NatsLink {
 
   #cutOff(): void {
     if (this.#isCutOff) {
-      this.#generation += 1; // gives up an attempt to connect
+      this.#generation += 1; // Abandons a pending attempt to connect.
       return;
     }
     const wasUp = this.#inner.isUp;
@@ -250,7 +256,7 @@ export class FaultyLink implements NatsLink {
     void this.#inner.close();
   }
 
-  /** In place of an attempt that is under way. */
+  /** Reconnects, and replaces any attempt that is in progress. */
   async #connectAgain(): Promise<void> {
     this.#generation += 1;
     const generation = this.#generation;

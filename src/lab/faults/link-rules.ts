@@ -1,22 +1,22 @@
 /**
- * What becomes of a message on a faulty network. Law: whoever receives it decides, once, so that a broadcast fares differently
- * at each of its receivers; only what surely reaches nobody is not sent at all.
+ * Decides what happens to a message on a faulty network. The receiver decides, once per message, so a broadcast can
+ * fare differently at each receiver. The sender drops only messages that certainly reach nobody.
  */
 import type { NodeId } from "../../lib/core/types.ts";
 import type { LinkEffect, LinkFault } from "./node-faults.ts";
 
-/** From 0 to below 1. */
+/** Returns a number in [0, 1). */
 export type Random = () => number;
 
 export interface Delivery {
-  /** For each copy that arrives: how late, in ms. Empty: it is lost. */
+  /** The delay of each copy that arrives. The list is empty if the message is lost. */
   readonly copies: readonly DelayedCopy[];
   readonly isCorrupt: boolean;
 }
 
 export interface DelayedCopy {
   readonly ms: number;
-  /** Those that come behind it wait for it. */
+  /** Later messages wait for this copy. */
   readonly inOrder: boolean;
 }
 
@@ -25,7 +25,7 @@ const ARRIVES: Delivery = { copies: [{ ms: 0, inOrder: true }], isCorrupt: false
 const appliesTo = ({ from, to }: LinkFault, sender: NodeId, receiver: NodeId): boolean =>
   (from === null || from === sender) && (to === null || to === receiver);
 
-/** `typeOf` is asked only where the kind of the message matters. */
+/** Applies the rules to one message. `typeOf` is called only if a rule depends on the message type. */
 export function deliveryOf(
   rules: readonly LinkFault[],
   { from, to, typeOf }: { readonly from: NodeId; readonly to: NodeId; readonly typeOf: () => string | null },
@@ -60,11 +60,11 @@ function withEffect(delivery: Delivery, effect: LinkEffect, random: Random): Del
   }
 }
 
-/** Nothing of whatever kind passes from one to the other. */
+/** Returns true if no message of any type passes from `from` to `to`. */
 export const isCut = (rules: readonly LinkFault[], from: NodeId, to: NodeId): boolean =>
   rules.some((rule) => rule.types === null && rule.effect.type === "cut" && appliesTo(rule, from, to));
 
-/** A copy with one bit flipped somewhere. */
+/** Returns a copy with one random bit flipped. */
 export function corrupted(bytes: Uint8Array, random: Random): Uint8Array {
   const copy = Uint8Array.from(bytes);
   const bit = Math.floor(random() * copy.length * 8);

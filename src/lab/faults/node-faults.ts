@@ -1,33 +1,33 @@
 /**
- * What is wrong with a node's surroundings: plain values, told to the worker of a node by its supervisor. Law: each telling is
- * the whole of it; what is not in it is well again.
+ * The faults of one node, as plain values that the supervisor sends to the node's worker. Each update is complete: a
+ * fault that it does not include has ended.
  */
 import type { Body } from "../../lib/core/message.ts";
 import type { NodeId } from "../../lib/core/types.ts";
 
 export interface NodeFaults {
   readonly links: readonly LinkFault[];
-  /** It has no connection to NATS, and gets none. */
+  /** The node has no connection to NATS and cannot open one. */
   readonly disconnected: boolean;
-  /** Nothing passes to or from NATS; later all of it does, in order. */
+  /** All traffic to and from NATS is held back, and is delivered in order when the fault ends. */
   readonly clogged: boolean;
-  /** null: the disk is well. */
+  /** null if the disk is healthy. */
   readonly disk: BadDisk | null;
-  /** The next write to the log is cut in the middle, and the thread ends there. */
+  /** The next write to the log stops halfway, and the thread ends there. */
   readonly tornWrite: boolean;
-  /** How fast its clock runs; 1: as it should. */
+  /** The speed of the node's clock. 1 is normal. */
   readonly clockRate: number;
-  /** By so much its calendar is ahead. */
+  /** How far the node's wall clock is ahead. */
   readonly wallAheadMs: number;
-  /** null: its event loop is its own. */
+  /** Blocks the node's event loop periodically, unless null. */
   readonly busy: { readonly busyMs: number; readonly everyMs: number } | null;
 }
 
 export interface LinkFault {
-  /** null: anybody. */
+  /** null matches any node. */
   readonly from: NodeId | null;
   readonly to: NodeId | null;
-  /** null: of any kind. */
+  /** null matches any message type. */
   readonly types: readonly Body["type"][] | null;
   readonly effect: LinkEffect;
 }
@@ -35,11 +35,11 @@ export interface LinkFault {
 export type LinkEffect =
   | { readonly type: "cut" }
   | { readonly type: "drop" | "duplicate" | "corrupt"; readonly chance: number }
-  /** reorder: each by a time of its own; delay: those behind wait too. */
+  /** With "reorder", each message has its own delay. With "delay", later messages wait for earlier ones. */
   | { readonly type: "delay" | "reorder"; readonly minMs: number; readonly maxMs: number };
 
 export type BadDisk =
-  /** A sync takes so much longer. */
+  /** Each fsync takes `ms` longer. */
   | { readonly type: "slow"; readonly ms: number }
-  /** stuck: writes and syncs are not answered; full: nothing more has room; failsFsync: a sync is an error. */
+  /** "stuck": writes and fsyncs do not complete. "full": the disk has no space. "failsFsync": every fsync fails. */
   | { readonly type: "stuck" | "full" | "failsFsync" };

@@ -1,8 +1,10 @@
 /**
- * The follower's log is made the leader's (Figure 2, AppendEntries, receiver).
+ * Log replication on the follower: the receiver's side of AppendEntries (Figure 2).
  *
- * Laws: what is committed is never truncated. A follower believes no commitIndex beyond what an AppendEntries of this very
- * term has verified here (DESIGN 3.4): behind that, its log may hold entries of a leader that was overruled.
+ * Invariants:
+ * - No entry at or below `commitIndex` is ever truncated.
+ * - A leader's commit index raises `commitIndex` no further than `verifiedIndex`. Beyond `verifiedIndex` the log may
+ *   still hold entries from a deposed leader (docs/architecture.md, rule 4).
  */
 import type { Entry } from "./entry.ts";
 import { commitThrough, recordLeaderContact, resetElectionTimer } from "./follower.ts";
@@ -13,7 +15,7 @@ import { configurationIn, type ServerState } from "./state.ts";
 import { appendToLog, sendAfterAppend, sendAfterHardState, type Turn } from "./turn.ts";
 import type { Index, LogPosition } from "./types.ts";
 
-/** An AppendEntries of the current term. */
+/** Handles an AppendEntries of the current term. */
 export function handleAppendEntries(turn: Turn, message: Message, request: AppendEntries): void {
   recordLeaderContact(turn, message);
   const { state } = turn;
@@ -27,7 +29,10 @@ export function handleAppendEntries(turn: Turn, message: Message, request: Appen
   sendAfterAppend(turn, message.from.id, { type: "appendAck", matchIndex: lastIndex });
 }
 
-/** What is committed here is in the log of every later leader (§5.4.3), so below commitIndex any prev matches. */
+/**
+ * "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (Figure 2). Every later
+ * leader has all committed entries (§5.4.3), so any `prev` at or below `commitIndex` matches.
+ */
 const matches = (state: ServerState, prev: LogPosition): boolean =>
   prev.index <= state.commitIndex || termAt(state.log, prev.index) === prev.term;
 
@@ -38,7 +43,10 @@ function refusePrev(turn: Turn, { from }: Message, prev: LogPosition): void {
   sendAfterHardState(turn, from.id, { type: "appendRefusal", prevIndex: prev.index, hint });
 }
 
-/** "If an existing entry conflicts with a new one, delete the existing entry and all that follow it" (Figure 2). */
+/**
+ * "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and all
+ * that follow it" (Figure 2).
+ */
 function storeEntries(turn: Turn, entries: readonly Entry[]): void {
   const { state } = turn;
   const firstNew = entries.findIndex(
@@ -51,6 +59,9 @@ function storeEntries(turn: Turn, entries: readonly Entry[]): void {
   appendToLog(turn, entries.slice(firstNew));
 }
 
-/** "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)" (Figure 2). */
+/**
+ * "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)" (Figure 2). Heartbeats
+ * carry no entries, so `verifiedIndex` takes the place of the last new entry.
+ */
 export const followCommit = (turn: Turn, leaderCommit: Index): void =>
   commitThrough(turn, Math.min(leaderCommit, turn.state.verifiedIndex));

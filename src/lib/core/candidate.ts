@@ -1,15 +1,20 @@
 /**
- * Seeking the lead: first ask (PreVote, thesis 9.6), then campaign (§5.2).
+ * Elections on the candidate's side: first a PreVote (thesis 9.6), then the real campaign (§5.2).
  *
- * Laws: only a quorum that would vote lets a server raise its term, so a server cut off, or behind, disturbs nobody when it
- * returns; but for the two who need not ask, since the leader gives way anyway (`timeoutNow`, `hint.ts`). Votes are counted by distinct, named voter; the candidate's own is one of them only once it is durable
- * (DESIGN 3.1), or a crash would let it vote again in a term that it has won.
+ * Invariants:
+ * - A server raises `term` only after a quorum has granted its PreVote, so a server that was partitioned or is behind
+ *   disturbs nobody when it returns. There are two exceptions, in which the leader is stepping down anyway: the target
+ *   of a TimeoutNow, and the successor of a leader whose connection has ended (`hint.ts`).
+ * - `granted` holds each voter's id at most once. A candidate adds its own id only when its own vote is durable.
+ *   Otherwise a crash would let the candidate vote again in a term that it has won (docs/architecture.md, rule 1).
  *
- * A candidate that is refused shares the votes with another, and perhaps nobody wins (§5.2). It asks anew after a heartbeat or
- * two, by lot: a PreVote harms nobody, so that need not take a whole timeout. Sooner, and answers on their way would be lost.
+ * A refused vote suggests a split vote, which may elect nobody (§5.2). The candidate then starts a new PreVote after a
+ * random one to two heartbeat intervals. A PreVote is harmless, so the candidate need not wait a whole election
+ * timeout. A shorter wait would lose responses that are still in flight.
  *
- * Asking for the next term does not give up this one: votes that come late still count. Otherwise a voter whose sync takes longer than
- * an election timeout would be late in every term, and where its vote is needed nobody would ever lead.
+ * A PreVote for the next term does not abandon the candidacy in the current term: late votes still count. Otherwise a
+ * voter whose fsync takes longer than an election timeout would be late in every term, and a cluster that needs this
+ * vote would never elect a leader.
  */
 import type { Cause } from "./effect.ts";
 import { becomeFollower, drawElectionDeadlineMs, enterTerm } from "./follower.ts";
@@ -32,13 +37,17 @@ import { send, type Turn, writeIdOfThisTurn } from "./turn.ts";
 const FEW_VOTERS_MAX = 9;
 
 /**
- * By how much a large cluster waits longer before it asks again. Where all ask all, messages grow with the square of the voters;
- * once their answers take longer than the wait, asking again only makes them later.
+ * The factor by which a large cluster lengthens its retry intervals. When every server sends requests to every other,
+ * the number of messages grows with the square of the voters. Once responses take longer than the interval, retries
+ * only delay them further.
  */
 const clusterSizeFactor = (state: ServerState): number =>
   Math.max(1, configurationIn(state).voters.length / FEW_VOTERS_MAX) ** 2;
 
-/** Soon where a hint made it ask: others may have to look for the leader first. */
+/**
+ * Schedules the next retry. After a hint the first retries come early, because voters may have to probe the leader
+ * before they respond.
+ */
 function planNextRequest({ nowMs, state }: Turn, role: Campaigner): void {
   const { heartbeatMs, earlyStartStepMs } = state.timing;
   const backoffMs = role.isHinted ? earlyStartStepMs * (1 << Math.min(role.requestCount, 20)) : heartbeatMs;
@@ -46,7 +55,7 @@ function planNextRequest({ nowMs, state }: Turn, role: Campaigner): void {
   role.requestCount += 1;
 }
 
-/** The timeout has run out: would anybody vote for us? The leader known so far is forgotten. */
+/** Becomes a pre-candidate, forgets the known leader, and asks the voters whether they would vote for this server. */
 export function startPreVote(turn: Turn, cause: Cause): void {
   const { state } = turn;
   state.role = {
@@ -78,13 +87,19 @@ function requestPreVotes(turn: Turn, role: PreCandidate): void {
   });
 }
 
-/** To another who asks, for the time that its election takes: should nobody have won by then, this server asks anew. */
+/**
+ * Steps back for a rival pre-candidate for about the length of an election. If nobody has won by then, this server
+ * starts a new PreVote.
+ */
 export function yieldToRival(turn: Turn, role: PreCandidate): void {
   const electionDeadlineMs = retryDeadlineMs(turn, role.electionDeadlineMs);
   becomeFollower(turn, "votedForOther").electionDeadlineMs = electionDeadlineMs;
 }
 
-/** "A follower increments its current term and transitions to candidate state. It votes for itself…" (§5.2). */
+/**
+ * "To begin an election, a follower increments its current term and transitions to candidate state. It then votes for
+ * itself…" (§5.2).
+ */
 export function campaign(turn: Turn, cause: Cause): void {
   const { state } = turn;
   enterTerm(turn, state.term + 1, state.self);
@@ -111,8 +126,8 @@ function requestVotes(turn: Turn, role: Candidate): void {
 }
 
 /**
- * A deadline has come of one that seeks the lead. Who cannot write gives up: its own vote would never count, while each request
- * has the voters wait for it anew.
+ * Handles a deadline of a candidate or pre-candidate. A server with a stalled disk gives up: its own vote would never
+ * count, and each of its requests would reset the voters' election timers.
  */
 export function wakeCampaigner(turn: Turn, role: Campaigner): void {
   const { state, nowMs } = turn;
@@ -122,8 +137,9 @@ export function wakeCampaigner(turn: Turn, role: Campaigner): void {
 }
 
 /**
- * "…start a new election by incrementing its term" (§5.2), once it has asked again. Not while its own vote is on the way to the disk and
- * nobody has refused: a new term would wait behind that write, and throw away the votes that are there.
+ * "…each candidate will time out and start a new election" (§5.2), beginning with a PreVote. The exception is a
+ * candidate that nobody has refused and whose own vote is still being written. A new term would queue behind that write
+ * and discard the votes already received, so the candidate keeps waiting.
  */
 function handleElectionTimeout(turn: Turn, role: Campaigner): void {
   const isRefused = role.name === "candidate" && role.refused.size > 0;
@@ -133,13 +149,16 @@ function handleElectionTimeout(turn: Turn, role: Campaigner): void {
   retryRequests(turn, role);
 }
 
-/** Requests may be lost: ask again; who has answered answers the same (§5.1). */
+/** Repeats the request, which may have been lost (§5.1). A voter that has already voted gives the same vote again. */
 function retryRequests(turn: Turn, role: Campaigner): void {
   if (role.name === "preCandidate") requestPreVotes(turn, role);
   else requestVotes(turn, role);
 }
 
-/** By distinct, named voter: an answer that comes twice counts once, another incarnation's not at all. */
+/**
+ * Records a response under the voter's id. A duplicate counts once, and a response from another incarnation does not
+ * count.
+ */
 function recordVote(turn: Turn, role: Campaigner, message: Message, granted: boolean): void {
   if (!isVoter(configurationIn(turn.state), message.from)) return;
   const { id } = message.from;
@@ -156,20 +175,22 @@ export function countPreVote(turn: Turn, message: Message, response: PreVoteResp
   else if (isLost(configurationIn(state), role.refused)) becomeFollower(turn, "electionLost");
 }
 
-/** An answer of the current term to our candidacy in it. */
+/** Counts a vote response of the current term towards this server's candidacy. */
 export function countVote(turn: Turn, message: Message, response: VoteResponse): void {
   const role = candidacyOf(turn.state.role);
   if (role === null) return;
   const wasRefused = role.refused.size > 0;
   recordVote(turn, role, message, response.granted);
   if (!wasRefused && role.refused.size > 0) role.electionDeadlineMs = retryDeadlineMs(turn, role.electionDeadlineMs);
-  // Of several answers the last counts: it left later, and nothing was acknowledged since to any leader of an older term.
+  // The voter's latest response decides. The voter has acknowledged no leader of an older term since its first one.
   if (response.early) role.early.add(message.from.id);
   else role.early.delete(message.from.id);
   decideElection(turn, role);
 }
 
-/** When to ask anew after a refusal, where that was to be at `deadlineMs`; Infinity: not at all. */
+/**
+ * Brings `deadlineMs` forward to one or two heartbeat intervals from now. Infinity (no election at all) stays Infinity.
+ */
 function retryDeadlineMs({ state, nowMs }: Turn, deadlineMs: number): number {
   if (deadlineMs === Number.POSITIVE_INFINITY) return deadlineMs;
   const { heartbeatMs } = state.timing;
@@ -179,7 +200,7 @@ function retryDeadlineMs({ state, nowMs }: Turn, deadlineMs: number): number {
   );
 }
 
-/** The disk has confirmed writes: perhaps our own vote. */
+/** Counts the candidate's own vote once the disk has confirmed the write that holds it. */
 export function countOwnVote(turn: Turn): void {
   const { state } = turn;
   const role = candidacyOf(state.role);
@@ -190,8 +211,9 @@ export function countOwnVote(turn: Turn): void {
 }
 
 /**
- * A quorum without our own vote waits for it: a leader's own promise to its term is durable before it leads. Who has lost waits for no
- * longer than it would have; one that asks for the next term already goes on with that.
+ * Ends the election if it is won or lost. A quorum of other voters is not enough: a leader's own term and vote must be
+ * durable before it leads. A candidate that has lost keeps its election deadline, and a server that has already begun
+ * the next PreVote continues with it.
  */
 function decideElection(turn: Turn, role: Candidate): void {
   const { state } = turn;

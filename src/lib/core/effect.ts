@@ -1,15 +1,17 @@
 /**
- * All that a server asks of the world, one union.
+ * The effects that `step` returns: everything that the core needs its driver to do.
  *
- * The driver's duties, in this order: `send` at once; `persist` to disk, with one sync for all that came together; then its
- * `release`, which must never leave before that sync; then the event `persisted`. Writes are performed in the order of their
- * ids. `apply` in the order given, each entry once; then the event `applied`.
+ * The driver must keep this contract:
+ * 1. Perform `send` at once.
+ * 2. Write each `persist` to disk in the order of `writeId`. One fsync may cover several writes.
+ * 3. Send the messages in `release` only after that fsync, and then deliver the event `persisted`.
+ * 4. Perform `apply` in the order given, each entry once, and then deliver the event `applied`.
  */
 import type { Entry } from "./entry.ts";
 import type { InstallSnapshot, Message } from "./message.ts";
 import type { HardState, Index, LogPosition, NodeId, SnapshotMeta, Term } from "./types.ts";
 
-/** Why the role, term or leader changed: what this server itself saw. */
+/** The reason for a change of role, term or leader, as this server observed it. */
 export type Cause =
   | "started"
   | "connected"
@@ -29,25 +31,26 @@ export type Cause =
   | "diskStalled"
   | "closed";
 
+/** The roles of §5.1, plus "preCandidate" during a PreVote and "stopped" after a close or a disk failure. */
 export type RoleName = "follower" | "preCandidate" | "candidate" | "leader" | "stopped";
 
-/** What a server takes itself for. `leader` is null where it knows none. */
+/** A server's own view of its role, its term and the leader. `leader` is null if the server knows no leader. */
 export interface RoleStatus {
   readonly role: RoleName;
   readonly term: Term;
   readonly leader: NodeId | null;
 }
 
-/** To lead exclusively in [fromMs, untilMs) of the clock that steps are told the time by. `term` fences what is done under it. */
+/** Exclusive leadership during [fromMs, untilMs), on the clock that supplies `nowMs`. `term` is the fencing token. */
 export interface Lease {
   readonly fromMs: number;
   readonly untilMs: number;
   readonly term: Term;
-  /** A wall clock that has outrun the other by more than this since tells that the machine has slept. */
+  /** If the wall clock gains more than this on the monotonic clock, the host was suspended and the lease is void. */
   readonly marginMs: number;
 }
 
-/** Why a request was not taken. Nothing of it was or will be executed. */
+/** The reason why a request was refused. A refused request was not executed and never will be. */
 export type Refusal =
   | "notLeader"
   | "unknownMember"
@@ -63,23 +66,27 @@ export type Refusal =
   | "notAVoter";
 
 export type Answer =
-  /** The command stands in the leader's log at this position: executed if that entry is committed, and only then. */
+  /**
+   * The command is in the leader's log at this position. The command is executed if and only if that entry is
+   * committed.
+   */
   | { readonly type: "accepted"; readonly index: Index; readonly term: Term }
-  /** Serve the read from a state that has applied all up to `index`. */
+  /** The read may be served once the state machine has applied all entries up to `index`. */
   | { readonly type: "readAt"; readonly index: Index }
-  /** A hand-over is under way: over when this server leads no more. */
+  /** A leadership transfer has started. The transfer is complete when this server is no longer the leader. */
   | { readonly type: "started" }
-  /** Nothing had to be done. */
+  /** The request needed no action. */
   | { readonly type: "done" }
   | { readonly type: "refused"; readonly refusal: Refusal };
 
 export type Effect =
-  /** Promises nothing: may leave at once, and may be lost. */
+  /** Send a message that depends on no pending write. The message may leave at once, and may be lost. */
   | { readonly type: "send"; readonly message: Message }
   /**
-   * `hardState` null and no entries: nothing to write, but `release` waits for all earlier writes. The first entry's index
-   * says where the entries begin: what the disk holds from there on is replaced. `restartFrom`: the log begins anew behind the
-   * snapshot that ends there.
+   * Write to stable storage, then send `release`.
+   * - `entries` replace whatever the disk holds from the first entry's index on.
+   * - `restartFrom`, if set, is the end of an installed snapshot. The log restarts after that position.
+   * - With nothing to write, `release` still waits for all earlier writes.
    */
   | {
       readonly type: "persist";
@@ -89,23 +96,30 @@ export type Effect =
       readonly restartFrom: LogPosition | null;
       readonly release: readonly Message[];
     }
-  /** `to` has the snapshot that ends at `last` up to `offset`: send it pieces from there on, if that is still the latest. */
+  /**
+   * Send `to` the snapshot that ends at `last`, in chunks starting at `offset`, if that snapshot is still the latest.
+   */
   | { readonly type: "sendSnapshot"; readonly to: NodeId; readonly last: LogPosition; readonly offset: number }
-  /** Keep a piece, if it is the next one; answered by `snapshotChunkSaved`, or by `snapshotReceived` when it is the last. */
+  /**
+   * Store a chunk if it is the next one. The driver responds with `snapshotChunkSaved`, or with `snapshotReceived`
+   * after the last chunk.
+   */
   | { readonly type: "saveSnapshotChunk"; readonly chunk: InstallSnapshot }
-  /** The state machine takes up the latest snapshot, before it applies anything more; then the event `applied`. */
+  /**
+   * Restore the state machine from the latest snapshot before applying anything else, then deliver the event `applied`.
+   */
   | { readonly type: "restoreSnapshot"; readonly snapshot: SnapshotMeta }
-  /** Entries up to `base` are not needed any more. */
+  /** Entries up to `base` are no longer needed. */
   | { readonly type: "compactLog"; readonly base: LogPosition }
-  /** Committed entries, next in order. */
+  /** Apply these committed entries, which directly follow those of the previous `apply`. */
   | { readonly type: "apply"; readonly entries: readonly Entry[] }
   | { readonly type: "answer"; readonly requestId: number; readonly answer: Answer }
-  /** null: none any more, which must be known before anything else of this step is done. */
+  /** Publish the lease. null revokes the lease, and must take effect before any other effect of this step. */
   | { readonly type: "setLease"; readonly lease: Lease | null }
   | { readonly type: "announce"; readonly from: RoleStatus; readonly to: RoleStatus; readonly cause: Cause }
-  /** Find out whether anybody listens where `to` would; the event `peerGone`, if nobody does. */
+  /** Check whether `to` still subscribes to its liveness subject. If not, deliver the event `peerGone`. */
   | { readonly type: "probePeer"; readonly to: NodeId }
-  /** `member` has lost entries that it had acknowledged, up to `index`: whoever looks after it should know. */
+  /** Warn the operator that `member` has lost entries that it had acknowledged, up to `index`. */
   | { readonly type: "reportLoss"; readonly member: NodeId; readonly index: Index }
-  /** Replaces the deadline asked for before; Infinity: none. */
+  /** Deliver the event `wake` at `atMs`. This replaces the previous deadline; Infinity cancels it. */
   | { readonly type: "wakeAt"; readonly atMs: number };

@@ -1,4 +1,8 @@
-/** What the log holds, one union. Law: an entry never changes; (index, term) names one entry in the whole cluster (§5.3). */
+/**
+ * The kinds of log entries.
+ *
+ * Invariant: an entry never changes, and (`index`, `term`) identifies one entry in the whole cluster (§5.3).
+ */
 import type { Configuration, Index, LogPosition, Term } from "./types.ts";
 
 interface At {
@@ -6,18 +10,20 @@ interface At {
   readonly term: Term;
 }
 
-/** A leader's first entry: by committing it, it learns what is committed (§8, "a blank no-op entry"). */
+/**
+ * A leader's first entry. By committing it, the leader learns which entries are committed (§8, "a blank no-op entry").
+ */
 export interface NoOp extends At {
   readonly type: "noOp";
 }
 
-/** Bytes for the state machine. */
+/** A command for the state machine. */
 export interface Command extends At {
   readonly type: "command";
   readonly command: Uint8Array;
 }
 
-/** Who the members are: in force from the moment it is in the log, committed or not (§6). */
+/** A new configuration. It takes effect as soon as it is in the log, whether or not it is committed (§6). */
 export interface ConfigurationEntry extends At {
   readonly type: "configuration";
   readonly configuration: Configuration;
@@ -28,7 +34,9 @@ export type Entry = NoOp | Command | ConfigurationEntry;
 const ENTRY_OVERHEAD_BYTES = 32;
 const MEMBER_BYTES = 144;
 
-/** What an entry costs in a batch, in bytes, overhead included; of a configuration, at the most. */
+/**
+ * Returns the size of an entry in a batch, in bytes with overhead. For a configuration the result is an upper bound.
+ */
 export function entryBytes(entry: Entry): number {
   switch (entry.type) {
     case "noOp":

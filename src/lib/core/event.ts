@@ -1,4 +1,7 @@
-/** All that can happen to a server, one union. Time is not an event: each step is told `nowMs`. */
+/**
+ * The events that `step` accepts: everything that can happen to a server. Time is not an event; each step receives
+ * `nowMs`.
+ */
 import type { Message } from "./message.ts";
 import type { Index, LogPosition, Member, NodeId, SnapshotMeta } from "./types.ts";
 
@@ -8,43 +11,51 @@ export interface Proposal {
 }
 
 /**
- * One change of membership (§6). `add`: as a learner, made a voter once it has caught up; where the id is a member under
- * another incarnation, that one is removed by the same change.
+ * One membership change (§6). `add` adds a learner, which becomes a voter once it has caught up. If the id already
+ * belongs to a member with another incarnation, the same change removes that member.
  */
 export type MemberChange =
   | { readonly type: "add"; readonly member: Member }
   | { readonly type: "remove"; readonly id: NodeId };
 
 export type Event =
-  /** The deadline of the last `wakeAt` has come. The driver drains its inbox first, then wakes the core. */
+  /** The deadline of the last `wakeAt` has passed. The driver drains its inbox before it delivers this event. */
   | { readonly type: "wake" }
   | { readonly type: "receive"; readonly message: Message }
-  /** NATS is reachable: messages can be sent and will arrive. `connection`: its name for the connection, where it has one. */
+  /**
+   * NATS is reachable, so messages can be sent. `connection` is the NATS server's name for the connection, if known.
+   */
   | { readonly type: "connected"; readonly connection?: string; readonly defersOffers?: true }
   | { readonly type: "disconnected" }
-  /** Hints, which may be wrong (DESIGN 4): nobody listens where this member would; this connection of somebody's has ended. */
+  /**
+   * Two hints, which may be wrong (`hint.ts`): nobody subscribes to this member's liveness subject, or a connection has
+   * ended.
+   */
   | { readonly type: "peerGone"; readonly id: NodeId }
   | { readonly type: "connectionEnded"; readonly connection: string }
-  /** Every write up to this id is on disk. */
+  /** Every write up to `writeId` is durable. */
   | { readonly type: "persisted"; readonly writeId: number }
-  /** The machine slept, and the clock with it: how much time has passed since is not known. */
+  /** The host was suspended and the monotonic clock stood still, so an unknown amount of time has passed. */
   | { readonly type: "suspended" }
-  /** The disk failed. It is not asked again: the server stops (DESIGN 3.6). */
+  /** A write or fsync failed. The server stops and never retries (docs/architecture.md, rule 6). */
   | { readonly type: "persistFailed" }
-  /** The server is being closed: it takes no further part. */
+  /** The server is closing and takes no further part in the cluster. */
   | { readonly type: "stop" }
-  /** In the order in which they are to stand in the log. Each is answered at once: accepted, or refused and not executed. */
+  /** Commands in the order in which they should be appended. Each is answered at once, as accepted or refused. */
   | { readonly type: "propose"; readonly proposals: readonly Proposal[] }
-  /** Linearizable reads: answered with the index to have applied first, or refused. */
+  /** Linearizable reads. Each is answered with the index that must be applied first, or is refused. */
   | { readonly type: "readIndex"; readonly requestIds: readonly number[] }
   | { readonly type: "changeMembers"; readonly requestId: number; readonly change: MemberChange }
-  /** The state machine has applied all up to `index`. */
+  /** The state machine has applied all entries up to `index`. */
   | { readonly type: "applied"; readonly index: Index }
-  /** A snapshot of what this server had applied is durable: the log need not hold the same (§7). */
+  /** A snapshot of this server's own state machine is durable, so the log can be compacted (§7). */
   | { readonly type: "snapshotSaved"; readonly snapshot: SnapshotMeta }
-  /** Of the snapshot that ends at `last`, `offset` bytes are here. */
+  /** The first `offset` bytes of the snapshot that ends at `last` have been stored. */
   | { readonly type: "snapshotChunkSaved"; readonly last: LogPosition; readonly offset: number }
-  /** A leader's snapshot is here, whole and durable. */
+  /** A snapshot from the leader is complete and durable. */
   | { readonly type: "snapshotReceived"; readonly snapshot: SnapshotMeta }
-  /** Hand the lead to `to`, or to the voter in step that was heard of last (thesis 3.10). Answered by an `answer` effect at once. */
+  /**
+   * Transfer leadership to `to`, or to the leader's choice of successor if `to` is null (thesis 3.10). Answered at once
+   * by an `answer` effect.
+   */
   | { readonly type: "transferLeadership"; readonly requestId: number; readonly to: NodeId | null };

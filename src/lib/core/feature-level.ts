@@ -24,13 +24,16 @@ export function raiseFeatureLevel(state: ServerState, leader: Leader): Configura
   return featureLevel > featureLevelOf(configuration) ? { ...configuration, featureLevel } : null;
 }
 
-/** The level whose features this server may use. An uncommitted raise does not count, because another leader may overwrite it. */
+/**
+ * Returns the level whose features this server may use. An uncommitted raise does not count, because another leader may
+ * overwrite it.
+ */
 export const enabledFeatureLevel = (state: ServerState): number =>
   Math.min(featureLevelOf(configurationAt(state.log, state.commitIndex)), featureLevelOf(configurationIn(state)));
 
 /**
- * Whether `level` will probably be enabled in a moment: the raise is in the log, or no member is known to object. A leader waits
- * one election timeout for members that have not answered.
+ * Returns true if `level` will probably be enabled in a moment: the raise is in the log, or no member is known to
+ * object. A leader waits one election timeout for members that have not responded.
  */
 export function isFeatureLevelImminent(state: ServerState, level: number, nowMs: number): boolean {
   const { role, preferences, timing } = state;

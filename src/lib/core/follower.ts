@@ -1,8 +1,9 @@
 /**
- * Following: obey a leader of the current term, wait for one otherwise (§5.2).
+ * The follower role: follow the leader of the current term, or wait for one until the election timeout (§5.2).
  *
- * Law: a server that takes up a newer term has voted for nobody in it; within a term its vote is never cleared, by nothing,
- * least of all by the leader it hears of (DESIGN 3.2: graft clears it there, and can vote twice).
+ * Invariant: once `votedFor` is set, it changes only when `term` increases. In particular, a message from the term's
+ * leader does not clear it. nats-io/graft clears the vote at that point, and can therefore vote twice in one term
+ * (docs/architecture.md, rule 2).
  */
 import { isReplaying } from "./apply-lag.ts";
 import type { Cause } from "./effect.ts";
@@ -16,7 +17,7 @@ import { type Index, type Member, sameMember, type Term } from "./types.ts";
 
 const mayCampaign = (state: ServerState): boolean => state.connected && isElectable(state);
 
-/** A fresh randomized timeout; Infinity for a server that must not campaign. */
+/** Returns a new randomized election deadline (§5.2), or Infinity for a server that must not campaign. */
 export function drawElectionDeadlineMs(turn: Turn): number {
   const { timing, random } = turn.state;
   if (!mayCampaign(turn.state)) return Number.POSITIVE_INFINITY;
@@ -25,11 +26,14 @@ export function drawElectionDeadlineMs(turn: Turn): number {
   return turn.nowMs + delayMs + nextBetween(random, timing.electionTimeoutMinMs, timing.electionTimeoutMaxMs);
 }
 
-/** When a leader whose heartbeat is heard now is looked for, unless the next is heard: half an interval late. Only NATS can be asked. */
+/**
+ * Returns when to probe the leader if no further heartbeat arrives: when the next one is half an interval late. A probe
+ * needs a NATS connection.
+ */
 const probeDueMs = ({ state, nowMs }: Turn): number =>
   state.connection === "" ? Number.POSITIVE_INFINITY : nowMs + 1.5 * state.timing.heartbeatMs;
 
-/** A newer term: what was voted and verified in the last one is of no use in it. */
+/** Moves to a higher term. The vote and the `verifiedIndex` of the old term mean nothing in the new one. */
 export function enterTerm(turn: Turn, term: Term, votedFor: Member | null): void {
   const { state } = turn;
   state.term = term;
@@ -38,7 +42,7 @@ export function enterTerm(turn: Turn, term: Term, votedFor: Member | null): void
   turn.hardStateChanged = true;
 }
 
-/** Follows `leader`; null: nobody yet. */
+/** Becomes a follower of `leader`, or of no leader yet if `leader` is null. */
 export function becomeFollower(turn: Turn, cause: Cause, leader: Member | null = null): Follower {
   const { state } = turn;
   const follower = newFollower(leader, drawElectionDeadlineMs(turn));
@@ -49,7 +53,10 @@ export function becomeFollower(turn: Turn, cause: Cause, leader: Member | null =
   return follower;
 }
 
-/** The configuration has changed, and with it perhaps whether this server may campaign: who seeks the lead and may not gives up. */
+/**
+ * Draws a follower's election deadline again, for instance because a new configuration may have changed whether this
+ * server is electable. A candidate or pre-candidate that is no longer electable gives up.
+ */
 export function resetElectionTimer(turn: Turn): void {
   const { state } = turn;
   const { role } = state;
@@ -58,8 +65,8 @@ export function resetElectionTimer(turn: Turn): void {
 }
 
 /**
- * All up to `index` is committed. A configuration among it that leaves this server out is final now: until then it might have had
- * to finish the change as the leader (`maySeekLead`), from now on it waits for no timeout.
+ * Raises `commitIndex` to `index`. This may commit a configuration that removes this server. Until now the server might
+ * have had to finish that change as the leader (`isElectable`); from now on it runs no election timer.
  */
 export function commitThrough(turn: Turn, index: Index): void {
   const { state } = turn;
@@ -68,7 +75,10 @@ export function commitThrough(turn: Turn, index: Index): void {
   if (!isElectable(state)) resetElectionTimer(turn);
 }
 
-/** A leader of the current term speaks: "if the leader's term is at least as large, the candidate recognises it" (§5.2). */
+/**
+ * Handles the arrival of any message from the leader of the current term: "If the leader's term (included in its RPC)
+ * is at least as large as the candidate's current term, then the candidate recognizes the leader as legitimate" (§5.2).
+ */
 export function recordLeaderContact(turn: Turn, { from, body }: Message): void {
   const { state } = turn;
   const { role } = state;

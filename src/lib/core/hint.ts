@@ -1,15 +1,17 @@
 /**
- * Hints that the leader is gone (DESIGN 4), so that nobody need wait for a timeout: the broker says that the connection has
- * ended which the leader's heartbeats name; or, asked because a heartbeat is late, that nobody listens where a living leader
- * does.
+ * Fast failover: hints that the leader is gone let a follower act before its election timeout. NATS supplies two kinds.
+ * The server reports the end of the connection that the leader's heartbeats name; or a probe, sent because a heartbeat
+ * is late, finds no subscriber on the leader's liveness subject.
  *
- * Laws: no promise rests on a hint. It lifts the protection of the leader that it speaks of, and lets this server seek the lead
- * at once; whatever is granted then is as durable, as single and as early as at any other time. Any word of that leader
- * takes the hint back, and a hint about somebody else, or about an earlier connection of the leader, is none.
+ * Safety never depends on a hint. A hint only lifts the stickiness towards that leader and shortens the election timer.
+ * Votes follow the same rules as always: they are durable, given once per term, and marked as early while a lease may
+ * run. Any later message from the leader cancels the hint. A hint about another server, or about an earlier connection
+ * of the leader, is ignored.
  *
- * Those who get the same hint ask one after the other: first the heir that the leader has named, then by rank. They ask for
- * PreVotes, which disturb nobody if the leader lives; but for the heir of one whose connection has ended. Such a leader steps
- * down, dead or alive (DESIGN 3.9), so there is nobody to disturb, and the heir campaigns without asking whether it may.
+ * Followers that receive the same hint start one after the other: first the successor that the leader has named, then
+ * the others by id. They start with a PreVote, which is harmless if the leader is alive. Only the successor of a leader
+ * whose connection has ended skips the PreVote. That leader steps down even if it is alive (docs/architecture.md, rule
+ * 9), so there is no leader to disturb.
  */
 import { campaign, startPreVote } from "./candidate.ts";
 import type { Cause } from "./effect.ts";
@@ -20,20 +22,23 @@ import { placeInSuccession } from "./succession.ts";
 import type { Turn } from "./turn.ts";
 import type { NodeId } from "./types.ts";
 
-/** NATS says that nobody listens where `id` would. */
+/** Handles the hint that nobody subscribes to the liveness subject of `id`. */
 export function peerGone(turn: Turn, id: NodeId): void {
   const { role } = turn.state;
   if (role.name === "follower" && role.leader?.id === id) leaderGone(turn, role, startPreVote);
 }
 
-/** NATS says that `connection` has ended. */
+/** Handles the hint that `connection` has ended. */
 export function connectionEnded(turn: Turn, connection: string): void {
   const { role } = turn.state;
   if (role.name === "follower" && connection !== "" && role.leaderConnection === connection)
     leaderGone(turn, role, campaign);
 }
 
-/** `seekLead`: how the first in the succession does it; the others wait for it, and ask. */
+/**
+ * The first server in the succession calls `startElection` at once. The others wait for their turn and then start a
+ * PreVote.
+ */
 function leaderGone(turn: Turn, role: Follower, startElection: (turn: Turn, cause: Cause) => void): void {
   const { state, nowMs } = turn;
   if (role.leader === null || role.isLeaderGone) return;
@@ -44,13 +49,13 @@ function leaderGone(turn: Turn, role: Follower, startElection: (turn: Turn, caus
   if (waitMs === 0 && !diskIsStalled(state, nowMs)) startElection(turn, "leaderGone");
 }
 
-/** The election timeout has run out, or a hint has cut it short. */
+/** Starts a PreVote because the election timeout has passed, or a hint has cut it short. */
 export function handleFollowerTimeout(turn: Turn, role: Follower): void {
   if (diskIsStalled(turn.state, turn.nowMs)) resetElectionTimer(turn);
   else startPreVote(turn, role.isLeaderGone ? "leaderGone" : "electionTimeout");
 }
 
-/** A heartbeat is late: is the leader still there? Silence proves nothing; that nobody listens there is a hint. */
+/** Probes a leader whose heartbeat is late. Silence proves nothing; only a "no responders" reply is a hint. */
 export function probeLeader(turn: Turn, role: Follower): void {
   if (role.leader === null) return;
   role.probeAtMs = turn.nowMs + turn.state.timing.heartbeatMs / 2;

@@ -1,6 +1,6 @@
 /**
- * What must hold, whatever happens: of one state (`checkState`), and of one step (`checkStep`). Law: a server that finds one
- * broken stops, loudly; it does not guess.
+ * Run-time checks of Raft's invariants, for one state (`checkState`) and across one step (`checkStep`). A server that
+ * finds a violation stops with an error. It never tries to repair its state.
  */
 import { lastPosition } from "./log.ts";
 import { isQuorum } from "./quorum.ts";
@@ -38,7 +38,7 @@ function must(holds: boolean, invariant: Invariant, state: ServerState): void {
   throw broken(invariant, `${state.self.id} as ${state.role.name} in term ${state.term}`);
 }
 
-/** What one step is compared with: taken before it. */
+/** The values that `checkStep` compares, captured before the step. */
 export interface StateBeforeStep {
   readonly term: Term;
   readonly votedFor: Member | null;
@@ -57,7 +57,10 @@ export const captureBeforeStep = (state: ServerState): StateBeforeStep => ({
   commitIndex: state.commitIndex,
 });
 
-/** @throws InvariantBroken */
+/**
+ * Checks the invariants that hold in every state.
+ * @throws InvariantBroken
+ */
 export function checkState(state: ServerState): void {
   const { role, self } = state;
   must(Number.isSafeInteger(state.term) && state.term >= 0, "numbersAreSafe", state);
@@ -88,7 +91,10 @@ function checkLog(state: ServerState): void {
   must(appliedIndex <= applyingIndex && applyingIndex <= commitIndex, "appliedIsCommitted", state);
 }
 
-/** @throws InvariantBroken */
+/**
+ * Checks the invariants that relate the state after a step to the state before it.
+ * @throws InvariantBroken
+ */
 export function checkStep(before: StateBeforeStep, state: ServerState): void {
   must(state.term >= before.term, "termNeverGoesBack", state);
   must(state.durableWriteId >= before.durableWriteId, "writesAreConfirmedInOrder", state);

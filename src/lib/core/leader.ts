@@ -1,9 +1,12 @@
 /**
- * Leading: say so at once and regularly, and stop when a majority is no longer heard (CheckQuorum, §6.2 of the thesis).
+ * The leader role: send heartbeats at once and regularly, and step down when a majority no longer responds
+ * (CheckQuorum, thesis 6.2).
  *
- * Laws: a leader that has not reached a majority for an election timeout is none any more, so a cut-off leader does not
- * stand for ever. An answer counts from when its round was *sent*, never from when it arrived: what was on the way during a
- * pause proves nothing about now.
+ * Invariants:
+ * - A leader steps down when `quorumContactMs` is more than `electionTimeoutMaxMs` old, so a partitioned leader does
+ *   not stay in office forever.
+ * - `answeredMs` is the time at which the acknowledged round was *sent*, never the time at which the response arrived.
+ *   A response that was in flight during a pause proves nothing about the present.
  */
 import { entryBytes } from "./entry.ts";
 import { becomeFollower } from "./follower.ts";
@@ -20,7 +23,10 @@ import { successorOf } from "./succession.ts";
 import { driveTransfer, offerLeadership, stepDown } from "./transfer.ts";
 import { appendToLog, send, type Turn } from "./turn.ts";
 
-/** "Once a candidate wins an election, it … sends heartbeat messages to all of the other servers" (§5.2): at once. */
+/**
+ * "Once a candidate wins an election, it becomes leader. It then sends heartbeat messages to all of the other servers"
+ * (§5.2). The first heartbeat leaves in this step.
+ */
 export function becomeLeader(turn: Turn, { granted, early }: Candidate): void {
   const { state, nowMs } = turn;
   const { index } = lastPosition(state.log);
@@ -78,11 +84,14 @@ export function sendHeartbeat(turn: Turn, leader: Leader): void {
   });
 }
 
-/** When the newest heartbeat round was sent that a majority, the leader included, has answered. */
+/** Returns the send time of the newest heartbeat round that a majority, including the leader, has acknowledged. */
 export const quorumContactMs = (state: ServerState, leader: Leader, nowMs: number): number =>
   quorumProgress(state, leader, nowMs, ({ answeredMs }) => answeredMs);
 
-/** A deadline of the leader's has come. */
+/**
+ * Handles a deadline of the leader: a transfer that has timed out, a lost quorum, a stalled disk, or the next
+ * heartbeat.
+ */
 export function wakeLeader(turn: Turn, leader: Leader): void {
   const { state, nowMs } = turn;
   if (leader.transfer !== null && nowMs >= leader.transfer.deadlineMs) leader.transfer = null;
@@ -92,7 +101,10 @@ export function wakeLeader(turn: Turn, leader: Leader): void {
   else if (nowMs >= leader.heartbeatAtMs) sendHeartbeat(turn, leader);
 }
 
-/** An election timeout has passed without an answer of the disk: who cannot write cannot lead (DESIGN 5). */
+/**
+ * Returns true if the disk has confirmed no pending write for an election timeout. A server that cannot write must not
+ * lead.
+ */
 export const diskIsStalled = (state: ServerState, nowMs: number): boolean =>
   nowMs - state.diskBusySinceMs > state.timing.electionTimeoutMaxMs;
 
@@ -109,7 +121,10 @@ export function countHeartbeatAck(turn: Turn, leader: Leader, { from }: Message,
   detectLostEntries(turn, leader, progress, ack);
 }
 
-/** Whatever happened in this step: what follows from it for the commit, the members, the reads and a hand-over. */
+/**
+ * Runs after every event, and advances the commit index, membership changes, reads and leadership transfer as far as
+ * possible.
+ */
 export function advanceLeader(turn: Turn, leader: Leader): void {
   advanceCommit(turn.state, leader);
   advanceMembership(turn, leader);
@@ -125,7 +140,8 @@ function driveReads(turn: Turn, leader: Leader): void {
   assignReadIndexes(turn.state, leader);
   confirmReads(turn, leader);
   if (!needsReadRound(leader)) return;
-  // Each round puts off the deadline at which `leaderWakes` looks at the disk: while clients keep reading, that never comes.
+  // Each round postpones the deadline at which `wakeLeader` checks the disk. Under constant reads that check would
+  // never run.
   if (diskIsStalled(turn.state, turn.nowMs)) return stepDown(turn, leader, "diskStalled");
   sendHeartbeat(turn, leader);
   confirmReads(turn, leader);

@@ -1,15 +1,17 @@
 /**
- * Changing the lease duration of a running cluster. The leader starts a change when all voters prefer the same new duration.
+ * Changes the lease duration of a running cluster. The leader starts a change when all voters prefer the same new
+ * duration.
  *
- * Invariant: no holder counts on a longer lease than any voter or successor waits for. Servers learn of a change at different
- * times, so it takes two configurations, as a change of members does:
+ * Invariant: no holder counts on a longer lease than any voter or successor waits for (`heldLeaseMs` <=
+ * `awaitedLeaseMs`, across servers). Servers learn of a change at different times, so the change takes two
+ * configurations, as a membership change does:
  *
  * 1. The first one holds both durations. A holder uses the smaller one; voters and successors use the larger one.
- * 2. The second one holds only the new duration. The leader appends it when the first one is committed, every voter has stored it,
- *    and the old duration has passed since.
+ * 2. The second one holds only the new duration. The leader appends it when the first one is committed, every voter has
+ *    stored it, and the old duration has passed since.
  *
- * A majority is not enough for step 2: the one voter that links an old holder to its successor might be the one that still waits
- * for the old, shorter duration. While a voter is down the cluster stays at step 1, which is safe.
+ * A majority is not enough for step 2: the one voter that links an old holder to its successor might be the one that
+ * still waits for the old, shorter duration. While a voter is down the cluster stays at step 1, which is safe.
  */
 import { enabledFeatureLevel } from "./feature-level.ts";
 import { configurationIndex } from "./log.ts";

@@ -1,48 +1,60 @@
 /**
- * Leases: to lead exclusively in real time, for who acts on the world outside the log (DESIGN 4). Reads never rest on one.
+ * Leader leases: leadership that is exclusive in real time, for applications that act on something outside the log.
+ * Reads never depend on a lease (docs/architecture.md, Leases).
  *
- * A majority has acknowledged a heartbeat round; whoever is elected needs the vote of one of them. So the lease runs from
- * the *sending* of that round, and every server marks a vote as early that it gives less than `leaseMs` after it has last
- * acknowledged any leader. Laws: a leader elected with an early vote, its own included, waits until every lease that can have
- * been running then is over; when this server last acknowledged is never forgotten and never goes back, whoever leads,
- * and a server that has just started acknowledged somebody at its start, for all it knows. Clocks are monotonic, and drift by
- * no more than DRIFT_MAX: the margin is kept off on both sides.
+ * When a majority has acknowledged a heartbeat round, any new leader needs a vote from one member of that majority. The
+ * lease therefore runs from the time at which the round was *sent*, and every server marks its vote as early if it
+ * votes less than `leaseMs` after it last acknowledged any leader.
+ *
+ * Invariants:
+ * - A leader elected with an early vote, including its own, holds no lease before `leaseFromMs`. By then every lease
+ *   that could have been running at the election has ended.
+ * - Once initialized, `lastAckAtMs` never decreases, whichever server leads. A restarted server assumes that it
+ *   acknowledged a leader at the moment of its start.
+ *
+ * Clocks are assumed to be monotonic and to drift by at most DRIFT_MAX. The old holder subtracts a margin for that
+ * drift, and the new leader adds one.
  */
 import { configurationIn, type Leader, quorumProgress, type ServerState } from "./state.ts";
 import type { Turn } from "./turn.ts";
 import { awaitedLeaseMs, heldLeaseMs, leaseMarginMs } from "./types.ts";
 
-/** This server tells a leader, in whatever way, that it follows it; or it leads, and follows itself. */
+/**
+ * Records that this server acknowledges a leader, by any kind of response. A leader acknowledges itself in every step.
+ */
 export function raiseLastAck(state: ServerState, nowMs: number): void {
   state.lastAckAtMs = Math.max(state.lastAckAtMs, nowMs);
 }
 
-/** Its former life may have acknowledged a leader until this very start. */
+/** Sets `lastAckAtMs` after a restart. The previous run may have acknowledged a leader up to this moment. */
 export function initializeLastAck(state: ServerState, nowMs: number): void {
   if (state.lastAckAtMs === Number.POSITIVE_INFINITY) state.lastAckAtMs = nowMs;
 }
 
-/** Whether a vote given now comes while a lease may run that this server has helped to. */
+/** Returns true if a vote given now is early: a lease that this server helped to grant may still be running. */
 export const isEarly = (state: ServerState, nowMs: number): boolean =>
   nowMs < state.lastAckAtMs + awaitedLeaseMs(configurationIn(state));
 
-/** From when on a leader elected now may hold a lease. */
+/** Returns the earliest time at which a leader elected now may hold a lease. */
 export function leaseFromMs(state: ServerState, withEarlyVote: boolean, nowMs: number): number {
   const leaseMs = awaitedLeaseMs(configurationIn(state));
   return withEarlyVote ? nowMs + leaseMs + leaseMarginMs(leaseMs) : nowMs;
 }
 
-/** Timers are no finer than this. */
+/** Timers have no finer resolution than this. */
 const RENEWAL_MS_MIN = 1;
 
-/** The time between two heartbeats. They renew the lease, so three of them fit into one lease, whatever `heartbeatMs` says. */
+/**
+ * Returns the time between two heartbeats. Heartbeats renew the lease, so at least three fit into one lease, even if
+ * `heartbeatMs` is longer.
+ */
 export function heartbeatIntervalMs(state: ServerState): number {
   const { heartbeatMs } = state.timing;
   const leaseMs = heldLeaseMs(configurationIn(state));
   return leaseMs === 0 ? heartbeatMs : Math.min(heartbeatMs, Math.max(leaseMs / 3, RENEWAL_MS_MIN));
 }
 
-/** More has been acknowledged: the lease runs longer. */
+/** Extends the lease according to the newest heartbeat round that a majority has acknowledged. */
 export function renewLease(state: ServerState, leader: Leader): void {
   const leaseMs = heldLeaseMs(configurationIn(state));
   const round = quorumProgress(state, leader, leader.round, ({ answeredRound }) => answeredRound);
@@ -54,14 +66,14 @@ export function renewLease(state: ServerState, leader: Leader): void {
   leader.lease = { fromMs: leader.leaseFromMs, untilMs, term: state.term, marginMs };
 }
 
-/** What was sent before the machine slept says nothing about now. */
+/** Drops the lease after the host was suspended. Rounds sent before the suspension prove nothing about the present. */
 export function suspended({ state }: Turn): void {
   if (state.role.name !== "leader") return;
   state.role.rounds.length = 0;
   state.role.lease = null;
 }
 
-/** Says what has become of the lease in this step: its end first of all. */
+/** Emits `setLease` if the lease changed in this step. The end of a lease goes before all other effects. */
 export function emitLeaseChange({ state, effects }: Turn): void {
   const lease = state.role.name === "leader" ? state.role.lease : null;
   if (lease === state.lease) return;

@@ -1,33 +1,36 @@
 /**
- * The log: what a snapshot has replaced, then the entries (§5.3, §7).
+ * The in-memory Raft log: a base position that stands for the compacted prefix, followed by the entries (§5.3, §7).
  *
- * Laws: entries stand in the order of their indexes without a gap; a committed entry is never removed; a prefix is durable,
- * the rest is on its way to the disk. A disk's answer counts only as far as the log still holds what was written: an answer
- * to a write that has since been overwritten says nothing about its successor.
+ * Invariants:
+ * - `entries` have consecutive indexes, starting at `base.index + 1`.
+ * - A committed entry is never truncated.
+ * - Entries up to `durableIndex` are on disk; the rest are being written.
+ * - A confirmed write raises `durableIndex` only as far as the log still holds what was written. The confirmation of an
+ *   entry that has since been overwritten says nothing about its replacement.
  */
 import { type Entry, entryBytes, positionOf } from "./entry.ts";
 import type { Configuration, Index, LogPosition, Term } from "./types.ts";
 
 interface Write {
   readonly writeId: number;
-  /** Where the log ended once this write is done. */
+  /** The position at which the log on disk ends once this write is complete. */
   readonly last: LogPosition;
 }
 
 export interface Log {
-  /** The last entry that is no longer here: all up to it is in the snapshot, or was never there. */
+  /** The position before the first entry. All entries up to it are in the snapshot; {0, 0} if nothing was compacted. */
   base: LogPosition;
   /** entries[i] has the index base.index + 1 + i. */
   entries: Entry[];
   /** Always in [base.index, last.index]. */
   durableIndex: Index;
-  /** Writes of entries not confirmed yet, oldest first. */
+  /** Writes of entries that the disk has not confirmed yet, oldest first. */
   writes: Write[];
-  /** The configurations in `entries`, with the one at the base first: the last one is in force. */
+  /** The configuration at `base`, followed by the configurations in `entries`. The last one is in effect. */
   configurations: { readonly index: Index; readonly configuration: Configuration }[];
 }
 
-/** A log as it was recovered: all of it is durable. */
+/** Builds a log from recovered entries, all of which are durable. */
 export function recoveredLog(base: LogPosition, configuration: Configuration, entries: readonly Entry[]): Log {
   const log: Log = {
     base,
@@ -48,30 +51,30 @@ export function lastPosition(log: Log): LogPosition {
 
 export const entryAt = (log: Log, index: Index): Entry | undefined => log.entries[index - log.base.index - 1];
 
-/** null where the log has no entry of that index, or no longer knows its term. */
+/** Returns the term at `index`, or null if the index is beyond the log or before its base. */
 export function termAt(log: Log, index: Index): Term | null {
   if (index === log.base.index) return log.base.term;
   return entryAt(log, index)?.term ?? null;
 }
 
-/** The configuration in force: the latest in the log, committed or not (§6). */
+/** Returns the configuration in effect: the latest one in the log, whether or not it is committed (§6). */
 export function configurationOf(log: Log): Configuration {
   const latest = log.configurations.at(-1);
   if (latest === undefined) throw new Error("a log has a configuration at its base");
   return latest.configuration;
 }
 
-/** The configuration in force at `index`, as far back as the log knows. */
+/** Returns the configuration that was in effect at `index`, or the oldest known one if `index` is compacted. */
 export const configurationAt = (log: Log, index: Index): Configuration => changeAt(log, index).configuration;
 
-/** The change of members that was the latest at `index`, and where it stands; the base's where it is not in the log any more. */
+/** Like `configurationAt`, but also returns the index of that configuration. */
 export function changeAt(log: Log, index: Index): Log["configurations"][number] {
   const known = log.configurations.findLast((entry) => entry.index <= index) ?? log.configurations[0];
   if (known === undefined) throw new Error("a log has a configuration at its base");
   return known;
 }
 
-/** The index of the configuration in force; the base's where it is not in the log any more. */
+/** Returns the index of the configuration in effect. The result is at most `base.index` if that entry is compacted. */
 export const configurationIndex = (log: Log): Index => log.configurations.at(-1)?.index ?? log.base.index;
 
 export function append(log: Log, entries: readonly Entry[]): void {
@@ -82,7 +85,7 @@ export function append(log: Log, entries: readonly Entry[]): void {
   }
 }
 
-/** Removes the entry of `index` and all behind it ("delete the existing entry and all that follow it", Figure 2). */
+/** Removes the entries from `index` on: "delete the existing entry and all that follow it" (Figure 2). */
 export function truncateFrom(log: Log, index: Index): void {
   log.entries.length = index - log.base.index - 1;
   log.durableIndex = Math.min(log.durableIndex, index - 1);
@@ -91,15 +94,18 @@ export function truncateFrom(log: Log, index: Index): void {
 }
 
 /**
- * Writes on their way bring nothing of what is removed, not even where the very same entry is appended again later: by then
- * the disk may hold the first copy, and is yet to overwrite it by what stood here in between.
+ * Stops pending writes from counting for truncated entries, even if the very same entry is appended again later. The
+ * disk may then hold the first copy, but has yet to overwrite it with the entry that replaced it in between.
  */
 function dropFromWrites(log: Log, index: Index): void {
   const last: LogPosition = { index: index - 1, term: termAt(log, index - 1) ?? 0 };
   log.writes = log.writes.map((write) => (write.last.index < index ? write : { ...write, last }));
 }
 
-/** Entries from `from` on: at least one where there is one, then as many as both bounds allow. */
+/**
+ * Returns the entries from `from` on, as many as both limits allow. The first entry is returned even if it exceeds
+ * `bytesMax`.
+ */
 export function slice(
   log: Log,
   from: Index,
@@ -118,12 +124,12 @@ export function slice(
   return log.entries.slice(start, end);
 }
 
-/** A write has been asked for that brings the disk to where the log ends now. */
+/** Records that the write `writeId` will bring the disk up to the current end of the log. */
 export function recordPendingWrite(log: Log, writeId: number): void {
   log.writes.push({ writeId, last: lastPosition(log) });
 }
 
-/** Writes up to `writeId` are on disk; those since overwritten count for nothing. */
+/** Raises `durableIndex` for the writes up to `writeId`. Entries that were overwritten in the meantime do not count. */
 export function confirmWrites(log: Log, writeId: number): void {
   while (log.writes[0] !== undefined && log.writes[0].writeId <= writeId) {
     const { last } = log.writes[0];
@@ -132,7 +138,9 @@ export function confirmWrites(log: Log, writeId: number): void {
   }
 }
 
-/** Forgets what a snapshot up to `index` holds as well. `index` is applied, so it is committed and durable somewhere. */
+/**
+ * Discards the entries up to `index`, which a snapshot holds. They are applied, and therefore committed and durable.
+ */
 export function compactTo(log: Log, index: Index): void {
   const term = termAt(log, index);
   if (term === null || index <= log.base.index) return;
@@ -146,7 +154,7 @@ function keepConfigurationAtBase(log: Log): void {
   while ((log.configurations[1]?.index ?? Number.POSITIVE_INFINITY) <= log.base.index) log.configurations.shift();
 }
 
-/** Replaces the whole log by a snapshot that ends at `base` (§7). */
+/** Replaces the whole log with a snapshot that ends at `base` (§7). */
 export function resetTo(log: Log, base: LogPosition, configuration: Configuration): void {
   log.base = base;
   log.entries = [];
@@ -155,15 +163,18 @@ export function resetTo(log: Log, base: LogPosition, configuration: Configuratio
   log.configurations = [{ index: base.index, configuration }];
 }
 
-/** "If the logs end with the same term, then whichever is longer; else the later term" (§5.4.1). */
+/**
+ * "If the logs have last entries with different terms, then the log with the later term is more up-to-date. If the logs
+ * end with the same term, then whichever log is longer is more up-to-date" (§5.4.1).
+ */
 export function isUpToDate(candidate: LogPosition, own: LogPosition): boolean {
   if (candidate.term !== own.term) return candidate.term > own.term;
   return candidate.index >= own.index;
 }
 
 /**
- * The last index whose term is at most `term`, not above `from` (where a leader looks after a conflict). Where even the base
- * is of a later term, an index before it, which the log no longer holds.
+ * Returns the last index, at most `from`, whose term is at most `term`. After a conflict, two logs can match no later
+ * than there. If even the base has a later term, the result is an index before the base.
  */
 export function lastIndexWithTermAtMost(log: Log, from: Index, term: Term): Index {
   let index = Math.min(from, lastPosition(log).index);

@@ -1,11 +1,15 @@
 /**
- * Changing the members by joint consensus (§6; thesis 4).
+ * Membership changes by joint consensus (§6; thesis 4).
  *
- * Laws: one change at a time, and none before the leader has committed in its own term (Ongaro, 2015). A change of voters
- * goes through a configuration in which the old and the new both need a majority; the new stands alone only when that is
- * committed. A new member first learns, and votes once it has caught up, so that it never holds up a commit. Nobody is
- * removed who is needed: a majority of those that stay has to answer, or neither this change nor any other would ever be done.
- * A leader that is not in the new configuration steps down when that is committed.
+ * Invariants:
+ * - Only one change is in progress at a time, and none starts while `commitIndex` < `leader.firstIndex`, that is,
+ *   before the leader has committed an entry of its own term (Ongaro, 2015).
+ * - A change of `voters` goes through a joint configuration, in which `voters` and `outgoing` each need a majority. The
+ *   leader appends the new configuration alone only after the joint one is committed.
+ * - A new member starts in `learners` and becomes a voter once it has caught up, so it never delays a commit.
+ * - A responsive voter is removed only if a majority of the remaining voters responds. Otherwise neither this change
+ *   nor any later one could be committed.
+ * - A leader that is not in the new `voters` steps down when that configuration is committed.
  */
 
 import { canServe } from "./apply-lag.ts";
@@ -45,12 +49,15 @@ export function refusalOf(state: ServerState, leader: Leader, change: MemberChan
   return isNeeded(state, leader, idOf(change), nowMs) ? "tooFewAnswer" : null;
 }
 
-/** Who is silent for less has not gone down, however short the timeouts are: it was kept from its core, or collects garbage. */
+/**
+ * A shorter silence does not count as down, however short the timeouts are. The server may be waiting for a CPU or
+ * collecting garbage.
+ */
 const DOWN_AFTER_MS_MIN = 1_000;
 
 const downAfterMs = ({ timing }: ServerState): number => Math.max(timing.electionTimeoutMaxMs, DOWN_AFTER_MS_MIN);
 
-/** Whoever is down may go, and whoever answers if a majority of those that stay does so, too. */
+/** Returns true if `id` is a responsive voter without which no majority of the remaining voters would respond. */
 function isNeeded(state: ServerState, leader: Leader, id: NodeId, nowMs: number): boolean {
   const { voters } = configurationIn(state);
   const answering = voters.filter((voter) => {
@@ -61,12 +68,12 @@ function isNeeded(state: ServerState, leader: Leader, id: NodeId, nowMs: number)
   return staying < answering.length && staying <= without(voters, id).length / 2;
 }
 
-/** As many as a cluster may be formed of. */
+/** The same limit applies when a cluster is formed. */
 const MEMBERS_MAX = 99;
 
 /**
- * Whether a process that asks for it by itself may be a member under its id. Not while whoever has that id answers: it was started
- * by mistake then, and must not push out a member that runs.
+ * Returns true if a process that asks to join may become a member under its id. While a member with that id still
+ * responds, the process was started by mistake and must not replace the running member.
  */
 export function mayJoin(state: ServerState, { id }: Member, nowMs: number): boolean {
   const { role, self } = state;
@@ -78,11 +85,14 @@ export function mayJoin(state: ServerState, { id }: Member, nowMs: number): bool
 
 export const idOf = (change: MemberChange): NodeId => (change.type === "add" ? change.member.id : change.id);
 
-/** Committed, and not on the way to another. */
+/** Returns true if the latest configuration is committed and not joint. */
 const isSettled = (state: ServerState): boolean =>
   !isJoint(configurationIn(state)) && configurationIndex(state.log) <= state.commitIndex;
 
-/** Whether the uncommitted configuration changes a setting, such as the feature level, and leaves the members as they are. */
+/**
+ * Returns true if the uncommitted configuration changes a setting, such as the feature level, and leaves the members as
+ * they are.
+ */
 function isChangingSettings({ log, commitIndex }: ServerState): boolean {
   const index = configurationIndex(log);
   if (index <= commitIndex) return false;
@@ -102,13 +112,18 @@ function applyChange(before: Configuration, change: MemberChange): Configuration
   return transitionTo(before, without(voters, id), learning);
 }
 
-/** Joint where the voters change; at once where they stay. */
+/**
+ * Returns the next configuration on the way to these members: a joint one if the voters change, otherwise the final
+ * one.
+ */
 function transitionTo(before: Configuration, voters: readonly Member[], learners: readonly Member[]): Configuration {
   const same = sameMembers(before.voters, voters);
   return { ...before, voters, outgoing: same ? [] : before.voters, learners };
 }
 
-/** In force from now on: "a server always uses the latest configuration in its log" (§6). */
+/**
+ * Appends a configuration, which takes effect at once: "a server always uses the latest configuration in its log" (§6).
+ */
 function appendConfiguration(turn: Turn, leader: Leader, configuration: Configuration): number {
   const { state, nowMs } = turn;
   const { index } = lastPosition(state.log);
@@ -122,7 +137,7 @@ function appendConfiguration(turn: Turn, leader: Leader, configuration: Configur
   return index + 1;
 }
 
-/** The next stage of a change, once the last one is committed. */
+/** Starts the next stage of a change once the latest configuration is committed. */
 export function advanceMembership(turn: Turn, leader: Leader): void {
   const { state } = turn;
   const configuration = configurationIn(state);
@@ -139,12 +154,15 @@ export function advanceMembership(turn: Turn, leader: Leader): void {
 }
 
 /**
- * Once the learner is less than an election timeout behind (thesis 4.2.1): it has all that the log held when the oldest round was
- * sent that is remembered. Counted in entries, the way that an answer takes would keep it out for as long as clients write.
+ * Promotes one learner that has caught up. Two conditions must hold.
  *
- * And not before its own log holds the configuration that made it one. One that replaces a lost incarnation of its id
- * would still find that one among the voters, take itself for a member without a disk, and vote for nobody (`vote`): counted
- * in each majority, and of use to none.
+ * The learner is less than an election timeout behind (thesis 4.2.1): it has every entry that the log held when the
+ * oldest remembered heartbeat round was sent. A limit counted in entries would not do, because network latency alone
+ * would keep the learner out for as long as clients write.
+ *
+ * The learner's log also holds the configuration that added it. Otherwise a learner that replaces a lost incarnation of
+ * its id would still find the old incarnation among the voters, and would refuse to vote (`mayVote` in `vote.ts`). It
+ * would count towards the size of every majority and help to form none.
  */
 function promote(turn: Turn, leader: Leader, configuration: Configuration): void {
   const { voters, learners } = configuration;
@@ -153,7 +171,7 @@ function promote(turn: Turn, leader: Leader, configuration: Configuration): void
   const ready = learners.find((learner) => {
     const progress = progressOf(leader, learner);
     if (progress === undefined || !canServe(progress)) return false;
-    // Only the answer to a heartbeat says whether the learner has applied what it has stored.
+    // Only a heartbeat acknowledgement shows whether the learner has applied the entries that it has stored.
     if (preferences !== undefined && progress.answeredRound === 0) return false;
     return progress.mode === "stream" && progress.matchIndex >= Math.max(held, configurationIndex(log));
   });

@@ -1,35 +1,40 @@
 /**
- * What servers say to each other: one union (RPCs of Figure 2 and thesis 3.10, 9.6, each request and answer a message).
+ * The messages between servers: the RPCs of Figure 2 and of thesis 3.10 and 9.6. Each request and each response is a
+ * message of its own.
  *
- * Law: a message is a plain value; `from` names one member, `term` is that member's current term when it spoke.
- * Requests may be repeated and answers may be duplicated or late: each answer says enough to be recognised.
+ * A message is a plain value. `from` names one member, and `term` is that member's current term at the time of sending.
+ * Requests may be repeated, and responses may be duplicated or late, so each response carries enough to identify its
+ * request.
  */
 import type { Entry } from "./entry.ts";
 import type { Configuration, Index, LogPosition, Member, NodeId, Preferences, Term } from "./types.ts";
 
 export interface Envelope {
   readonly from: Member;
-  /** null: to all. */
+  /** The receiver, or null for a broadcast. */
   readonly to: NodeId | null;
   readonly term: Term;
   /** The feature level that a receiver must understand, or else drop the message. Absent means level 1. */
   readonly featureLevel?: number;
 }
 
-/** "Would you vote for me in `nextTerm`?" Changes nothing at whoever answers (thesis 9.6). */
+/**
+ * Asks "would you vote for me in `nextTerm`?" The request changes neither the receiver's term nor its vote (thesis
+ * 9.6).
+ */
 export interface PreVoteRequest {
   readonly type: "preVoteRequest";
   readonly nextTerm: Term;
   readonly last: LogPosition;
-  /** A hint has told the asker that its leader is gone: who has not got it may look for itself. */
+  /** The sender has a hint that its leader is gone. A receiver without that hint may probe the leader itself. */
   readonly isHinted: boolean;
-  /** Drawn by the asker for this attempt: of two who ask each other, the one with the smaller gives way. */
+  /** A random number for this attempt. Of two simultaneous pre-candidates, the one with the smaller number yields. */
   readonly tiebreaker: number;
 }
 
 export interface PreVoteResponse {
   readonly type: "preVoteResponse";
-  /** Echoed, so that an answer to an earlier question counts for nothing. */
+  /** Copied from the request, so that a response to an earlier PreVote is ignored. */
   readonly nextTerm: Term;
   readonly granted: boolean;
 }
@@ -37,40 +42,42 @@ export interface PreVoteResponse {
 export interface VoteRequest {
   readonly type: "voteRequest";
   readonly last: LogPosition;
-  /** Campaigning at the leader's own wish: voters need not protect that leader (thesis 4.2.3). */
+  /** The leader itself asked for this election, so voters need not protect that leader (thesis 4.2.3). */
   readonly transfer: boolean;
 }
 
-/** For the candidate and the term of the envelope. */
+/** A vote for the receiver, in the term of the envelope. */
 export interface VoteResponse {
   readonly type: "voteResponse";
   readonly granted: boolean;
-  /** Who answers has acknowledged a leader, perhaps another one, less than a lease ago: one may still run. */
+  /** The voter acknowledged some leader less than one lease duration ago, so a lease may still be running. */
   readonly early: boolean;
 }
 
-/** The leader of `term` lives. Carries no `prev`, so it verifies nothing about the log. */
+/**
+ * Announces that the leader of `term` is alive. A heartbeat carries no `prev`, so it verifies nothing about the log.
+ */
 export interface Heartbeat {
   readonly type: "heartbeat";
-  /** Counts up within the term and is never used twice, so a replayed answer proves nothing new. */
+  /** Increases within the term and is never reused, so a replayed acknowledgement proves nothing new. */
   readonly round: number;
-  /** The leader's commitIndex; the follower takes no more of it than it has verified. */
+  /** The leader's commit index. The follower adopts it only up to its own `verifiedIndex`. */
   readonly commitIndex: Index;
-  /** Who should follow this leader; absent: nobody in particular. */
+  /** The voter that should campaign first if this leader fails. Absent if the leader has no preference. */
   readonly successor?: NodeId;
-  /** NATS' name for the leader's connection; absent: it has none. */
+  /** The NATS server's name for the leader's connection. Absent if the leader does not know it. */
   readonly connection?: string;
 }
 
 export interface HeartbeatAck {
   readonly type: "heartbeatAck";
-  /** 0 in an answer to an older term. */
+  /** The round of the heartbeat, or 0 in a response to an older term. */
   readonly round: number;
-  /** The highest index that an AppendEntries of this term has matched; 0 in an answer to an older term. */
+  /** The highest index that an AppendEntries of this term has matched, or 0 in a response to an older term. */
   readonly verifiedIndex: Index;
-  /** As much of that as is durable: makes up for an AppendAck that was lost. */
+  /** The durable part of `verifiedIndex`. It makes up for a lost AppendAck. */
   readonly matchIndex: Index;
-  /** How much this server would rather lead than others; a whole number from 0. */
+  /** How strongly this server is preferred as the leader: a whole number from 0. */
   readonly priority: number;
   /** Servers of version 0.1 send no status. */
   readonly status?: MemberStatus;
@@ -79,11 +86,11 @@ export interface HeartbeatAck {
 /** What a follower reports about itself with each heartbeat acknowledgement. */
 export interface MemberStatus extends Preferences {
   readonly appliedIndex: Index;
-  /** Its state machine is so far behind that it could not serve clients soon (`apply-lag.ts`). */
+  /** The follower's state machine is so far behind that it could not serve clients soon (`apply-lag.ts`). */
   readonly isReplaying: boolean;
 }
 
-/** Figure 2, AppendEntries RPC. `entries` follow `prev` without a gap. */
+/** The AppendEntries RPC of Figure 2. `entries` follow `prev` without a gap. */
 export interface AppendEntries {
   readonly type: "appendEntries";
   readonly prev: LogPosition;
@@ -91,13 +98,16 @@ export interface AppendEntries {
   readonly commitIndex: Index;
 }
 
-/** All up to `matchIndex` is durable here and the same as the leader's. */
+/** The follower's log is durable and equal to the leader's up to `matchIndex`. */
 export interface AppendAck {
   readonly type: "appendAck";
   readonly matchIndex: Index;
 }
 
-/** There is no `prev` here. `hint`: the last position that may match, by what `prev` tells (§5.3, "can be optimized"). */
+/**
+ * The follower's log does not contain `prev`. `hint` is the last position that may still match, which lets the leader
+ * skip whole terms (§5.3, "the protocol can be optimized").
+ */
 export interface AppendRefusal {
   readonly type: "appendRefusal";
   readonly prevIndex: Index;
@@ -105,22 +115,25 @@ export interface AppendRefusal {
 }
 
 /**
- * A piece of a snapshot, for a follower that needs what the log no longer holds (§7). One is sent at a time, and the next when
- * it is answered, so that a snapshot starves neither heartbeats nor others.
+ * One chunk of a snapshot, for a follower that needs entries that the leader has compacted (§7). The follower's send
+ * window limits the chunks in flight, so that a snapshot starves neither heartbeats nor other followers.
  */
 export interface InstallSnapshot {
   readonly type: "installSnapshot";
-  /** The last entry that the snapshot holds: names the snapshot within the term. */
+  /** The last entry that the snapshot covers. It identifies the snapshot within the term. */
   readonly last: LogPosition;
-  /** The configuration in force there. */
+  /** The configuration in effect at `last`. */
   readonly configuration: Configuration;
   readonly totalBytes: number;
   readonly offset: number;
-  /** Never empty, unless the snapshot is. */
+  /** Empty only if the whole snapshot is empty. */
   readonly data: Uint8Array;
 }
 
-/** `offset`: how much of that snapshot is here, so where to go on. `installed`: all up to `lastIndex` is durable here. */
+/**
+ * `offset` is the number of bytes that the follower has stored, and so where the leader should continue. `installed`
+ * means that everything up to `lastIndex` is durable on the follower.
+ */
 export interface SnapshotAck {
   readonly type: "snapshotAck";
   readonly lastIndex: Index;
@@ -128,7 +141,7 @@ export interface SnapshotAck {
   readonly installed: boolean;
 }
 
-/** A follower asks up to where it must have applied before it may answer a linearizable read (thesis 6.4). */
+/** A follower asks which index it must apply before it may serve a linearizable read (thesis 6.4). */
 export interface ReadIndexRequest {
   readonly type: "readIndexRequest";
   readonly requestId: number;
@@ -140,7 +153,7 @@ export interface ReadIndexResponse {
   readonly index: Index;
 }
 
-/** "Campaign now": leadership transfer (thesis 3.10). */
+/** Tells the target of a leadership transfer to campaign at once (thesis 3.10). */
 export interface TimeoutNow {
   readonly type: "timeoutNow";
 }

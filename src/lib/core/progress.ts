@@ -1,14 +1,21 @@
 /**
- * How far a follower is, as its leader sees it: arithmetic alone, no messages.
+ * The leader's record of how far each follower's log has come. This file only keeps the numbers; `replication.ts` sends
+ * the messages.
  *
- * Laws: matchIndex never goes back within a leadership, unless the follower has lost what it had acknowledged; nextIndex is
- * always in [matchIndex + 1, lastIndex + 1]; what is in flight is bounded in messages and bytes, so a slow follower costs
- * neither memory nor the others' time; a learner is caught up at a pace.
+ * A follower is in one of three modes:
+ * - *probe*: the leader sends one AppendEntries at a time until one matches. A follower returns to this mode after a
+ *   loss.
+ * - *stream*: the leader sends entries without waiting for acknowledgements.
+ * - *snapshot*: the follower needs compacted entries and receives a snapshot.
  *
- * A follower is first *probed*: one message at a time, until one of them matches. Then entries are *streamed* to it before
- * its answers come. If something was lost, it is probed again. Where the log no longer holds what it needs, it gets a
- * *snapshot*. Who has just voted for the leader most likely has its log, and is streamed to from the beginning: what clients ask
- * of a new leader need not wait until its no-op has been answered.
+ * A server that has just voted for the leader most likely has the same log, so it starts in stream mode. The first
+ * commands for a new leader then need not wait until the no-op is acknowledged.
+ *
+ * Invariants:
+ * - `matchIndex` never decreases within a term, unless the follower has lost entries that it had acknowledged.
+ * - `matchIndex` < `nextIndex` <= the leader's last index + 1.
+ * - `inFlight` is bounded in messages and in bytes, so a slow follower costs neither memory nor the other followers'
+ *   time. Learners are rate-limited as well.
  */
 import type { MemberStatus } from "./message.ts";
 import { restartWindow, type SendWindow, timeData, windowBytes } from "./send-window.ts";
@@ -22,33 +29,33 @@ interface InFlight {
 }
 
 export interface Progress {
-  /** Whose: another incarnation starts anew. */
+  /** The follower. Another incarnation of the same id gets a new record. */
   readonly member: Member;
   mode: ProgressMode;
-  /** Known to be durable there, and the same as here. */
+  /** The highest index known to be durable on the follower and equal to the leader's log. */
   matchIndex: Index;
-  /** What is sent next. */
+  /** The index of the next entry to send. */
   nextIndex: Index;
-  /** Sent and not answered, oldest first. */
+  /** AppendEntries that were sent and not acknowledged, oldest first. */
   inFlight: InFlight[];
   inFlightBytes: number;
-  /** While a snapshot is sent: which, and how much of it is known to be there. */
+  /** The snapshot being sent, and how many of its bytes the follower has confirmed. */
   snapshot: { readonly last: LogPosition; offset: number } | null;
-  /** The heartbeat round before which the last AppendEntries was sent: a later round that is answered overtook nothing. */
+  /** The latest heartbeat round when the last AppendEntries was sent. Any later round travelled behind that message. */
   sentInRound: number;
-  /** When that was, or when the last piece of a snapshot was sent. */
+  /** When the last AppendEntries or snapshot chunk was sent. */
   sentAtMs: number;
-  /** The newest heartbeat round that it answered; 0: none. */
+  /** The newest heartbeat round that the follower has acknowledged, or 0. */
   answeredRound: number;
-  /** When that round was *sent*; the leader's election at first. */
+  /** When `answeredRound` was *sent*. Until the first acknowledgement, the time at which this record was created. */
   answeredMs: number;
-  /** As it said last. */
+  /** The priority that the follower last reported. */
   priority: number;
-  /** From its latest heartbeat acknowledgement. Absent if it has not answered yet, or runs version 0.1. */
+  /** From the latest heartbeat acknowledgement. Absent if the follower has not responded yet, or runs version 0.1. */
   status?: MemberStatus;
-  /** A learner gets no entries before this. */
+  /** A learner gets no entries before this time. */
   paceUntilMs: number;
-  /** The growth of the log up to here is accounted for; between two entries at times. */
+  /** `pace` has accounted for the growth of the log up to this index, which may be fractional. */
   pacedToIndex: number;
   /** Limits the bytes in flight. `replicate` adds it before anything is sent (see `ServerState.sizesWindows`). */
   window?: SendWindow;
@@ -78,7 +85,7 @@ export const newProgress = (
   pacedToIndex: lastIndex,
 });
 
-/** Whether another AppendEntries may be sent now. */
+/** Returns true if another AppendEntries may be sent now. */
 export function maySend(progress: Progress): boolean {
   switch (progress.mode) {
     case "probe":
@@ -100,7 +107,7 @@ export function recordSent(progress: Progress, lastIndex: Index, bytes: number, 
   if (progress.mode === "stream") progress.nextIndex = lastIndex + 1;
 }
 
-/** All up to `matchIndex` is durable there. */
+/** Records that the follower has stored all entries up to `matchIndex`. */
 export function recordMatch(progress: Progress, matchIndex: Index): void {
   while (progress.inFlight[0] !== undefined && progress.inFlight[0].lastIndex <= matchIndex) {
     progress.inFlightBytes -= progress.inFlight[0].bytes;
@@ -111,17 +118,18 @@ export function recordMatch(progress: Progress, matchIndex: Index): void {
   if (progress.mode === "probe") startStream(progress);
 }
 
-/** It no longer has all that it had acknowledged, but at most this. */
+/** Records that the follower has lost acknowledged entries, and now matches at most up to `matchIndex`. */
 export function lowerMatchIndex(progress: Progress, matchIndex: Index): void {
   progress.matchIndex = matchIndex;
 }
 
-/** What a learner gains on the log, beyond what the log itself grows by. */
+/** The rate at which a learner catches up, on top of the growth of the log. */
 const LEARNER_BYTES_PER_MS = 12 * 1024;
 
 /**
- * Nobody waits for a learner, and all share its leader, network and disks: it is sent what it lacks at a pace that leaves the
- * others theirs. But twice what the log has grown by meanwhile is always sent, or it might never catch up.
+ * Rate-limits a learner after a batch. No commit waits for a learner, and it shares the leader, the network and the
+ * disks with the voters, so its catch-up must leave them capacity. Twice the growth of the log is exempt from the
+ * limit; otherwise the learner might never catch up.
  */
 export function pace(progress: Progress, count: number, bytes: number, lastIndex: Index, nowMs: number): void {
   const free = Math.min(count, 2 * (lastIndex - progress.pacedToIndex));
@@ -143,14 +151,14 @@ function clearInFlight(progress: Progress): void {
   if (progress.window !== undefined) progress.window.data = null;
 }
 
-/** The log no longer holds what it needs. */
+/** Switches to snapshot mode, because the entries that the follower needs are compacted. */
 export function startSnapshot(progress: Progress, last: LogPosition): void {
   progress.mode = "snapshot";
   progress.snapshot = { last, offset: 0 };
   clearInFlight(progress);
 }
 
-/** Ask again from `nextIndex` on, never at or below what has matched. */
+/** Switches to probe mode at `nextIndex`, but never at or below `matchIndex`. */
 export function probeFrom(progress: Progress, nextIndex: Index): void {
   progress.mode = "probe";
   progress.snapshot = null;

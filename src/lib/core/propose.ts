@@ -1,6 +1,8 @@
 /**
- * Commands into the log (§5.3). Law: a refused command is in no log and will never be executed; an accepted one stands at
- * the index that is told, and is executed if that entry is committed, and only then. What waits for commit is bounded.
+ * Appends client commands to the leader's log (§5.3).
+ *
+ * A refused command is in no log and will never be executed. An accepted command is at the index given in the answer,
+ * and is executed if and only if that entry is committed. Uncommitted entries are bounded in number and in bytes.
  */
 
 import type { Refusal } from "./effect.ts";

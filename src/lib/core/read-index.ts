@@ -1,21 +1,26 @@
 /**
  * Linearizable reads without a log entry (ReadIndex, thesis 6.4).
  *
- * Laws: the index is the commitIndex when the read arrived, of a leader that has committed in its term; and a majority must
- * answer a heartbeat round *sent after that*, which proves that no other leader could have committed more by then. No clock
- * takes part, so no stale answer passes for a linearizable one. Reads that arrive while a round is out share the next.
+ * Invariants:
+ * - `read.index` is the leader's `commitIndex` when the read arrived. If the leader has not yet committed an entry of
+ *   its own term, the read waits for that commit.
+ * - A read is served only after a majority has acknowledged `read.round`, a heartbeat round *sent after* `read.index`
+ *   was taken. This proves that no other leader had committed more at that time.
+ *
+ * No clock is involved, so a clock fault cannot make a stale read pass as linearizable. Reads that arrive while a round
+ * is in flight share the next round.
  */
 import { memberOf } from "./quorum.ts";
 import { configurationIn, type Leader, quorumProgress, type Read, type ServerState } from "./state.ts";
 import { answer, refuse, send, type Turn } from "./turn.ts";
 import type { NodeId } from "./types.ts";
 
-/** Reads that a leader keeps waiting for a majority. */
+/** The maximum number of reads that wait for a majority. */
 export const READS_MAX = 32_768;
 
 /**
- * Reads of this server's own clients. A follower asks its leader; the answer finds its way back by the requestId. One that
- * knows itself removed asks nobody: it gets no entries any more.
+ * Starts reads for this server's own clients. A follower forwards the request to its leader and matches the response by
+ * `requestId`. A server that knows it was removed refuses the read, because it receives no more entries.
  */
 export function readIndex(turn: Turn, requestIds: readonly number[]): void {
   const { role, self } = turn.state;
@@ -29,25 +34,30 @@ export function readIndex(turn: Turn, requestIds: readonly number[]): void {
   }
 }
 
-/** False: too many wait already. A follower whose read is not taken gives it up in time. */
+/**
+ * Queues a read, or returns false if the queue is full. A follower's read that is not queued times out on the follower.
+ */
 export function addRead(leader: Leader, requestId: number, from: NodeId | null): boolean {
   if (leader.reads.length >= READS_MAX) return false;
   leader.reads.push({ requestId, from, index: null, round: null });
   return true;
 }
 
-/** Once the leader has committed in its term, its commitIndex is the cluster's. */
+/**
+ * Gives waiting reads their index. The leader's `commitIndex` is up to date only once it has committed in its own term
+ * (§8).
+ */
 export function assignReadIndexes(state: ServerState, leader: Leader): void {
   if (state.commitIndex < leader.firstIndex) return;
   for (const read of leader.reads) read.index ??= state.commitIndex;
 }
 
-/** The round about to be sent serves all that have an index and wait for one. */
+/** Assigns the round that is about to be sent to every read that has an index and no round yet. */
 export function assignReadRound(leader: Leader): void {
   for (const read of leader.reads) if (read.index !== null) read.round ??= leader.round;
 }
 
-/** Whether a round should go out for reads: some wait for one, and none that was sent for reads is still out. */
+/** Returns true if a read waits for a round and no earlier round for reads is still in flight. */
 export const needsReadRound = (leader: Leader): boolean =>
   leader.reads.some(({ index, round }) => index !== null && round === null) &&
   !leader.reads.some(({ round }) => round !== null);

@@ -1,9 +1,12 @@
 /**
- * The leader's log to everybody's (§5.3), and what of it is committed (§5.4.2).
+ * Log replication on the leader (§5.3), and the rule for committing entries (§5.4.2).
  *
- * Laws: only entries of the leader's own term are counted, those before are committed with them; the leader counts its own
- * copy once it is durable, though it sends it before; a follower is counted for what it has said is durable, under the
- * incarnation that the configuration names.
+ * Invariants:
+ * - `commitIndex` advances only to an entry of the leader's own term. Earlier entries are committed along with that
+ *   entry.
+ * - The leader counts its own log up to `log.durableIndex`, although it sends entries before they are durable.
+ * - A follower counts up to its `matchIndex`, which it has reported as durable, and only under the incarnation that the
+ *   configuration names.
  */
 import { type Entry, entryBytes } from "./entry.ts";
 import { entryAt, lastIndexWithTermAtMost, lastPosition, slice, termAt } from "./log.ts";
@@ -18,15 +21,15 @@ import { type LogPosition, sameMember } from "./types.ts";
 export const BATCH_BYTES_MAX = 256 * 1024;
 
 /**
- * To one follower in one step. Each answer is a step, so what is in flight doubles with each round trip, up to its bound; and one
- * that lags far behind never holds up a step for as long as it takes to put all of that together.
+ * The limit per follower and step. Each acknowledgement is a step, so the data in flight doubles with each round trip
+ * until the window is full. A follower that is far behind never makes one step assemble a whole window.
  */
 const BATCHES_PER_STEP_MAX = 2;
 
-/** To a learner: small, since a large one keeps its thread, and whoever shares a core with that, from everything else. */
+/** Learners get small batches, because a large one blocks the learner's thread and any process that shares its CPU. */
 export const LEARNER_BATCH_BYTES_MAX = 64 * 1024;
 
-/** Sends to each member what it lacks, as far as its window allows. */
+/** Sends each member the entries that it lacks, as far as its window allows. */
 export function replicate(turn: Turn, leader: Leader): void {
   const { learners } = configurationIn(turn.state);
   leader.learnersAtMs = Number.POSITIVE_INFINITY;
@@ -37,7 +40,10 @@ export function replicate(turn: Turn, leader: Leader): void {
   }
 }
 
-/** Has the follower's window time the latest heartbeat, unless that is answered or an earlier one is being timed. */
+/**
+ * Starts timing the latest heartbeat for the follower's window, unless it is acknowledged or an earlier one is being
+ * timed.
+ */
 function timeHeartbeat(leader: Leader, progress: Progress): void {
   progress.window ??= newWindow();
   const { window } = progress;
@@ -53,7 +59,7 @@ function timeHeartbeat(leader: Leader, progress: Progress): void {
   };
 }
 
-/** Nobody waits for a learner: it gets what it lacks at its pace. */
+/** Sends a learner its next batch if the rate limit allows. No commit waits for a learner. */
 function sendAtPace(turn: Turn, leader: Leader, progress: Progress): void {
   const { index: lastIndex } = lastPosition(turn.state.log);
   const isDue = turn.nowMs >= progress.paceUntilMs;
@@ -73,7 +79,7 @@ interface Batch {
   readonly bytes: number;
 }
 
-/** null: nothing was sent, or a snapshot; there is nothing more to send now. */
+/** Sends one AppendEntries. Returns null if nothing more can be sent now, or if a snapshot was started instead. */
 function sendBatch(turn: Turn, leader: Leader, progress: Progress, bytesMax: number): Batch | null {
   if (!maySend(progress)) return null;
   const { log, batchEntries } = turn.state;
@@ -110,10 +116,11 @@ export function countAppendAck(turn: Turn, leader: Leader, { from }: Message, ac
 }
 
 /**
- * Its log is shorter or other than ours: look where they may agree, a term at a time rather than an entry (§5.3).
+ * Handles a follower whose log is shorter than the leader's or conflicts with it. The leader searches backwards for a
+ * match, a term at a time rather than an entry at a time (§5.3).
  *
- * Who refuses, asked anew, what it had acknowledged has lost it: its disk has not kept it, or its folder was put back from a
- * copy. It gets that again, and counts for no more than it has.
+ * A follower that refuses a new probe for entries that it had acknowledged has lost those entries: its disk did not
+ * keep them, or its data folder was restored from a copy. The leader lowers `matchIndex` and sends the entries again.
  */
 export function handleAppendRefusal(
   turn: Turn,
@@ -134,13 +141,16 @@ export function handleAppendRefusal(
 }
 
 /**
- * An answered heartbeat that was sent after an AppendEntries, and does not show that one verified, tells that it was lost:
- * between two servers messages keep their order, and where they do not, sending again does no harm. Where it has been
- * acknowledged, the follower has restarted since and forgotten what it had verified; until it is asked again, though there be
- * nothing to send, it follows no commit (DESIGN 3.4).
+ * Uses a heartbeat acknowledgement to detect a lost AppendEntries. Messages between two servers keep their order. If a
+ * heartbeat was sent after an AppendEntries, and the acknowledgement's `verifiedIndex` does not cover those entries,
+ * they were lost. If the network did reorder the messages, sending the entries again is harmless.
  *
- * What was sent again for that is repeated at the pace of heartbeats, not of rounds: reads have those follow each other within a
- * millisecond, and a follower whose disk is full takes no entries for as long as that lasts.
+ * `verifiedIndex` can also be below entries that the follower has already acknowledged. The follower has then
+ * restarted, and cannot advance its commit index until a new AppendEntries matches. The leader therefore probes even if
+ * it has no entries to send (docs/architecture.md, rule 4).
+ *
+ * A probe is repeated at most every half heartbeat interval, not with every round. Reads can start a round every
+ * millisecond, and a follower with a full disk accepts no entries until it has space again.
  */
 export function detectLostEntries(turn: Turn, leader: Leader, progress: Progress, ack: HeartbeatAck): void {
   if (progress.window !== undefined) heartbeatAcknowledged(progress.window, ack.round, turn.nowMs, turn.state.timing);
@@ -155,15 +165,18 @@ export function detectLostEntries(turn: Turn, leader: Leader, progress: Progress
 }
 
 /**
- * What was sent has arrived. Who is asked by a probe that brought nothing new answers it in an acknowledgement that may be lost:
- * nothing would then ever be sent again.
+ * Lets a heartbeat acknowledgement stand in for a lost AppendAck. If the AppendAck for a probe without new entries were
+ * lost, the leader would otherwise never send again.
  */
 function treatAsAppendAck(progress: Progress, { matchIndex }: HeartbeatAck): void {
   const [oldest] = progress.inFlight;
   if (oldest !== undefined && matchIndex >= oldest.lastIndex) recordMatch(progress, matchIndex);
 }
 
-/** "If there exists an N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm" (Figure 2). */
+/**
+ * "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set
+ * commitIndex = N" (Figure 2). Figure 8 shows why the entry must be of the current term.
+ */
 export function advanceCommit(state: ServerState, leader: Leader): void {
   const { log } = state;
   const reached = quorumProgress(state, leader, log.durableIndex, ({ matchIndex }) => matchIndex);

@@ -1,13 +1,15 @@
 /**
- * Flow control: how many bytes a leader may have on their way to one follower.
+ * Flow control: limits the bytes that a leader has in flight to one follower.
  *
- * Entries, snapshot chunks and heartbeats share one connection, so every byte in flight delays the next heartbeat. The window holds
- * what the link carries in one round trip plus `targetMs`. That keeps the link busy and delays a heartbeat by about `targetMs`.
+ * Entries, snapshot chunks and heartbeats share one connection, so every byte in flight delays the next heartbeat. The
+ * window holds what the link carries in one round trip plus `targetMs`. That keeps the link busy and delays a heartbeat
+ * by about `targetMs`.
  *
  * The window starts small and follows two measurements, each taken once per round trip:
- * - The time until data is acknowledged shows what the link carries at least. It can only grow the window.
- * - The round trip of a heartbeat shows the queue on the link. Only this shrinks the window, because a heartbeat, unlike an
- *   acknowledgement of data, does not wait for the follower's disk.
+ * - The time until data is acknowledged gives a lower bound for the link's throughput. This measurement can only grow
+ *   the window.
+ * - The round trip of a heartbeat shows the queue on the link. Only this measurement shrinks the window, because a
+ *   heartbeat, unlike an acknowledgement of data, does not wait for the follower's disk.
  *
  * The window decides when data is sent and never what is committed, so a wrong estimate costs only time.
  */
@@ -17,7 +19,7 @@ export const WINDOW_BYTES_MIN = 4 * 1024;
 export const WINDOW_BYTES_INITIAL = 16 * 1024;
 export const WINDOW_BYTES_MAX = 1024 * 1024;
 
-/** The follower hears nothing while one message arrives, so a message takes only a part of the window. */
+/** The follower receives nothing else while one message arrives, so a message takes only a part of the window. */
 const MESSAGES_PER_WINDOW = 4;
 
 /** Smaller messages would spend too much of the link on their headers. */

@@ -1,10 +1,14 @@
 /**
- * Snapshots (§7): taken, sent in pieces, installed.
+ * Log compaction and the InstallSnapshot RPC (§7), on both the leader and the follower.
  *
- * Laws: the log is cut only up to what a durable snapshot holds, less a margin for followers that are a little behind, which is
- * bounded in entries and in bytes. A snapshot is installed only where the log does not hold its last entry; then the whole log
- * goes, since what stands there conflicts with what is committed. Pieces are sent from where the follower says, never again from
- * the start; the driver keeps as many under way as the follower's send window allows.
+ * Invariants:
+ * - `log.base.index` <= `snapshot.last.index`: the log is compacted only as far as a durable snapshot reaches. A
+ *   trailing margin, bounded in entries and in bytes, stays for followers that are slightly behind.
+ * - A follower installs a snapshot only if its log does not contain the snapshot's last entry. It then discards the
+ *   whole log, because any remaining entries conflict with committed ones.
+ *
+ * A transfer resumes at the offset that the follower reports. The driver keeps as many chunks in flight as the
+ * follower's send window allows.
  */
 import { entryBytes } from "./entry.ts";
 import { commitThrough, recordLeaderContact, resetElectionTimer } from "./follower.ts";
@@ -16,10 +20,13 @@ import { type Leader, progressOf, type ServerState, TRAILING_BYTES_MAX } from ".
 import { sendAfterAppend, sendAfterHardState, type Turn } from "./turn.ts";
 import type { Index, LogPosition, NodeId, SnapshotMeta } from "./types.ts";
 
-/** Rounds of heartbeats answered without news of a piece before it is sent again; not of those that reads add. */
+/**
+ * A chunk is sent again after this many acknowledged heartbeat rounds without progress. The extra rounds for reads do
+ * not shorten the wait.
+ */
 const RESEND_AFTER_ROUNDS = 3;
 
-/** This server's own snapshot is durable. */
+/** Compacts the log after a snapshot of this server's own state machine has become durable. */
 export function snapshotSaved(turn: Turn, snapshot: SnapshotMeta): void {
   const { state } = turn;
   if (snapshot.last.index <= (state.snapshot?.last.index ?? 0)) return;
@@ -29,7 +36,7 @@ export function snapshotSaved(turn: Turn, snapshot: SnapshotMeta): void {
   if (state.log.base.index > before) turn.effects.push({ type: "compactLog", base: state.log.base });
 }
 
-/** How many entries up to `last` stay for those who lag. */
+/** Returns how many entries up to `last` stay in the log for lagging followers. */
 function trailingCount({ log, trailingEntries }: ServerState, last: Index): number {
   let bytes = 0;
   for (let count = 0; count < trailingEntries; count += 1) {
@@ -40,7 +47,7 @@ function trailingCount({ log, trailingEntries }: ServerState, last: Index): numb
   return trailingEntries;
 }
 
-/** A follower needs entries that the log no longer holds. */
+/** Starts sending the latest snapshot to a follower that needs compacted entries. */
 export function beginSnapshot(turn: Turn, leader: Leader, progress: Progress): void {
   const { snapshot } = turn.state;
   if (snapshot === null) return;
@@ -56,7 +63,10 @@ function sendChunk(turn: Turn, leader: Leader, progress: Progress): void {
   turn.effects.push({ type: "sendSnapshot", to: progress.member.id, last, offset });
 }
 
-/** A piece or its answer may be lost; a newer snapshot may have taken the place of the one that was being sent. */
+/**
+ * Restarts a stalled transfer. A chunk or its acknowledgement may have been lost, or a newer snapshot may have replaced
+ * the one being sent.
+ */
 export function resumeSnapshot(turn: Turn, leader: Leader, progress: Progress, answeredRound: number): void {
   const resendAfterMs = (RESEND_AFTER_ROUNDS - 1) * turn.state.timing.heartbeatMs;
   if (answeredRound < progress.sentInRound + RESEND_AFTER_ROUNDS || turn.nowMs - progress.sentAtMs < resendAfterMs)
@@ -87,7 +97,10 @@ function timeChunks({ state, nowMs }: Turn, { round }: Leader, { window }: Progr
   timeData(window, { end: offset + window.limitBytes, bytes: window.limitBytes, round, sentAtMs: nowMs });
 }
 
-/** Figure 13, receiver. A follower that has the snapshot's last entry needs no snapshot: all before it is the same (§5.3). */
+/**
+ * The receiver's side of InstallSnapshot (Figure 13). A follower that has the snapshot's last entry needs no snapshot,
+ * because all earlier entries match too (§5.3).
+ */
 export function handleInstallSnapshot(turn: Turn, message: Message, chunk: InstallSnapshot): void {
   recordLeaderContact(turn, message);
   const { state } = turn;
@@ -98,7 +111,10 @@ export function handleInstallSnapshot(turn: Turn, message: Message, chunk: Insta
 const containsPosition = (state: ServerState, last: LogPosition): boolean =>
   last.index <= state.commitIndex || termAt(state.log, last.index) === last.term;
 
-/** What a snapshot holds is committed, and verified by the leader that sent it (DESIGN 3.4). */
+/**
+ * Acknowledges a snapshot. Its entries are committed, and count as verified by the leader that sent it
+ * (docs/architecture.md, rule 4).
+ */
 function confirm(turn: Turn, leader: NodeId, last: LogPosition): void {
   const { state } = turn;
   state.verifiedIndex = Math.max(state.verifiedIndex, last.index);
@@ -112,7 +128,7 @@ export function snapshotChunkSaved(turn: Turn, last: LogPosition, offset: number
   sendAfterHardState(turn, role.leader.id, { type: "snapshotAck", lastIndex: last.index, offset, installed: false });
 }
 
-/** "Discard the entire log; reset state machine using snapshot contents" (Figure 13, 7 and 8). */
+/** "Discard the entire log" and "reset state machine using snapshot contents" (Figure 13, steps 7 and 8). */
 export function installSnapshot(turn: Turn, snapshot: SnapshotMeta): void {
   const { state } = turn;
   const { last, configuration } = snapshot;
@@ -125,7 +141,8 @@ export function installSnapshot(turn: Turn, snapshot: SnapshotMeta): void {
     turn.effects.push({ type: "restoreSnapshot", snapshot });
     resetElectionTimer(turn);
   } else {
-    // Whoever leads now: what a leader has put into a snapshot is committed. And this is the one on disk.
+    // The log already covers the snapshot. Its entries are committed whichever server leads now, and it is now the
+    // snapshot on disk.
     commitThrough(turn, last.index);
     if (last.index > (state.snapshot?.last.index ?? 0)) state.snapshot = snapshot;
   }
@@ -133,7 +150,7 @@ export function installSnapshot(turn: Turn, snapshot: SnapshotMeta): void {
   if (role.name === "follower" && role.leader !== null) confirm(turn, role.leader.id, last);
 }
 
-/** Where a snapshot of what has been applied up to `index` would end; null where the log does not reach there. */
+/** Returns the position at which a snapshot taken at `index` would end, or null if the log does not contain `index`. */
 export function positionAt(state: ServerState, index: number): LogPosition | null {
   const term = termAt(state.log, index);
   return term === null ? null : { index, term };

@@ -1,7 +1,9 @@
 /**
- * What a server knows. Law: each role owns its fields, so a follower has no votes to count and a candidate no leader to
- * protect; what all roles share is few. The state is mutable (measured to be cheaper than a copy a step) and made of plain values,
- * Maps and Sets, so `structuredClone` copies it and two copies can be compared.
+ * The state of one Raft server (Figure 2, "State").
+ *
+ * Each role owns its fields, so a follower has no votes to count and a candidate has no leader to protect. The state is
+ * mutable, which is cheaper than a copy per step. It consists of plain values, Maps and Sets, so `structuredClone`
+ * copies it and two copies can be compared.
  */
 import type { ApplyLag } from "./apply-lag.ts";
 import type { Lease, RoleName, RoleStatus } from "./effect.ts";
@@ -24,114 +26,121 @@ import {
   type Timing,
 } from "./types.ts";
 
-/** Obeys. Also what a disconnected server is, and one that may not vote: then its deadline is Infinity. */
+/** A follower. A disconnected server and a non-voter are followers too, with an `electionDeadlineMs` of Infinity. */
 export interface Follower {
   readonly name: "follower";
   readonly leader: Member | null;
   electionDeadlineMs: number;
-  /** When to look whether the leader is still there, unless it is heard before. */
+  /** When to probe the leader, unless a heartbeat arrives first. */
   probeAtMs: number;
-  /** A hint says that the leader is gone, and it has not been heard since. */
+  /** A hint says that the leader is gone, and no message from the leader has arrived since. */
   isLeaderGone: boolean;
-  /** Who should follow the leader, and the leader's connection to NATS, as its last heartbeat has them; "": not said. */
+  /**
+   * The successor and the NATS connection that the leader named in its last heartbeat; null and "" if it named none.
+   */
   successor: NodeId | null;
   leaderConnection: string;
 }
 
-/** What a server keeps that asks the others: whether they would vote for it, or for their votes. */
+/** The state of a request for votes, shared by pre-candidates and candidates. */
 interface VoteTally {
-  /** A candidate's holds its own id only once its own vote is durable (`ownVoteWriteId`). */
+  /** The ids that granted the request. A candidate adds its own id only when `ownVoteWriteId` is durable. */
   readonly granted: Set<NodeId>;
   readonly refused: Set<NodeId>;
-  /** Because of a hint that its leader is gone. */
+  /** The election started because of a hint that the leader is gone. */
   readonly isHinted: boolean;
   electionDeadlineMs: number;
-  /** When to ask those again who have not answered (§5.1: "servers retry RPCs"). */
+  /** When to repeat the request for voters that have not responded (§5.1: "Servers retry RPCs"). */
   retryAtMs: number;
-  /** How often it has asked. */
+  /** How many times the request has been sent. */
   requestCount: number;
 }
 
-/** Asks whether an election could be won, before it disturbs anybody with a new term (thesis 9.6). It knows no leader. */
+/**
+ * A server that checks whether it could win an election before it disturbs the cluster with a new term (thesis 9.6). It
+ * knows no leader.
+ */
 export interface PreCandidate extends VoteTally {
   readonly name: "preCandidate";
-  /** Against others who ask at the same time (`PreVoteRequest`). */
+  /** Decides between simultaneous pre-candidates (see `PreVoteRequest`). */
   readonly tiebreaker: number;
-  /** Its own of the current term, whose time has run out; votes for it may still arrive. null: there was none. */
+  /** This server's timed-out candidacy in the current term, for which votes may still arrive; or null. */
   readonly candidacy: Candidate | null;
 }
 
 export interface Candidate extends VoteTally {
   readonly name: "candidate";
-  /** Whose vote was given less than a lease after it had acknowledged a leader. */
+  /** The voters whose vote was early: given less than one lease duration after they acknowledged a leader. */
   readonly early: Set<NodeId>;
   readonly ownVoteWriteId: number;
-  /** Campaigns at the wish of the leader, which voters need not protect then. */
+  /** The leader asked for this election, so voters need not protect that leader. */
   readonly transfer: boolean;
 }
 
-/** Who seeks the lead. */
+/** A server that is trying to become the leader. */
 export type Campaigner = PreCandidate | Candidate;
 
 export interface HeartbeatRound {
   readonly round: number;
   readonly sentAtMs: number;
-  /** Where the log ended then. */
+  /** The leader's last log index when the round was sent. */
   readonly lastIndex: Index;
 }
 
 export interface Leader {
   readonly name: "leader";
-  /** Who elected it: a majority, for the invariants. */
+  /** The majority that elected this leader, kept for the invariant checks. */
   readonly granted: ReadonlySet<NodeId>;
-  /** The number of the last heartbeat round; counts up from 1 within the term. */
+  /** The number of the latest heartbeat round. It counts from 1 within the term. */
   round: number;
-  /** Rounds whose answers still tell something, oldest first. */
+  /** The recent rounds whose acknowledgements still matter, oldest first. */
   readonly rounds: HeartbeatRound[];
   heartbeatAtMs: number;
-  /** The term's no-op: until it is committed, nothing is known of what else is (§5.4.2, §8). */
+  /**
+   * The index of this term's no-op. Until it is committed, the leader does not know which other entries are (§5.4.2,
+   * §8).
+   */
   readonly firstIndex: Index;
-  /** Of every other member. */
+  /** The replication progress of every other member. */
   readonly progress: Map<NodeId, Progress>;
-  /** Bytes of the entries in its log that are not committed, whoever appended them. */
+  /** The size of the uncommitted entries in the log, including those from earlier leaders. */
   uncommittedBytes: number;
-  /** Reads to be confirmed, oldest first; `round` null: none has been sent for them yet. */
+  /** Reads that wait for confirmation, oldest first. */
   reads: Read[];
   transfer: Transfer | null;
-  /** When it was elected. */
   readonly electedAtMs: number;
-  /** Before this, another leader's lease may run. */
+  /** Before this time, another leader's lease may still be running. */
   readonly leaseFromMs: number;
   lease: Lease | null;
   /** While the lease duration is being changed: the time by which every lease of the old duration has ended. */
   oldLeasesEndAtMs?: number;
-  /** Not before this is the lead offered to a server of higher priority. */
+  /** The earliest time at which leadership may be offered to a server of higher priority. */
   offerAtMs: number;
   /** With `defersOffers`: the target of the latest offer, for the driver to act on. */
   offeredTo?: NodeId;
-  /** When the next entries are due to a learner that is held to its pace; Infinity: none is. */
+  /** When the next batch is due for a rate-limited learner, or Infinity. */
   learnersAtMs: number;
 }
 
-/** A linearizable read under way (thesis 6.4). */
+/** A linearizable read in progress (thesis 6.4). */
 export interface Read {
   readonly requestId: number;
-  /** The follower that asked, or null: a client of this server's own. */
+  /** The follower that forwarded the read, or null for a client of this server. */
   readonly from: NodeId | null;
-  /** commitIndex when it arrived; null while the leader has not committed in its term. */
+  /** `commitIndex` when the read arrived. null until the leader has committed an entry of its own term. */
   index: Index | null;
-  /** The heartbeat round that a majority must answer, sent after the read arrived. */
+  /** The heartbeat round that a majority must acknowledge. null until a round is sent after `index` was set. */
   round: number | null;
 }
 
 export interface Transfer {
   readonly to: NodeId;
   readonly deadlineMs: number;
-  /** Whether TimeoutNow has gone out: not before the heir has the whole log (thesis 3.10). */
+  /** TimeoutNow is sent only when the target has the whole log (thesis 3.10). */
   timeoutNowSent: boolean;
 }
 
-/** Closed, or its disk failed (DESIGN 3.6): nothing more is done. */
+/** A server that was closed or whose disk failed (docs/architecture.md, rule 6). It ignores all events. */
 export interface Stopped {
   readonly name: "stopped";
 }
@@ -141,7 +150,7 @@ export type Role = Follower | Campaigner | Leader | Stopped;
 export const isCampaigning = (role: Role): role is Campaigner =>
   role.name === "preCandidate" || role.name === "candidate";
 
-/** What the votes of the current term count for; null: for nothing. */
+/** Returns the candidacy that votes of the current term count for, or null if there is none. */
 export function candidacyOf(role: Role): Candidate | null {
   if (role.name === "preCandidate") return role.candidacy;
   return role.name === "candidate" ? role : null;
@@ -153,52 +162,68 @@ export interface ServerState {
   term: Term;
   votedFor: Member | null;
   readonly log: Log;
-  /** Entries kept behind a snapshot for those who lag, as far as their bytes allow. */
+  /** How many entries to keep before the end of a snapshot for lagging followers, within TRAILING_BYTES_MAX. */
   readonly trailingEntries: number;
-  /** Entries in one AppendEntries, at most. */
+  /** The maximum number of entries in one AppendEntries. */
   readonly batchEntries: number;
-  /** Followers get a send window that follows their link. Absent in recordings made with a fixed window, which replay with one. */
+  /**
+   * Each follower gets a send window that adapts to its link. Absent in recordings made with a fixed window, which
+   * replay with one.
+   */
   readonly sizesWindows?: true;
-  /** The latest, durable; null: none. */
+  /** The latest durable snapshot, or null. */
   snapshot: SnapshotMeta | null;
-  /** Known to be committed; never goes back. */
+  /** The highest index known to be committed. It never decreases. */
   commitIndex: Index;
-  /** The highest index that an AppendEntries of this term has matched; 0 at the start and in every new term (DESIGN 3.4). */
+  /**
+   * The highest index that an AppendEntries or a snapshot of the current term has matched. It is 0 at startup and in
+   * every new term (docs/architecture.md, rule 4).
+   */
   verifiedIndex: Index;
-  /** Handed to the state machine, and applied by it: applied <= handed <= min(commitIndex, durableIndex). */
+  /**
+   * The last entry passed to the state machine. Invariant: appliedIndex <= applyingIndex <= min(commitIndex,
+   * log.durableIndex).
+   */
   applyingIndex: Index;
   appliedIndex: Index;
   /** Absent until the first heartbeat. */
   applyLag?: ApplyLag;
   role: Role;
   connected: boolean;
-  /** NATS' name for this server's connection; "": there is none, and NATS cannot be asked whether others are there. */
+  /** The NATS server's name for this server's connection. "" means that there is none, so peers cannot be probed. */
   connection: string;
-  /** When a leader of the current term was last heard; -Infinity: never. */
+  /** When the last message from a leader arrived, or -Infinity. */
   leaderContactAtMs: number;
   /**
-   * No leader was acknowledged later than this, itself included while it leads; never goes back. -Infinity: none ever.
-   * Infinity until it has its first connection: it may have acknowledged one in a former life, up to its start.
+   * The last time at which this server acknowledged any leader, including itself while it leads; -Infinity if it never
+   * has. After a restart the value is Infinity until the first connection, because the previous run may have
+   * acknowledged a leader up to the restart. From then on it never decreases.
    */
   lastAckAtMs: number;
-  /** The lease that was told last. */
+  /** The lease in the last `setLease` effect. */
   lease: Lease | null;
   readonly priority: number;
   /** Without preferences a server behaves like version 0.1: it reports no status and changes no setting. */
   preferences?: Preferences;
-  /** The driver starts hand-overs by priority, after it has drained the application's work. The core only names the target. */
+  /**
+   * The driver starts transfers by priority, after it has drained the application's work. The core only names the
+   * target.
+   */
   defersOffers?: true;
-  /** The last write asked for, and the last known to be on disk; always durable <= asked. */
+  /** The last write requested, and the last write known to be on disk. Invariant: durableWriteId <= writeId. */
   writeId: number;
   durableWriteId: number;
-  /** The last write that held a term or vote. */
+  /** The last write that held a term or a vote. */
   hardStateWriteId: number;
-  /** Since when the disk owes an answer: from the first write after a rest, or from its last answer on. Infinity: it rests. */
+  /**
+   * Since when the server has waited for the disk: since the first write after an idle period, or since the last
+   * confirmation. Infinity while no write is pending.
+   */
   diskBusySinceMs: number;
-  /** The deadline last asked for. */
+  /** The deadline in the last `wakeAt` effect. */
   wakeAtMs: number;
   readonly random: RandomState;
-  /** Messages that counted for nothing, by reason. */
+  /** Counts messages from senders outside the configuration, by reason. */
   readonly ignored: { notMember: number; otherIncarnation: number };
 }
 
@@ -207,15 +232,15 @@ export interface ServerOptions {
   readonly configuration: Configuration;
   readonly hardState: HardState;
   readonly timing: Timing;
-  /** Any integer; servers of one cluster must differ in it, or they will keep meeting. */
+  /** Any integer. The servers of a cluster need different seeds, or their election timeouts keep colliding. */
   readonly seed: number;
-  /** What the snapshot has replaced; {0, 0} without one. `configuration` is the one in force there. */
+  /** The position before the first entry; {0, 0} by default. `configuration` is the one in effect at this position. */
   readonly base?: LogPosition;
-  /** Where the state machine stands. It ends at the base or behind it. Default: none. */
+  /** The snapshot from which the state machine was restored. It ends at or after `base`. Default: none. */
   readonly snapshot?: SnapshotMeta | null;
-  /** All of them durable. */
+  /** The recovered entries, all of them durable. */
   readonly entries?: readonly Entry[];
-  /** This incarnation has never run: it has acknowledged nobody. Default false. */
+  /** This incarnation has never run, so it has acknowledged no leader. Default false. */
   readonly isNew?: boolean;
   /** Default 0. */
   readonly priority?: number;
@@ -228,9 +253,9 @@ export interface ServerOptions {
 
 export const BATCH_ENTRIES_MAX = 2048;
 
-/** Entries kept behind a snapshot for those who lag, so that a short absence costs no snapshot. */
+/** Entries kept before the end of a snapshot, so that a follower needs no snapshot after a short absence. */
 export const TRAILING_ENTRIES = 4_096;
-/** And no more than this, however few entries that are. */
+/** The size limit for those entries. */
 export const TRAILING_BYTES_MAX = 32 * 1024 * 1024;
 
 export const newFollower = (leader: Member | null, electionDeadlineMs: number): Follower => ({
@@ -243,7 +268,10 @@ export const newFollower = (leader: Member | null, electionDeadlineMs: number): 
   leaderConnection: "",
 });
 
-/** A server as it starts: a follower without a connection, whatever it was before (§5.2: "servers start up as followers"). */
+/**
+ * Returns the state at startup: a disconnected follower, whatever the server was before. "When servers start up, they
+ * begin as followers" (§5.2).
+ */
 export function initialState(options: ServerOptions): ServerState {
   const base = options.base ?? { index: 0, term: 0 };
   const snapshot = options.snapshot ?? null;
@@ -280,13 +308,14 @@ export function initialState(options: ServerOptions): ServerState {
   };
 }
 
-/** The members as of the latest entry in the log, committed or not. */
+/** Returns the latest configuration in the log, whether or not it is committed. */
 export const configurationIn = (state: ServerState): Configuration => configurationOf(state.log);
 
 /**
- * Whether this server may seek the lead: a voter as of the latest configuration or, while that is not known to be committed,
- * of the one before. It may be the only one that has the newest configuration: who must win it over is still short of it, and
- * gets no vote for a shorter log (thesis 4.2.2).
+ * Returns true if this server may campaign. It must be a voter in the latest configuration or, until that one is known
+ * to be committed, in the previous one. A server that is being removed may be the only one with the newest
+ * configuration. The others cannot win its vote with their shorter logs, so it must be able to lead and finish the
+ * change (thesis 4.2.2).
  */
 export function isElectable({ log, self, commitIndex }: ServerState): boolean {
   if (isVoter(configurationOf(log), self)) return true;
@@ -294,13 +323,16 @@ export function isElectable({ log, self, commitIndex }: ServerState): boolean {
   return before !== undefined && configurationIndex(log) > commitIndex && isVoter(before.configuration, self);
 }
 
-/** How far the leader sees this very incarnation of a member; undefined: not at all. */
+/** Returns the leader's progress record for this exact incarnation, or undefined. */
 export function progressOf(leader: Leader, member: Member): Progress | undefined {
   const progress = leader.progress.get(member.id);
   return progress !== undefined && sameMember(progress.member, member) ? progress : undefined;
 }
 
-/** How far a majority of the voters is, as their leader sees it: itself at `own`, each of the others where `of` its progress says. */
+/**
+ * Returns the highest value that a majority of the voters has reached. The leader's value is `own`, and `of` reads each
+ * other voter's value from its progress.
+ */
 export const quorumProgress = (
   state: ServerState,
   leader: Leader,
@@ -313,7 +345,7 @@ export const quorumProgress = (
     return progress === undefined ? Number.NEGATIVE_INFINITY : of(progress);
   });
 
-/** The leader that this server knows of, itself included. */
+/** Returns the leader that this server knows, which may be the server itself. */
 export function knownLeader(state: ServerState): Member | null {
   if (state.role.name === "leader") return state.self;
   return state.role.name === "follower" ? state.role.leader : null;

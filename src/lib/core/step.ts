@@ -1,27 +1,31 @@
 /**
- * Raft, as this program speaks it.
+ * The entry point of the Raft core. Start reading here.
  *
- * A cluster is a set of servers that want one of them to decide. Time is cut into terms, numbered upwards; in each term at
- * most one server leads, because to lead it needs the votes of a majority, each server votes once a term, and any two
- * majorities meet. A leader says that it lives, in heartbeats; who hears none for a randomized while asks the others whether
- * they would elect it (PreVote), and only if a majority would does it raise the term, vote for itself and campaign. Whoever
- * meets a higher term than its own takes it up and follows; whoever meets a lower one answers with its own. That is all
- * there is to an election; the rest of these files says when it must *not* take place, and what must be on disk before
- * anybody hears of it.
+ * A cluster is a set of servers that elect one leader to order their commands. Time is divided into numbered terms.
+ * Each term has at most one leader, because a leader needs the votes of a majority, each server votes once per term,
+ * and any two majorities overlap. The leader sends heartbeats. A follower that receives none for a randomized timeout
+ * asks the others whether they would elect it (PreVote). Only if a majority would does it raise its term, vote for
+ * itself and campaign. A server that sees a higher term adopts that term and becomes a follower; a server that sees a
+ * lower term responds with its own. That is the whole election. The other files say when an election must *not* take
+ * place, what must be on disk before a message leaves, and how the leader replicates its log.
  *
- * Caveats chosen here, where the paper leaves room:
- * - Voters protect a leader they hear (stickiness) and leaders resign when they hear no majority (CheckQuorum); only with
- *   both does one broken link neither unseat a good leader nor keep up a deaf one.
- * - A refused PreVote tells the asker the refuser's term, and the asker takes it up. Without that, a server with a long log
- *   and an old term and a server with a short log and a new term would refuse each other for ever.
- * - A heartbeat of an older term is answered with the newer one. It is how a leader learns that a candidate has gone ahead
- *   of it, though nobody may tell it by a vote request any more.
- * - A server that starts or has just got its connection back does not wait a whole timeout: it asks after its rank times a
- *   few ms, since asking cannot harm.
- * - Without a connection a server knows nothing of the others: it follows nobody, leads nobody, and does not campaign.
+ * Citations such as "§5.2" and "Figure 2" refer to Ongaro and Ousterhout, "In Search of an Understandable Consensus
+ * Algorithm (Extended Version)". "Thesis 9.6" refers to Ongaro, "Consensus: Bridging Theory and Practice".
  *
- * `step` is pure but for the state it is given, which it changes: same state, event and time, same effects. What the effects
- * oblige the caller to is written above `Effect`.
+ * Where the paper leaves a choice, this implementation decides as follows:
+ * - Voters protect a leader that they are in contact with (stickiness), and a leader steps down when it loses contact
+ *   with a majority (CheckQuorum). Both are needed so that one broken link neither unseats a healthy leader nor keeps a
+ *   leader that receives nothing.
+ * - A refused PreVote carries the voter's term, and the pre-candidate adopts that term. Without this, a server with a
+ *   long log and an old term and a server with a short log and a new term would refuse each other forever.
+ * - A heartbeat of an older term is answered with the newer term. This is how a leader learns that a candidate has
+ *   moved ahead of it, since stickiness makes the leader ignore that candidate's vote requests.
+ * - A server that has just started or reconnected does not wait a whole timeout. A PreVote is harmless, so the server
+ *   sends one after its rank times `earlyStartStepMs`.
+ * - A disconnected server knows nothing about the others. It has no leader, does not lead, and does not campaign.
+ *
+ * `step` does no I/O and changes only the state that it is given. The same state, event and time always give the same
+ * effects. `effect.ts` says what the caller must do with them.
  */
 import { followCommit, handleAppendEntries } from "./append.ts";
 import { measureApplyLag } from "./apply-lag.ts";
@@ -52,7 +56,12 @@ import { answer, beginTurn, endTurn, sendAfterHardState, type Turn } from "./tur
 import { sameMember } from "./types.ts";
 import { adoptTerm, answerPreVote, answerVote, ignoreCandidate, isDisruptive, mayTakeOver } from "./vote.ts";
 
-/** Takes one event at `nowMs` (monotonic, of any origin). @throws InvariantBroken where a peer proves that safety is lost. */
+/**
+ * Handles one event and returns the effects for the driver to perform.
+ *
+ * @param nowMs The time on a monotonic clock with any origin.
+ * @throws InvariantBroken if a peer's message proves that safety has been violated.
+ */
 export function step(state: ServerState, event: Event, nowMs: number): Effect[] {
   const turn = beginTurn(state, nowMs);
   if (state.role.name !== "stopped") handle(turn, event);
@@ -61,16 +70,19 @@ export function step(state: ServerState, event: Event, nowMs: number): Effect[] 
   return endTurn(turn);
 }
 
-/** What a leader does after every event: see what it means, and send what there is to send. */
+/** After every event, a leader advances its pending work and sends the entries that followers lack. */
 function runLeaderDuties(turn: Turn, leader: Leader): void {
   advanceLeader(turn, leader);
   if (turn.state.role === leader) replicate(turn, leader);
 }
 
-/** How far the state machine may lag behind before it gets no more at once. */
+/** The maximum of `applyingIndex - appliedIndex`: how many entries may wait for the state machine. */
 const APPLY_AHEAD_MAX = 8_192;
 
-/** Committed entries that are durable here go to the state machine, in order, each once. */
+/**
+ * "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (Figure 2). Entries
+ * are applied in order, each once, and only when they are also durable on this server.
+ */
 function applyCommitted(turn: Turn): void {
   const { state } = turn;
   const upTo = Math.min(state.commitIndex, state.log.durableIndex, state.appliedIndex + APPLY_AHEAD_MAX);
@@ -100,7 +112,8 @@ function handle(turn: Turn, event: Event): void {
       return persisted(turn, event.writeId);
     case "applied":
       state.appliedIndex = Math.max(state.appliedIndex, event.index);
-      // A snapshot that came behind the one that was to be taken up has taken the state further than the entries did: so far, no further.
+      // The driver may have restored a newer snapshot than the one requested. Skip the entries that it covers, and no
+      // others.
       state.applyingIndex = Math.max(state.applyingIndex, Math.min(event.index, state.snapshot?.last.index ?? 0));
       return;
     case "propose":
@@ -155,7 +168,9 @@ function stop(turn: Turn, cause: Cause): void {
   turn.cause = cause;
 }
 
-/** Looks at the clock; a deadline that has moved since the wake was asked for is not due. */
+/**
+ * Handles the deadline of the current role. Nothing happens if the deadline has moved since the wake-up was requested.
+ */
 function wake(turn: Turn): void {
   const { nowMs } = turn;
   const { role } = turn.state;
@@ -173,10 +188,14 @@ function wake(turn: Turn): void {
 }
 
 /**
- * Whether what `from` says is listened to. A stranger may ask and may lead, since this server may not have heard of a change
- * of members yet (thesis 4.1); its answers count for nothing, its term included: a removed server that is ahead would unseat
- * the leader by its answer to a heartbeat. Another incarnation of a member's id is such a stranger (DESIGN 3.8): it may have
- * taken the member's place, and lead, while this server was away, and nobody else will tell of that change.
+ * Decides whether to process a message, based on its sender.
+ *
+ * A non-member may send requests and may even lead, because this server may have missed a membership change (thesis
+ * 4.1). Responses from a non-member are ignored, and so are their terms. Otherwise a removed server with a higher term
+ * would unseat the leader by responding to a heartbeat.
+ *
+ * Another incarnation of a member's id is a non-member too (docs/architecture.md, rule 8). It may have replaced that
+ * member and become the leader while this server was down, and then no other server will report the change.
  */
 function acceptsSender(state: ServerState, { from, body }: Message): boolean {
   if (from.id === state.self.id) return false;
@@ -212,8 +231,9 @@ function receive(turn: Turn, message: Message): void {
 }
 
 /**
- * "If a server receives a request with a stale term number, it rejects the request" (§5.1), and tells its own. Who asked may seek the
- * lead of that one by the time it hears, or hold it: so the answer confirms no round, and hides no lease that may still run.
+ * "If a server receives a request with a stale term number, it rejects the request" (§5.1). The response carries the
+ * current term. By the time the response arrives, the sender may be a candidate or the leader in that term. The
+ * response must therefore confirm no heartbeat round, and must not hide a lease that may still be running.
  */
 function refuseOldTerm(turn: Turn, { from, body }: Message): void {
   if (body.type === "voteRequest")
@@ -264,7 +284,7 @@ function receiveAsLeader(turn: Turn, leader: Leader, message: Message): void {
     case "snapshotAck":
       return countSnapshotAck(turn, leader, message, body);
     case "readIndexRequest":
-      // Who gets no entries any more could not serve the read, and would wait for them for ever.
+      // A non-member receives no entries, so it would wait forever to serve the read.
       if (progressOf(leader, message.from) !== undefined) addRead(leader, body.requestId, message.from.id);
   }
 }

@@ -1,13 +1,14 @@
 /**
- * Who follows a leader that is gone, so that those who learn of it together do not ask for votes together. Law: it is an order of
- * politeness; nothing is granted because of it. The leader names the first, its heir, in each heartbeat; the others follow by id.
+ * The order in which followers campaign when their leader is gone, so that they do not all request votes at once. The
+ * leader names the first one, its successor, in each heartbeat; the others follow by id. The order only avoids split
+ * votes. No vote is granted because of it.
  */
 import { canServe } from "./apply-lag.ts";
 import type { Progress } from "./progress.ts";
 import { configurationIn, type Follower, type Leader, progressOf, type ServerState } from "./state.ts";
 import type { Index, NodeId } from "./types.ts";
 
-/** Of this server behind a leader that is gone, from 0. */
+/** Returns this server's position in the order, from 0. */
 export function placeInSuccession(state: ServerState, { leader, successor }: Follower): number {
   const { id } = state.self;
   if (id === successor) return 0;
@@ -15,7 +16,10 @@ export function placeInSuccession(state: ServerState, { leader, successor }: Fol
   return before.filter((voter) => voter.id !== successor).length + (successor === null ? 0 : 1);
 }
 
-/** Who should follow this leader: of the voters that it hears, the one that leads soonest; of equals, the first. */
+/**
+ * Returns the successor: the best choice among the voters that responded within an election timeout. The first one wins
+ * a tie.
+ */
 export function successorOf(state: ServerState, leader: Leader, nowMs: number): NodeId | null {
   let successor: Progress | null = null;
   for (const voter of configurationIn(state).voters) {
@@ -27,8 +31,13 @@ export function successorOf(state: ServerState, leader: Leader, nowMs: number): 
 }
 
 /**
- * First, who is not replaying its log; then, who has all that is committed, and need not be caught up; then, who was heard of last: others may be down. Just after
- * an election nobody has answered yet, and those who voted for this leader are up: they are streamed to from the beginning.
+ * Compares two voters. In order of importance, the better successor:
+ * 1. is not replaying its log;
+ * 2. has all committed entries;
+ * 3. responded more recently, since the other voter may be down;
+ * 4. is in stream mode. Just after an election nobody has responded yet, but the servers that voted for this leader are
+ *    up, and they start in stream mode;
+ * 5. has the higher priority.
  */
 function isBetterSuccessor(one: Progress, other: Progress, commitIndex: Index): boolean {
   const isCaughtUp = ({ matchIndex }: Progress): number => (matchIndex >= commitIndex ? 1 : 0);

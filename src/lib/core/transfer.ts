@@ -1,6 +1,9 @@
 /**
- * Handing over the lead (thesis 3.10). Law: the heir is told to campaign only once it has the whole log, and no command is
- * taken meanwhile, so the log stands still; the lead is kept until somebody wins it, or the wish is given up.
+ * Leadership transfer (thesis 3.10).
+ *
+ * The leader accepts no commands while `leader.transfer` is set, so its log stops growing. It sends TimeoutNow when the
+ * target's `matchIndex` reaches the end of that log. The leader stays in office until another server starts a new term;
+ * if none does before `deadlineMs`, the transfer is abandoned.
  */
 import { canServe } from "./apply-lag.ts";
 import type { Cause } from "./effect.ts";
@@ -13,7 +16,7 @@ import { successorOf } from "./succession.ts";
 import { answer, refuse, send, type Turn } from "./turn.ts";
 import type { NodeId } from "./types.ts";
 
-/** Election timeouts between two offers of the lead by priority. */
+/** The number of election timeouts between two offers of leadership by priority. */
 const OFFER_PAUSE_TIMEOUTS = 5;
 
 export function transferLeadership(turn: Turn, requestId: number, to: NodeId | null): void {
@@ -34,7 +37,10 @@ export function transferLeadership(turn: Turn, requestId: number, to: NodeId | n
   answer(turn, requestId, { type: "started" });
 }
 
-/** A server of higher priority that keeps up is handed the lead; one that does not take it is asked again after a while. */
+/**
+ * Offers leadership to a voter that has a higher priority and keeps up. If the transfer fails, the offer is repeated
+ * after a pause.
+ */
 export function offerLeadership(turn: Turn, leader: Leader): void {
   const { state, nowMs } = turn;
   if (nowMs < leader.offerAtMs || leader.transfer !== null || state.commitIndex < leader.firstIndex) return;
@@ -51,8 +57,10 @@ export function offerLeadership(turn: Turn, leader: Leader): void {
 }
 
 /**
- * Heard within an election timeout, and with all that the log held that long ago: what it lacks arrives before the hand-over is given up,
- * since no command is taken meanwhile. While clients write, it always lacks something, and the more the farther away it is.
+ * Returns true if the follower responded within an election timeout and has the entries that the log held that long
+ * ago. The rest will then arrive before the transfer times out, because the leader accepts no commands meanwhile.
+ * Requiring the whole log would not work: while clients write, a follower always lacks some entries, and more so on a
+ * longer link.
  */
 function keepsUp({ state, nowMs }: Turn, { rounds }: Leader, { mode, matchIndex, answeredMs }: Progress): boolean {
   const cutoffMs = nowMs - state.timing.electionTimeoutMinMs;
@@ -67,11 +75,14 @@ const newTransfer = ({ timing }: ServerState, to: NodeId, nowMs: number): Transf
   timeoutNowSent: false,
 });
 
-/** The heir has been told to campaign: it leads soon, unless the wish is given up. */
+/** Returns true if the target was told to campaign. It will lead soon, unless the transfer times out. */
 export const hasSentTimeoutNow = ({ role }: ServerState): boolean =>
   role.name === "leader" && role.transfer !== null && role.transfer.timeoutNowSent;
 
-/** Ends its own lead, and has its heir take over: else all would have to miss this leader first, for an election timeout. */
+/**
+ * Steps down and tells the successor to campaign at once. Otherwise the cluster would have no leader for an election
+ * timeout.
+ */
 export function stepDown(turn: Turn, leader: Leader, cause: Cause): void {
   const { state, nowMs } = turn;
   const successor = hasSentTimeoutNow(state) ? null : successorOf(state, leader, nowMs);

@@ -1,11 +1,18 @@
 /**
- * One step in the making: the state, the time, and the effects gathered so far.
+ * A turn is one call of `step` in progress: the state, the time, and the effects collected so far. This file also
+ * decides when each message may leave.
  *
- * Law: what a message promises is durable before it leaves (DESIGN 3.1). An answer may rest on a term or a vote that is
- * still on its way to the disk, so answers are `held`: with a write in this step or before it not confirmed, they ride on a
- * `persist` as its release; otherwise they leave at once. An answer that rests on entries waits for those too. Requests
- * promise nothing: a VoteRequest may travel while the candidate's own vote is being synced, and entries while the leader's
- * own copy is, since neither is counted before.
+ * Invariant: whatever a message promises is durable before the message is sent: "Updated on stable storage before
+ * responding to RPCs" (Figure 2; docs/architecture.md, rule 1).
+ * - `send` is for requests, which promise nothing. A VoteRequest may travel while the candidate's own vote is being
+ *   synced, and entries may travel while the leader's own copy is. Neither the vote nor the copy counts before it is
+ *   durable.
+ * - `sendAfterHardState` is for responses that depend on the term or the vote. They wait until `durableWriteId` >=
+ *   `hardStateWriteId`.
+ * - `sendAfterAppend` is for responses that also depend on entries. They wait until `durableWriteId` >= `writeId`.
+ *
+ * A response that must wait goes into the `release` list of a `persist` effect, as do all responses of a step that
+ * writes. Any other response leaves at once.
  */
 import type { Answer, Cause, Effect, Refusal, RoleStatus } from "./effect.ts";
 import type { Entry } from "./entry.ts";
@@ -27,11 +34,11 @@ export interface Turn {
   readonly held: HeldMessage[];
   readonly before: RoleStatus;
   hardStateChanged: boolean;
-  /** The log begins anew behind this position. */
+  /** Set when a snapshot was installed: the log restarts after this position. */
   restartFrom: LogPosition | null;
-  /** The first entry that this step has put into the log. */
+  /** The index of the first entry that this step appended. */
   appendedFrom: Index | null;
-  /** Of the last change of role, term or leader in this step. */
+  /** The cause of the last change of role, term or leader in this step. */
   cause: Cause;
 }
 
@@ -57,22 +64,25 @@ const compose = (turn: Turn, to: NodeId | null, body: Body, term: Term): Message
   body,
 });
 
-/** A request or a heartbeat: leaves at once. `to` null: to all. */
+/**
+ * Sends a message that promises nothing, such as a request or a heartbeat, at once. If `to` is null, the message is
+ * broadcast.
+ */
 export function send(turn: Turn, to: NodeId | null, body: Body): void {
   turn.effects.push({ type: "send", message: compose(turn, to, body, turn.state.term) });
 }
 
-/** An answer that promises a term or a vote: leaves once that is durable. */
+/** Sends a response once the term and the vote are durable. */
 export function sendAfterHardState(turn: Turn, to: NodeId, body: Body): void {
   turn.held.push({ message: compose(turn, to, body, turn.state.term), dependsOn: "term" });
 }
 
-/** An answer that promises entries as well: leaves once all that is in the log is durable. */
+/** Sends a response once the term, the vote and the whole log are durable. */
 export function sendAfterAppend(turn: Turn, to: NodeId, body: Body): void {
   turn.held.push({ message: compose(turn, to, body, turn.state.term), dependsOn: "entries" });
 }
 
-/** To who asked this server. */
+/** Answers a local request, such as a proposal or a read. */
 export function answer(turn: Turn, requestId: number, given: Answer): void {
   turn.effects.push({ type: "answer", requestId, answer: given });
 }
@@ -80,7 +90,7 @@ export function answer(turn: Turn, requestId: number, given: Answer): void {
 export const refuse = (turn: Turn, requestId: number, refusal: Refusal): void =>
   answer(turn, requestId, { type: "refused", refusal });
 
-/** Puts `entries` at the end of the log, to be persisted with this step. */
+/** Appends `entries` to the log. They are persisted with this step. */
 export function appendToLog(turn: Turn, entries: readonly Entry[]): void {
   const [first] = entries;
   if (first === undefined) return;
@@ -88,7 +98,9 @@ export function appendToLog(turn: Turn, entries: readonly Entry[]): void {
   turn.appendedFrom = Math.min(turn.appendedFrom ?? first.index, first.index);
 }
 
-/** The id that this step's write will have, once term or vote have changed in it. */
+/**
+ * Returns the id that this step's write will have. Call it only after the term or the vote has changed in this step.
+ */
 export const writeIdOfThisTurn = (turn: Turn): number => turn.state.writeId + 1;
 
 function persistOrSend(turn: Turn): void {
@@ -122,7 +134,7 @@ function announceChange(turn: Turn): void {
   turn.effects.push({ type: "announce", from, to, cause: turn.cause });
 }
 
-/** The earliest time at which this server has something to do. */
+/** Returns the earliest time at which this server has something to do. */
 export function deadlineMs(state: ServerState): number {
   const { role } = state;
   switch (role.name) {

@@ -1,19 +1,21 @@
 /**
- * The words of the protocol: terms, indexes, members, what must be durable, and how long to wait.
+ * The basic types of the protocol: terms, indexes, members, configurations, persistent state and timing.
  *
- * Law: these are plain values. Terms and indexes are safe integers, checked where bytes become values (`wire/`, `storage/`);
- * here they are trusted.
+ * All of them are plain values. Terms and indexes are safe integers. `wire/` and `storage/` check that when they decode
+ * bytes, so the core trusts them.
  */
 
+/** The name of a node, unique within its cluster. It matches `[A-Za-z0-9_-]{1,64}`. */
 export type NodeId = string;
-/** A safe integer, 0 before the first election. */
+/** An election term: a safe integer, 0 before the first election. */
 export type Term = number;
-/** A safe integer, 0 before the first entry. */
+/** A log index: a safe integer, 0 before the first entry. */
 export type Index = number;
 
 /**
- * A server of the cluster. The incarnation is random and made together with the data folder, so a server that lost its
- * disk is another member under the same id, and the promises of the first are not taken for its own.
+ * A server of the cluster. The incarnation is a random value created with the data folder. A server that has lost its
+ * disk is therefore a different member with the same id, and is not credited with the votes and acknowledgements of the
+ * old one.
  */
 export interface Member {
   readonly id: NodeId;
@@ -25,14 +27,14 @@ export function sameMember(a: Member, b: Member): boolean {
   return a.id === b.id && a.incarnation === b.incarnation;
 }
 
-/** Who the members are (§6). Ids are distinct within each list, and no id is both a voter and a learner. */
+/** The members of the cluster (§6). Ids are distinct within each list, and no id is both a voter and a learner. */
 export interface Configuration {
   readonly voters: readonly Member[];
-  /** While joint: the voters of the old configuration, of whom a majority must agree as well. Empty otherwise. */
+  /** In a joint configuration, the old voters, of which a majority must also agree. Otherwise empty. */
   readonly outgoing: readonly Member[];
-  /** Receive the log and count for nothing (thesis 4.2.1). */
+  /** Members that receive the log and count towards no quorum (thesis 4.2.1). */
   readonly learners: readonly Member[];
-  /** How long a lease runs, less the margin; whole ms. 0: there are none. */
+  /** The lease duration in whole milliseconds, before the margin is subtracted. 0 disables leases. */
   readonly leaseMs: number;
   /** Present while `leaseMs` is being changed to this value (`lease-change.ts`). Needs feature level 2. */
   readonly nextLeaseMs?: number;
@@ -60,7 +62,7 @@ export interface Preferences {
   readonly leaseMs: number;
 }
 
-/** A configuration with these voters and nobody else. */
+/** Returns a configuration that has these voters and no other members. */
 export const configurationOfVoters = (voters: readonly Member[], leaseMs = 0, featureLevel = 1): Configuration => ({
   voters,
   outgoing: [],
@@ -71,41 +73,50 @@ export const configurationOfVoters = (voters: readonly Member[], leaseMs = 0, fe
 
 export const isJoint = (configuration: Configuration): boolean => configuration.outgoing.length > 0;
 
-/** What Raft must not forget (Figure 2, persistent state). */
+/** The term and the vote, which must survive a crash (Figure 2, "Persistent state on all servers"). */
 export interface HardState {
   readonly term: Term;
-  /** The candidate this server voted for in `term`; once set, never changed within the term. */
+  /** The candidate that this server voted for in `term`. Once set, it never changes within the term. */
   readonly votedFor: Member | null;
 }
 
-/** The position of an entry in the log; {0, 0} before the first. */
+/** The position of an entry in the log. {0, 0} is the position before the first entry. */
 export interface LogPosition {
   readonly index: Index;
   readonly term: Term;
 }
 
-/** A snapshot, as the core knows it: the rest is the driver's. */
+/** The core's view of a snapshot. The driver handles the data. */
 export interface SnapshotMeta {
-  /** The last entry that it holds. */
+  /** The last entry that the snapshot covers. */
   readonly last: LogPosition;
-  /** The configuration in force there. */
+  /** The configuration in effect at `last`. */
   readonly configuration: Configuration;
-  /** Of its data. */
+  /** The size of the snapshot's data. */
   readonly bytes: number;
 }
 
-/** The waits, in ms. `timingProblem` says whether they fit together. */
+/**
+ * Timeouts and intervals, in milliseconds. Each must be above 0 and at most an hour, and `heartbeatMs` must be at most
+ * a third of `electionTimeoutMinMs`.
+ */
 export interface Timing {
-  /** Election timeouts are drawn from [min, max). Default 500. */
+  /** The shortest election timeout. Each timeout is drawn at random from [min, max). Default 500. */
   readonly electionTimeoutMinMs: number;
-  /** Default 1000. */
+  /** The upper bound of the election timeout, above `electionTimeoutMinMs`. Default 1000. */
   readonly electionTimeoutMaxMs: number;
-  /** The leader's period, and the period at which an unanswered request is repeated (§5.1). Default 100. */
+  /** The interval between heartbeats, and between retries of an unanswered request (§5.1). Default 100. */
   readonly heartbeatMs: number;
-  /** A starting node PreVotes after its rank x this, so that two of them seldom meet. Default 10. */
+  /** A starting node sends its PreVote after its rank times this, so that two nodes rarely collide. Default 10. */
   readonly earlyStartStepMs: number;
 }
 
+/**
+ * The default timing, which matches nats-io/graft.
+ *
+ * @example
+ * const timing: Timing = { ...DEFAULT_TIMING, electionTimeoutMinMs: 1500, electionTimeoutMaxMs: 3000 };
+ */
 export const DEFAULT_TIMING: Timing = {
   electionTimeoutMinMs: 500,
   electionTimeoutMaxMs: 1000,
@@ -113,7 +124,7 @@ export const DEFAULT_TIMING: Timing = {
   earlyStartStepMs: 10,
 };
 
-/** What is not given, or undefined, is as by default. */
+/** Fills missing and undefined fields with the defaults. */
 export function filledTiming(timing: { readonly [Wait in keyof Timing]?: number | undefined } = {}): Timing {
   const {
     electionTimeoutMinMs = DEFAULT_TIMING.electionTimeoutMinMs,
@@ -124,12 +135,15 @@ export function filledTiming(timing: { readonly [Wait in keyof Timing]?: number 
   return { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, earlyStartStepMs };
 }
 
-/** An hour: longer than any wait makes sense, and well within what timers can hold. */
+/** One hour: longer than any sensible timeout, and well within the range of Node's timers. */
 export const WAIT_MS_MAX = 3_600_000;
 
 export type TimingProblem = "outOfRange" | "timeoutsReversed" | "heartbeatTooSlow";
 
-/** Names the first rule that `timing` breaks, or null: all above 0 and at most an hour, min < max, heartbeat <= min / 3. */
+/**
+ * Returns the first rule that `timing` breaks, or null. All values must be in (0, 1 hour], min < max, and heartbeat <=
+ * min / 3.
+ */
 export function timingProblem(timing: Timing): TimingProblem | null {
   const waits = [timing.electionTimeoutMinMs, timing.electionTimeoutMaxMs, timing.heartbeatMs, timing.earlyStartStepMs];
   if (!waits.every((ms) => ms > 0 && ms <= WAIT_MS_MAX)) return "outOfRange";
@@ -138,16 +152,25 @@ export function timingProblem(timing: Timing): TimingProblem | null {
   return null;
 }
 
-/** By how much a clock may run faster or slower than true time: fifty times what common quartz does. */
+/**
+ * The assumed bound on clock drift, as a fraction of true time: fifty times the drift of a common quartz oscillator.
+ */
 export const DRIFT_MAX = 0.01;
 
-/** The duration that the holder of a lease counts on: the smaller one while it is being changed. */
+/**
+ * Returns the duration that the holder of a lease counts on. During a change, this is the smaller of the two durations.
+ */
 export const heldLeaseMs = ({ leaseMs, nextLeaseMs = leaseMs }: Configuration): number =>
   Math.min(leaseMs, nextLeaseMs);
 
-/** The duration that voters and successors wait for: the larger one while it is being changed. */
+/**
+ * Returns the duration that voters and successors wait for. During a change, this is the larger of the two durations.
+ */
 export const awaitedLeaseMs = ({ leaseMs, nextLeaseMs = leaseMs }: Configuration): number =>
   Math.max(leaseMs, nextLeaseMs);
 
-/** What both sides of a lease keep off: a holder whose clock is slow ends before a voter whose clock is fast (DESIGN 4). */
+/**
+ * Returns the safety margin for clock drift. With it, a lease ends on a holder's slow clock before it ends on a voter's
+ * fast clock.
+ */
 export const leaseMarginMs = (leaseMs: number): number => 2 * DRIFT_MAX * leaseMs;

@@ -1,6 +1,11 @@
 /**
- * Giving votes. Laws: one vote a term, first come, first served (§5.2); none for a log behind our own (§5.4.1); none, and no
- * newer term either, while the leader we have is heard (stickiness, thesis 4.2.3), unless that leader asked for the election.
+ * Elections on the voter's side.
+ *
+ * Invariants:
+ * - `votedFor` is set at most once per term, "on a first-come-first-served basis" (§5.2).
+ * - No vote goes to a candidate whose log is less up-to-date than this server's (§5.4.1).
+ * - While `leaderIsAlive`, a vote request of a higher term gets no vote and does not raise `term` (stickiness, thesis
+ *   4.2.3), unless the leader itself asked for that election.
  */
 import { yieldToRival } from "./candidate.ts";
 import { becomeFollower, drawElectionDeadlineMs, enterTerm } from "./follower.ts";
@@ -21,7 +26,10 @@ import {
 import { sendAfterHardState, type Turn } from "./turn.ts";
 import { type Member, sameMember } from "./types.ts";
 
-/** Whether a leader deserves protection: itself leads (CheckQuorum ends that), or one was heard within the least timeout. */
+/**
+ * Returns true if there is a leader to protect: this server leads (CheckQuorum limits that), or the leader sent a
+ * message "within the minimum election timeout" (§6) and no hint says that it is gone.
+ */
 export function leaderIsAlive(state: ServerState, nowMs: number): boolean {
   if (state.role.name === "leader") return true;
   if (state.role.name !== "follower" || state.role.leader === null || state.role.isLeaderGone) return false;
@@ -29,16 +37,22 @@ export function leaderIsAlive(state: ServerState, nowMs: number): boolean {
 }
 
 /**
- * A server votes though it is no voter as far as it knows: the candidate may have heard of the change that made it one, and
- * could not win without it (thesis 4.1). Whether it counts is for the candidate's configuration to say. One that knows its
- * id under another incarnation has lost its disk, and with it the right (DESIGN 3.8).
+ * A server votes even if its own configuration does not list it as a voter. The candidate may know of the change that
+ * made this server a voter, and may need the vote to win (thesis 4.1). The candidate's configuration decides whether
+ * the vote counts.
+ *
+ * A server that finds its id under another incarnation has lost its disk, and must not vote (docs/architecture.md, rule
+ * 8).
  */
 function mayVote(state: ServerState): boolean {
   const known = memberOf(configurationIn(state), state.self.id);
   return known === undefined || sameMember(known, state.self);
 }
 
-/** Changes nothing here but who of two askers goes on (thesis 9.6: nothing at all). */
+/**
+ * Responds to a PreVote. The term and the vote stay as they are (thesis 9.6), but a pre-candidate may yield to the
+ * sender.
+ */
 export function answerPreVote(turn: Turn, message: Message, request: PreVoteRequest): void {
   const { state, nowMs } = turn;
   const isEligible =
@@ -54,38 +68,49 @@ export function answerPreVote(turn: Turn, message: Message, request: PreVoteRequ
 }
 
 /**
- * Of two who ask each other at the same time only one goes on, or they would split the votes of one term: the one whose term or log is
- * ahead, and of equals the one with the larger lot. Above 0: the asker, whose request deserves a vote; 0: neither gives way.
+ * Decides which of two simultaneous pre-candidates continues, so that they do not split the vote. The one whose term or
+ * log is ahead wins; otherwise the larger tiebreaker does. The caller has checked that the sender is eligible.
+ *
+ * @returns A positive number if the sender wins, a negative one if this server wins, and 0 if neither yields.
  */
 function precedenceOver(state: ServerState, own: PreCandidate, { nextTerm, last, tiebreaker }: PreVoteRequest): number {
   const isAhead = nextTerm > state.term + 1 || !isUpToDate(lastPosition(state.log), last);
   return isAhead ? 1 : tiebreaker - own.tiebreaker;
 }
 
-/** Somebody was told that the leader is gone. Who leads says that it lives; others see for themselves, and are asked again. */
+/**
+ * Reacts to another server's hint that the leader is gone. The leader sends a heartbeat. A follower probes the leader,
+ * and responds when the request is repeated.
+ */
 function checkLeader(turn: Turn): void {
   const { role } = turn.state;
   if (role.name === "leader") sendHeartbeat(turn, role);
   else if (role.name === "follower") probeLeader(turn, role);
 }
 
-/** Who campaigns may have been told that the leader is gone: a follower of it says nothing either, but sees for itself. */
+/**
+ * Ignores a disruptive vote request. The candidate may have had a hint that the leader is gone, so a follower probes
+ * the leader.
+ */
 export function ignoreCandidate(turn: Turn): void {
   const { role, connection } = turn.state;
   if (role.name === "follower" && connection !== "") probeLeader(turn, role);
 }
 
-/** Whether a request of a newer term is to be met with silence, for the sake of the leader we have. */
+/** Returns true if a vote request of a higher term must be ignored to protect the current leader (thesis 4.2.3). */
 export const isDisruptive = (state: ServerState, request: VoteRequest, nowMs: number): boolean =>
   !request.transfer && leaderIsAlive(state, nowMs);
 
-/** A vote given before stands; a new one only where the term has neither a vote of ours nor a leader known to us. */
+/**
+ * "If votedFor is null or candidateId…" (Figure 2). In addition, a server gives no new vote in a term whose leader it
+ * knows.
+ */
 function isVoteAvailable(state: ServerState, candidate: Member): boolean {
   if (state.votedFor !== null) return sameMember(state.votedFor, candidate);
   return knownLeader(state) === null;
 }
 
-/** A request of the current term; `step` has taken up a newer one before. */
+/** Responds to a vote request of the current term (Figure 2, RequestVote). `step` has already adopted a higher term. */
 export function answerVote(turn: Turn, message: Message, request: VoteRequest): void {
   const { state } = turn;
   const granted =
@@ -95,8 +120,9 @@ export function answerVote(turn: Turn, message: Message, request: VoteRequest): 
 }
 
 /**
- * "…without receiving AppendEntries from current leader or granting vote to candidate" (§5.2): the wait starts anew. So it does
- * when the candidate asks again: where disks are slow the votes take that long, and one that cannot write gives up (`seekerWakes`).
+ * Granting a vote resets the election timer, which runs only "without receiving AppendEntries RPC from current leader
+ * or granting vote to candidate" (Figure 2). A repeated request resets the timer again, because votes take long on slow
+ * disks. A candidate that cannot write stops repeating its request (`wakeCampaigner`).
  */
 function grantVote(turn: Turn, candidate: Member): void {
   const { state } = turn;
@@ -108,16 +134,19 @@ function grantVote(turn: Turn, candidate: Member): void {
   if (state.role.name === "preCandidate") becomeFollower(turn, "votedForOther");
 }
 
-/** When this server would ask next whether it may lead; Infinity where it leads, and for who may not. */
+/** Returns when this server would next request votes or PreVotes. Infinity if it leads or is not electable. */
 function nextRequestAtMs({ role }: ServerState): number {
   if (role.name === "follower") return role.electionDeadlineMs;
   return isCampaigning(role) ? Math.min(role.electionDeadlineMs, role.retryAtMs) : Number.POSITIVE_INFINITY;
 }
 
 /**
- * Takes up the newer term of a message that may be answered. A term alone puts nobody off for a whole timeout: a leader that is heard
- * does, and a vote that is given (§5.2). Whose log is ahead of the candidate's may be the only one that can win; but others may elect
- * that candidate without it, and half a heartbeat is enough for them to do so.
+ * "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Figure 2).
+ *
+ * Seeing a higher term does not reset the election timer. Only a message from the leader or a granted vote resets it
+ * (§5.2). A server whose log is ahead of the candidate's may be the only one that can win, so it must not be delayed
+ * for long. It does wait at least half a heartbeat interval, which is enough for the others to elect the candidate
+ * without it.
  */
 export function adoptTerm(turn: Turn, message: Message): void {
   const requestAtMs = Math.max(nextRequestAtMs(turn.state), turn.nowMs + turn.state.timing.heartbeatMs / 2);

@@ -1,6 +1,6 @@
 /**
- * A callback of the application's, called apart from what calls it. Law: what it throws is the application's own: it ends as an
- * uncaught exception, and disturbs neither the node that had something to tell nor whoever is told next.
+ * Calls an application's callback in isolation. An exception from the callback becomes an uncaught exception, so it
+ * disturbs neither the node nor the next callback.
  */
 export function callIsolated(call: () => void): void {
   try {

@@ -1,11 +1,11 @@
 /**
- * Tells an application what happens, without waiting for it.
+ * Delivers events to an application's listeners without waiting for them.
  *
- * Laws: a listener is called later than whatever it is told of, so that it cannot disturb it; each gets every event in order,
- * the next one once it has done with the last, a promise that it gives included. One that never ends holds up nobody else. What
- * a listener throws is the application's own: it ends as an uncaught exception, and the listener is told of the next event.
- *
- * What waits for one listener is bounded: of more than that the oldest go, and are counted.
+ * - A listener is called asynchronously, so it cannot disturb the code that emitted the event.
+ * - Each listener gets every event in order. The next event waits until the listener has returned and its promise, if
+ *   any, has settled. A listener that never finishes does not delay the others.
+ * - An exception from a listener becomes an uncaught exception, and the listener still gets the next event.
+ * - Each listener's queue is bounded. On overflow the oldest events are dropped and counted.
  */
 import { invalidOption } from "../errors.ts";
 
@@ -19,7 +19,7 @@ interface Queue<E> {
   busy: boolean;
 }
 
-/** Of each kind of event. */
+/** The listeners for each type of event. */
 export type ListenersOf<Events> = { readonly [Type in keyof Events]: Listeners<Events[Type]> };
 
 /**
@@ -37,7 +37,7 @@ export function listenersFor<Events, Type extends keyof Events>(
 
 export class Listeners<E> {
   readonly #queues: Queue<E>[] = [];
-  /** Events that a listener missed, since it was too far behind. */
+  /** The number of events dropped because a listener was too far behind. */
   dropped = 0;
 
   get count(): number {
@@ -50,7 +50,7 @@ export class Listeners<E> {
     this.#queues.push({ listener, waiting: [], busy: false });
   }
 
-  /** It hears nothing more, not even what waits. */
+  /** Removes the listener and discards the events queued for it. */
   remove(listener: Listener<E>): void {
     const at = this.#queues.findIndex((queue) => queue.listener === listener);
     if (at >= 0) for (const queue of this.#queues.splice(at, 1)) queue.waiting.length = 0;

@@ -1,6 +1,8 @@
 /**
- * The machine's clock. Law: `afterInput` runs in the event loop's check phase, which follows the phase in which sockets are read; so a
- * timer that fires late, after a pause, looks again once the frames that waited meanwhile have been read.
+ * The host's real clock.
+ *
+ * `afterInput` runs in the event loop's check phase, which follows the phase that reads sockets. A timer that fires
+ * late after a pause can therefore wait until the frames that arrived during the pause have been read.
  */
 import { performance } from "node:perf_hooks";
 import type { Clock, WallClock } from "../ports/clock.ts";

@@ -1,16 +1,17 @@
 /**
- * All timers of a thread on one of Node's. Node's own cost a wake-up each, also those that were cancelled: what the event loop waits
- * for is not put off with them. A node at rest puts off most of its timers at each heartbeat.
+ * Runs all timers of a thread on one Node.js timer. Each Node.js timer costs a wake-up even if it is cancelled, because
+ * cancelling does not postpone the event loop's wait. An idle node postpones most of its timers with every heartbeat.
  *
- * Laws: no timer fires before its moment by the clock, which Node's own can by up to a ms: a short one then looks again, and a long
- * one is asked for a ms later, since a thread that wakes up twice costs more than that ms. Those that are due fire in the order of
- * their moments. Node's timer is left alone while the earliest moment only moves away, since it looks again when it fires.
+ * - No timer fires before its `atMs`, although a Node.js timer can fire up to 1 ms early. A short timer is then armed
+ *   again. A long timer is armed 1 ms late from the start, because a second wake-up costs more than that millisecond.
+ * - Timers that are due together fire in the order of `atMs`.
+ * - When the earliest deadline only moves later, the Node.js timer is left alone. It is armed again when it fires.
  */
 import type { Timer } from "../ports/clock.ts";
 
-/** From here on a ms more is nothing. */
+/** From this duration on, one more millisecond does not matter. */
 const LONG_MS = 50;
-/** Asked for more, Node fires at once; after so long it is looked at again. */
+/** Node.js fires at once for a longer delay, so longer waits are split. */
 const NODE_MS_MAX = 2 ** 31 - 1;
 
 interface Waiting extends Timer {
@@ -21,7 +22,7 @@ interface Waiting extends Timer {
 export class SharedTimer {
   readonly #waiting = new Set<Waiting>();
   #handle: NodeJS.Timeout | null = null;
-  /** What Node's timer was asked for; Infinity without one. */
+  /** The deadline for which the Node.js timer is armed, or Infinity. */
   #armedAtMs = Number.POSITIVE_INFINITY;
   readonly #nowMs: () => number;
   readonly #fire = (): void => this.#fireDue();
@@ -37,7 +38,7 @@ export class SharedTimer {
     return timer;
   }
 
-  /** The last one to go takes Node's with it, which would keep the process. */
+  /** Cancelling the last timer also clears the Node.js timer, which would otherwise keep the process alive. */
   #cancel(timer: Waiting): void {
     if (this.#waiting.delete(timer) && this.#waiting.size === 0) this.#disarm();
   }
@@ -60,7 +61,7 @@ export class SharedTimer {
     const nowMs = this.#nowMs();
     const due = [...this.#waiting].filter(({ atMs }) => atMs <= nowMs).sort((a, b) => a.atMs - b.atMs);
     try {
-      // One may cancel another.
+      // A callback may cancel another timer that is due.
       for (const timer of due) if (this.#waiting.delete(timer)) timer.callback();
     } finally {
       this.#armForNext();

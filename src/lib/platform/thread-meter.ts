@@ -1,7 +1,6 @@
 /**
- * What Linux tells of the calling thread: time on a core, and time in the queue for one (`schedstat`: "time spent on the cpu, time
- * spent waiting on a runqueue", in ns). Law: it is opened by the thread that it is about; where there is no such file, nothing is
- * told.
+ * Reads a thread's CPU time and run-queue time from Linux (`schedstat`: "time spent on the cpu, time spent waiting on a
+ * runqueue", in ns). The meter measures the thread that opens it. On a system without that file, `read` returns null.
  */
 import { closeSync, openSync, readSync } from "node:fs";
 import type { ThreadMeter, ThreadUse } from "../ports/thread-meter.ts";

@@ -1,4 +1,4 @@
-/** Durations that are meant for a timer. `setTimeout` wraps above 2^31 - 1 ms, so longer ones are refused. */
+/** Parses durations for timers. `setTimeout` overflows above 2^31 - 1 ms, so longer durations are refused. */
 import { parseDurationMs } from "../input/duration.ts";
 
 export const DURATION_MS_MAX = 500 * 3_600_000;

@@ -1,17 +1,19 @@
 /**
- * What a node tells of the entries that it has applied, so that nodes can be compared by whoever listens. Law: two nodes of
- * one cluster that tell of the same block tell the same digest, or one of them has applied what the other has not.
+ * Digests of applied entries, which nodes publish so that an observer can compare them.
+ *
+ * Invariant: two nodes of one cluster publish the same `digest` for the same block. A difference means that they have
+ * applied different entries.
  */
 import type { Index, Member } from "../core/types.ts";
 
-/** How many entries a block has; blocks begin behind a multiple of it, on all nodes. */
+/** The number of entries in a block. On every node, a block starts right after a multiple of this number. */
 export const BLOCK_ENTRIES = 256;
 
-/** The entries `from` to `to`, both included. */
+/** The entries from `from` to `to`, inclusive. */
 export interface AppliedBlock {
   readonly from: Index;
   readonly to: Index;
-  /** Of their indexes, terms, kinds and contents, in hex. */
+  /** A hash of the entries' indexes, terms, types and contents, in hex. */
   readonly digest: string;
 }
 

@@ -1,16 +1,24 @@
 /**
- * Where clients come in: `graft.<cluster>.propose` and `.read`, open on the leader, and on who asks for votes (a queue group
- * each, so that of an old and a new leader only one answers). Law: every request is answered once, or its client times out and
- * must take it for "may yet commit"; a request is bounded and checked before it is believed.
+ * The port through which client requests arrive, on `graft.<cluster>.propose` and `.read`.
+ *
+ * The leader listens, and so does a candidate. Each subject has a queue group, so only one of an old and a new leader
+ * gets a request. A request is size-checked and validated before use, and gets at most one response. A client that
+ * times out must assume that its command may still commit.
+ */
+
+/**
+ * A "linearizable" read reflects every write that completed before the read began. A "stale" read skips the
+ * confirmation by a majority, so it is faster but may return older data.
  */
 export type Consistency = "linearizable" | "stale";
 
 export type ClientRequest =
-  /** Makes a session: the answer's `index` is the client's id. */
+  /** Creates a session. The response's `index` is the client's id. */
   | { readonly type: "register" }
   /**
-   * `clientId` 0: no session, executed at most once for each time that it is sent. Otherwise (clientId, sequence) is executed
-   * once, however often it is sent; sequences count up from 1, and a newer one says that the client has the older ones' answers.
+   * With `clientId` 0 there is no session, and the command is executed at most once each time it is sent. Otherwise
+   * (`clientId`, `sequence`) is executed once, however often it is sent. Sequences count from 1, and a higher one
+   * confirms that the client has the responses to all lower ones.
    */
   | { readonly type: "propose"; readonly clientId: number; readonly sequence: number; readonly command: Uint8Array }
   | { readonly type: "read"; readonly consistency: Consistency; readonly query: Uint8Array };
@@ -25,25 +33,27 @@ export type ClientErrorCode =
   | "NODE_STOPPED";
 
 export type ClientResponse =
-  /** `index`: of the entry that was executed, or that the read has seen applied; to `register`, the client's id. */
+  /** `index` is the executed entry, or the last applied entry that a read saw. For `register` it is the client's id. */
   | { readonly type: "ok"; readonly index: number; readonly result: Uint8Array }
-  /** `mayHaveExecuted` false: it surely was not, and will not be. */
+  /** If `mayHaveExecuted` is false, the request was not executed and never will be. */
   | {
       readonly type: "error";
       readonly code: ClientErrorCode;
       readonly message: string;
       readonly mayHaveExecuted: boolean;
-      /** Who leads instead, where it is known. */
+      /** The current leader, if known. */
       readonly leader: string | null;
     };
 
 export type Respond = (response: ClientResponse) => void;
 
-/** Part of a transport that serves clients. While it is shut nobody is subscribed, and NATS tells clients so by a 503. */
+/**
+ * Receives client requests. While the listener is closed it has no subscriptions, so NATS answers clients with a 503.
+ */
 export interface ClientListener {
   /**
-   * `onRequest` is called for each request that could be decoded; the others are answered INVALID_REQUEST here. A command is
-   * good for as long as that call lasts: who keeps it copies it.
+   * Calls `onRequest` for each request that can be decoded, and responds to the others with INVALID_REQUEST. A
+   * command's bytes are valid only during that call, so the handler must copy them to keep them.
    */
   open(onRequest: (request: ClientRequest, respond: Respond) => void): void;
   close(): void;

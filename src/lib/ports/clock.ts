@@ -1,13 +1,14 @@
 /**
- * Time, as the driver may use it. Law: `nowMs` is monotonic and says nothing about the calendar; nothing else in a node
- * asks for the time, so that a simulator can own it.
+ * The port for time. A node reads the time only through this port, so the simulator can control it. `nowMs` is
+ * monotonic and unrelated to the wall clock.
  */
+
 export interface Timer {
   cancel(): void;
 }
 
 export interface Clock {
-  /** Monotonic, in ms with fractions; the origin is arbitrary. */
+  /** Returns monotonic time in fractional milliseconds, from an arbitrary origin. */
   nowMs(): number;
   /** Calls `callback` once, not before `atMs` of this clock. */
   at(atMs: number, callback: () => void): Timer;
@@ -16,6 +17,9 @@ export interface Clock {
 }
 
 export interface WallClock {
-  /** The calendar's, which may jump: asked only to notice that the machine has slept while `nowMs` stood still. */
+  /**
+   * Returns the wall-clock time, which may jump. It is used only to detect that the host was suspended while `nowMs`
+   * stood still.
+   */
   wallMs(): number;
 }

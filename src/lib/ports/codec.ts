@@ -1,18 +1,21 @@
 /**
- * Bytes to values and back. Law: `decode` never throws and never yields a value that the core may not trust; whatever
- * comes from outside is bounded before it is believed.
+ * The port that converts frames to bytes and back. `decode` never throws. It checks the size and range of all input, so
+ * the core can trust every value that it returns.
  */
 import type { Message } from "../core/message.ts";
 import type { Member } from "../core/types.ts";
 
 export interface Frame {
   readonly clusterId: string;
-  /** Random for each run of the sender's process, so that a node can tell its own late echo from its double. */
+  /**
+   * A random value for each run of the sender's process. It lets a node tell its own delayed frames from those of a
+   * duplicate node.
+   */
   readonly boot: string;
   readonly from: Member;
-  /** null: a presence, which says only that its sender is there. Otherwise `message.from` is `from`. */
+  /** null in a presence frame, which only announces the sender. Otherwise `message.from` equals `from`. */
   readonly message: Message | null;
-  /** Of a presence: the boot of the frame in its sender's name that it answers. */
+  /** In a presence frame that responds to a frame with the sender's own id: the `boot` of that frame. */
   readonly answers?: string;
 }
 
@@ -22,7 +25,7 @@ export type DecodeProblem =
   | "unknownVersion"
   | "unknownBody"
   | "outOfRange"
-  /** In a cluster with a key: not signed with any that we know, or altered since. */
+  /** The cluster has a key, and the frame was not signed with a known key or was altered afterwards. */
   | "unauthenticated";
 
 export type Decoded =

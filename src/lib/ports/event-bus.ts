@@ -1,12 +1,12 @@
 /**
- * Where nodes tell what has become of them. Law: nothing is promised, and nothing but what people are told rests on what is heard
- * there.
+ * The port through which nodes publish events about themselves. Delivery is not guaranteed, and only diagnostics depend
+ * on these events.
  */
 export interface EventBus {
-  /** `onEvent` is called with whom the subject names, and a value that came as JSON from anybody. */
+  /** Calls `onEvent` with the sender named in the subject and the parsed JSON, which is untrusted. */
   listen(onEvent: (from: string, event: unknown) => void): void;
-  /** False: NATS is away, and nobody hears it. */
+  /** Publishes an event. Returns false if NATS is disconnected and the event was dropped. */
   emit(event: object): boolean;
-  /** Resolves once NATS has answered; rejects, or never settles, where it does not. */
+  /** Resolves after a round trip to NATS. Rejects or never settles if NATS does not respond. */
   echo(): Promise<void>;
 }

@@ -1,13 +1,15 @@
 /**
- * The few calls by which a node touches a disk: real, in memory with crashes, or faulty. Law: only what `sync` has
- * confirmed survives; a name survives once its folder is synced.
+ * The port for all disk access. It has a real, an in-memory and a faulty implementation.
+ *
+ * Data is guaranteed to survive a crash only after `sync`, and a file name only after `syncFolder`.
  */
+
 export interface File {
-  /** Bytes read; fewer than asked for only at the end of the file. */
+  /** Returns the number of bytes read, which is less than the buffer's length only at the end of the file. */
   read(buffer: Uint8Array, position: number): Promise<number>;
   /** Writes all of `bytes` or rejects. */
   write(bytes: Uint8Array, position: number): Promise<void>;
-  /** fdatasync: data, and the length where it changed. */
+  /** Like fdatasync: makes the data durable, and the file's length if it changed. */
   sync(): Promise<void>;
   size(): Promise<number>;
   close(): Promise<void>;
@@ -24,19 +26,19 @@ export interface FileLock {
 }
 
 export interface FileSystem {
-  /** Makes the folder and its parents; no error where it exists. */
+  /** Creates the folder and its parents. An existing folder is not an error. */
   makeFolder(path: string): Promise<void>;
-  /** Names in the folder, sorted. */
+  /** Returns the names in the folder, sorted. */
   list(path: string): Promise<string[]>;
-  /** "create": must not exist; "existing": must exist. Both for reading and writing. */
+  /** Opens a file for reading and writing. With "create" the file must not exist; with "existing" it must exist. */
   open(path: string, mode: "create" | "existing"): Promise<File>;
   rename(from: string, to: string): Promise<void>;
   remove(path: string): Promise<void>;
   /** Makes the names in the folder durable. */
   syncFolder(path: string): Promise<void>;
   /**
-   * One holder at a time on this machine, over threads and processes; freed by the kernel when the holder dies.
-   * Resolves to null where somebody else holds it.
+   * Locks the folder against all other threads and processes on this host. The kernel releases the lock when the holder
+   * dies. Resolves to null if the folder is already locked.
    */
   lock(folder: string): Promise<FileLock | null>;
 }

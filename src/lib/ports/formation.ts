@@ -1,52 +1,60 @@
 /**
- * How nodes that run as processes of their own agree on being a cluster: what they say, and what they must not forget. Law:
- * a stance is said only once it is durable, so what was said is never taken back by a crash; and a proposal has an id that is
- * never used a second time, so what is said of it stays true for ever.
+ * The messages, storage and transport for formation, in which separate processes agree to become a cluster.
+ *
+ * Invariants:
+ * - A node announces a `FormationRecord` only after it is durable, so a crash never retracts an announcement.
+ * - A proposal's `clusterId` is never reused, so a statement about a proposal stays true forever.
  */
 import type { Index, Member, NodeId } from "../core/types.ts";
 import type { Formation } from "./storage.ts";
 
-/** A cluster that is yet to be. */
+/** A proposal for a new cluster. */
 export interface FormationProposal {
-  /** Of the cluster, should it be formed: 16 random bytes in hex. */
+  /** The id that the cluster will have: 16 random bytes in hex. */
   readonly clusterId: string;
   readonly proposer: Member;
-  /** Its first voters, the proposer among them, by id. */
+  /** The first voters, including the proposer, sorted by id. */
   readonly members: readonly Member[];
   readonly leaseMs: number;
 }
 
-/** What an unformed node keeps beside its log. Whoever has a formation in the log is formed, whatever stands here. */
+/**
+ * The state that a node stores beside its log until the cluster is formed. A formation in the log overrides this
+ * record.
+ */
 export type FormationRecord =
   | { readonly type: "free" }
-  /** It said yes, which binds until the proposer says what became of it. */
+  /** The node has accepted the proposal, and is bound to it until the proposer announces the outcome. */
   | { readonly type: "bound"; readonly proposal: FormationProposal }
   | { readonly type: "proposing"; readonly proposal: FormationProposal };
 
 export type FormationBody =
   | { readonly type: "free" }
-  /** In no cluster, and wants to be taken in by the one that there is: it neither proposes one nor says yes. `changeIndex`: the highest that it heard. */
+  /**
+   * The sender is in no cluster and wants to join the existing one. It neither makes nor accepts proposals.
+   * `changeIndex` is the highest one that the sender has received.
+   */
   | {
       readonly type: "joining";
       readonly changeIndex: Index;
       /** The highest feature level that the sender understands. Absent means level 1. */
       readonly featureLevel?: number;
     }
-  /** The yes itself; said to all, for its proposer. */
+  /** The sender accepts the proposal. The message is meant for the proposer, but is broadcast. */
   | { readonly type: "bound"; readonly clusterId: string; readonly proposer: Member }
   | { readonly type: "proposing"; readonly proposal: FormationProposal }
   | FormedBody
-  /** Of a proposal of the sender's own: it never was formed, and never will be. */
+  /** The sender's own proposal was never formed and never will be. */
   | { readonly type: "abandoned"; readonly clusterId: string };
 
 /**
- * Who is of a cluster, as is committed there, by the entry at `changeIndex`. `isClosed`: a supervisor alone says who that is, and
- * nobody joins by asking.
+ * The committed members of a cluster, as of the entry at `changeIndex`. If `isClosed` is set, only a supervisor changes
+ * the members, and requests to join are refused.
  */
 export interface FormedBody {
   readonly type: "formed";
   readonly clusterId: string;
-  /** They vote. */
+  /** The voters. */
   readonly members: readonly Member[];
   readonly learners: readonly Member[];
   readonly isClosed: boolean;
@@ -58,66 +66,81 @@ export interface FormedBody {
 }
 
 /**
- * What a node is there for. `form`: to be of a new cluster; `join`: to be taken in by the one that there is; `answer`: it is formed
- * by a supervisor, and tells others of that.
+ * A node's goal in formation:
+ * - `form`: become a member of a new cluster.
+ * - `join`: be added to the existing cluster.
+ * - `answer`: a supervisor has formed the cluster, and the node only reports that to other nodes.
  */
 export type FormationAim = "form" | "join" | "answer";
 
-/** What a node is asked to be of. */
+/** The cluster that a node was configured to form or join. */
 export interface FormationRequest {
   readonly aim: FormationAim;
-  /** null: it is not asked to form anything; allowed only where it is formed, or joins. */
+  /** The size of the cluster to form. null is allowed only for a node that is already a member, or that joins. */
   readonly size: number | null;
   readonly leaseMs: number;
 }
 
-/** Said to all who listen. */
+/** A message that is broadcast to all nodes with this cluster name. */
 export interface FormationMessage {
   readonly from: Member;
-  /** Of the cluster that it is to be, or the lease of the one it is of; only who asks for the same comes together. */
+  /**
+   * The size and lease duration of the cluster to form, or the lease duration of the sender's cluster. Nodes form a
+   * cluster only if both values agree.
+   */
   readonly size: number;
   readonly leaseMs: number;
   readonly body: FormationBody;
 }
 
 export interface FormationStore {
-  /** As it was found; "free" where there is none. Durable. */
+  /** The durable record that was found at startup, or "free" if there was none. */
   readonly record: FormationRecord;
-  /** Resolves once it is durable. One at a time. @throws GraftError STORAGE_FAILED, after which nothing is known. */
+  /**
+   * Resolves once the record is durable. Only one call may be pending.
+   * @throws GraftError STORAGE_FAILED, after which the state on disk is unknown.
+   */
   save(record: FormationRecord): Promise<void>;
-  /** Into the log. @throws GraftError STORAGE_FAILED */
+  /**
+   * Writes the formation to the log.
+   * @throws GraftError STORAGE_FAILED
+   */
   form(formation: Formation): Promise<void>;
 }
 
 export interface FormationTransport {
   /**
-   * Subscribes; resolves once the server knows of it. `onRefused`: it does not take what this node says (NATS_REFUSED).
+   * Subscribes, and resolves once the server has registered the subscription. Calls `onRefused` with NATS_REFUSED if
+   * the server rejects this node's messages.
    * @throws GraftError NATS_REFUSED, NATS_UNREACHABLE
    */
   start(onMessage: (message: FormationMessage) => void, onRefused: (error: Error) => void): Promise<void>;
-  /** Dropped while disconnected. */
+  /** Broadcasts a message. The message is dropped while NATS is disconnected. */
   send(message: FormationMessage): void;
   close(): void;
 }
 
-/** What the start of a node is waiting for. */
+/** What a starting node is waiting for. */
 export type FormationWait =
-  /** Too few are there. */
+  /** Fewer than `size` nodes have been seen. */
   | { readonly type: "members"; readonly known: readonly NodeId[]; readonly size: number }
-  /** A node that is to be of another size, or another lease, and so of another cluster. */
+  /** `node` was started with another size or lease duration, so it cannot be in the same cluster. */
   | { readonly type: "unlike"; readonly node: NodeId; readonly size: number; readonly leaseMs: number }
-  /** Somebody else proposes, and has to say what becomes of it. `bound`: this node said yes. `heard`: it was heard lately. */
+  /**
+   * Another node has made a proposal and must announce the outcome. `bound` means that this node has accepted the
+   * proposal. `heard` means that a message from the proposer arrived recently.
+   */
   | { readonly type: "proposer"; readonly proposer: NodeId; readonly bound: boolean; readonly heard: boolean }
-  /** A proposal of its own: their yes is missing. */
+  /** This node has made a proposal, and the nodes in `from` have not accepted it yet. */
   | { readonly type: "answers"; readonly from: readonly NodeId[] }
-  /** It has asked to be taken in: by the leader of these members. None: no cluster was heard yet. */
+  /** The node has asked the leader of `members` to add it. The list is empty until a cluster has been seen. */
   | {
       readonly type: "admission";
       readonly members: readonly NodeId[];
       /** The number of voters after the join. Present only if this join makes it more than seven. */
       readonly tooManyVoters?: number;
     }
-  /** It was taken in, and votes once it has caught up. */
+  /** The node was added as a learner, and becomes a voter once it has caught up. */
   | { readonly type: "catchUp" }
-  /** It has restarted, and is applying its log up to `commitIndex`. Reported once a second. */
+  /** The node has restarted, and is applying its log up to `commitIndex`. Reported once a second. */
   | { readonly type: "replay"; readonly appliedIndex: Index; readonly commitIndex: Index };

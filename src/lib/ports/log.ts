@@ -1,4 +1,4 @@
-/** What a node writes for its operators, in English; pino's loggers fit. */
+/** The port for a node's operational log, which is in English. A pino logger implements it. */
 export interface Logger {
   debug(values: object, message: string): void;
   info(values: object, message: string): void;

@@ -1,52 +1,68 @@
 /**
- * What whoever looks after a cluster asks its leader for: who the members are and how they do, and to change that. Law: what is
- * answered is of the node that was asked; one that does not lead says so, and changes nothing.
+ * The administrative requests to a leader: list the members and their health, remove a member, or transfer leadership.
+ * A response reflects the view of the node that was asked. A node that is not the leader refuses the request and
+ * changes nothing.
  */
 import type { NodeId, Term } from "../core/types.ts";
 
 export interface MemberReport {
   readonly id: NodeId;
-  /** A learner receives the log, and has no vote. */
+  /** A learner receives the log but does not vote. */
   readonly role: "leader" | "follower" | "learner";
-  /** Since it last answered the leader, or since that began to lead. 0 of the leader itself. */
+  /**
+   * The time since the member last responded to the leader, or since the leader's election. 0 for the leader itself.
+   */
   readonly silentMs: number;
   /**
-   * Entries of the leader's log that it has not stored or, while it is `replaying`, not applied. null: it has not answered this
-   * leader yet.
+   * The number of entries in the leader's log that the member has not stored or, while it is `replaying`, not applied.
+   * null if the member has not responded to this leader yet.
    */
   readonly behind: number | null;
-  /** Its state machine is so far behind that it could not serve clients soon. Absent if a leader of version 0.1 answers. */
+  /**
+   * The member's state machine is so far behind that it could not serve clients soon. Absent if the leader runs version
+   * 0.1.
+   */
   readonly replaying?: boolean;
-  /** The last entry that it has applied. Absent if it has not answered this leader yet, or runs version 0.1. */
+  /**
+   * The last entry that the member has applied. Absent if it has not responded to this leader yet, or runs version 0.1.
+   */
   readonly appliedIndex?: number;
-  /** The highest feature level that it agrees to. Absent if it has not answered this leader yet. */
+  /** The highest feature level that the member agrees to. Absent if it has not responded to this leader yet. */
   readonly featureLevel?: number;
 }
 
 export interface MembersReport {
   readonly cluster: string;
   readonly term: Term;
-  /** The feature level and the lease duration of the cluster. Absent if a leader of version 0.1 answers. */
+  /** The feature level and the lease duration of the cluster. Absent if the leader runs version 0.1. */
   readonly featureLevel?: number;
   readonly leaseMs?: number;
-  /** By id. */
+  /** The members, sorted by id. */
   readonly members: readonly MemberReport[];
-  /** Present while the leader waits for its `lead()` work before a hand-over: how much longer it will wait at most. */
+  /**
+   * Present while the leader waits for its `lead()` work before a transfer: the longest time that it will still wait.
+   */
   readonly drainLeftMs?: number;
 }
 
 export type MembersRequest =
   | { readonly type: "list" }
   | { readonly type: "remove"; readonly id: NodeId }
-  /** `id` null: whoever is best placed. */
+  /** Transfers leadership to `id`, or to the leader's choice of successor if `id` is null. */
   | { readonly type: "lead"; readonly id: NodeId | null };
 
-/** The node, to those who ask. */
+/** The operations of a node that serve these requests. */
 export interface MembersHost {
   /** @throws GraftError NOT_LEADER */
   list(): Promise<MembersReport>;
-  /** Resolves once it is committed. @throws GraftError as `changeMembers` of a node */
+  /**
+   * Resolves once the change is committed.
+   * @throws GraftError with the same codes as a node's `changeMembers`.
+   */
   remove(id: NodeId): Promise<void>;
-  /** Resolves once this node leads no more. @throws GraftError as `transferLeadership` of a node */
+  /**
+   * Resolves once this node is no longer the leader.
+   * @throws GraftError with the same codes as a node's `transferLeadership`.
+   */
   lead(id: NodeId | null): Promise<void>;
 }

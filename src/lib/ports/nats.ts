@@ -1,16 +1,17 @@
 /**
- * Who we are to a NATS server, and how we know it: plain values, so that they can be handed to a worker. Law: of user, token,
- * nkey and creds one at most is given. `{node}` in the user, the inbox prefix and the name of a file stands for the id of the node
- * that connects, so that each node of a cluster can be a user of its own.
+ * The credentials and TLS settings for a NATS server. They are plain values, so they can be passed to a worker.
+ *
+ * Give at most one of `user`, `token`, `nkeyFile` and `credsFile`. In `user`, `inboxPrefix` and file names, `{node}` is
+ * replaced with the id of the connecting node, so each node of a cluster can have its own NATS user.
  */
 export interface NatsSecurity {
   readonly user?: string;
-  /** Goes with `user`. */
+  /** The password for `user`. */
   readonly pass?: string;
   readonly token?: string;
-  /** A file that holds the seed of a user's nkey (`SU…`). Read anew at each connection. */
+  /** A file that holds a user's nkey seed (`SU…`). The file is read again for each connection. */
   readonly nkeyFile?: string;
-  /** A file that holds a user's JWT and seed, as `nsc` writes it. Read anew at each connection. */
+  /** A file that holds a user's JWT and seed, as `nsc` writes it. The file is read again for each connection. */
   readonly credsFile?: string;
   readonly tls?: NatsTls;
   /**
@@ -21,19 +22,25 @@ export interface NatsSecurity {
   readonly inboxPrefix?: string;
 }
 
-/** Files are in PEM, and read anew at each connection. Where any field is given, a server without TLS is refused. */
+/**
+ * TLS settings. Files are in PEM format and are read again for each connection. If any field is set, a server without
+ * TLS is refused.
+ */
 export interface NatsTls {
-  /** Whom we trust to vouch for servers, instead of those that Node.js trusts. */
+  /** The certificate authorities to trust, instead of the defaults of Node.js. */
   readonly caFile?: string;
-  /** Our own certificate, for a server that asks for one; goes with `keyFile`. */
+  /** The client certificate, for a server that requires one. It needs `keyFile`. */
   readonly certFile?: string;
   readonly keyFile?: string;
-  /** The servers want TLS before they say anything (`handshake_first` in their configuration). Default false. */
+  /**
+   * The servers expect the TLS handshake before they send INFO (`handshake_first` in their configuration). Default
+   * false.
+   */
   readonly handshakeFirst?: boolean;
 }
 
-/** The servers to use, and who we are to them. */
+/** The NATS servers to use, and the credentials for them. */
 export interface NatsAccess extends NatsSecurity {
-  /** URLs or host:port, in a list or with commas between them; with or without credentials of their own. */
+  /** URLs or host:port pairs, as a list or separated by commas. Each may include its own credentials. */
   readonly servers: string | readonly string[];
 }

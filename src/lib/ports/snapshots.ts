@@ -1,27 +1,31 @@
 /**
- * A node's snapshots. Law: a snapshot counts only when it is whole, checked and durable under its name; the one before it is
- * kept until then. What goes wrong has the code STORAGE_FAILED, after which nothing is known; or DISK_FULL, after which the one
- * being written is to be given up, and no more.
+ * The port for a node's snapshots. A snapshot counts only when it is complete, verified, and durable under its final
+ * name. The previous snapshot is kept until then.
+ *
+ * After a STORAGE_FAILED error, the state on disk is unknown. After DISK_FULL, the caller only has to abort the
+ * snapshot that it was writing.
  */
 import type { Configuration, LogPosition, SnapshotMeta } from "../core/types.ts";
 
 export type { SnapshotMeta } from "../core/types.ts";
 
-/** A snapshot being received, a chunk at a time. */
+/** A snapshot that is being written, one chunk at a time. */
 export interface SnapshotSink {
-  /** Bytes taken so far: where to go on after a break. */
+  /** The number of bytes written so far, which is where an interrupted transfer resumes. */
   readonly offset: number;
   write(chunk: Uint8Array): Promise<void>;
-  /** Makes it the latest, durably. */
+  /** Makes this snapshot durable, and the latest one. */
   commit(): Promise<SnapshotMeta>;
   abort(): Promise<void>;
 }
 
 export interface SnapshotStore {
-  /** The newest whole one; null: none. */
+  /** The newest complete snapshot, or null. */
   readonly latest: SnapshotMeta | null;
-  /** Begins a new one; an unfinished one before it is dropped. */
+  /** Begins a new snapshot, and discards any unfinished one. */
   begin(last: LogPosition, configuration: Configuration): Promise<SnapshotSink>;
-  /** Up to `length` bytes of the latest's data from `offset` on; empty at its end. */
+  /**
+   * Returns up to `length` bytes of the latest snapshot's data, starting at `offset`. The result is empty at the end.
+   */
   read(offset: number, length: number): Promise<Uint8Array>;
 }

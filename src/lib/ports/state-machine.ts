@@ -1,30 +1,42 @@
 /**
- * The user's machine, replicated. Law: deterministic. The same commands in the same order give the same state and results on
- * every node: no clock, no randomness, no input but the commands. An exception in `apply` stops the node that it happens on,
- * rather than letting it diverge. One in `snapshot` costs that snapshot alone: the node goes on and logs SNAPSHOT_FAILED, but its
- * log grows until there is one, up to a bound at which commands are refused.
+ * The application's replicated state machine.
  *
- * All that it gives are bytes, a `Buffer` for instance; anything else is taken for an exception.
+ * It must be deterministic: the same commands in the same order give the same state and the same results on every node.
+ * It must use no clock, no randomness, and no input other than the commands.
+ *
+ * An exception in `apply` stops the node, so that its state cannot diverge. An exception in `snapshot` costs only that
+ * snapshot. The node logs SNAPSHOT_FAILED and keeps running, but its log grows until a snapshot succeeds, up to a limit
+ * at which commands are refused.
+ *
+ * All results and chunks must be bytes, such as a `Buffer`. Any other value is treated as an exception.
  */
 export interface StateMachine {
   /**
-   * Applies one committed command and gives back its result, for whoever proposed it. Throws only on a bug. A machine
-   * that a module exports is given a copy, always a plain Uint8Array; one that is built in has the log's own bytes, only to be read.
+   * Applies one committed command and returns the result for the client that proposed it. It should throw only on a
+   * bug.
+   *
+   * A state machine that a module exports gets a copy of the command, always as a plain Uint8Array. A built-in state
+   * machine gets the log's own bytes and must not change them.
    */
   apply(command: Uint8Array, index: number): Uint8Array;
-  /** Reads; changes nothing. Throws GraftError INVALID_OPTION on a query that it does not understand. */
+  /**
+   * Answers a query without changing the state. Throws GraftError INVALID_OPTION for a query that it does not
+   * understand.
+   */
   query(query: Uint8Array): Uint8Array;
   /**
-   * The state as it is when called, in chunks of any size; later commands must not show in it, though it may be read while
-   * they are applied. A generator is run up to its first `yield` at once: what it copies before that is of this moment.
+   * Returns the state at the time of the call, in chunks of any size. The chunks may be read while later commands are
+   * applied, and must not reflect those commands. A generator runs up to its first `yield` at once, so it can copy the
+   * state before that point.
    */
   snapshot(): AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
   /**
-   * Replaces the state by one that `snapshot` gave, in one step once all of it is read: until then stale reads go on, and `query`
-   * must show the state before. The chunks come back cut anywhere, not as they were given: put them together first.
+   * Replaces the state with one that `snapshot` produced. Read all chunks first and then switch in one step: stale
+   * reads continue in the meantime, and `query` must show the old state until then. The chunk boundaries may differ
+   * from those that `snapshot` produced, so concatenate the chunks before parsing them.
    */
   restore(chunks: AsyncIterable<Uint8Array>): Promise<void>;
 }
 
-/** What a module that a worker loads as its state machine exports as `createStateMachine`. */
+/** The type of `createStateMachine`, which a state machine's module must export. */
 export type StateMachineFactory = () => StateMachine;

@@ -1,13 +1,15 @@
 /**
- * A node's memory across crashes. Law: when `append` calls back without an error, all of the batch and of every batch
- * before it survives a loss of power; after an error nothing is known, and the store refuses all further work. A disk that is
- * full is no such error: nothing was written, and the store goes on.
+ * The port for a node's stable storage.
+ *
+ * Invariant: when `append` calls back without an error, that batch and all earlier ones survive a power loss. After
+ * STORAGE_FAILED the state on disk is unknown, and the store refuses all further work. After DISK_FULL the batch does
+ * not count as written, and the store keeps working.
  */
 import type { Entry } from "../core/entry.ts";
 import type { Configuration, HardState, Index, LogPosition, NodeId } from "../core/types.ts";
 import type { SnapshotStore } from "./snapshots.ts";
 
-/** Made with the data folder and never changed. */
+/** The identity of a data folder. It is created with the folder and never changes. */
 export interface Identity {
   readonly clusterName: string;
   readonly nodeId: NodeId;
@@ -15,62 +17,68 @@ export interface Identity {
   readonly incarnation: string;
 }
 
-/** The cluster that this node belongs to: agreed when the cluster is formed. */
+/** The cluster that this node belongs to, as agreed at formation. */
 export interface Formation {
   /** 16 random bytes in hex. */
   readonly clusterId: string;
   readonly configuration: Configuration;
-  /** Of a node that has joined: the index of a committed change of members that has a place for it. */
+  /** For a node that joined later: the index of a committed configuration that includes the node. */
   readonly admittedIndex?: Index;
 }
 
-/** Null fields are left as they are. */
+/** One write to storage. A null field leaves the stored value unchanged. */
 export interface StorageBatch {
   readonly formation: Formation | null;
   readonly hardState: HardState | null;
-  /** In order, without a gap. What the log held from the first one's index on is replaced; empty: the log is left as it is. */
+  /**
+   * Consecutive entries, which replace the stored log from the first entry's index on. An empty list leaves the log
+   * unchanged.
+   */
   readonly entries: readonly Entry[];
   /**
-   * The snapshot that ends here is installed: the log begins anew behind it, with `entries`. Null: it goes on. Other than
-   * `forget`, it drops entries behind the position as well.
+   * The end of a snapshot that was just installed, or null. The log restarts after this position with `entries`. Unlike
+   * `forget`, this also drops the entries after the position.
    */
   readonly restartFrom: LogPosition | null;
 }
 
 export interface Recovered {
   readonly identity: Identity;
-  /** null: the folder is new, its cluster not formed yet. */
+  /** null if the folder is new and its cluster is not formed yet. */
   readonly formation: Formation | null;
-  /** {0, null} in a new folder. */
+  /** Term 0 and no vote in a new folder. */
   readonly hardState: HardState;
-  /** The position before the first entry: where the latest snapshot ends or before; {0, 0} without one. */
+  /** The position before the first entry, at or before the end of the latest snapshot. {0, 0} without a snapshot. */
   readonly base: LogPosition;
-  /** The log behind `base`, in order, without a gap. */
+  /** The consecutive entries after `base`. */
   readonly entries: readonly Entry[];
-  /** Bytes of a torn batch cut from the end of the log; 0 after a clean stop. */
+  /** The size of a torn batch that was cut from the end of the log. 0 after a clean stop. */
   readonly tornBytes: number;
 }
 
 export interface Storage {
   readonly recovered: Recovered;
   /**
-   * Writes the batch and syncs once. One at a time: call again only from, or after, `done`. `done` is always called later,
-   * never from within `append`. `error` has the code STORAGE_FAILED, or DISK_FULL: then it or another may be tried,
-   * and until one is written a crash may leave this one, as if it had been under way. Throws RangeError where the entries would
-   * leave a gap.
+   * Writes the batch with one fsync. Call it again only from within `done` or afterwards. `done` is always called
+   * asynchronously.
+   *
+   * `error` has the code STORAGE_FAILED or DISK_FULL. After DISK_FULL the caller may retry this batch or write another.
+   * Until a write succeeds, a crash may still leave the failed batch on disk, as if it had been in progress.
+   *
+   * @throws RangeError if the entries would leave a gap in the log.
    */
   append(batch: StorageBatch, done: (error: Error | null) => void): void;
-  /** Entries up to `base` are no longer needed: a durable snapshot holds them. Takes effect with the next `append`. */
+  /** Releases the entries up to `base`, which a durable snapshot covers. This takes effect with the next `append`. */
   forget(base: LogPosition): void;
   readonly snapshots: SnapshotStore;
-  /** The disk has no room for more entries. There is some set aside for votes and terms. */
+  /** The disk has no space for more entries. Some space stays reserved for votes and terms. */
   readonly full: boolean;
-  /** Looks again, in the background, whether there is room; `full` tells. */
+  /** Checks in the background whether there is space again, and updates `full`. */
   recheckSpace(): void;
-  /** Bytes that the log and the snapshots take on disk. */
+  /** The size of the log and the snapshots on disk. */
   readonly bytesOnDisk: number;
   /** Calls `listener` once, with DATA_FOLDER_LOST, if a restart would no longer find what is stored. Takes one listener. */
   onLost?(listener: (error: Error) => void): void;
-  /** Gives up the lock; deletes nothing. */
+  /** Releases the lock. Closing never deletes data. */
   close(): Promise<void>;
 }

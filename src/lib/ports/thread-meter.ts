@@ -1,13 +1,16 @@
-/** What a thread has been given by its machine. Law: it says nothing of what the thread did with it. */
+/**
+ * The port that measures how much CPU time a thread received and waited for. It does not show what the thread did with
+ * that time.
+ */
 export interface ThreadMeter {
-  /** Since the thread began, in ms. null: the machine does not tell. */
+  /** Returns the totals since the thread started, or null if the operating system does not report them. */
   read(): ThreadUse | null;
   close(): void;
 }
 
 export interface ThreadUse {
-  /** It ran. */
+  /** The time spent running on a CPU. */
   readonly ranMs: number;
-  /** It could have run, and waited for a core. */
+  /** The time spent runnable but waiting for a CPU. */
   readonly waitedMs: number;
 }

@@ -1,70 +1,80 @@
 /**
- * How messages reach other servers. Law: nothing is promised. A message may be lost, late, repeated or out of order; what
- * arrives has passed the codec's checks and came from the sender that it names. While disconnected nothing is sent and
- * nothing is kept for later.
+ * The port that carries Raft messages between servers.
+ *
+ * Delivery is not guaranteed: a message may be lost, delayed, duplicated or reordered. A message that does arrive has
+ * passed the codec's checks and comes from the sender that it names. While disconnected, the transport sends nothing
+ * and buffers nothing.
  */
 import type { Message } from "../core/message.ts";
 import type { NodeId } from "../core/types.ts";
 
 export interface TransportHandlers {
   onMessage(message: Message): void;
-  /** `connection`: NATS' name for it, or "": there is none, and nobody can be asked after. */
+  /**
+   * `connection` is the NATS server's name for the connection. "" means that there is none, so peers cannot be probed.
+   */
   onConnected(connection: string): void;
   onDisconnected(reason: string): void;
-  /** The connection will not come back; nothing follows. `error` says why. */
+  /** The connection has ended permanently because of `error`. No handler is called afterwards. */
   onEnded(error: Error): void;
-  /** Frames that name this very node and its incarnation come from somewhere else: two machines share one data folder. */
+  /** Another process sends frames with this node's id and incarnation, so two hosts run on the same data. */
   onDuplicateId(): void;
-  /** Hints, which may be wrong: nobody listens where `id` would; a connection has ended, whosever it was. */
+  /**
+   * Two hints, which may be wrong: nobody subscribes to the liveness subject of `id`, or some client's connection has
+   * ended.
+   */
   onPeerGone(id: NodeId): void;
   onConnectionEnded(connection: string): void;
 }
 
-/** By what a node learns from NATS that a peer is gone; without either, by its timeouts alone. */
+/**
+ * The ways in which a node may learn from NATS that a peer is gone. With both disabled, the node relies on its
+ * timeouts.
+ */
 export interface HintSources {
-  /** A server says that a connection has ended. */
+  /** The NATS server's disconnect events. */
   readonly connectionEnds: boolean;
-  /** Nobody listens where a living peer does (503). */
+  /** A "no responders" reply (503) from the peer's liveness subject. */
   readonly noResponders: boolean;
 }
 
 export const ALL_HINTS: HintSources = { connectionEnds: true, noResponders: true };
 
-/** What came of asking NATS after others, since the start. */
+/** The failure detector's counters since the node started. */
 export interface DetectorReport {
-  /** Connections, of anybody, of which the server said that they had ended. */
+  /** The disconnect events received, for any client. */
   readonly connectionsEnded: number;
   readonly probes: number;
-  /** Probes that were answered by "no responders". */
+  /** The probes that got a "no responders" reply. */
   readonly missed: number;
   /**
-   * Whether such an answer is believed of the present leader: proven, where none came while it was heard; broken, where one
-   * came though it was.
+   * Whether "no responders" is trusted for the current leader. It is "proven" if a probe got no such reply while the
+   * leader's heartbeats arrived, and "broken" if a probe got one although they arrived.
    */
   readonly noResponders: "unproven" | "proven" | "broken";
 }
 
-/** What a node counts of its traffic, all since its start. */
+/** A node's traffic counters since it started. */
 export interface TransportCounters {
   framesSent: number;
   framesReceived: number;
   bytesSent: number;
   bytesReceived: number;
-  /** Not sent, because NATS was not connected. */
+  /** Frames not sent because NATS was disconnected. */
   droppedDisconnected: number;
-  /** Not decodable, too large, or with a number out of range. */
+  /** Frames that could not be decoded, were too large, or held a number out of range. */
   malformed: number;
-  /** Not signed with a key of this cluster, or altered since. Always 0 where the cluster has no key. */
+  /** Frames not signed with a key of this cluster, or altered afterwards. Always 0 if the cluster has no key. */
   unauthenticated: number;
-  /** Subject and body name different senders or receivers. */
+  /** Frames whose subject and body name different senders or receivers. */
   misaddressed: number;
-  /** Of another cluster id: two clusters of one name on one server. */
+  /** Frames with another cluster id, which means that two clusters of the same name share a server. */
   otherCluster: number;
-  /** Times that the connection came back. */
+  /** How many times the connection was restored. */
   reconnects: number;
 }
 
-/** The address of a node's frames. */
+/** The identity that a node puts on its frames. */
 export interface TransportIdentity {
   readonly clusterName: string;
   readonly clusterId: string;
@@ -72,17 +82,19 @@ export interface TransportIdentity {
   readonly incarnation: string;
 }
 
-/** Connected already when it is handed over; until `start` it neither sends nor hears. */
+/** A transport is already connected when the driver gets it, but neither sends nor receives before `start`. */
 export interface Transport {
-  /** Subscribes; resolves once the server knows of it, and then calls `onConnected`. Called once. */
+  /**
+   * Subscribes, resolves once the server has registered the subscriptions, and then calls `onConnected`. Call it once.
+   */
   start(identity: TransportIdentity, handlers: TransportHandlers): Promise<void>;
-  /** Dropped, and counted, while disconnected. */
+  /** Sends a message. While disconnected, the message is dropped and counted. */
   send(message: Message): void;
-  /** Finds out whether anybody listens where `id` would: `onPeerGone`, if nobody does. */
+  /** Checks whether `id` still subscribes to its liveness subject, and calls `onPeerGone` if not. */
   probe(id: NodeId): void;
-  /** null: this transport knows of no such thing. */
+  /** null if this transport has no failure detector. */
   readonly detector: DetectorReport | null;
   readonly counters: Readonly<TransportCounters>;
-  /** Sends what is buffered, then closes. No handler is called afterwards. */
+  /** Sends any buffered frames, then closes. No handler is called afterwards. */
   close(): Promise<void>;
 }
