@@ -7,15 +7,8 @@
  * notes the leader's commit index and measures how long `appliedIndex` takes to reach it.
  */
 import type { Progress } from "./progress.ts";
-import type { ServerState } from "./state.ts";
+import type { ApplyLag, ServerState } from "./state.ts";
 import type { Index } from "./types.ts";
-
-export interface ApplyLag {
-  /** A commit index of the leader, and the time at which this server learned of it. */
-  targetIndex: Index;
-  targetSetAtMs: number;
-  isReplaying: boolean;
-}
 
 /** A leader accepts commands until its own state machine is this far behind, so a smaller lag is normal under load. */
 const LAG_MS_MIN = 1_000;

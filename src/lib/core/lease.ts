@@ -16,7 +16,6 @@
  * drift, and the new leader adds one.
  */
 import { configurationIn, type Leader, quorumProgress, type ServerState } from "./state.ts";
-import type { Turn } from "./turn.ts";
 import { awaitedLeaseMs, heldLeaseMs, leaseMarginMs } from "./types.ts";
 
 /**
@@ -67,17 +66,8 @@ export function renewLease(state: ServerState, leader: Leader): void {
 }
 
 /** Drops the lease after the host was suspended. Rounds sent before the suspension prove nothing about the present. */
-export function suspended({ state }: Turn): void {
+export function suspended(state: ServerState): void {
   if (state.role.name !== "leader") return;
   state.role.rounds.length = 0;
   state.role.lease = null;
-}
-
-/** Emits `setLease` if the lease changed in this step. The end of a lease goes before all other effects. */
-export function emitLeaseChange({ state, effects }: Turn): void {
-  const lease = state.role.name === "leader" ? state.role.lease : null;
-  if (lease === state.lease) return;
-  state.lease = lease;
-  if (lease === null) effects.unshift({ type: "setLease", lease });
-  else effects.push({ type: "setLease", lease });
 }

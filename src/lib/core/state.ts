@@ -5,7 +5,6 @@
  * mutable, which is cheaper than a copy per step. It consists of plain values, Maps and Sets, so `structuredClone`
  * copies it and two copies can be compared.
  */
-import type { ApplyLag } from "./apply-lag.ts";
 import type { Lease, RoleName, RoleStatus } from "./effect.ts";
 import type { Entry } from "./entry.ts";
 import { configurationIndex, configurationOf, type Log, recoveredLog } from "./log.ts";
@@ -154,6 +153,14 @@ export const isCampaigning = (role: Role): role is Campaigner =>
 export function candidacyOf(role: Role): Candidate | null {
   if (role.name === "preCandidate") return role.candidacy;
   return role.name === "candidate" ? role : null;
+}
+
+/** The measurement of how far a follower's state machine is behind (`apply-lag.ts`). */
+export interface ApplyLag {
+  /** A commit index of the leader, and the time at which this server learned of it. */
+  targetIndex: Index;
+  targetSetAtMs: number;
+  isReplaying: boolean;
 }
 
 export interface ServerState {

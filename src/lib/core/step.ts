@@ -129,7 +129,7 @@ function handle(turn: Turn, event: Event): void {
     case "changeMembers":
       return changeMembers(turn, event.requestId, event.change);
     case "suspended":
-      return suspended(turn);
+      return suspended(state);
     case "persistFailed":
       return stop(turn, "diskFailed");
     case "stop":

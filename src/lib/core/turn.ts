@@ -16,7 +16,7 @@
  */
 import type { Answer, Cause, Effect, Refusal, RoleStatus } from "./effect.ts";
 import type { Entry } from "./entry.ts";
-import { emitLeaseChange, raiseLastAck } from "./lease.ts";
+import { raiseLastAck } from "./lease.ts";
 import { append, recordPendingWrite, slice } from "./log.ts";
 import type { Body, Message } from "./message.ts";
 import { roleStatus, type ServerState } from "./state.ts";
@@ -132,6 +132,15 @@ function announceChange(turn: Turn): void {
   const to = roleStatus(turn.state);
   if (from.role === to.role && from.term === to.term && from.leader === to.leader) return;
   turn.effects.push({ type: "announce", from, to, cause: turn.cause });
+}
+
+/** Emits `setLease` if the lease changed in this step. The end of a lease goes before all other effects. */
+function emitLeaseChange({ state, effects }: Turn): void {
+  const lease = state.role.name === "leader" ? state.role.lease : null;
+  if (lease === state.lease) return;
+  state.lease = lease;
+  if (lease === null) effects.unshift({ type: "setLease", lease });
+  else effects.push({ type: "setLease", lease });
 }
 
 /** Returns the earliest time at which this server has something to do. */
