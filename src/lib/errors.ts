@@ -237,11 +237,16 @@ export class GraftError extends Error {
   }
 }
 
-/** Returns the INVALID_OPTION error for a value of any type. It never throws, and shows the value as `shownValue` does. */
-export function invalidOption(option: string, given: unknown, allowed: string): GraftError {
+/**
+ * Returns the INVALID_OPTION error for a value of any type. It never throws, and shows the value as `shownValue` does.
+ *
+ * @param allowed Completes the sentence "expected ...".
+ * @param details Further entries for the error's `values`.
+ */
+export function invalidOption(option: string, given: unknown, allowed: string, details: ErrorValues = {}): GraftError {
   const value = shownValue(option, given);
-  const message = `${option} is ${value === "" ? "empty" : value}: allowed is ${allowed}`;
-  return new GraftError("INVALID_OPTION", message, { option, value, allowed });
+  const message = `Invalid ${option}: got ${value === "" ? "an empty value" : value}, expected ${allowed}.`;
+  return new GraftError("INVALID_OPTION", message, { option, value, allowed, ...details });
 }
 
 /** An error message shows at most this many characters of a value. */

@@ -40,8 +40,15 @@ test.each<[string, string, unknown, string | number]>([
 ])("invalidOption shows %s safely", (_, option, given, value) => {
   expect(invalidOption(option, given, "another")).toMatchObject({
     code: "INVALID_OPTION",
-    message: `${option} is ${value}: allowed is another`,
+    message: `Invalid ${option}: got ${value}, expected another.`,
     values: { option, value, allowed: "another" },
+  });
+});
+
+test("invalidOption names an empty value, and adds the details to the values", () => {
+  expect(invalidOption("file", "", "a path", { reason: "ENOENT" })).toMatchObject({
+    message: "Invalid file: got an empty value, expected a path.",
+    values: { option: "file", value: "", allowed: "a path", reason: "ENOENT" },
   });
 });
 

@@ -84,5 +84,9 @@ export class FaultPorts {
 
 function unreachable(list: readonly string[]): GraftError {
   const servers = list.map(withoutCredentials).join(", ");
-  return new GraftError("NATS_UNREACHABLE", `no NATS server answered at ${servers}: cut off on purpose`, { servers });
+  return new GraftError(
+    "NATS_UNREACHABLE",
+    `No NATS server answered at ${servers}, because an injected fault disconnects this node.`,
+    { servers },
+  );
 }

@@ -5,7 +5,7 @@
  * reconnects, and must not wait for libuv's thread pool, which the application may keep busy.
  */
 import { closeSync, openSync, readSync } from "node:fs";
-import { codeOf, GraftError, isGraftError, reasonOf } from "../errors.ts";
+import { codeOf, type GraftError, invalidOption, isGraftError, reasonOf } from "../errors.ts";
 
 const MIB = 1024 * 1024;
 const CHUNK_BYTES = 64 * 1024;
@@ -28,8 +28,7 @@ export const RESULT_FILE_BYTES_MAX = 256 * MIB;
 export function readTextFile(option: string, file: string, bytesMax = TEXT_FILE_BYTES_MAX): string {
   const refusal = (detail: string, allowed: string, reason: string): GraftError => {
     const value = detail === "" ? file : `${file} (${detail})`;
-    const message = `${option} is ${value}: allowed is ${allowed}`;
-    return new GraftError("INVALID_OPTION", message, { option, value, allowed, file, reason });
+    return invalidOption(option, value, allowed, { value, file, reason });
   };
   let bytes: Buffer | null;
   try {

@@ -375,7 +375,7 @@ describe("a worker", () => {
   });
 
   test("that is cut off from NATS names the server without the password in its address", async () => {
-    const message = "no NATS server answered at nats://127.0.0.1:1: cut off on purpose";
+    const message = "No NATS server answered at nats://127.0.0.1:1, because an injected fault disconnects this node.";
     expect(await opened(true, { ...BAD, disk: null, tornWrite: false })).toMatchObject({ message });
   });
 });
