@@ -1,8 +1,11 @@
-/** Waiting, with an end to it. */
+/** Puts a time limit on waiting for a promise. */
 import type { Clock } from "../ports/clock.ts";
 import { realClock } from "./real-clock.ts";
 
-/** What `promise` settles to, or "late" after `waitMs`. A rejection after that is nobody's concern any more. */
+/**
+ * Settles like `promise`, or resolves to "late" if `promise` is still pending after `waitMs`. The work behind `promise`
+ * is not cancelled, and a later rejection is ignored. No timer is left behind.
+ */
 export async function within<T>(promise: Promise<T>, waitMs: number, clock: Clock = realClock): Promise<T | "late"> {
   let settle: (late: "late") => void = () => undefined;
   const late = new Promise<"late">((resolve) => {

@@ -1,0 +1,20 @@
+import { expect, test, vi } from "vitest";
+import { within } from "../../../src/lib/platform/deadline.ts";
+import { realClock } from "../../../src/lib/platform/real-clock.ts";
+
+test("settles like a promise that is in time, and cancels its timer", async () => {
+  const cancel = vi.fn();
+  const clock = { ...realClock, at: () => ({ cancel }) };
+  await expect(within(Promise.resolve(7), 1000, clock)).resolves.toBe(7);
+  await expect(within(Promise.reject(new Error("failed")), 1000, clock)).rejects.toThrow("failed");
+  expect(cancel).toHaveBeenCalledTimes(2);
+});
+
+test("resolves to late after the wait, and ignores a later rejection", async () => {
+  let reject: (error: Error) => void = () => undefined;
+  const pending = new Promise<never>((_, rejectPending) => {
+    reject = rejectPending;
+  });
+  await expect(within(pending, 1)).resolves.toBe("late");
+  reject(new Error("too late"));
+});
