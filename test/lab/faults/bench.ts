@@ -32,14 +32,14 @@ export const nobody = (): never => {
 export async function faultBench(options: Partial<ClusterOptions> = {}): Promise<Bench> {
   const events: ClusterEvent[] = [];
   const logs: string[] = [];
-  const looks = new Set<() => void>();
+  const checks = new Set<() => void>();
   const cluster = await startCluster({
     size: 3,
     timing: TIMING,
     onLog: (line) => logs.push(line),
     onEvent: (event) => {
       events.push(event);
-      for (const look of [...looks]) look();
+      for (const poll of [...checks]) poll();
     },
     ...options,
   });
@@ -60,16 +60,16 @@ export async function faultBench(options: Partial<ClusterOptions> = {}): Promise
     logs,
     event: (matches, from = 0) =>
       new Promise((resolve, reject) => {
-        const look = (): void => {
+        const poll = (): void => {
           const found = events.slice(from).find(matches);
           if (found === undefined) return;
-          looks.delete(look);
+          checks.delete(poll);
           clearTimeout(timer);
           resolve(found);
         };
         const timer = setTimeout(() => reject(new Error(`not told of: ${JSON.stringify(events)}`)), WAIT_MS);
-        looks.add(look);
-        look();
+        checks.add(poll);
+        poll();
       }),
     until: (node, isWanted) => untilReport(cluster, node, isWanted),
     async putMs(bytes = 1) {

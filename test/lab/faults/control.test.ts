@@ -110,7 +110,7 @@ test("of several lost disks one is replaced after the other, and who was refused
   const replaced: string[] = [];
   let isChanging = false;
   let refusals = 3;
-  const desk: FaultInjector = new FaultInjector({
+  const injector: FaultInjector = new FaultInjector({
     ...{ nodeIds: [...nodes.keys()], isSigned: false, hasBroker: false },
     faultyNode: (id) => {
       const node = nodes.get(id) ?? nobody();
@@ -128,7 +128,7 @@ test("of several lost disks one is replaced after the other, and who was refused
     faultyBroker: nobody,
     loseDisk: async () => undefined,
     async replace(id) {
-      const isAsBefore = desk.nodeIsNew(id);
+      const isAsBefore = injector.nodeIsNew(id);
       if (isChanging || refusals > 0) {
         refusals -= 1;
         isAsBefore();
@@ -139,17 +139,17 @@ test("of several lost disks one is replaced after the other, and who was refused
       isChanging = false;
       replaced.push(id);
       Object.assign(nodes.get(id) ?? nobody(), { running: true });
-      desk.nodeVotes(id);
+      injector.nodeVotes(id);
     },
     flipBit: nobody,
     onBegan: () => undefined,
     onEnded: () => undefined,
     ...{ hasCaughtUp: nobody, onStaysDown: nobody },
   });
-  await desk.inject({ type: "wipe", nodes: ["n1", "n2"] }, {});
-  await expect(desk.heal()).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });
+  await injector.inject({ type: "wipe", nodes: ["n1", "n2"] }, {});
+  await expect(injector.heal()).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });
   expect(replaced).toEqual(["n2"]);
-  await desk.heal();
+  await injector.heal();
   expect(replaced).toEqual(["n2", "n1"]);
 });
 
@@ -163,7 +163,7 @@ test("where nobody leads who could make up for a lost disk, who heals waits for 
     },
     setFaults: nothing,
   };
-  const desk = new FaultInjector({
+  const injector = new FaultInjector({
     ...{ nodeIds: ["n1"], isSigned: false, hasBroker: false, faultyBroker: nobody, flipBit: nobody },
     faultyNode: () => node,
     loseDisk: nothing,
@@ -173,8 +173,8 @@ test("where nobody leads who could make up for a lost disk, who heals waits for 
     },
     ...{ onBegan: () => undefined, onEnded: () => undefined, hasCaughtUp: nobody, onStaysDown: nobody },
   });
-  await desk.inject({ type: "wipe", nodes: ["n1"] }, { force: true });
-  await expect(desk.heal()).rejects.toMatchObject({ code: "TIMED_OUT" });
+  await injector.inject({ type: "wipe", nodes: ["n1"] }, { force: true });
+  await expect(injector.heal()).rejects.toMatchObject({ code: "TIMED_OUT" });
   expect(tries).toBe(1);
 });
 
@@ -206,13 +206,13 @@ test("who has caught up since, though a change of members had ended in doubt, co
   };
   const cluster = { nodeIds, leader: "n1", node, replace: nobody };
   const broker = new Promise<never>(() => undefined);
-  const desk = new FaultInjector(
+  const injector = new FaultInjector(
     faultyCluster(cluster, new DataFolder("none", false), broker, { nats: ["nats://their.own"] }, () => undefined),
   );
-  desk.nodeIsNew("n2");
-  await expect(desk.inject({ type: "crash", nodes: ["n3"] }, {})).rejects.toMatchObject(BROKEN);
+  injector.nodeIsNew("n2");
+  await expect(injector.inject({ type: "crash", nodes: ["n3"] }, {})).rejects.toMatchObject(BROKEN);
   voters.push({ id: "n2", incarnation: "disk of n2" });
-  await desk.inject({ type: "crash", nodes: ["n3"] }, {});
+  await injector.inject({ type: "crash", nodes: ["n3"] }, {});
 });
 
 test("a cluster that is closed takes no more faults, and waits for none", async () => {
@@ -235,20 +235,20 @@ test("a node that hangs is not waited for: it hears of a fault as soon as it hea
 });
 
 test("a thread that stands still goes on by itself at its moment, though nobody wakes it", () => {
-  const word = new FreezeCell(newFreezeBuffer());
-  word.set(50);
+  const cell = new FreezeCell(newFreezeBuffer());
+  cell.set(50);
   const fromMs = performance.now();
-  word.freeze(() => undefined);
+  cell.freeze(() => undefined);
   expect(performance.now() - fromMs).toBeGreaterThanOrEqual(49);
-  expect(word.isFrozen).toBe(false);
+  expect(cell.isFrozen).toBe(false);
 });
 
 test("a pause is in force at once, also where the one before has just ended and the thread is not awake yet", async () => {
-  const life = new NodeWorker(workerOptions(await testFolder()), () => undefined);
-  onTestFinished(() => life.terminate());
+  const worker = new NodeWorker(workerOptions(await testFolder()), () => undefined);
+  onTestFinished(() => worker.terminate());
   for (let pauses = 0; pauses < 200; pauses += 1) {
-    await life.freeze(60_000);
-    life.thaw();
+    await worker.freeze(60_000);
+    worker.thaw();
   }
 });
 
@@ -360,10 +360,10 @@ const BAD: NodeFaults = {
 
 describe("a worker", () => {
   const opened = async (faulty: boolean, faults = BAD): Promise<unknown> => {
-    const life = new NodeWorker(workerOptions(await testFolder(), { faulty }), () => undefined);
-    onTestFinished(() => life.terminate());
-    await life.call((api) => api.setFaults(faults));
-    return life.call((api) => api.open(["nats://me:s3cret@127.0.0.1:1"])).catch((error: unknown) => error);
+    const worker = new NodeWorker(workerOptions(await testFolder(), { faulty }), () => undefined);
+    onTestFinished(() => worker.terminate());
+    await worker.call((api) => api.setFaults(faults));
+    return worker.call((api) => api.open(["nats://me:s3cret@127.0.0.1:1"])).catch((error: unknown) => error);
   };
 
   test("that is not made for faults has its ports unwrapped: none takes effect", async () => {

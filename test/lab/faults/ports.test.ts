@@ -14,47 +14,47 @@ const CALM = { links: [], disconnected: false, clogged: false };
 /** A node that hears another through a link with faults. */
 function pair() {
   const nats = new MemoryNats({ afterInput: (turn) => turn() });
-  const parts = { clusterName: "graft", nodeId: "n2", codec: () => null, random: Math.random };
-  const link = new FaultyLink({ ...parts, connect: async () => nats.connect() }, nats.connect());
-  const heard: number[] = [];
+  const deps = { clusterName: "graft", nodeId: "n2", codec: () => null, random: Math.random };
+  const link = new FaultyLink({ ...deps, connect: async () => nats.connect() }, nats.connect());
+  const received: number[] = [];
   link.subscribe(
     subscriptionToAll("graft"),
-    ({ bytes }) => heard.push(bytes[0] ?? -1),
+    ({ bytes }) => received.push(bytes[0] ?? -1),
     () => undefined,
   );
   const sender = nats.connect();
   return {
-    heard,
-    say: (word: number) => sender.publish(fromAll("graft", "n1"), Uint8Array.of(word)),
+    received,
+    publish: (word: number) => sender.publish(fromAll("graft", "n1"), Uint8Array.of(word)),
     suffer: (effect: LinkEffect) => link.setFaults({ ...CALM, links: [{ from: null, to: null, types: null, effect }] }),
     heal: () => link.setFaults(CALM),
   };
 }
 
 test("of messages that are delayed none overtakes another, nor does one that follows the healing", async () => {
-  const { heard, say, suffer, heal } = pair();
+  const { received, publish, suffer, heal } = pair();
   suffer({ type: "delay", minMs: 20, maxMs: 40 });
   for (let word = 0; word < 50; word += 1) {
-    say(word);
+    publish(word);
     await vi.advanceTimersByTimeAsync(word % 2);
   }
   heal();
-  say(50);
-  expect(heard.length).toBeLessThan(50);
+  publish(50);
+  expect(received.length).toBeLessThan(50);
   await vi.advanceTimersByTimeAsync(41);
-  expect(heard).toEqual(Array.from({ length: 51 }, (_, word) => word));
-  say(51);
-  expect(heard.at(-1)).toBe(51);
+  expect(received).toEqual(Array.from({ length: 51 }, (_, word) => word));
+  publish(51);
+  expect(received.at(-1)).toBe(51);
 });
 
 test("messages that are reordered each come in their own time", async () => {
-  const { heard, say, suffer, heal } = pair();
+  const { received, publish, suffer, heal } = pair();
   suffer({ type: "reorder", minMs: 20, maxMs: 20 });
-  say(1);
+  publish(1);
   heal();
-  say(2);
+  publish(2);
   await vi.advanceTimersByTimeAsync(21);
-  expect(heard).toEqual([2, 1]);
+  expect(received).toEqual([2, 1]);
 });
 
 test("a loop that is to be busy comes to it, however often it is told so", async () => {

@@ -23,7 +23,7 @@ interface Server {
   readonly snapshot: SnapshotMeta | null;
 }
 
-export class ClusterLaws {
+export class ClusterInvariants {
   /** Who has led each term. */
   readonly leaders = new Map<Term, Member>();
   readonly #votes = new Map<string, Member>();

@@ -1,4 +1,4 @@
-/** DESIGN 5 and SCENARIOS 16: who cannot sync within an election timeout neither leads, whatever its heartbeats say, nor seeks the lead. */
+/** Who cannot sync within an election timeout neither leads, whatever its heartbeats say, nor seeks the lead. */
 import { describe, expect, test } from "vitest";
 import type { ServerState } from "../../../src/lib/core/state.ts";
 import { Lab } from "./lab.ts";
@@ -11,13 +11,13 @@ import {
   command,
   expire,
   followerOf,
-  hear,
   heartbeatAck,
   leader,
   NO_LOG,
   on,
   persisted,
-  said,
+  receiveFrom,
+  sentMessages,
   TIMING,
   timeoutNow,
   voteGranted,
@@ -29,7 +29,7 @@ const LIMIT_MS = TIMING.electionTimeoutMaxMs;
 function beat(state: ServerState, untilMs: number): void {
   while (state.role.name === "leader" && state.wakeAtMs <= untilMs) {
     const { nowMs } = expire(state);
-    if (state.role.name === "leader") hear(state, b, state.term, heartbeatAck(state.role.round), nowMs);
+    if (state.role.name === "leader") receiveFrom(state, b, state.term, heartbeatAck(state.role.round), nowMs);
   }
 }
 
@@ -39,27 +39,29 @@ describe("16: a leader whose disk stalls", () => {
     beat(state, nowMs + LIMIT_MS - TIMING.heartbeatMs);
     expect(state.role.name).toBe("leader");
     const lateMs = nowMs + LIMIT_MS + 1;
-    hear(state, b, 1, heartbeatAck(11), lateMs);
+    receiveFrom(state, b, 1, heartbeatAck(11), lateMs);
     expect(causes(on(state, { type: "wake" }, lateMs))).toEqual(["diskStalled"]);
     expect(state.role).toMatchObject({ name: "follower", leader: null });
   });
 
-  test("has its heir take over, which nobody has to miss it for", () => {
+  test("has its successor take over, which nobody has to miss it for", () => {
     const { state, nowMs } = leader();
     beat(state, nowMs + LIMIT_MS - TIMING.heartbeatMs);
-    expect(said(on(state, { type: "wake" }, nowMs + LIMIT_MS + 1))).toMatchObject([{ to: "b", body: timeoutNow }]);
+    expect(sentMessages(on(state, { type: "wake" }, nowMs + LIMIT_MS + 1))).toMatchObject([
+      { to: "b", body: timeoutNow },
+    ]);
   });
 
   test("steps down all the same while clients read so often that no heartbeat is ever due", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     on(state, { type: "propose", proposals: [{ requestId: 1, command: new Uint8Array(1) }] }, nowMs);
     const seen: string[] = [];
     for (let at = nowMs; at < nowMs + 3 * LIMIT_MS; at += TIMING.heartbeatMs / 2) {
       if (state.wakeAtMs <= at) seen.push(...causes(on(state, { type: "wake" }, at)));
       seen.push(...causes(on(state, { type: "readIndex", requestIds: [at] }, at)));
-      if (state.role.name === "leader") hear(state, b, 1, heartbeatAck(state.role.round, 1), at);
+      if (state.role.name === "leader") receiveFrom(state, b, 1, heartbeatAck(state.role.round, 1), at);
     }
     expect(seen[0]).toBe("diskStalled");
   });
@@ -83,10 +85,10 @@ describe("16: a leader whose disk stalls", () => {
 
   test("does not seek the lead again before its disk answers, by itself or when it is asked", () => {
     const state = followerOf(b, 1, 1000);
-    hear(state, b, 1, appendEntries(NO_LOG, [command(1, 1)]), 1000);
+    receiveFrom(state, b, 1, appendEntries(NO_LOG, [command(1, 1)]), 1000);
     on(state, { type: "wake" }, 1000 + 2 * LIMIT_MS);
     expect(state.role.name).toBe("follower");
-    hear(state, b, 1, timeoutNow, 1001 + 2 * LIMIT_MS);
+    receiveFrom(state, b, 1, timeoutNow, 1001 + 2 * LIMIT_MS);
     expect(state.term).toBe(1);
     persisted(state, 1002 + 2 * LIMIT_MS);
     const { nowMs } = expire(state);
@@ -103,8 +105,8 @@ describe("16: a leader whose disk stalls", () => {
     lab.propose(stalled, "written by the others only");
     lab.run(4 * LIMIT_MS);
     expect(lab.leading()).not.toContain(stalled);
-    const [heir = ""] = lab.leading();
-    const [request] = lab.propose(heir, "after the stall");
+    const [successor = ""] = lab.leading();
+    const [request] = lab.propose(successor, "after the stall");
     lab.run(LIMIT_MS);
     expect(lab.answerTo(request)).toContain("accepted");
     expect(lab.log.committed.filter(({ type }) => type === "command")).toHaveLength(2);
@@ -114,15 +116,17 @@ describe("16: a leader whose disk stalls", () => {
 describe("16: a candidate whose disk stalls", () => {
   test("gives up once its own vote is an election timeout late, though others vote for it, and is silent until it can write", () => {
     const { state, nowMs } = candidate();
-    hear(state, b, 1, voteGranted, nowMs);
+    receiveFrom(state, b, 1, voteGranted, nowMs);
     while (state.wakeAtMs <= nowMs + LIMIT_MS) expire(state);
     expect(state).toMatchObject({ term: 1, role: { name: "candidate" } });
     const { nowMs: lateMs, effects } = expire(state);
     expect(lateMs).toBeLessThanOrEqual(nowMs + LIMIT_MS + TIMING.heartbeatMs);
     expect(causes(effects)).toEqual(["diskStalled"]);
-    for (let waits = 0; waits < 10; waits += 1) expect(said(expire(state).effects)).toEqual([]);
+    for (let waits = 0; waits < 10; waits += 1) expect(sentMessages(expire(state).effects)).toEqual([]);
     persisted(state, state.wakeAtMs - 1);
-    expect(said(expire(state).effects)).toMatchObject([{ term: 1, body: { type: "preVoteRequest", nextTerm: 2 } }]);
+    expect(sentMessages(expire(state).effects)).toMatchObject([
+      { term: 1, body: { type: "preVoteRequest", nextTerm: 2 } },
+    ]);
   });
 
   test("keeps a majority whose disks work without a leader for no longer than that", () => {

@@ -1,4 +1,4 @@
-/** DESIGN 4: who learns from NATS that its leader is gone does not wait for a timeout; and no promise rests on such a hint. */
+/** Who learns from NATS that its leader is gone does not wait for a timeout; and no promise rests on such a hint. */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../src/lib/core/effect.ts";
 import type { Entry } from "../../../src/lib/core/entry.ts";
@@ -7,7 +7,7 @@ import { initialState, type ServerState } from "../../../src/lib/core/state.ts";
 import { step } from "../../../src/lib/core/step.ts";
 import { configurationOfVoters, DEFAULT_TIMING, type HardState } from "../../../src/lib/core/types.ts";
 import { memberOf } from "./lab.ts";
-import { causes, held, logOf, said } from "./unit.ts";
+import { causes, held, logOf, sentMessages } from "./unit.ts";
 
 const CONNECTION = "S/1";
 const STEP_MS = DEFAULT_TIMING.earlyStartStepMs;
@@ -18,7 +18,7 @@ const from = (id: string, body: Body, term: number): Message => ({ from: memberO
 interface FollowerOptions {
   readonly id?: string;
   readonly ids?: readonly string[];
-  readonly heir?: string;
+  readonly successor?: string;
   readonly connection?: string;
   readonly leaseMs?: number;
   readonly entries?: readonly Entry[];
@@ -28,7 +28,7 @@ interface FollowerOptions {
 function follower({
   id = "n2",
   ids = IDS.slice(0, 3),
-  heir,
+  successor,
   connection = "S/9",
   leaseMs,
   entries = [],
@@ -48,16 +48,16 @@ function follower({
     entries,
   });
   step(state, { type: "connected", connection }, 900);
-  hearLeader(state, 1000, heir);
+  receiveHeartbeat(state, 1000, successor);
   return state;
 }
 
-const hearLeader = (state: ServerState, atMs: number, heir?: string, connection = CONNECTION): Effect[] => {
+const receiveHeartbeat = (state: ServerState, atMs: number, successor?: string, connection = CONNECTION): Effect[] => {
   const body = {
     type: "heartbeat",
     round: atMs,
     commitIndex: 0,
-    ...(heir === undefined ? {} : { successor: heir }),
+    ...(successor === undefined ? {} : { successor: successor }),
     connection,
   } as const;
   return step(state, { type: "receive", message: from("n1", body, 3) }, atMs);
@@ -67,24 +67,27 @@ const ended = (state: ServerState, atMs: number, connection = CONNECTION): Effec
   step(state, { type: "connectionEnded", connection }, atMs);
 const gone = (state: ServerState, atMs: number, id = "n1"): Effect[] => step(state, { type: "peerGone", id }, atMs);
 
-const preVotes = (effects: readonly Effect[]) => said(effects).filter(({ body }) => body.type === "preVoteRequest");
+const preVotes = (effects: readonly Effect[]) =>
+  sentMessages(effects).filter(({ body }) => body.type === "preVoteRequest");
 const probes = (effects: readonly Effect[]) =>
   effects.flatMap((effect) => (effect.type === "probePeer" ? [effect.to] : []));
 
 /** n3 asks, in term 3, whether it would be elected in term 4. */
-const askedByN3 = (state: ServerState, atMs: number, isHinted: boolean): Effect[] => {
+const preVoteFromN3 = (state: ServerState, atMs: number, isHinted: boolean): Effect[] => {
   const body = { type: "preVoteRequest", nextTerm: 4, last: { index: 0, term: 0 }, isHinted, tiebreaker: 0 } as const;
   return step(state, { type: "receive", message: from("n3", body, 3) }, atMs);
 };
 
 const answersOf = (effects: readonly Effect[]) =>
-  [...said(effects), ...held(effects)].flatMap(({ body }) => (body.type === "preVoteResponse" ? [body.granted] : []));
+  [...sentMessages(effects), ...held(effects)].flatMap(({ body }) =>
+    body.type === "preVoteResponse" ? [body.granted] : [],
+  );
 
-describe("the heir of a leader that is gone", () => {
+describe("the successor of a leader that is gone", () => {
   test("campaigns at once when the leader's connection has ended: such a leader steps down, dead or alive", () => {
     const state = follower({ successor: "n2" });
     const effects = ended(state, 1001);
-    expect(said(effects)).toMatchObject([{ term: 4, body: { type: "voteRequest", transfer: false } }]);
+    expect(sentMessages(effects)).toMatchObject([{ term: 4, body: { type: "voteRequest", transfer: false } }]);
     expect(causes(effects)).toEqual(["leaderGone"]);
     expect(state).toMatchObject({ term: 4, votedFor: memberOf("n2"), role: { name: "candidate" } });
   });
@@ -100,8 +103,8 @@ describe("the heir of a leader that is gone", () => {
   test("does neither while its disk does not answer", () => {
     const state = follower({ successor: "n2" });
     state.diskBusySinceMs = 0;
-    expect(said(ended(state, 1001))).toEqual([]);
-    expect(said(step(state, { type: "wake" }, 1001))).toEqual([]);
+    expect(sentMessages(ended(state, 1001))).toEqual([]);
+    expect(sentMessages(step(state, { type: "wake" }, 1001))).toEqual([]);
     expect(state.role.name).toBe("follower");
   });
 
@@ -126,14 +129,14 @@ describe("the heir of a leader that is gone", () => {
       const dueMs = state.wakeAtMs;
       gaps.push(dueMs - atMs);
       atMs = dueMs;
-      expect(said(step(state, { type: "wake" }, atMs))).toHaveLength(1);
+      expect(sentMessages(step(state, { type: "wake" }, atMs))).toHaveLength(1);
     }
     expect(gaps).toEqual([STEP_MS, 2 * STEP_MS, 4 * STEP_MS, 8 * STEP_MS, 100, 100]);
   });
 });
 
-/** The leader's last words reached one follower alone, so that it alone can win; the heir does not know, and campaigns. */
-describe("whose log is ahead of the heir's", () => {
+/** The leader's last words reached one follower alone, so that it alone can win; the successor does not know, and campaigns. */
+describe("whose log is ahead of the successor's", () => {
   const campaignOfN2 = (state: ServerState, atMs: number): Effect[] => {
     const body = { type: "voteRequest", last: { index: 1, term: 3 }, transfer: false } as const;
     return step(state, { type: "receive", message: from("n2", body, 4) }, atMs);
@@ -150,17 +153,17 @@ describe("whose log is ahead of the heir's", () => {
     expect(preVotes(step(state, { type: "wake" }, state.wakeAtMs))).toMatchObject([{ body: { nextTerm: 5 } }]);
   });
 
-  test("asks soon again where its question crossed with the heir's, or was answered by a newer term", () => {
+  test("asks soon again where its question crossed with the successor's, or was answered by a newer term", () => {
     const refusal = { type: "preVoteResponse", nextTerm: 4, granted: false } as const;
-    const hearsOfTerm4 = [
+    const term4Deliveries = [
       campaignOfN2,
       (state: ServerState, atMs: number) => step(state, { type: "receive", message: from("n2", refusal, 4) }, atMs),
     ];
-    for (const hear of hearsOfTerm4) {
+    for (const deliver of term4Deliveries) {
       const state = n3();
       ended(state, 1001);
       step(state, { type: "wake" }, state.wakeAtMs);
-      hear(state, 1020);
+      deliver(state, 1020);
       expect(state).toMatchObject({ term: 4, role: { name: "follower" }, wakeAtMs: 1020 + ELECTION_MS });
     }
   });
@@ -190,7 +193,7 @@ describe("no hint", () => {
 
   test("is what is heard of a leader that has connected anew", () => {
     const state = follower({ successor: "n2" });
-    hearLeader(state, 1050, "n2", "S/2");
+    receiveHeartbeat(state, 1050, "n2", "S/2");
     expect(ended(state, 1051)).toEqual([]);
     expect(causes(ended(state, 1052, "S/2"))).toEqual(["leaderGone"]);
   });
@@ -198,8 +201,8 @@ describe("no hint", () => {
   test("outlives a word of the leader", () => {
     const state = follower({ id: "n3", successor: "n2" });
     ended(state, 1001);
-    hearLeader(state, 1002, "n2");
-    expect(answersOf(askedByN3(follower({ id: "n2", successor: "n2" }), 1002, false))).toEqual([false]);
+    receiveHeartbeat(state, 1002, "n2");
+    expect(answersOf(preVoteFromN3(follower({ id: "n2", successor: "n2" }), 1002, false))).toEqual([false]);
     expect(state.role).toMatchObject({ name: "follower", isLeaderGone: false });
     expect(preVotes(step(state, { type: "wake" }, 1001 + 5 * STEP_MS))).toEqual([]);
   });
@@ -216,28 +219,28 @@ describe("no hint", () => {
 describe("whoever protects the leader", () => {
   test("protects it no more once it has the hint as well", () => {
     const state = follower({ id: "n2", ids: IDS, successor: "n3" });
-    expect(answersOf(askedByN3(state, 1001, false))).toEqual([false]);
+    expect(answersOf(preVoteFromN3(state, 1001, false))).toEqual([false]);
     ended(state, 1001);
-    expect(answersOf(askedByN3(state, 1002, true))).toEqual([true]);
+    expect(answersOf(preVoteFromN3(state, 1002, true))).toEqual([true]);
     expect(state.role).toMatchObject({ name: "follower", leader: { id: "n1" } });
   });
 
   test("looks for itself, when it is asked because of a hint that it lacks, and says nothing meanwhile", () => {
     const state = follower({ successor: "n3" });
-    const effects = askedByN3(state, 1001, true);
+    const effects = preVoteFromN3(state, 1001, true);
     expect([probes(effects), answersOf(effects)]).toEqual([["n1"], []]);
     gone(state, 1002);
-    expect(answersOf(askedByN3(state, 1003, true))).toEqual([true]);
+    expect(answersOf(preVoteFromN3(state, 1003, true))).toEqual([true]);
   });
 
   test("looks for itself, when it is asked for its vote meanwhile, and says nothing of that either", () => {
     const state = follower({ successor: "n3" });
     const body = { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false } as const;
-    const ask = (atMs: number): Effect[] => step(state, { type: "receive", message: from("n3", body, 4) }, atMs);
-    const effects = ask(1001);
-    expect([probes(effects), said(effects), held(effects), state.term]).toEqual([["n1"], [], [], 3]);
+    const request = (atMs: number): Effect[] => step(state, { type: "receive", message: from("n3", body, 4) }, atMs);
+    const effects = request(1001);
+    expect([probes(effects), sentMessages(effects), held(effects), state.term]).toEqual([["n1"], [], [], 3]);
     gone(state, 1002);
-    expect(held(ask(1003))).toMatchObject([{ body: { type: "voteResponse", granted: true } }]);
+    expect(held(request(1003))).toMatchObject([{ body: { type: "voteResponse", granted: true } }]);
   });
 
   test("refuses at once where it could not grant, or cannot look", () => {
@@ -252,7 +255,7 @@ describe("whoever protects the leader", () => {
     const effects = step(behind, { type: "receive", message: from("n3", old, 3) }, 1001);
     expect([probes(effects), answersOf(effects)]).toEqual([[], [false]]);
     const blind = follower({ successor: "n3", connection: "" });
-    expect(answersOf(askedByN3(blind, 1001, true))).toEqual([false]);
+    expect(answersOf(preVoteFromN3(blind, 1001, true))).toEqual([false]);
   });
 });
 
@@ -273,7 +276,7 @@ describe("a heartbeat that is late", () => {
     const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
     step(state, { type: "receive", message: from("n1", entries, 3) }, 1090);
     expect(state.wakeAtMs).toBe(1150);
-    hearLeader(state, 1100, "n2");
+    receiveHeartbeat(state, 1100, "n2");
     expect(state.wakeAtMs).toBe(1250);
   });
 

@@ -1,4 +1,4 @@
-/** Who asks to be a member by itself (DESIGN 3.8): which ids the leader gives away. */
+/** Who asks to be a member by itself: which ids the leader gives away. */
 import { expect, test } from "vitest";
 import { mayJoin } from "../../../src/lib/core/membership.ts";
 import { ledByN1, THREE } from "./scenario-lab.ts";

@@ -30,7 +30,7 @@ export interface Taken {
 }
 
 /** One run of a server, from a start to the next crash. */
-export interface Life {
+export interface Instance {
   readonly first: ServerState;
   readonly taken: Taken[];
   readonly state: ServerState;
@@ -55,7 +55,7 @@ export interface LabNode {
   state: ServerState | null;
   writes: Write[];
   wakeAtMs: number;
-  lives: number;
+  instances: number;
   /** Of its clock, by true time. */
   readonly clockRate: number;
 }

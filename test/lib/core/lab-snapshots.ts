@@ -22,7 +22,7 @@ export interface Arriving {
 }
 
 const SNAPSHOT_BYTES = 100;
-const PIECE_BYTES = 40;
+const CHUNK_BYTES = 40;
 
 export class LabSnapshots {
   readonly #committed: readonly Entry[];
@@ -47,7 +47,7 @@ export class LabSnapshots {
     const { to, last, offset } = wanted;
     if (node.snapshot?.last.index !== last.index) return null;
     const { configuration, bytes: totalBytes } = node.snapshot;
-    const data = new Uint8Array(Math.min(PIECE_BYTES, totalBytes - offset));
+    const data = new Uint8Array(Math.min(CHUNK_BYTES, totalBytes - offset));
     const body = { type: "installSnapshot", last, configuration, totalBytes, offset, data } as const;
     return { from: state.self, to, term: state.term, body };
   }

@@ -27,11 +27,11 @@ import {
   type Term,
   type Timing,
 } from "../../../src/lib/core/types.ts";
-import type { LabNode, LabOptions, Life, Persist, Taken } from "./lab-node.ts";
+import { ClusterInvariants } from "./cluster-invariants.ts";
+import type { Instance, LabNode, LabOptions, Persist, Taken } from "./lab-node.ts";
 import { LabSnapshots } from "./lab-snapshots.ts";
-import { ClusterLaws } from "./laws.ts";
-import { LeaseLaws } from "./lease-laws.ts";
-import { type Before, LogLaws } from "./log-laws.ts";
+import { LeaseInvariants } from "./lease-invariants.ts";
+import { type Before, LogInvariants } from "./log-invariants.ts";
 import { type Choose, type Flight, Network } from "./network.ts";
 import { answerText, effectText, eventText, hardStateText, messageText } from "./trace.ts";
 
@@ -56,10 +56,10 @@ export class Lab {
   readonly seed: number;
   readonly nodes: ReadonlyMap<NodeId, LabNode>;
   readonly network: Network;
-  readonly lives: Life[] = [];
-  readonly laws = new ClusterLaws();
-  readonly log = new LogLaws();
-  readonly leases = new LeaseLaws();
+  readonly instances: Instance[] = [];
+  readonly invariants = new ClusterInvariants();
+  readonly log = new LogInvariants();
+  readonly leases = new LeaseInvariants();
   readonly snapshots = new LabSnapshots(this.log.committed);
   readonly lines: string[] = [];
   /** The text of every change of role, term or leader. */
@@ -88,22 +88,22 @@ export class Lab {
     const { disks, lasts, logs } = this.#options;
     const entries = entriesOf(logs?.[id] ?? termsUpTo(lasts?.[id]));
     const disk = disks?.[id] ?? NO_HARD_STATE;
-    const down = { applied: [], state: null, writes: [], arriving: null, news: [], wakeAtMs: Infinity, lives: 0 };
+    const down = { applied: [], state: null, writes: [], arriving: null, news: [], wakeAtMs: Infinity, instances: 0 };
     const { drift = 0 } = this.#options;
     const clockRate = drift === 0 ? 1 : nextBetween(this.#random, 1 - drift, 1 + drift);
     const node: LabNode = { id, member: memberOf(id), disk, entries, snapshot: null, clockRate, ...down };
-    this.laws.oneVotePerTerm(node);
+    this.invariants.oneVotePerTerm(node);
     this.log.matches(id, entries, 0);
     this.log.diskKeepsCommitted(node, entries);
     return node;
   }
 
   #start(node: LabNode): void {
-    node.lives += 1;
+    node.instances += 1;
     const founders = this.#foundersKnownTo(node).map((id) => memberOf(id));
     const configuration = configurationOfVoters(founders, this.#options.leaseMs);
     const place = this.#options.ids.indexOf(node.id);
-    const seed = this.seed * 1009 + place * 31 + node.lives * 7919;
+    const seed = this.seed * 1009 + place * 31 + node.instances * 7919;
     node.entries = this.snapshots.recovered(node);
     const { member: self, disk: hardState, snapshot } = node;
     const base = snapshot?.last ?? { index: 0, term: 0 };
@@ -124,7 +124,7 @@ export class Lab {
     });
     node.wakeAtMs = Infinity;
     if (this.#options.record === true)
-      this.lives.push({ first: structuredClone(node.state), taken: [], state: node.state });
+      this.instances.push({ first: structuredClone(node.state), taken: [], state: node.state });
   }
 
   /** Who joins later starts without a configuration, and is told. */
@@ -235,7 +235,7 @@ export class Lab {
     node.disk = NO_HARD_STATE;
     node.entries = [];
     node.snapshot = null;
-    node.member = memberOf(id, node.lives + 1);
+    node.member = memberOf(id, node.instances + 1);
     this.restart(id);
   }
 
@@ -369,8 +369,8 @@ export class Lab {
       if (this.#options.record === true) this.#record(state, { event, nowMs, effects });
       checkStep(before, state);
       checkState(state);
-      this.laws.oneLeaderPerTerm(node, state);
-      this.#askLogLaws(node, state, before, effects);
+      this.invariants.oneLeaderPerTerm(node, state);
+      this.#checkLogInvariants(node, state, before, effects);
       for (const effect of effects) this.#perform(node, state, effect);
     } catch (error) {
       throw new Error(`lab seed ${this.seed}, at ${this.nowMs} ms, ${node.id}`, { cause: error });
@@ -382,7 +382,7 @@ export class Lab {
     if (this.#options.promptDisk === true && node.writes.length > 0) this.persist(node.id);
   }
 
-  #askLogLaws(node: LabNode, state: ServerState, before: Before, effects: readonly Effect[]): void {
+  #checkLogInvariants(node: LabNode, state: ServerState, before: Before, effects: readonly Effect[]): void {
     for (const effect of effects) {
       if (effect.type !== "persist" || effect.entries.length === 0) continue;
       const prevIndex = (effect.entries[0]?.index ?? 0) - 1;
@@ -393,7 +393,7 @@ export class Lab {
   }
 
   #record(state: ServerState, taken: Taken): void {
-    this.lives.findLast((life) => life.state === state)?.taken.push(taken);
+    this.instances.findLast((instance) => instance.state === state)?.taken.push(taken);
   }
 
   #perform(node: LabNode, state: ServerState, effect: Effect): void {
@@ -406,7 +406,7 @@ export class Lab {
     else if (effect.type === "answer") this.#hearAnswer(effect);
     else if (effect.type === "persist")
       node.writes.push({ effect, dueAtMs: this.#stalled.has(node.id) ? Infinity : this.#syncedAtMs() });
-    else if (effect.type === "sendSnapshot") this.#sendPiece(node, state, effect);
+    else if (effect.type === "sendSnapshot") this.#sendChunk(node, state, effect);
     else if (effect.type === "saveSnapshotChunk") node.news.push(this.snapshots.save(node, state, effect.chunk));
     else if (effect.type === "restoreSnapshot") node.applied = this.snapshots.contents(effect.snapshot);
     else if (effect.type === "announce" && line !== null)
@@ -417,7 +417,7 @@ export class Lab {
     return this.nowMs + nextBetween(this.#random, SYNC_MS.low, SYNC_MS.high);
   }
 
-  #sendPiece(node: LabNode, state: ServerState, wanted: Extract<Effect, { type: "sendSnapshot" }>): void {
+  #sendChunk(node: LabNode, state: ServerState, wanted: Extract<Effect, { type: "sendSnapshot" }>): void {
     const message = this.snapshots.piece(node, state, wanted);
     if (message === null) return;
     this.#tell(`  ${messageText(message)}`);
@@ -430,7 +430,7 @@ export class Lab {
   }
 
   #send(node: LabNode, message: Message): void {
-    this.laws.promiseIsDurable(node, message);
+    this.invariants.promiseIsDurable(node, message);
     if (node.state?.connected !== true) return;
     const to = message.to === null ? this.#options.ids.filter((id) => id !== node.id) : [message.to];
     for (const id of to) if (!this.network.post(message, id, this.nowMs)) this.#tell(`    lost on ${node.id}>${id}`);
@@ -452,7 +452,7 @@ export class Lab {
     }
     if (hardState === null) return;
     node.disk = hardState;
-    this.laws.oneVotePerTerm(node);
+    this.invariants.oneVotePerTerm(node);
   }
 
   #tell(line: string): void {

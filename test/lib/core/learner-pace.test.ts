@@ -7,7 +7,7 @@ import { LEARNER_BATCH_BYTES_MAX } from "../../../src/lib/core/replication.ts";
 import type { ServerState } from "../../../src/lib/core/state.ts";
 import { deadlineMs } from "../../../src/lib/core/turn.ts";
 import type { Member } from "../../../src/lib/core/types.ts";
-import { a, appendAck, appendRefusal, b, c, d, hear, leader, on, persisted, said } from "./unit.ts";
+import { a, appendAck, appendRefusal, b, c, d, leader, on, persisted, receiveFrom, sentMessages } from "./unit.ts";
 
 const ENTRIES = 400;
 const COMMAND = new Uint8Array(8 * 1024);
@@ -16,7 +16,7 @@ const big = (index: number): Entry => ({ type: "command", index, term: 1, comman
 
 /** In the order in which they were sent to `to`. */
 const sentTo = (to: Member, effects: readonly Effect[]): Entry[] =>
-  said(effects).flatMap((message) =>
+  sentMessages(effects).flatMap((message) =>
     message.to === to.id && message.body.type === "appendEntries" ? message.body.entries : [],
   );
 
@@ -27,10 +27,10 @@ function learning(): { state: ServerState; nowMs: number; effects: readonly Effe
   const entries = Array.from({ length: ENTRIES }, (_, place) => big(place + 1));
   const { state, nowMs } = leader({ voters: [a, b, c], hardState: { term: 1, votedFor: null }, entries });
   persisted(state, nowMs);
-  hear(state, b, state.term, appendAck(lastPosition(state.log).index), nowMs);
+  receiveFrom(state, b, state.term, appendAck(lastPosition(state.log).index), nowMs);
   on(state, { type: "changeMembers", requestId: 1, change: { type: "add", member: d } }, nowMs);
   const { index } = lastPosition(state.log);
-  return { state, nowMs, effects: hear(state, d, state.term, appendRefusal(index - 1), nowMs) };
+  return { state, nowMs, effects: receiveFrom(state, d, state.term, appendRefusal(index - 1), nowMs) };
 }
 
 /** All that is said is answered at once; as time passes, up to `untilMs`. Gives back what d was sent. */
@@ -40,7 +40,7 @@ function catchUp(state: ServerState, fromMs: number, untilMs: number, first: rea
   for (let nowMs = fromMs; nowMs < untilMs; ) {
     got.push(...fresh);
     const last = fresh.at(-1);
-    const effects = last === undefined ? [] : hear(state, d, state.term, appendAck(last.index), nowMs);
+    const effects = last === undefined ? [] : receiveFrom(state, d, state.term, appendAck(last.index), nowMs);
     fresh = sentTo(d, effects);
     if (fresh.length > 0) continue;
     nowMs = deadlineMs(state);
@@ -62,8 +62,8 @@ describe("a learner", () => {
   test("is woken for, and gets all there is", () => {
     const { state, nowMs, effects } = learning();
     // The first batch is small, and the log has grown by the learner's configuration: a second one follows at once.
-    const second = hear(state, d, state.term, appendAck(sentTo(d, effects).at(-1)?.index ?? 0), nowMs);
-    const held = hear(state, d, state.term, appendAck(sentTo(d, second).at(-1)?.index ?? 0), nowMs);
+    const second = receiveFrom(state, d, state.term, appendAck(sentTo(d, effects).at(-1)?.index ?? 0), nowMs);
+    const held = receiveFrom(state, d, state.term, appendAck(sentTo(d, second).at(-1)?.index ?? 0), nowMs);
     expect(sentTo(d, held)).toEqual([]);
     expect(deadlineMs(state)).toBeLessThanOrEqual(nowMs + LEARNER_BATCH_BYTES_MAX / (12 * 1024));
     expect(catchUp(state, nowMs, nowMs + 400, []).at(-1)?.index).toBe(lastPosition(state.log).index);
@@ -77,7 +77,7 @@ describe("a learner", () => {
     for (let ms = 1; ms <= 60; ms += 1) {
       const proposals = [1, 2].map((requestId) => ({ requestId, command: COMMAND }));
       const sent = sentTo(d, on(state, { type: "propose", proposals }, nowMs + ms));
-      const more = hear(state, d, state.term, appendAck((sent.at(-1) ?? got.at(-1))?.index ?? 0), nowMs + ms);
+      const more = receiveFrom(state, d, state.term, appendAck((sent.at(-1) ?? got.at(-1))?.index ?? 0), nowMs + ms);
       got = [...got, ...sent, ...sentTo(d, more)];
     }
     expect(behind(got)).toBeLessThan(before - 60);
@@ -88,9 +88,9 @@ test("a voter that lags is not held back: its copy may be needed", () => {
   const entries = Array.from({ length: ENTRIES }, (_, place) => big(place + 1));
   const { state, nowMs } = leader({ voters: [a, b, c], hardState: { term: 1, votedFor: null }, entries });
   persisted(state, nowMs);
-  let sent = sentTo(c, hear(state, c, state.term, appendRefusal(ENTRIES), nowMs));
+  let sent = sentTo(c, receiveFrom(state, c, state.term, appendRefusal(ENTRIES), nowMs));
   // No time passes, so a learner would wait. The voter's window opens with each acknowledgement.
   for (let acks = 0; acks < 4; acks++)
-    sent = sentTo(c, hear(state, c, state.term, appendAck(sent.at(-1)?.index ?? 0), nowMs));
+    sent = sentTo(c, receiveFrom(state, c, state.term, appendAck(sent.at(-1)?.index ?? 0), nowMs));
   expect(bytesOf(sent)).toBeGreaterThan(2 * LEARNER_BATCH_BYTES_MAX);
 });

@@ -13,7 +13,7 @@ interface Held {
   readonly untilMs: number;
 }
 
-export class LeaseLaws {
+export class LeaseInvariants {
   /** How many leases were taken up anew. */
   taken = 0;
   /** How often one was to begin only after its election. */

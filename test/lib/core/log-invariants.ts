@@ -25,7 +25,7 @@ export interface Before {
   readonly lastIndex: Index;
 }
 
-export class LogLaws {
+export class LogInvariants {
   /** All that was ever committed by anybody: committed[i] has the index i + 1. */
   readonly committed: Entry[] = [];
   /** Reads that were served, for the tests that count them. */

@@ -4,7 +4,7 @@ import { initialState } from "../../../src/lib/core/state.ts";
 import { step } from "../../../src/lib/core/step.ts";
 import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
 import { memberOf } from "./lab.ts";
-import { said } from "./unit.ts";
+import { sentMessages } from "./unit.ts";
 
 const { heartbeatMs, electionTimeoutMinMs, electionTimeoutMaxMs } = DEFAULT_TIMING;
 
@@ -18,12 +18,12 @@ test.each([
   const hardState = { term: 0, votedFor: null };
   const state = initialState({ self: memberOf("n1"), timing: DEFAULT_TIMING, seed: 1, configuration, hardState });
   step(state, { type: "connected", connection: "S/1" }, 0);
-  const ask = (atMs: number): number => {
-    expect(said(step(state, { type: "wake" }, atMs))).toMatchObject([{ body: { type: "preVoteRequest" } }]);
+  const request = (atMs: number): number => {
+    expect(sentMessages(step(state, { type: "wake" }, atMs))).toMatchObject([{ body: { type: "preVoteRequest" } }]);
     return atMs;
   };
-  const firstMs = ask(electionTimeoutMaxMs);
-  const gapMs = ask(state.wakeAtMs) - firstMs;
+  const firstMs = request(electionTimeoutMaxMs);
+  const gapMs = request(state.wakeAtMs) - firstMs;
   expect(gapMs).toBeGreaterThanOrEqual(minMs);
   expect(gapMs).toBeLessThanOrEqual(maxMs);
 });

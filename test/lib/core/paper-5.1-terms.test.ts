@@ -9,7 +9,6 @@ import {
   expire,
   follower,
   followerOf,
-  hear,
   heartbeat,
   heartbeatAck,
   held,
@@ -21,7 +20,8 @@ import {
   preVoteGranted,
   preVoteRefused,
   preVoteRequest,
-  said,
+  receiveFrom,
+  sentMessages,
   started,
   timeoutNow,
   voteGranted,
@@ -49,7 +49,7 @@ describe("§5.1: terms are consecutive integers, and a server's term only grows"
     ["TimeoutNow", timeoutNow],
   ])("a %s of an older term takes nobody back to it", (_, body) => {
     const state = followerOf(c, 5, 0);
-    hear(state, b, 4, body, 10);
+    receiveFrom(state, b, 4, body, 10);
     expect(state).toMatchObject({ term: 5, role: { name: "follower", leader: c } });
   });
 });
@@ -57,10 +57,10 @@ describe("§5.1: terms are consecutive integers, and a server's term only grows"
 describe("§5.1: terms are exchanged whenever servers speak", () => {
   test("every message carries the current term of its sender", () => {
     const { state, nowMs, effects } = candidate({ hardState: { term: 3, votedFor: null } });
-    expect(said(effects).map(({ term }) => term)).toEqual([4]);
+    expect(sentMessages(effects).map(({ term }) => term)).toEqual([4]);
     const { effects: elected } = leader({ hardState: { term: 3, votedFor: null } });
-    expect(new Set(said(elected).map(({ term }) => term))).toEqual(new Set([4]));
-    const [refusal] = messages(hear(state, c, 2, voteRequest(), nowMs));
+    expect(new Set(sentMessages(elected).map(({ term }) => term))).toEqual(new Set([4]));
+    const [refusal] = messages(receiveFrom(state, c, 2, voteRequest(), nowMs));
     expect(refusal).toMatchObject({ to: "c", term: 4 });
   });
 
@@ -72,42 +72,44 @@ describe("§5.1: terms are exchanged whenever servers speak", () => {
     ["refused PreVote", preVoteRefused(2)],
   ])("a server with a smaller term takes up the larger one of a %s", (_, body) => {
     const state = follower({ hardState: { term: 1, votedFor: c } });
-    hear(state, b, 8, body, 10);
+    receiveFrom(state, b, 8, body, 10);
     expect(state.term).toBe(8);
     expect(state.votedFor).toEqual(body.type === "voteRequest" ? b : null);
   });
 
   test("the larger term is on disk before anything is answered in it", () => {
-    const effects = hear(follower(), b, 8, heartbeat(1), 10);
-    expect(said(effects)).toEqual([]);
+    const effects = receiveFrom(follower(), b, 8, heartbeat(1), 10);
+    expect(sentMessages(effects)).toEqual([]);
     expect(held(effects)).toMatchObject([{ to: "b", term: 8, body: heartbeatAck(1) }]);
     expect(written(effects)).toEqual([{ term: 8, votedFor: null }]);
   });
 
   test("an answer that changes nothing waits as well, while an earlier write is under way", () => {
     const state = follower();
-    hear(state, b, 8, heartbeat(1), 10);
-    const effects = hear(state, b, 8, heartbeat(2), 20);
-    expect(said(effects)).toEqual([]);
+    receiveFrom(state, b, 8, heartbeat(1), 10);
+    const effects = receiveFrom(state, b, 8, heartbeat(2), 20);
+    expect(sentMessages(effects)).toEqual([]);
     expect(held(effects)).toMatchObject([{ term: 8, body: heartbeatAck(2) }]);
     persisted(state, 25);
-    expect(said(hear(state, b, 8, heartbeat(3), 30))).toMatchObject([{ term: 8, body: heartbeatAck(3) }]);
+    expect(sentMessages(receiveFrom(state, b, 8, heartbeat(3), 30))).toMatchObject([
+      { term: 8, body: heartbeatAck(3) },
+    ]);
   });
 });
 
 describe("§5.1: a candidate or leader whose term is out of date becomes a follower at once", () => {
-  const seekers = [
+  const campaigners = [
     ["preCandidate", () => preCandidate().state],
     ["candidate", () => candidate().state],
     ["leader", () => leader().state],
   ] as const;
   const newer: readonly Body[] = [heartbeat(1), heartbeatAck(1), voteRefused, preVoteRefused(9)];
 
-  for (const [name, make] of seekers)
+  for (const [name, make] of campaigners)
     test.each(newer.map((body) => [body.type, body] as const))(`a ${name} that hears a newer %s`, (_, body) => {
       const state = make();
       expect(state.role.name).toBe(name);
-      hear(state, b, 9, body, 1000);
+      receiveFrom(state, b, 9, body, 1000);
       expect(state).toMatchObject({
         term: 9,
         role: { name: "follower", leader: body.type === "heartbeat" ? b : null },
@@ -116,7 +118,9 @@ describe("§5.1: a candidate or leader whose term is out of date becomes a follo
 
   test("a candidate that hears a newer vote request votes in that term", () => {
     const { state, nowMs } = candidate();
-    expect(held(hear(state, c, 9, voteRequest(), nowMs))).toMatchObject([{ to: "c", term: 9, body: voteGranted }]);
+    expect(held(receiveFrom(state, c, 9, voteRequest(), nowMs))).toMatchObject([
+      { to: "c", term: 9, body: voteGranted },
+    ]);
     expect(state.role.name).toBe("follower");
   });
 });
@@ -124,20 +128,24 @@ describe("§5.1: a candidate or leader whose term is out of date becomes a follo
 describe("§5.1: a request of a stale term is rejected", () => {
   test("a stale vote request gets no vote, and learns the term", () => {
     const state = follower({ hardState: { term: 5, votedFor: null } });
-    expect(said(hear(state, b, 4, voteRequest(), 10))).toMatchObject([{ to: "b", term: 5, body: voteRefused }]);
+    expect(sentMessages(receiveFrom(state, b, 4, voteRequest(), 10))).toMatchObject([
+      { to: "b", term: 5, body: voteRefused },
+    ]);
     expect(state.votedFor).toBeNull();
   });
 
   test("a stale heartbeat makes nobody a leader, keeps no timeout waiting, and learns the term", () => {
     const state = follower({ hardState: { term: 5, votedFor: null } });
     const before = structuredClone(state.role);
-    expect(said(hear(state, b, 4, heartbeat(7), 10))).toMatchObject([{ to: "b", term: 5, body: heartbeatAck(0) }]);
+    expect(sentMessages(receiveFrom(state, b, 4, heartbeat(7), 10))).toMatchObject([
+      { to: "b", term: 5, body: heartbeatAck(0) },
+    ]);
     expect(state.role).toEqual(before);
   });
 
   test("a stale PreVote request is refused, and learns the term", () => {
     const state = follower({ hardState: { term: 5, votedFor: null } });
-    expect(said(hear(state, b, 4, preVoteRequest(5), 10))).toMatchObject([
+    expect(sentMessages(receiveFrom(state, b, 4, preVoteRequest(5), 10))).toMatchObject([
       { to: "b", term: 5, body: preVoteRefused(5) },
     ]);
   });
@@ -145,7 +153,7 @@ describe("§5.1: a request of a stale term is rejected", () => {
   test("stale answers count for nothing", () => {
     const { state, nowMs } = candidate({ hardState: { term: 5, votedFor: null } });
     persisted(state, nowMs);
-    for (const voter of [b, c]) hear(state, voter, 5, voteGranted, nowMs);
+    for (const voter of [b, c]) receiveFrom(state, voter, 5, voteGranted, nowMs);
     expect(state.role.name).toBe("candidate");
   });
 });
@@ -154,23 +162,23 @@ describe("§5.1: servers ask again where no answer comes, and asking again does 
   test("a pre-candidate repeats its question after a heartbeat's time", () => {
     const state = follower();
     const { nowMs, effects } = expire(state);
-    expect(said(on(state, { type: "wake" }, nowMs + 99))).toEqual([]);
-    expect(said(on(state, { type: "wake" }, nowMs + 100))).toEqual(said(effects));
+    expect(sentMessages(on(state, { type: "wake" }, nowMs + 99))).toEqual([]);
+    expect(sentMessages(on(state, { type: "wake" }, nowMs + 100))).toEqual(sentMessages(effects));
   });
 
   test("a candidate repeats its request, in the same term", () => {
     const { state, nowMs } = candidate();
     const effects = on(state, { type: "wake" }, nowMs + 100);
-    expect(said(effects)).toMatchObject([{ to: null, term: 1, body: voteRequest() }]);
+    expect(sentMessages(effects)).toMatchObject([{ to: null, term: 1, body: voteRequest() }]);
     expect(written(effects)).toEqual([]);
   });
 
   test("a voter that is asked again answers the same and writes nothing", () => {
     const state = follower();
-    hear(state, b, 1, voteRequest(), 10);
+    receiveFrom(state, b, 1, voteRequest(), 10);
     persisted(state, 20);
-    const effects = hear(state, b, 1, voteRequest(), 30);
-    expect(said(effects)).toMatchObject([{ to: "b", term: 1, body: voteGranted }]);
+    const effects = receiveFrom(state, b, 1, voteRequest(), 30);
+    expect(sentMessages(effects)).toMatchObject([{ to: "b", term: 1, body: voteGranted }]);
     expect(written(effects)).toEqual([]);
   });
 
@@ -179,10 +187,10 @@ describe("§5.1: servers ask again where no answer comes, and asking again does 
       voters: [a, b, c, { id: "d", incarnation: "1" }, { id: "e", incarnation: "1" }],
     });
     persisted(state, nowMs);
-    hear(state, b, 1, voteGranted, nowMs);
-    hear(state, b, 1, voteGranted, nowMs);
+    receiveFrom(state, b, 1, voteGranted, nowMs);
+    receiveFrom(state, b, 1, voteGranted, nowMs);
     expect(state.role.name).toBe("candidate");
-    hear(state, c, 1, voteGranted, nowMs);
+    receiveFrom(state, c, 1, voteGranted, nowMs);
     expect(state.role.name).toBe("leader");
   });
 });
@@ -193,7 +201,7 @@ describe("§5.1: a term may end without a leader, and the next one begins", () =
     persisted(state, nowMs);
     const later = expireFully(state);
     expect(state.role.name).toBe("preCandidate");
-    hear(state, b, 1, preVoteGranted(2), later);
+    receiveFrom(state, b, 1, preVoteGranted(2), later);
     expect(state).toMatchObject({ term: 2, role: { name: "candidate" } });
   });
 });

@@ -14,14 +14,14 @@ import {
   expire,
   follower,
   followerOf,
-  hear,
   heartbeat,
   held,
   leader,
   on,
   persisted,
   preVoteGranted,
-  said,
+  receiveFrom,
+  sentMessages,
   started,
   TIMING,
   voteGranted,
@@ -43,7 +43,7 @@ describe("§5.2: followers, and how an election begins", () => {
   test("a follower stays one for as long as it hears heartbeats", () => {
     const state = followerOf(b, 1, 0);
     for (let round = 2; round < 500; round += 1) {
-      hear(state, b, 1, heartbeat(round), round * 400);
+      receiveFrom(state, b, 1, heartbeat(round), round * 400);
       expect(on(state, { type: "wake" }, round * 400 + 399)).toEqual([]);
     }
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: b } });
@@ -59,7 +59,7 @@ describe("§5.2: followers, and how an election begins", () => {
   test("a deadline that a heartbeat has moved is not due", () => {
     const state = followerOf(b, 1, 0);
     const firstDeadlineMs = deadlineMs(state);
-    hear(state, b, 1, heartbeat(2), firstDeadlineMs - 1);
+    receiveFrom(state, b, 1, heartbeat(2), firstDeadlineMs - 1);
     expect(on(state, { type: "wake" }, firstDeadlineMs)).toEqual([]);
     expect(state.role.name).toBe("follower");
   });
@@ -67,14 +67,14 @@ describe("§5.2: followers, and how an election begins", () => {
   test("giving a vote lets the voter wait anew", () => {
     const state = follower({ self: b, hardState: { term: 1, votedFor: null } });
     const nowMs = deadlineMs(state) - 1;
-    hear(state, c, 1, voteRequest(), nowMs);
+    receiveFrom(state, c, 1, voteRequest(), nowMs);
     expect(deadlineMs(state)).toBeGreaterThanOrEqual(nowMs + TIMING.electionTimeoutMinMs);
   });
 
   test("refusing a vote in the voter's own term does not", () => {
     const state = follower({ hardState: { term: 1, votedFor: b } });
     const before = deadlineMs(state);
-    hear(state, c, 1, voteRequest(), 1);
+    receiveFrom(state, c, 1, voteRequest(), 1);
     expect(deadlineMs(state)).toBe(before);
   });
 });
@@ -83,14 +83,14 @@ describe("§5.2: a candidate", () => {
   test("raises its term, votes for itself, and asks all others at once", () => {
     const { state, effects } = candidate();
     expect(state).toMatchObject({ term: 1, votedFor: a, role: { name: "candidate" } });
-    expect(said(effects)).toMatchObject([{ to: null, term: 1, body: voteRequest() }]);
+    expect(sentMessages(effects)).toMatchObject([{ to: null, term: 1, body: voteRequest() }]);
     expect(written(effects)).toEqual([{ term: 1, votedFor: a }]);
   });
 
   test("its own vote counts only once it is durable: with a majority of others it still waits", () => {
     const { state, nowMs } = candidate();
-    hear(state, b, 1, voteGranted, nowMs);
-    hear(state, c, 1, voteGranted, nowMs);
+    receiveFrom(state, b, 1, voteGranted, nowMs);
+    receiveFrom(state, c, 1, voteGranted, nowMs);
     expect(state.role.name).toBe("candidate");
     persisted(state, nowMs);
     expect(state.role.name).toBe("leader");
@@ -106,7 +106,7 @@ describe("§5.2: a candidate", () => {
 
   test("an earlier write of its disk does not make its own vote durable", () => {
     const { state, nowMs } = candidate();
-    hear(state, b, 1, voteGranted, nowMs);
+    receiveFrom(state, b, 1, voteGranted, nowMs);
     on(state, { type: "persisted", writeId: state.writeId - 1 }, nowMs);
     expect(state.role.name).toBe("candidate");
   });
@@ -124,25 +124,27 @@ describe("§5.2: the winner", () => {
   test("sends heartbeats to all others at once", () => {
     const { state, effects } = leader();
     expect(state.role.name).toBe("leader");
-    expect(said(effects)[0]).toMatchObject({ to: null, term: 1, body: heartbeat(1) });
+    expect(sentMessages(effects)[0]).toMatchObject({ to: null, term: 1, body: heartbeat(1) });
   });
 
   test("and goes on sending them, each round with a new number", () => {
     const { state, nowMs } = leader();
     expect(deadlineMs(state)).toBe(nowMs + TIMING.heartbeatMs);
-    expect(said(on(state, { type: "wake" }, nowMs + 100))).toMatchObject([{ to: null, body: heartbeat(2) }]);
-    expect(said(on(state, { type: "wake" }, nowMs + 200))).toMatchObject([{ to: null, body: heartbeat(3) }]);
+    expect(sentMessages(on(state, { type: "wake" }, nowMs + 100))).toMatchObject([{ to: null, body: heartbeat(2) }]);
+    expect(sentMessages(on(state, { type: "wake" }, nowMs + 200))).toMatchObject([{ to: null, body: heartbeat(3) }]);
   });
 
   test("does not vote for another in its term", () => {
     const { state, nowMs } = leader();
-    expect(said(hear(state, c, 1, voteRequest(), nowMs))).toMatchObject([{ to: "c", body: voteRefused }]);
+    expect(sentMessages(receiveFrom(state, c, 1, voteRequest(), nowMs))).toMatchObject([
+      { to: "c", body: voteRefused },
+    ]);
   });
 
   test("late votes change nothing", () => {
     const { state, nowMs } = leader();
-    expect(hear(state, c, 1, voteGranted, nowMs)).toEqual([]);
-    expect(hear(state, c, 1, voteRefused, nowMs)).toEqual([]);
+    expect(receiveFrom(state, c, 1, voteGranted, nowMs)).toEqual([]);
+    expect(receiveFrom(state, c, 1, voteRefused, nowMs)).toEqual([]);
     expect(state.role.name).toBe("leader");
   });
 });
@@ -150,20 +152,20 @@ describe("§5.2: the winner", () => {
 describe("§5.2 (b): another server wins while it waits for votes", () => {
   test("a leader of its own term is recognised", () => {
     const { state, nowMs } = candidate();
-    const effects = hear(state, c, 1, heartbeat(1), nowMs);
+    const effects = receiveFrom(state, c, 1, heartbeat(1), nowMs);
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: c } });
     expect(causes(effects)).toEqual(["heardLeader"]);
   });
 
   test("a leader of a newer term is recognised", () => {
     const { state, nowMs } = candidate();
-    hear(state, c, 2, heartbeat(1), nowMs);
+    receiveFrom(state, c, 2, heartbeat(1), nowMs);
     expect(state).toMatchObject({ term: 2, votedFor: null, role: { name: "follower", leader: c } });
   });
 
   test("a leader of an older term is refused, and the candidacy goes on", () => {
     const { state, nowMs } = candidate({ hardState: { term: 4, votedFor: null } });
-    expect(held(hear(state, c, 4, heartbeat(1), nowMs))).toMatchObject([{ to: "c", term: 5 }]);
+    expect(held(receiveFrom(state, c, 4, heartbeat(1), nowMs))).toMatchObject([{ to: "c", term: 5 }]);
     expect(state).toMatchObject({ term: 5, role: { name: "candidate" } });
   });
 });
@@ -180,19 +182,19 @@ describe("§5.2: votes that come after the candidate's time has run out", () => 
 
   test("elect it, however often it has asked for the next term meanwhile", () => {
     const { state, lateMs } = overdue(FIVE);
-    hear(state, b, 1, voteGranted, lateMs);
+    receiveFrom(state, b, 1, voteGranted, lateMs);
     const laterMs = lateMs + TIMING.electionTimeoutMaxMs;
     on(state, { type: "wake" }, laterMs);
-    expect(causes(hear(state, c, 1, voteGranted, laterMs))).toEqual(["electionWon"]);
+    expect(causes(receiveFrom(state, c, 1, voteGranted, laterMs))).toEqual(["electionWon"]);
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
   test("its own among them", () => {
     const { state, nowMs } = candidate();
-    hear(state, b, 1, voteRefused, nowMs);
+    receiveFrom(state, b, 1, voteRefused, nowMs);
     const lateMs = nowMs + 2 * TIMING.heartbeatMs;
     on(state, { type: "wake" }, lateMs);
-    hear(state, c, 1, voteGranted, lateMs);
+    receiveFrom(state, c, 1, voteGranted, lateMs);
     expect(state.role.name).toBe("preCandidate");
     persisted(state, lateMs);
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
@@ -200,31 +202,31 @@ describe("§5.2: votes that come after the candidate's time has run out", () => 
 
   test("make no majority together with PreVotes", () => {
     const { state, lateMs } = overdue(FIVE);
-    hear(state, b, 1, preVoteGranted(2), lateMs);
-    hear(state, c, 1, voteGranted, lateMs);
+    receiveFrom(state, b, 1, preVoteGranted(2), lateMs);
+    receiveFrom(state, c, 1, voteGranted, lateMs);
     expect(state).toMatchObject({ term: 1, role: { name: "preCandidate" } });
   });
 
   test("are worth nothing in the next term", () => {
     const { state, lateMs } = overdue(FIVE);
-    hear(state, b, 1, voteGranted, lateMs);
-    for (const voter of [d, e]) hear(state, voter, 1, preVoteGranted(2), lateMs);
+    receiveFrom(state, b, 1, voteGranted, lateMs);
+    for (const voter of [d, e]) receiveFrom(state, voter, 1, preVoteGranted(2), lateMs);
     persisted(state, lateMs);
-    hear(state, c, 1, voteGranted, lateMs);
-    hear(state, d, 2, voteGranted, lateMs);
+    receiveFrom(state, c, 1, voteGranted, lateMs);
+    receiveFrom(state, d, 2, voteGranted, lateMs);
     expect(state).toMatchObject({ term: 2, role: { name: "candidate" } });
   });
 
   test("put off its lease where they were given early", () => {
     const { state, lateMs } = overdue();
-    hear(state, b, 1, voteGrantedEarly, lateMs);
+    receiveFrom(state, b, 1, voteGrantedEarly, lateMs);
     expect(state.role.name === "leader" && state.role.leaseFromMs).toBeGreaterThan(lateMs);
   });
 
   test("refusals do not keep it from the next term", () => {
     const { state, lateMs } = overdue();
-    for (const voter of [b, c]) hear(state, voter, 1, voteRefused, lateMs);
-    hear(state, b, 1, preVoteGranted(2), lateMs);
+    for (const voter of [b, c]) receiveFrom(state, voter, 1, voteRefused, lateMs);
+    receiveFrom(state, b, 1, preVoteGranted(2), lateMs);
     expect(state).toMatchObject({ term: 2, role: { name: "candidate" } });
   });
 });
@@ -234,15 +236,15 @@ describe("§5.2 (c): nobody wins", () => {
     const { state, nowMs } = candidate();
     persisted(state, nowMs);
     on(state, { type: "wake" }, nowMs + TIMING.electionTimeoutMaxMs);
-    hear(state, c, 1, preVoteGranted(2), nowMs + TIMING.electionTimeoutMaxMs);
+    receiveFrom(state, c, 1, preVoteGranted(2), nowMs + TIMING.electionTimeoutMaxMs);
     expect(state).toMatchObject({ term: 2, votedFor: a, role: { name: "candidate" } });
   });
 
   test("not while its own vote is on the way to the disk, which a new term would wait for as well: it leads once it is there", () => {
     const { state, nowMs } = candidate();
-    hear(state, b, 1, voteGranted, nowMs);
+    receiveFrom(state, b, 1, voteGranted, nowMs);
     const lateMs = nowMs + TIMING.electionTimeoutMaxMs;
-    expect(said(on(state, { type: "wake" }, lateMs))).toMatchObject([{ term: 1, body: voteRequest() }]);
+    expect(sentMessages(on(state, { type: "wake" }, lateMs))).toMatchObject([{ term: 1, body: voteRequest() }]);
     expect(state).toMatchObject({ term: 1, role: { name: "candidate" } });
     persisted(state, lateMs);
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
@@ -255,11 +257,11 @@ describe("§5.2 (c): nobody wins", () => {
       "electionDeadlineMs",
       expect.toSatisfy((ms) => ms >= nowMs + TIMING.electionTimeoutMinMs),
     );
-    hear(state, b, 1, voteRefused, nowMs + 10);
+    receiveFrom(state, b, 1, voteRefused, nowMs + 10);
     const { electionDeadlineMs: soonMs } = state.role as { electionDeadlineMs: number };
     expect(soonMs).toBeGreaterThanOrEqual(nowMs + 10 + TIMING.heartbeatMs);
     expect(soonMs).toBeLessThan(nowMs + 10 + 2 * TIMING.heartbeatMs);
-    hear(state, c, 1, voteRefused, nowMs + 20);
+    receiveFrom(state, c, 1, voteRefused, nowMs + 20);
     expect(state.role).toMatchObject({ name: "candidate", electionDeadlineMs: soonMs });
     expect(causes(on(state, { type: "wake" }, soonMs))).toEqual(["electionLost"]);
     expect(state).toMatchObject({ term: 1, role: { name: "preCandidate" } });
@@ -268,7 +270,7 @@ describe("§5.2 (c): nobody wins", () => {
   test("a candidate that has lost asks anew as soon as one that may yet lose", () => {
     const { state, nowMs } = candidate();
     persisted(state, nowMs);
-    for (const voter of [b, c]) hear(state, voter, 1, voteRefused, nowMs);
+    for (const voter of [b, c]) receiveFrom(state, voter, 1, voteRefused, nowMs);
     expect(state.role.name).toBe("follower");
     expect(deadlineMs(state)).toBeLessThan(nowMs + 2 * TIMING.heartbeatMs);
   });
@@ -276,10 +278,10 @@ describe("§5.2 (c): nobody wins", () => {
   test("a candidate refused by so many that it cannot win gives up", () => {
     const { state, nowMs } = candidate({ voters: FIVE });
     persisted(state, nowMs);
-    hear(state, b, 1, voteRefused, nowMs);
-    hear(state, c, 1, voteRefused, nowMs);
+    receiveFrom(state, b, 1, voteRefused, nowMs);
+    receiveFrom(state, c, 1, voteRefused, nowMs);
     expect(state.role.name).toBe("candidate");
-    hear(state, d, 1, voteRefused, nowMs);
+    receiveFrom(state, d, 1, voteRefused, nowMs);
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: null } });
   });
 
@@ -287,7 +289,7 @@ describe("§5.2 (c): nobody wins", () => {
     const waitsMs: number[] = [];
     const state = followerOf(b, 1, 0);
     for (let round = 1; round <= 1000; round += 1) {
-      hear(state, b, 1, heartbeat(round), round);
+      receiveFrom(state, b, 1, heartbeat(round), round);
       waitsMs.push(deadlineMs(state) - round);
     }
     expect(Math.min(...waitsMs)).toBeGreaterThanOrEqual(500);
@@ -311,11 +313,11 @@ describe("§5.2 (c): nobody wins", () => {
 describe("§5.2: at most one leader in a term", () => {
   test("a leader that hears another of its own term stops loudly", () => {
     const { state, nowMs } = leader();
-    expect(() => hear(state, c, 1, heartbeat(1), nowMs)).toThrow(InvariantBroken);
+    expect(() => receiveFrom(state, c, 1, heartbeat(1), nowMs)).toThrow(InvariantBroken);
   });
 
   test("a follower that hears two leaders of one term stops loudly", () => {
     const state = followerOf(b, 1, 0);
-    expect(() => hear(state, c, 1, heartbeat(1), 10)).toThrow("electionSafety");
+    expect(() => receiveFrom(state, c, 1, heartbeat(1), 10)).toThrow("electionSafety");
   });
 });

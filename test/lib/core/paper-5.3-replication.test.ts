@@ -24,7 +24,6 @@ import {
   command,
   follower,
   followerOf,
-  hear,
   heartbeat,
   heartbeatAck,
   held,
@@ -36,7 +35,8 @@ import {
   on,
   persisted,
   readRound,
-  said,
+  receiveFrom,
+  sentMessages,
 } from "./unit.ts";
 
 const at = (index: number, term: number) => ({ index, term });
@@ -56,7 +56,7 @@ const propose = (state: ServerState, nowMs: number, ...texts: string[]): Effect[
 describe("Figure 2, AppendEntries, receiver", () => {
   test("1: a request of an older term is refused, and changes nothing", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1) });
-    const effects = hear(state, c, 4, appendEntries(at(1, 1), [command(2, 4)]), 10);
+    const effects = receiveFrom(state, c, 4, appendEntries(at(1, 1), [command(2, 4)]), 10);
     expect(messages(effects)).toMatchObject([{ to: "c", term: 5, body: { type: "appendRefusal" } }]);
     expect(terms(state)).toEqual([1]);
   });
@@ -67,7 +67,7 @@ describe("Figure 2, AppendEntries, receiver", () => {
     ["has a run of a newer term there: the hint skips all of it", [1, 3, 3, 3], at(4, 2), at(1, 1)],
   ])("2: it is refused where the follower %s", (_, own, prev, hint) => {
     const state = followerOf(b, 5, 0, { entries: logOf(...own) });
-    const effects = hear(state, b, 5, appendEntries(prev, [command(prev.index + 1, 5)]), 10);
+    const effects = receiveFrom(state, b, 5, appendEntries(prev, [command(prev.index + 1, 5)]), 10);
     expect(messages(effects)).toMatchObject([{ body: appendRefusal(prev.index, hint) }]);
     expect(terms(state)).toEqual(own);
     expect(state.verifiedIndex).toBe(0);
@@ -75,79 +75,79 @@ describe("Figure 2, AppendEntries, receiver", () => {
 
   test("3: an entry that conflicts goes, with all that follow it", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 2, 2, 2) });
-    const effects = hear(state, b, 5, appendEntries(at(1, 1), [command(2, 4)]), 10);
+    const effects = receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 4)]), 10);
     expect(terms(state)).toEqual([1, 4]);
     expect(effects).toContainEqual(expect.objectContaining({ type: "persist", entries: [command(2, 4)] }));
   });
 
   test("3: an entry that is there already is kept, and so is what follows it: a late request takes nothing away", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 5, 5) });
-    const effects = hear(state, b, 5, appendEntries(at(1, 1), [command(2, 5)]), 10);
+    const effects = receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 5)]), 10);
     expect(terms(state)).toEqual([1, 5, 5]);
     expect(messages(effects)).toMatchObject([{ body: appendAck(2) }]);
   });
 
   test("3: what is committed is never removed: the server stops loudly", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 1) });
-    hear(state, b, 5, appendEntries(at(2, 1), [], 2), 10);
-    expect(() => hear(state, b, 5, appendEntries(at(1, 1), [command(2, 5)]), 11)).toThrow("committedIsKept");
+    receiveFrom(state, b, 5, appendEntries(at(2, 1), [], 2), 10);
+    expect(() => receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 5)]), 11)).toThrow("committedIsKept");
   });
 
   test("4: entries that are not there are appended, and acknowledged once they are on disk", () => {
     const state = followerOf(b, 5, 0);
-    const effects = hear(state, b, 5, appendEntries(NO_LOG, [command(1, 5), command(2, 5)]), 10);
-    expect(said(effects)).toEqual([]);
+    const effects = receiveFrom(state, b, 5, appendEntries(NO_LOG, [command(1, 5), command(2, 5)]), 10);
+    expect(sentMessages(effects)).toEqual([]);
     expect(held(effects)).toMatchObject([{ to: "b", body: appendAck(2) }]);
   });
 
   test("4: a repeated request waits for the first one's write", () => {
     const state = followerOf(b, 5, 0);
     const request = appendEntries(NO_LOG, [command(1, 5)]);
-    hear(state, b, 5, request, 10);
-    expect(said(hear(state, b, 5, request, 11))).toEqual([]);
+    receiveFrom(state, b, 5, request, 10);
+    expect(sentMessages(receiveFrom(state, b, 5, request, 11))).toEqual([]);
     persisted(state, 12);
-    expect(said(hear(state, b, 5, request, 13))).toMatchObject([{ body: appendAck(1) }]);
+    expect(sentMessages(receiveFrom(state, b, 5, request, 13))).toMatchObject([{ body: appendAck(1) }]);
   });
 
   test("5: commitIndex follows the leader's, as far as this request has verified the log", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 1, 1) });
-    expect(applied(hear(state, b, 5, appendEntries(at(2, 1), [], 9), 10))).toEqual([1, 2]);
+    expect(applied(receiveFrom(state, b, 5, appendEntries(at(2, 1), [], 9), 10))).toEqual([1, 2]);
     expect(state.commitIndex).toBe(2);
-    hear(state, b, 5, appendEntries(at(2, 1), [], 1), 11);
+    receiveFrom(state, b, 5, appendEntries(at(2, 1), [], 1), 11);
     expect(state.commitIndex).toBe(2);
   });
 
   test("committed entries are applied only once they are durable here", () => {
     const state = followerOf(b, 5, 0);
-    expect(applied(hear(state, b, 5, appendEntries(NO_LOG, [command(1, 5)], 1), 10))).toEqual([]);
+    expect(applied(receiveFrom(state, b, 5, appendEntries(NO_LOG, [command(1, 5)], 1), 10))).toEqual([]);
     expect(state.commitIndex).toBe(1);
     expect(applied(persisted(state, 11))).toEqual([1]);
   });
 });
 
-describe("DESIGN 3.4: verifiedIndex", () => {
+describe("verifiedIndex", () => {
   test("a heartbeat's commitIndex counts for nothing where no AppendEntries of the term has verified the log", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 1) });
-    hear(state, b, 5, heartbeat(2, 2), 10);
+    receiveFrom(state, b, 5, heartbeat(2, 2), 10);
     expect(state.commitIndex).toBe(0);
-    hear(state, b, 5, appendEntries(at(1, 1)), 11);
-    hear(state, b, 5, heartbeat(3, 2), 12);
+    receiveFrom(state, b, 5, appendEntries(at(1, 1)), 11);
+    receiveFrom(state, b, 5, heartbeat(3, 2), 12);
     expect(state.commitIndex).toBe(1);
   });
 
   test("what another term has verified counts for nothing in this one (scenario 23)", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 5) });
-    hear(state, b, 5, appendEntries(at(2, 5)), 10);
+    receiveFrom(state, b, 5, appendEntries(at(2, 5)), 10);
     expect(state.verifiedIndex).toBe(2);
-    const effects = hear(state, c, 6, heartbeat(1, 2), 2000);
+    const effects = receiveFrom(state, c, 6, heartbeat(1, 2), 2000);
     expect(state).toMatchObject({ verifiedIndex: 0, commitIndex: 0 });
     expect(messages(effects)).toMatchObject([{ body: heartbeatAck(1, 0) }]);
   });
 
   test("a heartbeat is answered with no more than is on disk", () => {
     const state = followerOf(b, 5, 0);
-    hear(state, b, 5, appendEntries(NO_LOG, [command(1, 5)]), 10);
-    expect(messages(hear(state, b, 5, heartbeat(2), 11))).toMatchObject([{ body: heartbeatAck(2, 1, 0) }]);
+    receiveFrom(state, b, 5, appendEntries(NO_LOG, [command(1, 5)]), 10);
+    expect(messages(receiveFrom(state, b, 5, heartbeat(2), 11))).toMatchObject([{ body: heartbeatAck(2, 1, 0) }]);
   });
 });
 
@@ -193,14 +193,14 @@ describe("the disk's answers (scenario 13)", () => {
 describe("§5.3: the leader", () => {
   test("begins its term with a no-op, sent before it is on its own disk (§8)", () => {
     const { effects } = leader();
-    expect(said(effects).slice(1)).toMatchObject(
+    expect(sentMessages(effects).slice(1)).toMatchObject(
       ["b", "c"].map((to) => ({ to, body: { prev: NO_LOG, entries: [{ type: "noOp", index: 1, term: 1 }] } })),
     );
   });
 
   test("counts its own copy only once it is durable (scenario 14)", () => {
     const { state, nowMs } = leader();
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     expect(state.commitIndex).toBe(0);
     persisted(state, nowMs);
     expect(state.commitIndex).toBe(1);
@@ -216,93 +216,93 @@ describe("§5.3: the leader", () => {
   test("counts no ack of another incarnation (scenario 8), of a stranger, or beyond its own log", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, member("b", "b-disk-2"), 1, appendAck(1), nowMs);
-    hear(state, member("x"), 1, appendAck(1), nowMs);
-    hear(state, b, 1, appendAck(2), nowMs);
+    receiveFrom(state, member("b", "b-disk-2"), 1, appendAck(1), nowMs);
+    receiveFrom(state, member("x"), 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(2), nowMs);
     expect(state.commitIndex).toBe(0);
   });
 
   test("§5.4.2: counts replicas for entries of its own term only; those before are committed with them", () => {
     const { state, nowMs } = leader({ entries: logOf(2), hardState: { term: 3, votedFor: null } });
     persisted(state, nowMs);
-    hear(state, b, 4, appendAck(1), nowMs);
-    hear(state, c, 4, appendAck(1), nowMs);
+    receiveFrom(state, b, 4, appendAck(1), nowMs);
+    receiveFrom(state, c, 4, appendAck(1), nowMs);
     expect(state.commitIndex).toBe(0);
-    expect(applied(hear(state, b, 4, appendAck(2), nowMs))).toEqual([1, 2]);
+    expect(applied(receiveFrom(state, b, 4, appendAck(2), nowMs))).toEqual([1, 2]);
   });
 
   test("goes back behind a conflict by the follower's hint, never below what has matched", () => {
     const { state, nowMs } = leader({ entries: logOf(1, 2, 2, 4), hardState: { term: 5, votedFor: null } });
-    const again = said(hear(state, b, 6, appendRefusal(4, at(4, 1)), nowMs));
+    const again = sentMessages(receiveFrom(state, b, 6, appendRefusal(4, at(4, 1)), nowMs));
     expect(again).toMatchObject([{ to: "b", body: { type: "appendEntries", prev: at(1, 1) } }]);
-    hear(state, b, 6, appendAck(5), nowMs);
-    expect(said(hear(state, b, 6, appendRefusal(4, NO_LOG), nowMs))).toEqual([]);
+    receiveFrom(state, b, 6, appendAck(5), nowMs);
+    expect(sentMessages(receiveFrom(state, b, 6, appendRefusal(4, NO_LOG), nowMs))).toEqual([]);
   });
 
   test("a follower that has lost what it had acknowledged is told of, counts for what is left, and gets the rest again", () => {
     const { state, nowMs } = leader({ entries: logOf(1, 1, 1), hardState: { term: 1, votedFor: null } });
     const { term } = state;
     persisted(state, nowMs);
-    hear(state, b, term, appendAck(4), nowMs);
+    receiveFrom(state, b, term, appendAck(4), nowMs);
     propose(state, nowMs, "x");
     // It has restarted, and verified nothing since; its log ends sooner than it did.
     on(state, { type: "wake" }, nowMs + 100);
-    expect(said(hear(state, b, term, heartbeatAck(2, 0), nowMs + 101))).toMatchObject([
+    expect(sentMessages(receiveFrom(state, b, term, heartbeatAck(2, 0), nowMs + 101))).toMatchObject([
       { body: { prev: at(4, term) } },
     ]);
-    const effects = hear(state, b, term, appendRefusal(4, at(2, 1)), nowMs + 102);
+    const effects = receiveFrom(state, b, term, appendRefusal(4, at(2, 1)), nowMs + 102);
     expect(effects).toContainEqual({ type: "reportLoss", member: "b", index: 4 });
-    expect(said(effects)).toMatchObject([
+    expect(sentMessages(effects)).toMatchObject([
       { to: "b", body: { prev: at(2, 1), entries: [{ index: 3 }, {}, { index: 5 }] } },
     ]);
     persisted(state, nowMs + 102);
     expect(state.commitIndex).toBe(4);
-    hear(state, b, term, appendAck(5), nowMs + 103);
+    receiveFrom(state, b, term, appendAck(5), nowMs + 103);
     expect(state.commitIndex).toBe(5);
   });
 
   test("sends on before answers come, but never more than a bounded number of requests", () => {
     const { state, nowMs } = leader();
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     let toB = 0;
     for (let count = 0; count < IN_FLIGHT_MESSAGES_MAX + 10; count += 1)
-      toB += said(propose(state, nowMs, `${count}`)).filter(({ to }) => to === "b").length;
+      toB += sentMessages(propose(state, nowMs, `${count}`)).filter(({ to }) => to === "b").length;
     expect(toB).toBe(IN_FLIGHT_MESSAGES_MAX);
-    expect(said(hear(state, b, 1, appendAck(2), nowMs)).filter(({ to }) => to === "b")).toHaveLength(1);
+    expect(sentMessages(receiveFrom(state, b, 1, appendAck(2), nowMs)).filter(({ to }) => to === "b")).toHaveLength(1);
   });
 
   test("sends one request at a time to a follower that has not matched yet, unless that has just voted for it", () => {
     const { state, nowMs } = leader();
-    expect(said(propose(state, nowMs, "x"))).toMatchObject([{ to: "b", body: { entries: [{ index: 2 }] } }]);
-    expect(said(propose(state, nowMs, "y"))).toMatchObject([{ to: "b", body: { entries: [{ index: 3 }] } }]);
+    expect(sentMessages(propose(state, nowMs, "x"))).toMatchObject([{ to: "b", body: { entries: [{ index: 2 }] } }]);
+    expect(sentMessages(propose(state, nowMs, "y"))).toMatchObject([{ to: "b", body: { entries: [{ index: 3 }] } }]);
   });
 
   test("asks one that has voted for it, and lacks entries all the same, from where it lacks them", () => {
     const { state, nowMs } = leader({ entries: logOf(1, 1, 1), hardState: { term: 1, votedFor: null } });
     const term = state.term;
     propose(state, nowMs, "x");
-    const sent = said(hear(state, b, term, appendRefusal(3, at(1, 1)), nowMs));
+    const sent = sentMessages(receiveFrom(state, b, term, appendRefusal(3, at(1, 1)), nowMs));
     expect(sent).toMatchObject([{ to: "b", body: { prev: at(1, 1), entries: [{ index: 2 }, {}, {}, { index: 5 }] } }]);
-    expect(said(hear(state, b, term, appendRefusal(4, at(1, 1)), nowMs))).toEqual([]);
+    expect(sentMessages(receiveFrom(state, b, term, appendRefusal(4, at(1, 1)), nowMs))).toEqual([]);
   });
 
   test("notices by a heartbeat's answer that the last request was lost", () => {
     const { state, nowMs } = leader();
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     propose(state, nowMs, "lost");
-    expect(said(hear(state, b, 1, heartbeatAck(1, 1), nowMs))).toEqual([]);
+    expect(sentMessages(receiveFrom(state, b, 1, heartbeatAck(1, 1), nowMs))).toEqual([]);
     on(state, { type: "wake" }, nowMs + 100);
-    const again = said(hear(state, b, 1, heartbeatAck(2, 1), nowMs + 101));
+    const again = sentMessages(receiveFrom(state, b, 1, heartbeatAck(2, 1), nowMs + 101));
     expect(again).toMatchObject([{ to: "b", body: { prev: at(1, 1), entries: [{ index: 2 }] } }]);
   });
 
   test("sends it again at a pace of its own, however many rounds reads add: a follower without room takes nothing for long", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     const againAfterMs: number[] = [];
     for (let ms = 1; ms <= 200; ms += 1)
-      if (said(readRound(state, nowMs + ms)).some(({ to }) => to === "c")) againAfterMs.push(ms);
+      if (sentMessages(readRound(state, nowMs + ms)).some(({ to }) => to === "c")) againAfterMs.push(ms);
     expect(againAfterMs).toEqual([50, 100, 150, 200]);
   });
 
@@ -310,14 +310,14 @@ describe("§5.3: the leader", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     on(state, { type: "wake" }, nowMs + 100);
-    expect(said(hear(state, b, 1, heartbeatAck(2, 1), nowMs + 101))).toEqual([]);
+    expect(sentMessages(receiveFrom(state, b, 1, heartbeatAck(2, 1), nowMs + 101))).toEqual([]);
     expect(state.commitIndex).toBe(1);
   });
 
   test("or that it is there, but not on its disk yet: its answer is waited for, and nothing is sent again", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
-    expect(said(hear(state, b, 1, heartbeatAck(2, 1, 0), nowMs + 101))).toEqual([]);
+    expect(sentMessages(receiveFrom(state, b, 1, heartbeatAck(2, 1, 0), nowMs + 101))).toEqual([]);
   });
 
   test("answers each command with its place, and tells followers that it is not the leader", () => {
@@ -331,7 +331,7 @@ describe("§5.3: the leader", () => {
     const many = Array.from({ length: UNCOMMITTED_ENTRIES_MAX }, (_, place) => `${place}`);
     expect(answers(propose(state, nowMs, ...many)).at(-1)).toBe("overloaded");
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(UNCOMMITTED_ENTRIES_MAX), nowMs);
+    receiveFrom(state, b, 1, appendAck(UNCOMMITTED_ENTRIES_MAX), nowMs);
     expect(answers(propose(state, nowMs, "x"))).toEqual([`accepted at ${UNCOMMITTED_ENTRIES_MAX + 1}:t1`]);
   });
 
@@ -339,7 +339,7 @@ describe("§5.3: the leader", () => {
     const { state, nowMs } = leader({ entries: logOf(1, 1), hardState: { term: 1, votedFor: null } });
     propose(state, nowMs, "x");
     persisted(state, nowMs);
-    hear(state, b, 2, appendAck(4), nowMs);
+    receiveFrom(state, b, 2, appendAck(4), nowMs);
     expect(state).toMatchObject({ commitIndex: 4, role: { uncommittedBytes: 0 } });
   });
 });

@@ -2,7 +2,19 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { isUpToDate } from "../../../src/lib/core/log.ts";
-import { a, b, c, candidate, follower, hear, held, preCandidate, preVoteRequest, said, voteRequest } from "./unit.ts";
+import {
+  a,
+  b,
+  c,
+  candidate,
+  follower,
+  held,
+  preCandidate,
+  preVoteRequest,
+  receiveFrom,
+  sentMessages,
+  voteRequest,
+} from "./unit.ts";
 
 const OWN = { index: 5, term: 3 };
 
@@ -15,33 +27,33 @@ describe("§5.4.1: the voter denies its vote if its own log is more up-to-date",
     ["ends in an earlier term, though it is longer", { index: 99, term: 2 }, false],
     ["is empty", { index: 0, term: 0 }, false],
   ])("a candidate whose log %s", (_, last, granted) => {
-    const effects = hear(follower({ last: OWN }), b, 7, voteRequest(last), 10);
+    const effects = receiveFrom(follower({ last: OWN }), b, 7, voteRequest(last), 10);
     expect(held(effects)).toMatchObject([{ to: "b", body: { type: "voteResponse", granted } }]);
   });
 
   test("a vote that was denied for the log is still free for another", () => {
     const state = follower({ last: OWN });
-    hear(state, b, 7, voteRequest({ index: 4, term: 3 }), 10);
+    receiveFrom(state, b, 7, voteRequest({ index: 4, term: 3 }), 10);
     expect(state).toMatchObject({ term: 7, votedFor: null });
-    hear(state, c, 7, voteRequest({ index: 5, term: 3 }), 11);
+    receiveFrom(state, c, 7, voteRequest({ index: 5, term: 3 }), 11);
     expect(state.votedFor).toEqual(c);
   });
 
   test("a PreVote looks at the log in the same way", () => {
-    const ask = (index: number): unknown =>
-      said(hear(follower({ last: OWN }), b, 0, preVoteRequest(1, { index, term: 3 }), 10))[0]?.body;
-    expect(ask(4)).toMatchObject({ granted: false });
-    expect(ask(5)).toMatchObject({ granted: true });
+    const request = (index: number): unknown =>
+      sentMessages(receiveFrom(follower({ last: OWN }), b, 0, preVoteRequest(1, { index, term: 3 }), 10))[0]?.body;
+    expect(request(4)).toMatchObject({ granted: false });
+    expect(request(5)).toMatchObject({ granted: true });
   });
 });
 
 describe("§5.4.1: the request tells where the candidate's log ends", () => {
   test("in a PreVote and in a campaign", () => {
     const { state, nowMs } = preCandidate({ last: OWN });
-    expect(said(hear(state, c, 0, { type: "preVoteResponse", nextTerm: 1, granted: true }, nowMs))).toMatchObject([
-      { body: voteRequest(OWN) },
-    ]);
-    expect(said(candidate({ self: a, last: OWN }).effects)).toMatchObject([{ body: { last: OWN } }]);
+    expect(
+      sentMessages(receiveFrom(state, c, 0, { type: "preVoteResponse", nextTerm: 1, granted: true }, nowMs)),
+    ).toMatchObject([{ body: voteRequest(OWN) }]);
+    expect(sentMessages(candidate({ self: a, last: OWN }).effects)).toMatchObject([{ body: { last: OWN } }]);
   });
 });
 

@@ -12,7 +12,6 @@ import {
   b,
   command,
   followerOf,
-  hear,
   heartbeat,
   heartbeatAck,
   leader,
@@ -21,7 +20,8 @@ import {
   NO_LOG,
   on,
   persisted,
-  said,
+  receiveFrom,
+  sentMessages,
   started,
   voteRequest,
   written,
@@ -68,31 +68,31 @@ describe("§5.5: a follower crashes", () => {
   test("whoever has forgotten what it had verified is asked once, in every round until it answers, and no more after that", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     on(state, { type: "wake" }, nowMs + 100);
-    const asked = (effects: readonly Effect[]): unknown[] => said(effects).filter(({ to }) => to === "b");
+    const asked = (effects: readonly Effect[]): unknown[] => sentMessages(effects).filter(({ to }) => to === "b");
     const question = { to: "b", body: appendEntries({ index: 1, term: 1 }, [], 1) };
-    expect(asked(hear(state, b, 1, heartbeatAck(2, 0), nowMs + 101))).toMatchObject([question]);
-    expect(asked(hear(state, b, 1, heartbeatAck(2, 0), nowMs + 102))).toEqual([]);
+    expect(asked(receiveFrom(state, b, 1, heartbeatAck(2, 0), nowMs + 101))).toMatchObject([question]);
+    expect(asked(receiveFrom(state, b, 1, heartbeatAck(2, 0), nowMs + 102))).toEqual([]);
     on(state, { type: "wake" }, nowMs + 200);
-    expect(asked(hear(state, b, 1, heartbeatAck(3, 0), nowMs + 201))).toMatchObject([question]);
-    expect(asked(hear(state, b, 1, appendAck(1), nowMs + 202))).toEqual([]);
+    expect(asked(receiveFrom(state, b, 1, heartbeatAck(3, 0), nowMs + 201))).toMatchObject([question]);
+    expect(asked(receiveFrom(state, b, 1, appendAck(1), nowMs + 202))).toEqual([]);
     on(state, { type: "wake" }, nowMs + 300);
-    expect(asked(hear(state, b, 1, heartbeatAck(4, 1), nowMs + 301))).toEqual([]);
+    expect(asked(receiveFrom(state, b, 1, heartbeatAck(4, 1), nowMs + 301))).toEqual([]);
   });
 
   test("whoever was asked that, and whose answer was lost, says the same in a heartbeat's, and gets what is new", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     on(state, { type: "wake" }, nowMs + 100);
-    hear(state, b, 1, heartbeatAck(2, 0), nowMs + 101); // it has restarted, and is asked
-    const toB = (effects: readonly Effect[]): unknown[] => said(effects).filter(({ to }) => to === "b");
+    receiveFrom(state, b, 1, heartbeatAck(2, 0), nowMs + 101); // it has restarted, and is asked
+    const toB = (effects: readonly Effect[]): unknown[] => sentMessages(effects).filter(({ to }) => to === "b");
     const propose = () =>
       on(state, { type: "propose", proposals: [{ requestId: 7, command: new Uint8Array(1) }] }, nowMs + 102);
     expect(toB(propose())).toEqual([]);
     on(state, { type: "wake" }, nowMs + 200);
-    expect(toB(hear(state, b, 1, heartbeatAck(3, 1), nowMs + 201))).toMatchObject([
+    expect(toB(receiveFrom(state, b, 1, heartbeatAck(3, 1), nowMs + 201))).toMatchObject([
       { body: { entries: [{ index: 2 }] } },
     ]);
   });
@@ -119,11 +119,11 @@ describe("§5.5: RPCs are idempotent", () => {
   test('"if a follower receives an AppendEntries request that includes log entries already present in its log, it ignores those entries"', () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 5) });
     const request = appendEntries({ index: 1, term: 1 }, [command(2, 5), command(3, 5)], 2);
-    const first = hear(state, b, 5, request, 10);
+    const first = receiveFrom(state, b, 5, request, 10);
     expect(first).toContainEqual(expect.objectContaining({ type: "persist", entries: [command(3, 5)] }));
     persisted(state, 11);
     const { log, commitIndex } = structuredClone(state);
-    const again = hear(state, b, 5, request, 12);
+    const again = receiveFrom(state, b, 5, request, 12);
     expect(again.filter(({ type }) => type === "persist")).toEqual([]);
     expect(messages(again)).toMatchObject([{ body: appendAck(3) }]);
     expect({ log: state.log, commitIndex: state.commitIndex }).toEqual({ log, commitIndex });
@@ -131,8 +131,8 @@ describe("§5.5: RPCs are idempotent", () => {
 
   test("a heartbeat that comes twice is answered twice, and changes nothing but the wait", () => {
     const state = followerOf(b, 5, 0);
-    const first = messages(hear(state, b, 5, heartbeat(2), 10));
-    expect(messages(hear(state, b, 5, heartbeat(2), 10))).toEqual(first);
+    const first = messages(receiveFrom(state, b, 5, heartbeat(2), 10));
+    expect(messages(receiveFrom(state, b, 5, heartbeat(2), 10))).toEqual(first);
   });
 });
 
@@ -163,6 +163,6 @@ describe("thesis 3.8: what outlives a restart, and what does not", () => {
 
   test("a term is on disk before a server acts in it: a restart never takes it back", () => {
     const state = followerOf(b, 5, 0);
-    expect(written(hear(state, b, 6, heartbeat(1), 10))).toEqual([{ term: 6, votedFor: null }]);
+    expect(written(receiveFrom(state, b, 6, heartbeat(1), 10))).toEqual([{ term: 6, votedFor: null }]);
   });
 });

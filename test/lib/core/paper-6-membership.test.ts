@@ -31,7 +31,6 @@ import {
   e,
   expire,
   followerOf,
-  hear,
   heartbeat,
   heartbeatAck,
   leader,
@@ -41,6 +40,7 @@ import {
   persisted,
   preCandidate,
   preVoteGranted,
+  receiveFrom,
   TIMING,
   voteGranted,
 } from "./unit.ts";
@@ -59,9 +59,9 @@ const members = (state: ServerState): string => configurationText(configurationI
 /** `a` leads all of the joint configuration; its no-op is on its own disk. */
 function jointLeader(): { state: ServerState; nowMs: number } {
   const { state, nowMs } = preCandidate({ configuration: JOINT });
-  for (const voter of [b, d]) hear(state, voter, 0, preVoteGranted(1), nowMs);
+  for (const voter of [b, d]) receiveFrom(state, voter, 0, preVoteGranted(1), nowMs);
   persisted(state, nowMs);
-  for (const voter of [b, d]) hear(state, voter, 1, voteGranted, nowMs);
+  for (const voter of [b, d]) receiveFrom(state, voter, 1, voteGranted, nowMs);
   expect(state.role.name).toBe("leader");
   persisted(state, nowMs);
   return { state, nowMs };
@@ -70,13 +70,13 @@ function jointLeader(): { state: ServerState; nowMs: number } {
 describe("§6: joint consensus", () => {
   test('"agreement (for elections) requires separate majorities from both": an old majority and a new one', () => {
     const { state, nowMs } = preCandidate({ configuration: JOINT });
-    for (const voter of [d, e]) hear(state, voter, 0, preVoteGranted(1), nowMs);
+    for (const voter of [d, e]) receiveFrom(state, voter, 0, preVoteGranted(1), nowMs);
     expect(state.role.name).toBe("preCandidate");
-    hear(state, c, 0, preVoteGranted(1), nowMs);
+    receiveFrom(state, c, 0, preVoteGranted(1), nowMs);
     persisted(state, nowMs);
-    for (const voter of [b, c]) hear(state, voter, 1, voteGranted, nowMs);
+    for (const voter of [b, c]) receiveFrom(state, voter, 1, voteGranted, nowMs);
     expect(state.role.name).toBe("candidate");
-    hear(state, e, 1, voteGranted, nowMs);
+    receiveFrom(state, e, 1, voteGranted, nowMs);
     expect(state.role.name).toBe("leader");
   });
 
@@ -85,9 +85,9 @@ describe("§6: joint consensus", () => {
     ["the old servers alone", [b, c], d],
   ])('"agreement (for … entry commitment)": %s are not enough, an old majority and a new one are', (_, some, other) => {
     const { state, nowMs } = jointLeader();
-    for (const voter of some) hear(state, voter, 1, appendAck(1), nowMs);
+    for (const voter of some) receiveFrom(state, voter, 1, appendAck(1), nowMs);
     expect(state.commitIndex).toBe(0);
-    hear(state, other, 1, appendAck(1), nowMs);
+    receiveFrom(state, other, 1, appendAck(1), nowMs);
     expect(state.commitIndex).toBe(1);
   });
 
@@ -99,9 +99,9 @@ describe("§6: joint consensus", () => {
 
   test("C_new is created once C_old,new is committed, and not before", () => {
     const { state, nowMs } = jointLeader();
-    for (const voter of [d, e]) hear(state, voter, 1, appendAck(1), nowMs);
+    for (const voter of [d, e]) receiveFrom(state, voter, 1, appendAck(1), nowMs);
     expect(members(state)).toBe("a,b,c and a,d,e");
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     expect(members(state)).toBe("a,d,e");
     expect(configurationOf(state.log)).toEqual({ voters: [a, d, e], outgoing: [], learners: [], leaseMs: 0 });
   });
@@ -115,9 +115,9 @@ describe("§6: joint consensus", () => {
     expect(lab.runUntil(() => joint("n1") && joint("n2") && joint("n3"), 500)).toBe(true);
     lab.crash("n1");
     lab.run(5000);
-    const [heir = ""] = lab.leading();
-    expect(configurationText(configurationOf(lab.state(heir).log))).toBe("n2,n3,n4");
-    expect(lab.state(heir).commitIndex).toBe(lab.state(heir).log.entries.length);
+    const [successor = ""] = lab.leading();
+    expect(configurationText(configurationOf(lab.state(successor).log))).toBe("n2,n3,n4");
+    expect(lab.state(successor).commitIndex).toBe(lab.state(successor).log.entries.length);
   });
 });
 
@@ -125,25 +125,25 @@ describe("§6: which configuration", () => {
   test('"a server always uses the latest configuration in its log, regardless of whether the entry is committed"', () => {
     const state = followerOf(b, 1, 0);
     const entries = [command(1, 1), configurationEntry(2, 1, [a, b, c, d, e])];
-    hear(state, b, 1, appendEntries(NO_LOG, entries), 10);
+    receiveFrom(state, b, 1, appendEntries(NO_LOG, entries), 10);
     persisted(state, 10);
     expect(state.commitIndex).toBe(0);
     const { nowMs } = expire(state);
-    hear(state, b, 1, preVoteGranted(2), nowMs);
+    receiveFrom(state, b, 1, preVoteGranted(2), nowMs);
     expect(state.role.name).toBe("preCandidate");
-    hear(state, d, 1, preVoteGranted(2), nowMs);
+    receiveFrom(state, d, 1, preVoteGranted(2), nowMs);
     expect(state.role.name).toBe("candidate");
   });
 
   test("the latest configuration is the one before, once its entry was truncated", () => {
     const state = followerOf(b, 1, 0);
-    hear(state, b, 1, appendEntries(NO_LOG, [command(1, 1), configurationEntry(2, 1, [a, b, c, d, e])]), 10);
+    receiveFrom(state, b, 1, appendEntries(NO_LOG, [command(1, 1), configurationEntry(2, 1, [a, b, c, d, e])]), 10);
     expect(members(state)).toBe("a,b,c,d,e");
-    hear(state, c, 2, appendEntries({ index: 1, term: 1 }, [command(2, 2)]), 2000);
+    receiveFrom(state, c, 2, appendEntries({ index: 1, term: 1 }, [command(2, 2)]), 2000);
     expect(members(state)).toBe("a,b,c");
     persisted(state, 2001);
     const { nowMs } = expire(state);
-    hear(state, b, 2, preVoteGranted(3), nowMs);
+    receiveFrom(state, b, 2, preVoteGranted(3), nowMs);
     expect(state.role.name).toBe("candidate");
   });
 });
@@ -159,23 +159,23 @@ describe("§6: a server that is left out waits for no timeout once it knows that
   test.each<[string, (state: ServerState) => void]>([
     [
       "by the very message that brings it",
-      (state) => hear(state, b, 1, appendEntries(NO_LOG, [joint, without], 2), 10),
+      (state) => receiveFrom(state, b, 1, appendEntries(NO_LOG, [joint, without], 2), 10),
     ],
     [
       "by a later heartbeat",
       (state) => {
-        hear(state, b, 1, appendEntries(NO_LOG, [joint, without], 1), 10);
+        receiveFrom(state, b, 1, appendEntries(NO_LOG, [joint, without], 1), 10);
         expect(Number.isFinite(deadlineMs(state))).toBe(true); // it may yet have to finish the change
-        hear(state, b, 1, heartbeat(2, 2), 20);
+        receiveFrom(state, b, 1, heartbeat(2, 2), 20);
       },
     ],
     [
       "by a snapshot of what it has",
       (state) => {
-        hear(state, b, 1, appendEntries(NO_LOG, [joint, without], 1), 10);
+        receiveFrom(state, b, 1, appendEntries(NO_LOG, [joint, without], 1), 10);
         const configuration = without.type === "configuration" ? without.configuration : JOINT;
         const piece = { totalBytes: 1, offset: 0, data: new Uint8Array(1) };
-        hear(state, b, 1, { type: "installSnapshot", last, configuration, ...piece }, 20);
+        receiveFrom(state, b, 1, { type: "installSnapshot", last, configuration, ...piece }, 20);
       },
     ],
   ])("%s", (_, learns) => {
@@ -194,12 +194,12 @@ describe("§6: a server that seeks the lead gives up once a snapshot that is on 
     configuration: configurationOfVoters([b, c]),
     bytes: 1,
   };
-  const seekers = [
+  const campaigners = [
     ["preCandidate", preCandidate],
     ["candidate", candidate],
   ] as const;
 
-  for (const [name, seeking] of seekers) {
+  for (const [name, seeking] of campaigners) {
     test(`a ${name}, by one of more than it has`, () => {
       const { state, nowMs } = seeking({ self: a, voters: [a, b, c] });
       expect(state.role.name).toBe(name);
@@ -235,12 +235,12 @@ describe("§6, first issue: new servers hold nothing", () => {
   function adding(commands: number): { state: ServerState; nowMs: number; lastIndex: number } {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     const proposals = Array.from({ length: commands }, (_, requestId) => ({ requestId, command: new Uint8Array(1) }));
     on(state, { type: "propose", proposals }, nowMs);
     expect(answers(change(state, { type: "add", member: d }, nowMs))).toEqual([`accepted at ${commands + 2}:t1`]);
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(commands + 2), nowMs);
+    receiveFrom(state, b, 1, appendAck(commands + 2), nowMs);
     expect(state.commitIndex).toBe(commands + 2);
     return { state, nowMs, lastIndex: commands + 2 };
   }
@@ -248,12 +248,12 @@ describe("§6, first issue: new servers hold nothing", () => {
   test('"new servers join the cluster as non-voting members (the leader replicates log entries to them)"', () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     const effects = change(state, { type: "add", member: d }, nowMs);
     expect(configurationIn(state)).toEqual({ voters: [a, b, c], outgoing: [], learners: [d], leaseMs: 0 });
     expect(effects).toContainEqual(expect.objectContaining({ message: expect.objectContaining({ to: "d" }) }));
     persisted(state, nowMs);
-    hear(state, d, 1, appendAck(2), nowMs);
+    receiveFrom(state, d, 1, appendAck(2), nowMs);
     expect(state.commitIndex).toBe(1);
   });
 
@@ -268,20 +268,20 @@ describe("§6, first issue: new servers hold nothing", () => {
     const laterMs = nowMs + 2 * TIMING.electionTimeoutMaxMs;
     while (state.role.name === "leader" && state.wakeAtMs <= laterMs) {
       const { round } = state.role;
-      hear(state, b, 1, heartbeatAck(round, lastIndex), expire(state).nowMs);
+      receiveFrom(state, b, 1, heartbeatAck(round, lastIndex), expire(state).nowMs);
     }
-    hear(state, d, 1, appendAck(lastIndex + 99), laterMs);
+    receiveFrom(state, d, 1, appendAck(lastIndex + 99), laterMs);
     expect(members(state)).toBe("a,b,c learning d");
     write(laterMs);
-    hear(state, d, 1, appendAck(lastIndex + 100), laterMs);
+    receiveFrom(state, d, 1, appendAck(lastIndex + 100), laterMs);
     expect(members(state)).toBe("a,b,c and a,b,c,d");
   });
 
   test("one whose log does not hold yet that it is a member is not promoted, however close: it might take itself for a voter without its disk", () => {
     const { state, nowMs, lastIndex } = adding(3);
-    hear(state, d, 1, appendAck(lastIndex - 1), nowMs);
+    receiveFrom(state, d, 1, appendAck(lastIndex - 1), nowMs);
     expect(members(state)).toBe("a,b,c learning d");
-    hear(state, d, 1, appendAck(lastIndex), nowMs);
+    receiveFrom(state, d, 1, appendAck(lastIndex), nowMs);
     expect(members(state)).toBe("a,b,c and a,b,c,d");
   });
 
@@ -300,7 +300,7 @@ describe("§6, first issue: new servers hold nothing", () => {
   test("another incarnation is replaced by the same change: out as a voter, in as a learner", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     const reborn = member("c", "c-disk-2");
     change(state, { type: "add", member: reborn }, nowMs);
     expect(configurationIn(state)).toEqual({ voters: [a, b], outgoing: [a, b, c], learners: [reborn], leaseMs: 0 });

@@ -18,7 +18,6 @@ import {
   e,
   follower,
   followerOf,
-  hear,
   heartbeat,
   heartbeatAck,
   held,
@@ -28,7 +27,8 @@ import {
   on,
   persisted,
   readRound,
-  said,
+  receiveFrom,
+  sentMessages,
 } from "./unit.ts";
 
 const at = (index: number, term: number): LogPosition => ({ index, term });
@@ -49,14 +49,14 @@ const installedUpTo = (lastIndex: number) => ({ type: "snapshotAck", lastIndex, 
 describe("Figure 13, InstallSnapshot, receiver", () => {
   test("1: a piece of an older term is not kept, and makes nobody a leader", () => {
     const state = followerOf(b, 5, 0);
-    expect(typesOf(hear(state, c, 4, piece(at(9, 4)), 10))).not.toContain("saveSnapshotChunk");
+    expect(typesOf(receiveFrom(state, c, 4, piece(at(9, 4)), 10))).not.toContain("saveSnapshotChunk");
     expect(state).toMatchObject({ term: 5, role: { leader: b } });
-    expect(messages(hear(state, c, 4, heartbeat(1), 10))).toMatchObject([{ to: "c", term: 5 }]);
+    expect(messages(receiveFrom(state, c, 4, heartbeat(1), 10))).toMatchObject([{ to: "c", term: 5 }]);
   });
 
   test("2-4: a piece is handed on to be kept, and answered, once it is, by how much is there", () => {
     const state = followerOf(b, 5, 0);
-    const effects = hear(state, b, 5, piece(at(9, 4)), 10);
+    const effects = receiveFrom(state, b, 5, piece(at(9, 4)), 10);
     expect(typesOf(effects)).toContain("saveSnapshotChunk");
     expect(messages(effects)).toEqual([]);
     const saved = on(state, { type: "snapshotChunkSaved", last: at(9, 4), offset: 5 }, 11);
@@ -68,7 +68,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
 
   test("a piece is a sign of life: whoever receives one waits anew", () => {
     const state = followerOf(b, 5, 0);
-    hear(state, b, 5, piece(at(9, 4)), 400);
+    receiveFrom(state, b, 5, piece(at(9, 4)), 400);
     expect(state.leaderContactAtMs).toBe(400);
   });
 
@@ -83,7 +83,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
 
   test('6: "if existing log entry has same index and term as snapshot\'s last included entry, retain log entries following it and reply"', () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 4, 4, 5) });
-    const effects = hear(state, b, 5, piece(at(3, 4)), 10);
+    const effects = receiveFrom(state, b, 5, piece(at(3, 4)), 10);
     expect(typesOf(effects)).not.toContain("saveSnapshotChunk");
     expect(messages(effects)).toMatchObject([{ to: "b", body: installedUpTo(3) }]);
     expect(state.log.entries).toHaveLength(4);
@@ -92,7 +92,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
 
   test("6: also where that entry came while the last piece was being written", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1) });
-    hear(state, b, 5, appendEntries(at(1, 1), [command(2, 4), command(3, 4), command(4, 5)]), 10);
+    receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 4), command(3, 4), command(4, 5)]), 10);
     persisted(state, 10);
     const effects = received(state, at(3, 4));
     expect(typesOf(effects)).not.toContain("restoreSnapshot");
@@ -116,7 +116,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     const effects = received(state, at(4, 4));
     expect(effects).toContainEqual({ type: "restoreSnapshot", snapshot: meta(at(4, 4)) });
     expect(configurationIn(state).voters).toEqual([a, b, c, d, e]);
-    const next = hear(state, b, 5, appendEntries(at(4, 4), [command(5, 5)], 5), 11);
+    const next = receiveFrom(state, b, 5, appendEntries(at(4, 4), [command(5, 5)], 5), 11);
     expect([...next, ...persisted(state, 12)]).toContainEqual({ type: "apply", entries: [command(5, 5)] });
   });
 
@@ -124,13 +124,13 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     const state = followerOf(b, 5, 0);
     received(state, at(4, 4));
     persisted(state, 11);
-    hear(state, b, 5, appendEntries(at(4, 4), [command(5, 5), command(6, 5), command(7, 5)], 5), 12);
+    receiveFrom(state, b, 5, appendEntries(at(4, 4), [command(5, 5), command(6, 5), command(7, 5)], 5), 12);
     received(state, at(6, 5), 13);
     expect(state.snapshot?.last).toEqual(at(6, 5));
     expect(state).toMatchObject({ commitIndex: 6, log: { base: at(4, 4) } });
     on(state, { type: "applied", index: 6 }, 14);
     expect(state).toMatchObject({ appliedIndex: 6, applyingIndex: 6 });
-    hear(state, b, 5, heartbeat(9, 7), 15);
+    receiveFrom(state, b, 5, heartbeat(9, 7), 15);
     expect(state).toMatchObject({ commitIndex: 7, applyingIndex: 6 });
     expect(() => on(structuredClone(state), { type: "applied", index: 7 }, 15)).toThrow("appliedIsCommitted");
     expect(persisted(state, 16)).toContainEqual({ type: "apply", entries: [command(7, 5)] });
@@ -146,16 +146,16 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
   test("that the log begins anew is durable before the snapshot is acknowledged", () => {
     const state = followerOf(b, 5, 0);
     const effects = received(state, at(4, 4));
-    expect(said(effects)).toEqual([]);
+    expect(sentMessages(effects)).toEqual([]);
     expect(held(effects)).toMatchObject([{ to: "b", body: installedUpTo(4) }]);
   });
 
   test("a write of the old log that ends afterwards makes nothing of the new one durable", () => {
     const state = followerOf(b, 5, 0);
-    hear(state, b, 5, appendEntries(at(0, 0), [command(1, 5), command(2, 5)]), 10);
+    receiveFrom(state, b, 5, appendEntries(at(0, 0), [command(1, 5), command(2, 5)]), 10);
     const { writeId } = state;
     received(state, at(9, 4));
-    hear(state, b, 5, appendEntries(at(9, 4), [command(10, 5)]), 11);
+    receiveFrom(state, b, 5, appendEntries(at(9, 4), [command(10, 5)]), 11);
     on(state, { type: "persisted", writeId }, 12);
     expect(state.log.durableIndex).toBe(9);
   });
@@ -168,7 +168,7 @@ describe("§7: the leader", () => {
     const proposals = Array.from({ length: count - 1 }, (_, requestId) => ({ requestId, command: new Uint8Array(1) }));
     on(state, { type: "propose", proposals }, nowMs);
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(count), nowMs);
+    receiveFrom(state, b, 1, appendAck(count), nowMs);
     on(state, { type: "applied", index: count }, nowMs);
     expect(state.commitIndex).toBe(count);
     return { state, nowMs };
@@ -189,7 +189,7 @@ describe("§7: the leader", () => {
     for (const count of [31, 61]) {
       on(state, { type: "propose", proposals }, nowMs);
       persisted(state, nowMs);
-      hear(state, b, 1, appendAck(count), nowMs);
+      receiveFrom(state, b, 1, appendAck(count), nowMs);
       on(state, { type: "applied", index: count }, nowMs);
     }
     on(state, { type: "snapshotSaved", snapshot: meta(at(61, 1)) }, nowMs);
@@ -208,7 +208,7 @@ describe("§7: the leader", () => {
     const { state, nowMs } = withCommitted(count);
     on(state, { type: "snapshotSaved", snapshot: meta(at(count, 1)) }, nowMs);
     on(state, { type: "wake" }, nowMs + 100);
-    const effects = hear(state, c, 1, heartbeatAck(2, 0), nowMs + 101);
+    const effects = receiveFrom(state, c, 1, heartbeatAck(2, 0), nowMs + 101);
     return { state, nowMs: nowMs + 101, last: at(count, 1), effects };
   }
 
@@ -217,26 +217,26 @@ describe("§7: the leader", () => {
     expect(effects).toContainEqual({ type: "sendSnapshot", to: "c", last, offset: 0 });
     on(state, { type: "propose", proposals: [{ requestId: 1, command: new Uint8Array(1) }] }, nowMs);
     const ack = { type: "snapshotAck", lastIndex: last.index, offset: 0, installed: true } as const;
-    const next = hear(state, c, 1, ack, nowMs);
-    expect(said(next)).toMatchObject([{ to: "c", body: { prev: last, entries: [{ index: last.index + 1 }] } }]);
+    const next = receiveFrom(state, c, 1, ack, nowMs);
+    expect(sentMessages(next)).toMatchObject([{ to: "c", body: { prev: last, entries: [{ index: last.index + 1 }] } }]);
   });
 
   test("sends the next piece when one is answered, none for an answer that is repeated, and no entries meanwhile", () => {
     const { state, nowMs, last } = laggard();
     const ack = { type: "snapshotAck", lastIndex: last.index, offset: 5, installed: false } as const;
-    expect(hear(state, c, 1, ack, nowMs)).toContainEqual({ type: "sendSnapshot", to: "c", last, offset: 5 });
-    expect(typesOf(hear(state, c, 1, ack, nowMs))).not.toContain("sendSnapshot");
+    expect(receiveFrom(state, c, 1, ack, nowMs)).toContainEqual({ type: "sendSnapshot", to: "c", last, offset: 5 });
+    expect(typesOf(receiveFrom(state, c, 1, ack, nowMs))).not.toContain("sendSnapshot");
     const effects = on(state, { type: "propose", proposals: [{ requestId: 1, command: new Uint8Array(1) }] }, nowMs);
-    expect(said(effects).map(({ to }) => to)).toEqual(["b"]);
+    expect(sentMessages(effects).map(({ to }) => to)).toEqual(["b"]);
   });
 
   test("sends a piece again once three rounds were answered without news of it, from where the follower stands", () => {
     const { state, nowMs, last } = laggard();
-    hear(state, c, 1, { type: "snapshotAck", lastIndex: last.index, offset: 5, installed: false }, nowMs);
+    receiveFrom(state, c, 1, { type: "snapshotAck", lastIndex: last.index, offset: 5, installed: false }, nowMs);
     const sent: (readonly [number, Effect[]])[] = [];
     for (let round = 3; round <= 5; round += 1) {
       on(state, { type: "wake" }, nowMs + 100 * (round - 2));
-      const effects = hear(state, c, 1, heartbeatAck(round, 0), nowMs + 100 * (round - 2));
+      const effects = receiveFrom(state, c, 1, heartbeatAck(round, 0), nowMs + 100 * (round - 2));
       sent.push([round, effects.filter(({ type }) => type === "sendSnapshot")]);
     }
     expect(sent).toEqual([
@@ -258,11 +258,11 @@ describe("§7: the leader", () => {
     const index = last.index + 1;
     on(state, { type: "propose", proposals: [{ requestId: 1, command: new Uint8Array(1) }] }, nowMs);
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(index), nowMs);
+    receiveFrom(state, b, 1, appendAck(index), nowMs);
     on(state, { type: "applied", index }, nowMs);
     on(state, { type: "snapshotSaved", snapshot: meta(at(index, 1)) }, nowMs);
     for (const waitedMs of [100, 200, 300]) on(state, { type: "wake" }, nowMs + waitedMs);
-    const effects = hear(state, c, 1, heartbeatAck(5, 0), nowMs + 301);
+    const effects = receiveFrom(state, c, 1, heartbeatAck(5, 0), nowMs + 301);
     expect(effects).toContainEqual({ type: "sendSnapshot", to: "c", last: at(index, 1), offset: 0 });
   });
 });

@@ -28,7 +28,6 @@ import {
   d,
   e,
   followerOf,
-  hear,
   heartbeat,
   heartbeatAck,
   leader,
@@ -38,7 +37,8 @@ import {
   on,
   persisted,
   preVoteRequest,
-  said,
+  receiveFrom,
+  sentMessages,
   timeoutNow,
   voteRequest,
 } from "./unit.ts";
@@ -81,7 +81,7 @@ describe("Figure 2, State, volatile on all servers", () => {
       request(1, 2, 9),
       heartbeat(3, 3),
     ])
-      seen.push(...handed(hear(state, b, 5, body, 10)), ...handed(persisted(state, 10)));
+      seen.push(...handed(receiveFrom(state, b, 5, body, 10)), ...handed(persisted(state, 10)));
     on(state, { type: "applied", index: 2 }, 11);
     seen.push(...handed(on(state, { type: "applied", index: 1 }, 12)));
     expect(seen).toEqual([1, 2, 3, 4, 5]);
@@ -93,12 +93,12 @@ describe("Figure 2, State, volatile on all servers", () => {
     expect(state).toMatchObject({ commitIndex: 0, appliedIndex: 0 });
   });
 
-  test("verifiedIndex (DESIGN 3.4): one who campaigns in a new term has verified nothing in it", () => {
+  test("verifiedIndex: one who campaigns in a new term has verified nothing in it", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 5) });
-    hear(state, b, 5, appendEntries(at(2, 5)), 10);
-    hear(state, b, 5, timeoutNow, 11);
+    receiveFrom(state, b, 5, appendEntries(at(2, 5)), 10);
+    receiveFrom(state, b, 5, timeoutNow, 11);
     expect(state).toMatchObject({ term: 6, verifiedIndex: 0 });
-    hear(state, c, 6, heartbeat(1, 2), 12);
+    receiveFrom(state, c, 6, heartbeat(1, 2), 12);
     expect(state.commitIndex).toBe(0);
   });
 });
@@ -109,7 +109,7 @@ describe("Figure 2, State, volatile on leaders", () => {
     expect(progressOf(state, "c")).toMatchObject({ matchIndex: 0, nextIndex: 4 });
     // Who has voted is sent more before it has answered: the no-op is behind it.
     expect(progressOf(state, "b")).toMatchObject({ matchIndex: 0, nextIndex: 5 });
-    expect(said(effects).filter(({ body }) => body.type === "appendEntries")).toMatchObject(
+    expect(sentMessages(effects).filter(({ body }) => body.type === "appendEntries")).toMatchObject(
       ["b", "c"].map((to) => ({ to, body: { prev: at(3, 2), entries: [{ index: 4 }] } })),
     );
   });
@@ -117,11 +117,11 @@ describe("Figure 2, State, volatile on leaders", () => {
   test("they begin anew with each election: what was known in an earlier lead counts for nothing", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(1), nowMs);
-    hear(state, c, 5, heartbeat(1), nowMs + 1);
-    hear(state, c, 5, timeoutNow, nowMs + 2);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, c, 5, heartbeat(1), nowMs + 1);
+    receiveFrom(state, c, 5, timeoutNow, nowMs + 2);
     persisted(state, nowMs + 3);
-    hear(state, b, 6, { type: "voteResponse", granted: true, early: true }, nowMs + 4);
+    receiveFrom(state, b, 6, { type: "voteResponse", granted: true, early: true }, nowMs + 4);
     expect(state.role.name).toBe("leader");
     expect(progressOf(state, "c")).toMatchObject({ matchIndex: 0, nextIndex: 2 });
   });
@@ -129,11 +129,11 @@ describe("Figure 2, State, volatile on leaders", () => {
   test('matchIndex: "increases monotonically": an earlier answer that comes late takes nothing back', () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     propose(state, nowMs, "x", "y");
-    hear(state, b, 1, appendAck(3), nowMs);
+    receiveFrom(state, b, 1, appendAck(3), nowMs);
     for (const late of [appendAck(2), appendAck(0), heartbeatAck(1, 1), appendRefusal(2)])
-      hear(state, b, 1, late, nowMs);
+      receiveFrom(state, b, 1, late, nowMs);
     expect(progressOf(state, "b")).toMatchObject({ matchIndex: 3, nextIndex: 4 });
   });
 });
@@ -147,7 +147,7 @@ describe("Figure 2, Rules for followers", () => {
     ["AppendEntries that do not fit", appendEntries(at(4, 5)), "appendRefusal"],
   ])('"respond to RPCs from candidates and leaders": %s', (_, request, type) => {
     const state = followerOf(b, 5, 0);
-    expect(messages(hear(state, b, 5, request, 10))).toMatchObject([{ to: "b", term: 5, body: { type } }]);
+    expect(messages(receiveFrom(state, b, 5, request, 10))).toMatchObject([{ to: "b", term: 5, body: { type } }]);
   });
 });
 
@@ -162,11 +162,11 @@ describe("Figure 2, Rules for leaders", () => {
 
   test('"if last log index >= nextIndex for a follower: send AppendEntries with log entries starting at nextIndex"', () => {
     const { state, nowMs } = leader();
-    hear(state, b, 1, appendAck(1), nowMs);
-    expect(said(propose(state, nowMs, "x"))).toMatchObject([
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
+    expect(sentMessages(propose(state, nowMs, "x"))).toMatchObject([
       { to: "b", body: { prev: at(1, 1), entries: [{ index: 2 }] } },
     ]);
-    expect(said(propose(state, nowMs, "y"))).toMatchObject([
+    expect(sentMessages(propose(state, nowMs, "y"))).toMatchObject([
       { to: "b", body: { prev: at(2, 1), entries: [{ index: 3 }] } },
     ]);
   });
@@ -174,20 +174,20 @@ describe("Figure 2, Rules for leaders", () => {
   test('"if successful: update nextIndex and matchIndex for follower"', () => {
     const { state, nowMs } = leader();
     propose(state, nowMs, "x");
-    const effects = hear(state, c, 1, appendAck(1), nowMs);
+    const effects = receiveFrom(state, c, 1, appendAck(1), nowMs);
     expect(progressOf(state, "c").matchIndex).toBe(1);
-    expect(said(effects)).toMatchObject([{ to: "c", body: { prev: at(1, 1), entries: [{ index: 2 }] } }]);
+    expect(sentMessages(effects)).toMatchObject([{ to: "c", body: { prev: at(1, 1), entries: [{ index: 2 }] } }]);
   });
 
   test('"if AppendEntries fails because of log inconsistency: decrement nextIndex and retry", until it matches', () => {
     const { state, nowMs } = leader({ entries: logOf(1, 2, 3), hardState: { term: 3, votedFor: null } });
     let prevIndex = 3;
     for (const hint of [at(2, 2), at(1, 1), NO_LOG]) {
-      const [again] = said(hear(state, b, 4, appendRefusal(prevIndex, hint), nowMs));
+      const [again] = sentMessages(receiveFrom(state, b, 4, appendRefusal(prevIndex, hint), nowMs));
       expect(again).toMatchObject({ to: "b", body: { prev: hint } });
       prevIndex = hint.index;
     }
-    hear(state, b, 4, appendAck(4), nowMs);
+    receiveFrom(state, b, 4, appendAck(4), nowMs);
     expect(progressOf(state, "b")).toMatchObject({ matchIndex: 4, nextIndex: 5, mode: "stream" });
   });
 
@@ -195,21 +195,21 @@ describe("Figure 2, Rules for leaders", () => {
     const { state, nowMs } = leader({ voters: [a, b, c, d, e] });
     propose(state, nowMs, "2", "3", "4", "5");
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(4), nowMs);
+    receiveFrom(state, b, 1, appendAck(4), nowMs);
     expect(state.commitIndex).toBe(0);
-    hear(state, c, 1, appendAck(3), nowMs);
+    receiveFrom(state, c, 1, appendAck(3), nowMs);
     expect(state.commitIndex).toBe(3);
-    hear(state, d, 1, appendAck(2), nowMs);
-    hear(state, e, 1, appendAck(5), nowMs);
+    receiveFrom(state, d, 1, appendAck(2), nowMs);
+    receiveFrom(state, e, 1, appendAck(5), nowMs);
     expect(state.commitIndex).toBe(4);
   });
 
   test("followers learn of a commit with the next AppendEntries or heartbeat", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(1), nowMs);
-    expect(said(propose(state, nowMs, "x"))).toMatchObject([{ to: "b", body: { commitIndex: 1 } }]);
-    expect(said(on(state, { type: "wake" }, nowMs + 100))).toMatchObject([
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
+    expect(sentMessages(propose(state, nowMs, "x"))).toMatchObject([{ to: "b", body: { commitIndex: 1 } }]);
+    expect(sentMessages(on(state, { type: "wake" }, nowMs + 100))).toMatchObject([
       { body: { type: "heartbeat", commitIndex: 1 } },
     ]);
   });

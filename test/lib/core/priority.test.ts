@@ -1,4 +1,4 @@
-/** DESIGN 4: a server of higher priority that has caught up is handed the lead. */
+/** A server of higher priority that has caught up is handed the lead. */
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../src/lib/core/log.ts";
 import type { Body } from "../../../src/lib/core/message.ts";
@@ -10,13 +10,13 @@ import {
   b,
   c,
   expire,
-  hear,
   heartbeatAck,
   leader,
   type member,
   on,
   persisted,
-  said,
+  receiveFrom,
+  sentMessages,
   TIMING,
 } from "./unit.ts";
 
@@ -31,8 +31,9 @@ function beat(state: ServerState, ms: number, heard: readonly (readonly [ReturnT
   const left = [];
   while (state.role.name === "leader" && state.wakeAtMs <= untilMs) {
     const { nowMs, effects } = expire(state);
-    left.push(...said(effects));
-    for (const [voter, priority] of heard) left.push(...said(hear(state, voter, 1, ackOf(state, priority), nowMs)));
+    left.push(...sentMessages(effects));
+    for (const [voter, priority] of heard)
+      left.push(...sentMessages(receiveFrom(state, voter, 1, ackOf(state, priority), nowMs)));
   }
   return left.filter(({ body }) => body.type === "timeoutNow").map(({ to }) => to);
 }
@@ -41,7 +42,7 @@ function beat(state: ServerState, ms: number, heard: readonly (readonly [ReturnT
 function settled() {
   const { state, nowMs } = leader({ priority: 1 });
   persisted(state, nowMs);
-  for (const voter of [b, c]) hear(state, voter, 1, appendAck(1), nowMs);
+  for (const voter of [b, c]) receiveFrom(state, voter, 1, appendAck(1), nowMs);
   return state;
 }
 
@@ -78,12 +79,12 @@ describe("priority", () => {
       on(state, { type: "propose", proposals: [{ requestId: beats, command }] }, nowMs);
       persisted(state, nowMs);
       const { index } = lastPosition(state.log);
-      hear(state, b, 1, appendAck(index), nowMs);
+      receiveFrom(state, b, 1, appendAck(index), nowMs);
       expect(state.commitIndex).toBe(index);
       lasts.push(index);
-      hear(state, c, 1, { ...ackOf(state, 9), round: state.role.round - beatsBehind } as Body, nowMs);
-      const behind = hear(state, c, 1, appendAck(lasts.at(-1 - beatsBehind) ?? 1), nowMs);
-      heirs.push(...said(behind).filter(({ body }) => body.type === "timeoutNow"));
+      receiveFrom(state, c, 1, { ...ackOf(state, 9), round: state.role.round - beatsBehind } as Body, nowMs);
+      const behind = receiveFrom(state, c, 1, appendAck(lasts.at(-1 - beatsBehind) ?? 1), nowMs);
+      heirs.push(...sentMessages(behind).filter(({ body }) => body.type === "timeoutNow"));
     }
     expect(heirs).toMatchObject(expected);
   });
@@ -143,12 +144,12 @@ describe("priority", () => {
   test("a server that has not caught up is not asked, however high its priority", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     expect(a.id).toBe(state.self.id);
     expect(beat(state, 3 * LIMIT_MS, [[b, 0]])).toEqual([]);
     const behind: Body = { type: "heartbeatAck", round: 1, verifiedIndex: 0, matchIndex: 0, priority: 9 };
     if (state.role.name !== "leader") throw new Error("not a leader");
-    hear(state, c, 1, { ...behind, round: state.role.round }, state.wakeAtMs - 1);
+    receiveFrom(state, c, 1, { ...behind, round: state.role.round }, state.wakeAtMs - 1);
     expect(beat(state, TIMING.heartbeatMs, [[b, 0]])).toEqual([]);
   });
 });

@@ -12,7 +12,7 @@ import { knownLeader } from "../../../src/lib/core/state.ts";
 import { step } from "../../../src/lib/core/step.ts";
 import { isJoint } from "../../../src/lib/core/types.ts";
 import type { Lab } from "./lab.ts";
-import type { Life } from "./lab-node.ts";
+import type { Instance } from "./lab-node.ts";
 import { actionsOf, calm, histories, laggard, perform, play } from "./schedule.ts";
 import { entryText } from "./trace.ts";
 
@@ -27,7 +27,7 @@ describe("whatever is delivered, lost, repeated, reordered, cut, crashed and res
     fc.assert(
       fc.property(histories({ actionsMax: 300 }), (history) => {
         const lab = play(history);
-        seen.leaders += lab.laws.leaders.size;
+        seen.leaders += lab.invariants.leaders.size;
         seen.terms += Math.max(...[...lab.nodes.values()].map(({ disk }) => disk.term));
         seen.committed += lab.log.committed.length;
         seen.reads += lab.log.reads;
@@ -73,7 +73,7 @@ describe("a server that needs what the log no longer holds", () => {
 });
 
 /** Takes the steps of one life again, on a copy, and changes horses in the middle: a copy of that copy. */
-function replay({ first, taken, state }: Life): void {
+function replay({ first, taken, state }: Instance): void {
   let twin = structuredClone(first);
   taken.forEach(({ event, nowMs, effects }, place) => {
     if (place === Math.floor(taken.length / 2)) twin = structuredClone(twin);
@@ -88,9 +88,9 @@ describe("determinism", () => {
     let steps = 0;
     fc.assert(
       fc.property(histories({ actionsMax: 200 }), (history) => {
-        const { lives } = play(history, true);
-        for (const life of lives) replay(life);
-        steps += lives.reduce((sum, { taken }) => sum + taken.length, 0);
+        const { instances } = play(history, true);
+        for (const instance of instances) replay(instance);
+        steps += instances.reduce((sum, { taken }) => sum + taken.length, 0);
       }),
       { ...BOUNDED, numRuns: 100 },
     );

@@ -1,5 +1,5 @@
 /**
- * SCENARIOS 25, a broken promise, twice removed: L1 lives and holds a lease; L2 is elected all the same, and dies; L3 is
+ * A broken promise, twice removed: L1 lives and holds a lease; L2 is elected all the same, and dies; L3 is
  * elected: no lease of L3 may overlap that of L1. The lab watches the leases.
  */
 import { expect, test } from "vitest";
@@ -64,16 +64,16 @@ test("25: the same where the voters restart, and do not know any more whom they 
   expect(lab.leases.delayed).toBeGreaterThan(0);
 });
 
-test("25: the old leader may hand over and be heard no more: its heir leads at once, and has its lease when the old one is over", () => {
+test("25: the old leader may hand over and be heard no more: its successor leads at once, and has its lease when the old one is over", () => {
   const lab = new Lab({ ids: ["n1", "n2", "n3"], seed: 1, leaseMs: LEASE_MS });
   lab.connectAll();
   lab.run(900);
   const [first = ""] = lab.leading();
-  const heir = first === "n2" ? "n3" : "n2";
-  lab.transfer(first, heir);
-  expect(lab.runUntil(() => lab.leading().includes(heir), 50)).toBe(true);
-  lab.network.take(flightsOf(`${heir}>${first}`));
+  const successor = first === "n2" ? "n3" : "n2";
+  lab.transfer(first, successor);
+  expect(lab.runUntil(() => lab.leading().includes(successor), 50)).toBe(true);
+  lab.network.take(flightsOf(`${successor}>${first}`));
   const electedMs = lab.nowMs;
   lab.run(LEASE_MS);
-  expect(lab.state(heir).lease?.fromMs).toBeGreaterThan(electedMs + LEASE_MS);
+  expect(lab.state(successor).lease?.fromMs).toBeGreaterThan(electedMs + LEASE_MS);
 });

@@ -11,7 +11,7 @@ import { flightsOf } from "./network.ts";
 const THREE = ["n1", "n2", "n3"];
 const FIVE = ["n1", "n2", "n3", "n4", "n5"];
 
-const ask = (lab: Lab): void => lab.settle(({ message }) => message.body.type.startsWith("preVote"));
+const request = (lab: Lab): void => lab.settle(({ message }) => message.body.type.startsWith("preVote"));
 
 /** All connected, and n1, whose rank is 0, leads. */
 function ledByN1(options: Partial<LabOptions> = {}): Lab {
@@ -29,7 +29,7 @@ function twoCandidates(options: Partial<LabOptions> = {}): Lab {
   lab.expire("n1");
   lab.expire("n3");
   for (const link of ["n1>n3", "n3>n1"]) lab.network.take(flightsOf(link));
-  ask(lab);
+  request(lab);
   expect([lab.state("n1").role.name, lab.state("n3").role.name]).toEqual(["candidate", "candidate"]);
   return lab;
 }
@@ -136,11 +136,11 @@ describe("scenario 9: one broken link", () => {
     lab.network.cut("n1", "n2");
     lab.network.cut("n1", "n3");
     lab.run(3000);
-    const [heir = ""] = lab.leading();
-    expect(["n2", "n3"]).toContain(heir);
+    const [successor = ""] = lab.leading();
+    expect(["n2", "n3"]).toContain(successor);
     lab.run(60_000);
-    expect(lab.leading()).toEqual([heir]);
-    expect(lab.state("n1").role).toMatchObject({ name: "follower", leader: memberOf(heir) });
+    expect(lab.leading()).toEqual([successor]);
+    expect(lab.state("n1").role).toMatchObject({ name: "follower", leader: memberOf(successor) });
   });
 });
 
@@ -183,7 +183,7 @@ test("scenario 13: duplicated vote replies elect nobody", () => {
   const lab = new Lab({ ids: FIVE, seed: 1, promptDisk: true });
   lab.connectAll();
   lab.expire("n1");
-  ask(lab);
+  request(lab);
   lab.deliver(flightsOf("n1>n2", "voteRequest"));
   for (let copies = 0; copies < 4; copies += 1) lab.network.duplicate(flightsOf("n2>n1", "voteResponse"));
   expect(lab.deliver(flightsOf("n2>n1", "voteResponse"))).toBe(16);
@@ -274,7 +274,7 @@ test("scenario 24: a candidate's own vote that a crash takes back has helped nob
   lab.persist("n1");
   lab.deliver(flightsOf("n1>n3", "voteResponse"));
   expect(lab.leading()).toEqual(["n3"]);
-  expect(lab.laws.leaders.get(1)).toEqual(memberOf("n3"));
+  expect(lab.invariants.leaders.get(1)).toEqual(memberOf("n3"));
 });
 
 describe("25: a TimeoutNow that comes too late", () => {
@@ -293,7 +293,7 @@ describe("25: a TimeoutNow that comes too late", () => {
     expect(THREE.map((id) => lab.state(id).term)).toEqual([2, 2, 2]);
   });
 
-  test("in the term of another leader, or at an heir that was restarted meanwhile: nothing", () => {
+  test("in the term of another leader, or at a successor that was restarted meanwhile: nothing", () => {
     const lab = ledByN1();
     lab.transfer("n1", "n3");
     const [late] = lab.network.take(flightsOf("n1>n3", "timeoutNow"));

@@ -10,7 +10,7 @@ import { roleStatus, type ServerState } from "../../../src/lib/core/state.ts";
 import type { HardState, NodeId, Term } from "../../../src/lib/core/types.ts";
 import { Lab, memberOf } from "./lab.ts";
 import { type Choose, flightsOf } from "./network.ts";
-import { configurationText, hardStateText, messageText, standingText } from "./trace.ts";
+import { configurationText, hardStateText, messageText, roleStatusText } from "./trace.ts";
 
 export interface Block {
   /** Comments and commands, as written. */
@@ -212,5 +212,5 @@ function status(lab: Lab, id: NodeId): string {
   const { state, disk } = lab.node(id);
   if (state === null) return `${id} down, disk ${hardStateText(disk)}`;
   const connection = state.connected ? "" : ", disconnected";
-  return `${id} ${standingText(roleStatus(state))}, voted ${state.votedFor?.id ?? "nobody"}, disk ${hardStateText(disk)}, ${logText(state)}${connection}`;
+  return `${id} ${roleStatusText(roleStatus(state))}, voted ${state.votedFor?.id ?? "nobody"}, disk ${hardStateText(disk)}, ${logText(state)}${connection}`;
 }

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Effect } from "../../../src/lib/core/effect.ts";
 import { WINDOW_BYTES_MAX } from "../../../src/lib/core/send-window.ts";
 import type { ServerState } from "../../../src/lib/core/state.ts";
-import { appendAck, b, hear, heartbeatAck, leader, on, persisted, said, TIMING } from "./unit.ts";
+import { appendAck, b, heartbeatAck, leader, on, persisted, receiveFrom, sentMessages, TIMING } from "./unit.ts";
 
 const COMMAND = new Uint8Array(1000);
 
@@ -13,7 +13,7 @@ function propose(state: ServerState, count: number, nowMs: number): Effect[] {
 }
 
 const entriesToB = (effects: readonly Effect[]) =>
-  said(effects).flatMap(({ to, body }) => (to === b.id && body.type === "appendEntries" ? body.entries : []));
+  sentMessages(effects).flatMap(({ to, body }) => (to === b.id && body.type === "appendEntries" ? body.entries : []));
 
 const windowOfB = ({ role }: ServerState) => (role.name === "leader" ? role.progress.get(b.id)?.window : undefined);
 
@@ -21,12 +21,12 @@ const windowOfB = ({ role }: ServerState) => (role.name === "leader" ? role.prog
 function busyLeader() {
   const { state, nowMs } = leader();
   persisted(state, nowMs);
-  hear(state, b, 1, heartbeatAck(1, 1), nowMs);
+  receiveFrom(state, b, 1, heartbeatAck(1, 1), nowMs);
   let sent = entriesToB(propose(state, 4000, nowMs));
   let matchIndex = 1;
   while (windowOfB(state)?.limitBytes !== WINDOW_BYTES_MAX && sent.length > 0) {
     matchIndex = sent.at(-1)?.index ?? 0;
-    sent = entriesToB(hear(state, b, 1, appendAck(matchIndex), nowMs));
+    sent = entriesToB(receiveFrom(state, b, 1, appendAck(matchIndex), nowMs));
   }
   persisted(state, nowMs);
   on(state, { type: "wake" }, nowMs);
@@ -39,21 +39,21 @@ function busyLeader() {
 
 test("a heartbeat that waited behind entries shrinks the window in proportion", () => {
   const { state, heartbeatAtMs, matchIndex, lastSent } = busyLeader();
-  hear(state, b, 1, heartbeatAck(2, lastSent, matchIndex), heartbeatAtMs + 8 * TIMING.heartbeatMs);
+  receiveFrom(state, b, 1, heartbeatAck(2, lastSent, matchIndex), heartbeatAtMs + 8 * TIMING.heartbeatMs);
   expect(windowOfB(state)?.limitBytes).toBeLessThan(WINDOW_BYTES_MAX / 6);
   expect(windowOfB(state)?.limitBytes).toBeGreaterThan(WINDOW_BYTES_MAX / 10);
 });
 
 test("a late acknowledgement of entries does not shrink it, because the disk may be the cause", () => {
   const { state, heartbeatAtMs, matchIndex, lastSent } = busyLeader();
-  hear(state, b, 1, heartbeatAck(2, lastSent, matchIndex), heartbeatAtMs + 1);
-  hear(state, b, 1, appendAck(lastSent), heartbeatAtMs + 8 * TIMING.heartbeatMs);
+  receiveFrom(state, b, 1, heartbeatAck(2, lastSent, matchIndex), heartbeatAtMs + 1);
+  receiveFrom(state, b, 1, appendAck(lastSent), heartbeatAtMs + 8 * TIMING.heartbeatMs);
   expect(windowOfB(state)?.limitBytes).toBe(WINDOW_BYTES_MAX);
 });
 
 test("after a loss the leader starts again with a small message", () => {
   const { state, heartbeatAtMs, matchIndex } = busyLeader();
-  const again = entriesToB(hear(state, b, 1, heartbeatAck(2, matchIndex), heartbeatAtMs + 1));
+  const again = entriesToB(receiveFrom(state, b, 1, heartbeatAck(2, matchIndex), heartbeatAtMs + 1));
   expect(again.map(({ index }) => index - matchIndex)).toEqual([1, 2, 3]);
 });
 

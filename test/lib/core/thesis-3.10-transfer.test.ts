@@ -13,7 +13,6 @@ import {
   causes,
   follower,
   followerOf,
-  hear,
   heartbeat,
   heartbeatAck,
   leader,
@@ -23,7 +22,8 @@ import {
   on,
   persisted,
   preCandidate,
-  said,
+  receiveFrom,
+  sentMessages,
   TIMING,
   timeoutNow,
   voteGranted,
@@ -35,18 +35,18 @@ const handOver = (state: ServerState, to: NodeId | null, nowMs: number): Effect[
   on(state, { type: "transferLeadership", requestId: 7, to }, nowMs);
 
 describe("thesis 3.10: the leader", () => {
-  test("tells the heir, and only the heir, to campaign, and answers the one who asked for it", () => {
+  test("tells the successor, and only the successor, to campaign, and answers the one who asked for it", () => {
     const { state, nowMs } = leader();
-    hear(state, c, 1, appendAck(1), nowMs);
+    receiveFrom(state, c, 1, appendAck(1), nowMs);
     const effects = handOver(state, "c", nowMs);
-    expect(said(effects)).toMatchObject([{ to: "c", term: 1, body: timeoutNow }]);
+    expect(sentMessages(effects)).toMatchObject([{ to: "c", term: 1, body: timeoutNow }]);
     expect(effects).toContainEqual({ type: "answer", requestId: 7, answer: { type: "started" } });
   });
 
   test("just elected and free to choose, takes one that voted for it: the others may be down", () => {
     const { state, nowMs } = candidate();
     persisted(state, nowMs);
-    hear(state, c, 1, voteGranted, nowMs);
+    receiveFrom(state, c, 1, voteGranted, nowMs);
     handOver(state, null, nowMs);
     expect(state.role).toMatchObject({ name: "leader", transfer: { to: "c" } });
   });
@@ -60,20 +60,24 @@ describe("thesis 3.10: the leader", () => {
     expect(state.role).toMatchObject({ name: "leader", transfer: null });
   });
 
-  test("sends the rest first: the heir is told only once it has the whole log", () => {
+  test("sends the rest first: the successor is told only once it has the whole log", () => {
     const { state, nowMs } = leader();
-    expect(said(handOver(state, "c", nowMs))).toEqual([]);
+    expect(sentMessages(handOver(state, "c", nowMs))).toEqual([]);
     on(state, { type: "wake" }, nowMs + 100);
-    hear(state, b, 1, appendAck(1), nowMs + 101);
-    expect(said(hear(state, c, 1, appendAck(0), nowMs + 102)).map(({ body }) => body)).not.toContainEqual(timeoutNow);
-    expect(said(hear(state, c, 1, appendAck(1), nowMs + 103))).toMatchObject([{ to: "c", body: timeoutNow }]);
-    expect(said(hear(state, c, 1, appendAck(1), nowMs + 104))).toEqual([]);
+    receiveFrom(state, b, 1, appendAck(1), nowMs + 101);
+    expect(
+      sentMessages(receiveFrom(state, c, 1, appendAck(0), nowMs + 102)).map(({ body }) => body),
+    ).not.toContainEqual(timeoutNow);
+    expect(sentMessages(receiveFrom(state, c, 1, appendAck(1), nowMs + 103))).toMatchObject([
+      { to: "c", body: timeoutNow },
+    ]);
+    expect(sentMessages(receiveFrom(state, c, 1, appendAck(1), nowMs + 104))).toEqual([]);
   });
 
   test("takes no command and no change of members while it hands over, and takes them again once that is given up", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, b, 1, appendAck(1), nowMs);
+    receiveFrom(state, b, 1, appendAck(1), nowMs);
     handOver(state, "c", nowMs);
     const propose = { type: "propose", proposals: [{ requestId: 8, command: new Uint8Array(1) }] } as const;
     const remove = { type: "changeMembers", requestId: 9, change: { type: "remove", id: "b" } } as const;
@@ -85,10 +89,10 @@ describe("thesis 3.10: the leader", () => {
     expect(answers(on(state, propose, nowMs + 501))).toEqual(["accepted at 2:t1"]);
   });
 
-  test("votes for the heir when asked, though it leads itself", () => {
+  test("votes for the successor when asked, though it leads itself", () => {
     const { state, nowMs } = leader();
     handOver(state, "c", nowMs);
-    const effects = hear(state, c, 2, voteRequest({ index: 1, term: 1 }, true), nowMs + 5);
+    const effects = receiveFrom(state, c, 2, voteRequest({ index: 1, term: 1 }, true), nowMs + 5);
     expect(messages(effects)).toMatchObject([{ to: "c", term: 2, body: voteGranted }]);
     expect(state).toMatchObject({ term: 2, votedFor: c, role: { name: "follower" } });
   });
@@ -96,26 +100,26 @@ describe("thesis 3.10: the leader", () => {
   test("chooses the voter that it has heard of last, where none is named", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
-    hear(state, c, 1, heartbeatAck(2, 1), nowMs + 101);
-    expect(said(handOver(state, null, nowMs + 102))).toMatchObject([{ to: "c" }]);
+    receiveFrom(state, c, 1, heartbeatAck(2, 1), nowMs + 101);
+    expect(sentMessages(handOver(state, null, nowMs + 102))).toMatchObject([{ to: "c" }]);
   });
 
   test("chooses none that has to be caught up first, where another has the log", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
-    hear(state, c, 1, appendAck(1), nowMs);
+    receiveFrom(state, c, 1, appendAck(1), nowMs);
     on(state, { type: "wake" }, nowMs + 100);
-    hear(state, c, 1, heartbeatAck(2, 1), nowMs + 101);
+    receiveFrom(state, c, 1, heartbeatAck(2, 1), nowMs + 101);
     on(state, { type: "wake" }, nowMs + 200);
-    hear(state, b, 1, heartbeatAck(3, 0), nowMs + 201);
-    expect(said(handOver(state, null, nowMs + 202))).toMatchObject([{ to: "c", body: timeoutNow }]);
+    receiveFrom(state, b, 1, heartbeatAck(3, 0), nowMs + 201);
+    expect(sentMessages(handOver(state, null, nowMs + 202))).toMatchObject([{ to: "c", body: timeoutNow }]);
   });
 
   test("chooses nobody whom it has not heard of within the least timeout", () => {
     const { state, nowMs } = leader();
     const effects = handOver(state, null, nowMs + TIMING.electionTimeoutMinMs);
     expect(answers(effects)).toEqual(["nobodyToTakeOver"]);
-    expect(said(effects)).toEqual([]);
+    expect(sentMessages(effects)).toEqual([]);
   });
 
   test("has nobody to hand over to where it is alone", () => {
@@ -137,65 +141,65 @@ describe("thesis 3.10: the leader", () => {
   ])("only it can hand over: a %s refuses", (_, make) => {
     const effects = handOver(make(), "c", 2000);
     expect(answers(effects)).toEqual(["notLeader"]);
-    expect(said(effects)).toEqual([]);
+    expect(sentMessages(effects)).toEqual([]);
   });
 });
 
-describe("thesis 3.10: the heir", () => {
+describe("thesis 3.10: the successor", () => {
   test("campaigns at once, without asking first, and says that it was told to", () => {
     const state = followerOf(b, 1, 0);
-    const effects = hear(state, b, 1, timeoutNow, 10);
+    const effects = receiveFrom(state, b, 1, timeoutNow, 10);
     expect(state).toMatchObject({ term: 2, votedFor: a, role: { name: "candidate" } });
-    expect(said(effects)).toMatchObject([{ to: null, term: 2, body: voteRequest(NO_LOG, true) }]);
+    expect(sentMessages(effects)).toMatchObject([{ to: null, term: 2, body: voteRequest(NO_LOG, true) }]);
     expect(written(effects)).toEqual([{ term: 2, votedFor: a }]);
     expect(causes(effects)).toEqual(["timeoutNow"]);
   });
 
   test("asks again in the same way", () => {
     const state = followerOf(b, 1, 0);
-    hear(state, b, 1, timeoutNow, 10);
-    expect(said(on(state, { type: "wake" }, 110))).toMatchObject([{ body: voteRequest(NO_LOG, true) }]);
+    receiveFrom(state, b, 1, timeoutNow, 10);
+    expect(sentMessages(on(state, { type: "wake" }, 110))).toMatchObject([{ body: voteRequest(NO_LOG, true) }]);
   });
 
   test("does not listen to one who is not its leader", () => {
     const state = followerOf(b, 1, 0);
-    hear(state, c, 1, timeoutNow, 10);
+    receiveFrom(state, c, 1, timeoutNow, 10);
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: b } });
   });
 
   test("does not listen to a leader of an older term", () => {
     const state = followerOf(b, 2, 0);
-    hear(state, b, 1, timeoutNow, 10);
+    receiveFrom(state, b, 1, timeoutNow, 10);
     expect(state).toMatchObject({ term: 2, role: { name: "follower", leader: b } });
   });
 
   test("does not listen where it knows no leader, or seeks the lead already", () => {
     for (const state of [follower(), preCandidate().state]) {
-      hear(state, b, 0, timeoutNow, 1);
+      receiveFrom(state, b, 0, timeoutNow, 1);
       expect(state.term).toBe(0);
     }
     const { state, nowMs } = candidate();
-    hear(state, b, 1, timeoutNow, nowMs);
+    receiveFrom(state, b, 1, timeoutNow, nowMs);
     expect(state.term).toBe(1);
   });
 
   test("does not listen to one of a newer term that it has not heard lead", () => {
     const state = followerOf(b, 1, 0);
-    hear(state, c, 5, timeoutNow, 10);
+    receiveFrom(state, c, 5, timeoutNow, 10);
     expect(state).toMatchObject({ term: 5, role: { name: "follower", leader: null } });
   });
 
-  test("is no heir where it has no vote", () => {
+  test("is no successor where it has no vote", () => {
     const state = follower({ self: member("a", "a-disk-2") });
-    hear(state, b, 1, heartbeat(1), 5);
-    hear(state, b, 1, timeoutNow, 10);
+    receiveFrom(state, b, 1, heartbeat(1), 5);
+    receiveFrom(state, b, 1, timeoutNow, 10);
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: b } });
   });
 
   test("told twice, it campaigns once", () => {
     const state = followerOf(b, 1, 0);
-    hear(state, b, 1, timeoutNow, 10);
-    hear(state, b, 1, timeoutNow, 11);
+    receiveFrom(state, b, 1, timeoutNow, 10);
+    receiveFrom(state, b, 1, timeoutNow, 11);
     expect(state.term).toBe(2);
   });
 });

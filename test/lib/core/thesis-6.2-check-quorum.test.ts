@@ -11,14 +11,14 @@ import {
   e,
   expire,
   follower,
-  hear,
   heartbeat,
   heartbeatAck,
   leader,
   member,
   on,
   persisted,
-  said,
+  receiveFrom,
+  sentMessages,
   TIMING,
 } from "./unit.ts";
 
@@ -34,7 +34,7 @@ function lead(state: ServerState, untilMs: number, heard: readonly (typeof a)[] 
     const { nowMs } = expire(state);
     if (state.role.name !== "leader") return;
     persisted(state, nowMs);
-    for (const voter of heard) hear(state, voter, state.term, heartbeatAck(state.role.round), nowMs);
+    for (const voter of heard) receiveFrom(state, voter, state.term, heartbeatAck(state.role.round), nowMs);
   }
 }
 
@@ -87,18 +87,18 @@ describe("thesis 6.2: CheckQuorum", () => {
   test("an answer counts from when its round was sent, not from when it came", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
-    hear(state, b, 1, heartbeatAck(1), nowMs + 900);
+    receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 900);
     if (state.role.name !== "leader") throw new Error("not a leader");
     expect(quorumContactMs(state, state.role, nowMs + 900)).toBe(nowMs);
-    hear(state, b, 1, heartbeatAck(2), nowMs + 901);
+    receiveFrom(state, b, 1, heartbeatAck(2), nowMs + 901);
     expect(quorumContactMs(state, state.role, nowMs + 901)).toBe(nowMs + 100);
   });
 
   test("late answers to early rounds do not put the leader back", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
-    hear(state, b, 1, heartbeatAck(2), nowMs + 150);
-    hear(state, b, 1, heartbeatAck(1), nowMs + 160);
+    receiveFrom(state, b, 1, heartbeatAck(2), nowMs + 150);
+    receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 160);
     if (state.role.name !== "leader") throw new Error("not a leader");
     expect(quorumContactMs(state, state.role, nowMs + 160)).toBe(nowMs + 100);
   });
@@ -106,7 +106,7 @@ describe("thesis 6.2: CheckQuorum", () => {
   test("an answer to a round that was never sent counts for nothing", () => {
     const { state, nowMs } = leader();
     lead(state, nowMs + 500);
-    hear(state, b, 1, heartbeatAck(99), nowMs + 500);
+    receiveFrom(state, b, 1, heartbeatAck(99), nowMs + 500);
     lead(state, nowMs + 2 * LIMIT_MS);
     expect(state.role.name).toBe("follower");
   });
@@ -114,8 +114,8 @@ describe("thesis 6.2: CheckQuorum", () => {
   test("answers kept back through a pause do not revive its lead: what they prove is too old", () => {
     const { state, nowMs } = leader();
     const lateMs = nowMs + 5 * LIMIT_MS;
-    hear(state, b, 1, heartbeatAck(1), lateMs);
-    hear(state, c, 1, heartbeatAck(1), lateMs);
+    receiveFrom(state, b, 1, heartbeatAck(1), lateMs);
+    receiveFrom(state, c, 1, heartbeatAck(1), lateMs);
     on(state, { type: "wake" }, lateMs);
     expect(state.role.name).toBe("follower");
   });
@@ -123,11 +123,11 @@ describe("thesis 6.2: CheckQuorum", () => {
   test("it leads its term never again: the next lead has a newer one", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + LIMIT_MS + 1);
-    hear(state, b, 1, heartbeatAck(1), nowMs + LIMIT_MS + 2);
+    receiveFrom(state, b, 1, heartbeatAck(1), nowMs + LIMIT_MS + 2);
     expect(state.role.name).toBe("follower");
     persisted(state, nowMs + LIMIT_MS + 3);
     const { effects } = expire(state);
-    expect(said(effects)).toMatchObject([{ body: { type: "preVoteRequest", nextTerm: 2 } }]);
+    expect(sentMessages(effects)).toMatchObject([{ body: { type: "preVoteRequest", nextTerm: 2 } }]);
   });
 
   test("its memory of rounds is bounded", () => {
@@ -139,8 +139,8 @@ describe("thesis 6.2: CheckQuorum", () => {
 
   test("while it leads, it sends one round a heartbeat's time", () => {
     const { state, nowMs } = leader();
-    expect(said(on(state, { type: "wake" }, nowMs + 50))).toEqual([]);
-    expect(said(on(state, { type: "wake" }, nowMs + 100))).toMatchObject([{ to: null, body: heartbeat(2) }]);
-    expect(said(on(state, { type: "wake" }, nowMs + 150))).toEqual([]);
+    expect(sentMessages(on(state, { type: "wake" }, nowMs + 50))).toEqual([]);
+    expect(sentMessages(on(state, { type: "wake" }, nowMs + 100))).toMatchObject([{ to: null, body: heartbeat(2) }]);
+    expect(sentMessages(on(state, { type: "wake" }, nowMs + 150))).toEqual([]);
   });
 });

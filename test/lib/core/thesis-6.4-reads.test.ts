@@ -10,7 +10,6 @@ import {
   c,
   follower,
   followerOf,
-  hear,
   heartbeat,
   heartbeatAck,
   leader,
@@ -18,7 +17,8 @@ import {
   messages,
   on,
   persisted,
-  said,
+  receiveFrom,
+  sentMessages,
 } from "./unit.ts";
 
 const read = (state: ServerState, nowMs: number, ...requestIds: number[]): Effect[] =>
@@ -28,7 +28,7 @@ const read = (state: ServerState, nowMs: number, ...requestIds: number[]): Effec
 function settled(): { readonly state: ServerState; readonly nowMs: number } {
   const { state, nowMs } = leader();
   persisted(state, nowMs);
-  hear(state, b, 1, appendAck(1), nowMs);
+  receiveFrom(state, b, 1, appendAck(1), nowMs);
   return { state, nowMs };
 }
 
@@ -37,56 +37,56 @@ describe("thesis 6.4: the leader", () => {
     const { state, nowMs } = settled();
     const effects = read(state, nowMs, 7);
     expect(answers(effects)).toEqual([]);
-    expect(said(effects)).toMatchObject([{ to: null, body: { type: "heartbeat", round: 2 } }]);
-    expect(answers(hear(state, b, 1, heartbeatAck(1, 1), nowMs))).toEqual([]);
-    expect(answers(hear(state, b, 1, heartbeatAck(2, 1), nowMs))).toEqual(["read at 1"]);
+    expect(sentMessages(effects)).toMatchObject([{ to: null, body: { type: "heartbeat", round: 2 } }]);
+    expect(answers(receiveFrom(state, b, 1, heartbeatAck(1, 1), nowMs))).toEqual([]);
+    expect(answers(receiveFrom(state, b, 1, heartbeatAck(2, 1), nowMs))).toEqual(["read at 1"]);
   });
 
   test("lets no other incarnation and no stranger confirm a round (scenario 8)", () => {
     const { state, nowMs } = settled();
     read(state, nowMs, 7);
     for (const from of [member("b", "b-disk-2"), member("x")])
-      expect(answers(hear(state, from, 1, heartbeatAck(2, 1), nowMs))).toEqual([]);
+      expect(answers(receiveFrom(state, from, 1, heartbeatAck(2, 1), nowMs))).toEqual([]);
   });
 
   test("takes no answer to a round of an older term for one of its own, though that round was its own as well", () => {
     const late = follower({ self: c, hardState: { term: 2, votedFor: null } });
-    const [answer] = messages(hear(late, a, 1, heartbeat(40), 10));
+    const [answer] = messages(receiveFrom(late, a, 1, heartbeat(40), 10));
     const { state, nowMs } = leader({ hardState: { term: 1, votedFor: null } });
     persisted(state, nowMs);
-    hear(state, b, 2, appendAck(1), nowMs);
+    receiveFrom(state, b, 2, appendAck(1), nowMs);
     read(state, nowMs, 7);
     expect(answer).toMatchObject({ to: "a", term: state.term, body: { type: "heartbeatAck" } });
-    if (answer !== undefined) expect(answers(hear(state, c, 2, answer.body, nowMs))).toEqual([]);
-    expect(answers(hear(state, c, 2, heartbeatAck(2, 1), nowMs))).toEqual(["read at 1"]);
+    if (answer !== undefined) expect(answers(receiveFrom(state, c, 2, answer.body, nowMs))).toEqual([]);
+    expect(answers(receiveFrom(state, c, 2, heartbeatAck(2, 1), nowMs))).toEqual(["read at 1"]);
   });
 
   test("serves nothing before it has committed in its own term (§8)", () => {
     const { state, nowMs } = leader();
-    expect(said(read(state, nowMs, 7))).toEqual([]);
+    expect(sentMessages(read(state, nowMs, 7))).toEqual([]);
     on(state, { type: "wake" }, nowMs + 100);
-    expect(answers(hear(state, b, 1, heartbeatAck(2), nowMs + 101))).toEqual([]);
+    expect(answers(receiveFrom(state, b, 1, heartbeatAck(2), nowMs + 101))).toEqual([]);
     persisted(state, nowMs + 102);
-    expect(answers(hear(state, b, 1, appendAck(1), nowMs + 103))).toEqual([]);
-    expect(answers(hear(state, b, 1, heartbeatAck(3, 1), nowMs + 104))).toEqual(["read at 1"]);
+    expect(answers(receiveFrom(state, b, 1, appendAck(1), nowMs + 103))).toEqual([]);
+    expect(answers(receiveFrom(state, b, 1, heartbeatAck(3, 1), nowMs + 104))).toEqual(["read at 1"]);
   });
 
   test("reads that come while a round is out share the next", () => {
     const { state, nowMs } = settled();
     read(state, nowMs, 7);
-    expect(said(read(state, nowMs, 8, 9))).toEqual([]);
-    const effects = hear(state, b, 1, heartbeatAck(2, 1), nowMs);
+    expect(sentMessages(read(state, nowMs, 8, 9))).toEqual([]);
+    const effects = receiveFrom(state, b, 1, heartbeatAck(2, 1), nowMs);
     expect(answers(effects)).toHaveLength(1);
-    expect(said(effects)).toMatchObject([{ body: { type: "heartbeat", round: 3 } }]);
-    expect(answers(hear(state, c, 1, heartbeatAck(3, 1), nowMs))).toEqual(["read at 1", "read at 1"]);
+    expect(sentMessages(effects)).toMatchObject([{ body: { type: "heartbeat", round: 3 } }]);
+    expect(answers(receiveFrom(state, c, 1, heartbeatAck(3, 1), nowMs))).toEqual(["read at 1", "read at 1"]);
   });
 
   test("deposed, it never serves what waited", () => {
     const { state, nowMs } = settled();
     read(state, nowMs, 7);
-    hear(state, c, 2, heartbeatAck(2), nowMs);
+    receiveFrom(state, c, 2, heartbeatAck(2), nowMs);
     expect(state.role.name).toBe("follower");
-    expect(answers(hear(state, b, 1, heartbeatAck(2, 1), nowMs))).toEqual([]);
+    expect(answers(receiveFrom(state, b, 1, heartbeatAck(2, 1), nowMs))).toEqual([]);
   });
 
   test("alone, it answers at once", () => {
@@ -99,15 +99,19 @@ describe("thesis 6.4: the leader", () => {
 describe("thesis 6.4: a follower", () => {
   test("asks its leader, which tells it the index after a round", () => {
     const { state, nowMs } = settled();
-    hear(state, c, 1, { type: "readIndexRequest", requestId: 7 }, nowMs);
-    const effects = hear(state, b, 1, heartbeatAck(2, 1), nowMs);
-    expect(said(effects)).toMatchObject([{ to: "c", body: { type: "readIndexResponse", requestId: 7, index: 1 } }]);
+    receiveFrom(state, c, 1, { type: "readIndexRequest", requestId: 7 }, nowMs);
+    const effects = receiveFrom(state, b, 1, heartbeatAck(2, 1), nowMs);
+    expect(sentMessages(effects)).toMatchObject([
+      { to: "c", body: { type: "readIndexResponse", requestId: 7, index: 1 } },
+    ]);
   });
 
   test("passes the question on, and the answer back", () => {
     const state = followerOf(b, 1, 0);
-    expect(said(read(state, 10, 7))).toMatchObject([{ to: "b", body: { type: "readIndexRequest", requestId: 7 } }]);
-    const effects = hear(state, b, 1, { type: "readIndexResponse", requestId: 7, index: 4 }, 11);
+    expect(sentMessages(read(state, 10, 7))).toMatchObject([
+      { to: "b", body: { type: "readIndexRequest", requestId: 7 } },
+    ]);
+    const effects = receiveFrom(state, b, 1, { type: "readIndexResponse", requestId: 7, index: 4 }, 11);
     expect(effects).toContainEqual({ type: "answer", requestId: 7, answer: { type: "readAt", index: 4 } });
   });
 

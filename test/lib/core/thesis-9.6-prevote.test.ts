@@ -10,7 +10,6 @@ import {
   expire,
   follower,
   followerOf,
-  hear,
   heartbeat,
   held,
   leader,
@@ -22,7 +21,8 @@ import {
   preVoteGranted,
   preVoteRefused,
   preVoteRequest,
-  said,
+  receiveFrom,
+  sentMessages,
   TIMING,
   voteRequest,
   written,
@@ -38,9 +38,9 @@ describe("thesis 9.6: PreVote, the one who asks", () => {
   test("PreVote: it raises its term only once it has learnt that a majority would vote for it", () => {
     const { state, nowMs } = preCandidate({ voters: FIVE });
     expect(state).toMatchObject({ term: 0, votedFor: null });
-    hear(state, b, 0, preVoteGranted(1), nowMs);
+    receiveFrom(state, b, 0, preVoteGranted(1), nowMs);
     expect(state).toMatchObject({ term: 0, role: { name: "preCandidate" } });
-    hear(state, c, 0, preVoteGranted(1), nowMs);
+    receiveFrom(state, c, 0, preVoteGranted(1), nowMs);
     expect(state).toMatchObject({ term: 1, role: { name: "candidate" } });
   });
 
@@ -48,7 +48,7 @@ describe("thesis 9.6: PreVote, the one who asks", () => {
     const state = follower({ hardState: { term: 4, votedFor: b } });
     const { effects } = expire(state);
     expect(written(effects)).toEqual([]);
-    expect(said(effects)).toMatchObject([
+    expect(sentMessages(effects)).toMatchObject([
       { to: null, term: 4, body: { ...preVoteRequest(5), tiebreaker: expect.any(Number) } },
     ]);
     expect(state.votedFor).toEqual(b);
@@ -63,7 +63,7 @@ describe("thesis 9.6: PreVote, the one who asks", () => {
   test("it forgets its leader as it begins to ask", () => {
     const state = followerOf(b, 3, 0);
     const { nowMs } = expire(state);
-    expect(said(hear(state, c, 3, preVoteRequest(4, NO_LOG, LOT_MAX), nowMs))).toMatchObject([
+    expect(sentMessages(receiveFrom(state, c, 3, preVoteRequest(4, NO_LOG, LOT_MAX), nowMs))).toMatchObject([
       { body: ANSWER_GRANTED },
     ]);
   });
@@ -71,52 +71,52 @@ describe("thesis 9.6: PreVote, the one who asks", () => {
   test("it follows a leader that it hears after all", () => {
     const state = followerOf(b, 3, 0);
     const { nowMs } = expire(state);
-    hear(state, b, 3, heartbeat(9), nowMs);
+    receiveFrom(state, b, 3, heartbeat(9), nowMs);
     expect(state).toMatchObject({ term: 3, role: { name: "follower", leader: b } });
   });
 
   test("answers are counted by named voter", () => {
     const { state, nowMs } = preCandidate({ voters: FIVE });
-    for (let copy = 0; copy < 5; copy += 1) hear(state, b, 0, preVoteGranted(1), nowMs);
-    hear(state, member("x"), 0, preVoteGranted(1), nowMs);
-    hear(state, member("c", "c-disk-2"), 0, preVoteGranted(1), nowMs);
+    for (let copy = 0; copy < 5; copy += 1) receiveFrom(state, b, 0, preVoteGranted(1), nowMs);
+    receiveFrom(state, member("x"), 0, preVoteGranted(1), nowMs);
+    receiveFrom(state, member("c", "c-disk-2"), 0, preVoteGranted(1), nowMs);
     expect(state).toMatchObject({ term: 0, role: { name: "preCandidate" } });
   });
 
   test("an answer to an earlier question counts for nothing", () => {
     const { state, nowMs } = preCandidate({ hardState: { term: 4, votedFor: null } });
-    hear(state, b, 3, preVoteGranted(4), nowMs);
-    hear(state, b, 4, preVoteGranted(6), nowMs);
+    receiveFrom(state, b, 3, preVoteGranted(4), nowMs);
+    receiveFrom(state, b, 4, preVoteGranted(6), nowMs);
     expect(state).toMatchObject({ term: 4, role: { name: "preCandidate" } });
-    hear(state, b, 3, preVoteGranted(5), nowMs);
+    receiveFrom(state, b, 3, preVoteGranted(5), nowMs);
     expect(state).toMatchObject({ term: 5, role: { name: "candidate" } });
   });
 
   test("an answer counts for nothing to one who does not ask", () => {
     const state = follower();
-    for (const voter of [b, c]) hear(state, voter, 0, preVoteGranted(1), 10);
+    for (const voter of [b, c]) receiveFrom(state, voter, 0, preVoteGranted(1), 10);
     expect(state).toMatchObject({ term: 0, role: { name: "follower" } });
   });
 
   test("refused by so many that no majority is left, it waits a whole timeout", () => {
     const { state, nowMs } = preCandidate();
-    hear(state, b, 0, preVoteRefused(1), nowMs);
+    receiveFrom(state, b, 0, preVoteRefused(1), nowMs);
     expect(state.role.name).toBe("preCandidate");
-    hear(state, c, 0, preVoteRefused(1), nowMs);
+    receiveFrom(state, c, 0, preVoteRefused(1), nowMs);
     expect(state.role.name).toBe("follower");
     expect(deadlineMs(state)).toBeGreaterThanOrEqual(nowMs + TIMING.electionTimeoutMinMs);
   });
 
   test("who refused at first may grant when asked again", () => {
     const { state, nowMs } = preCandidate();
-    hear(state, b, 0, preVoteRefused(1), nowMs);
-    hear(state, b, 0, preVoteGranted(1), nowMs + 100);
+    receiveFrom(state, b, 0, preVoteRefused(1), nowMs);
+    receiveFrom(state, b, 0, preVoteGranted(1), nowMs + 100);
     expect(state.role.name).toBe("candidate");
   });
 
   test("a refusal tells it a newer term, and it takes that up", () => {
     const { state, nowMs } = preCandidate();
-    hear(state, b, 7, preVoteRefused(1), nowMs);
+    receiveFrom(state, b, 7, preVoteRefused(1), nowMs);
     expect(state).toMatchObject({ term: 7, votedFor: null, role: { name: "follower" } });
   });
 
@@ -129,82 +129,88 @@ describe("thesis 9.6: PreVote, the one who asks", () => {
 
 describe("thesis 9.6: PreVote, the one who is asked", () => {
   test("it would vote if it has no leader and the asker's log is as good as its own", () => {
-    expect(said(hear(follower(), b, 0, preVoteRequest(1), 10))).toMatchObject([{ to: "b", body: ANSWER_GRANTED }]);
+    expect(sentMessages(receiveFrom(follower(), b, 0, preVoteRequest(1), 10))).toMatchObject([
+      { to: "b", body: ANSWER_GRANTED },
+    ]);
   });
 
   test("it would not vote while it has heard a leader within the least election timeout", () => {
     const state = followerOf(b, 1, 0);
-    expect(said(hear(state, c, 1, preVoteRequest(2), 499))).toMatchObject([{ body: ANSWER_REFUSED }]);
-    expect(said(hear(state, c, 1, preVoteRequest(2), 500))).toMatchObject([{ body: ANSWER_GRANTED }]);
+    expect(sentMessages(receiveFrom(state, c, 1, preVoteRequest(2), 499))).toMatchObject([{ body: ANSWER_REFUSED }]);
+    expect(sentMessages(receiveFrom(state, c, 1, preVoteRequest(2), 500))).toMatchObject([{ body: ANSWER_GRANTED }]);
   });
 
   test("a leader would not vote for another", () => {
     const { state, nowMs } = leader();
-    expect(said(hear(state, c, 1, preVoteRequest(2), nowMs))).toMatchObject([{ body: ANSWER_REFUSED }]);
+    expect(sentMessages(receiveFrom(state, c, 1, preVoteRequest(2), nowMs))).toMatchObject([{ body: ANSWER_REFUSED }]);
     expect(state.role.name).toBe("leader");
   });
 
   test("it would not vote in a term that it has reached itself, whether it voted in it or not", () => {
     const state = follower({ hardState: { term: 4, votedFor: null } });
-    expect(said(hear(state, b, 3, preVoteRequest(4), 10))).toMatchObject([{ term: 4, body: ANSWER_REFUSED }]);
+    expect(sentMessages(receiveFrom(state, b, 3, preVoteRequest(4), 10))).toMatchObject([
+      { term: 4, body: ANSWER_REFUSED },
+    ]);
   });
 
   test("it would not vote as a server that has no vote", () => {
     const state = follower({ self: member("a", "a-disk-2") });
-    expect(said(hear(state, b, 0, preVoteRequest(1), 10))).toMatchObject([{ body: ANSWER_REFUSED }]);
+    expect(sentMessages(receiveFrom(state, b, 0, preVoteRequest(1), 10))).toMatchObject([{ body: ANSWER_REFUSED }]);
   });
 
   test("a grant changes neither its term, nor its vote, nor its timeout", () => {
     const state = follower({ hardState: { term: 1, votedFor: c } });
     const before = structuredClone(state);
-    hear(state, b, 5, preVoteRequest(6), 10);
+    receiveFrom(state, b, 5, preVoteRequest(6), 10);
     expect(state).toEqual(before);
   });
 
   test("it may grant to any number: only votes are promised", () => {
     const state = follower();
-    for (const asker of [b, c]) {
-      const [answer] = said(hear(state, asker, 0, preVoteRequest(1), 10));
-      expect(answer).toMatchObject({ to: asker.id, body: ANSWER_GRANTED });
+    for (const requester of [b, c]) {
+      const [answer] = sentMessages(receiveFrom(state, requester, 0, preVoteRequest(1), 10));
+      expect(answer).toMatchObject({ to: requester.id, body: ANSWER_GRANTED });
     }
   });
 
   test("it repeats the question in its answer", () => {
-    expect(said(hear(follower(), b, 5, preVoteRequest(6), 10))[0]?.body).toMatchObject({ nextTerm: 6 });
+    expect(sentMessages(receiveFrom(follower(), b, 5, preVoteRequest(6), 10))[0]?.body).toMatchObject({ nextTerm: 6 });
   });
 
   test("a term in its answer that is not yet on disk waits for the disk", () => {
     const state = follower();
-    hear(state, b, 3, voteRequest(), 10);
-    expect(held(hear(state, c, 3, preVoteRequest(4), 11))).toMatchObject([{ to: "c", term: 3 }]);
+    receiveFrom(state, b, 3, voteRequest(), 10);
+    expect(held(receiveFrom(state, c, 3, preVoteRequest(4), 11))).toMatchObject([{ to: "c", term: 3 }]);
     persisted(state, 12);
-    expect(said(hear(state, c, 3, preVoteRequest(4), 13))).toMatchObject([{ to: "c", term: 3 }]);
+    expect(sentMessages(receiveFrom(state, c, 3, preVoteRequest(4), 13))).toMatchObject([{ to: "c", term: 3 }]);
   });
 });
 
 describe("two who ask each other at the same time, beyond the thesis: one goes on, so that they do not split the votes of one term", () => {
   const LONGER = { index: 2, term: 1 };
 
-  test("the larger lot goes on: the other grants it, asks no more, and counts no answers", () => {
+  test("the larger tiebreaker goes on: the other grants it, asks no more, and counts no answers", () => {
     const { state, nowMs } = preCandidate({ voters: FIVE });
-    expect(said(hear(state, b, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs))).toMatchObject([
+    expect(sentMessages(receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs))).toMatchObject([
       { body: ANSWER_GRANTED },
     ]);
     expect(state).toMatchObject({ term: 0, votedFor: null, role: { name: "follower" } });
-    for (const voter of [b, c, d, e]) hear(state, voter, 0, preVoteGranted(1), nowMs);
+    for (const voter of [b, c, d, e]) receiveFrom(state, voter, 0, preVoteGranted(1), nowMs);
     expect(state.role.name).toBe("follower");
   });
 
-  test("the smaller lot is refused, and who refuses it goes on", () => {
+  test("the smaller tiebreaker is refused, and who refuses it goes on", () => {
     const { state, nowMs } = preCandidate();
-    expect(said(hear(state, b, 0, preVoteRequest(1, NO_LOG, 0), nowMs))).toMatchObject([{ body: ANSWER_REFUSED }]);
-    hear(state, c, 0, preVoteGranted(1), nowMs);
+    expect(sentMessages(receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, 0), nowMs))).toMatchObject([
+      { body: ANSWER_REFUSED },
+    ]);
+    receiveFrom(state, c, 0, preVoteGranted(1), nowMs);
     expect(state.role.name).toBe("candidate");
   });
 
   test("who gave way asks anew within two heartbeats, should the other have died", () => {
     const { state, nowMs } = preCandidate();
-    hear(state, b, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs);
+    receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs);
     expect(deadlineMs(state)).toBeGreaterThanOrEqual(nowMs + TIMING.heartbeatMs);
     expect(deadlineMs(state)).toBeLessThanOrEqual(nowMs + 2 * TIMING.heartbeatMs);
     expire(state);
@@ -213,18 +219,18 @@ describe("two who ask each other at the same time, beyond the thesis: one goes o
 
   test("nobody gives way to a server that has no vote: it could not win", () => {
     const { state, nowMs } = preCandidate();
-    hear(state, d, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs);
+    receiveFrom(state, d, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs);
     expect(state.role.name).toBe("preCandidate");
   });
 
   test("a longer log, or a newer term, comes before any tiebreaker: a shorter log could not win", () => {
     for (const request of [preVoteRequest(1, LONGER, 0), preVoteRequest(2, NO_LOG, 0)]) {
       const { state, nowMs } = preCandidate({ last: NO_LOG });
-      expect(said(hear(state, b, 0, request, nowMs))).toMatchObject([{ body: ANSWER_GRANTED }]);
+      expect(sentMessages(receiveFrom(state, b, 0, request, nowMs))).toMatchObject([{ body: ANSWER_GRANTED }]);
       expect(state.role.name).toBe("follower");
     }
     const { state, nowMs } = preCandidate({ last: LONGER });
-    expect(said(hear(state, b, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs))).toMatchObject([
+    expect(sentMessages(receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs))).toMatchObject([
       { body: ANSWER_REFUSED },
     ]);
     expect(state.role.name).toBe("preCandidate");

@@ -76,7 +76,7 @@ export const messageText = ({ from, to, term, body }: Message): string =>
 
 export const hardStateText = ({ term, votedFor }: HardState): string => `t${term} voted ${votedFor?.id ?? "nobody"}`;
 
-export function standingText({ role, term, leader }: RoleStatus): string {
+export function roleStatusText({ role, term, leader }: RoleStatus): string {
   return role === "follower" && leader !== null ? `follower t${term} of ${leader}` : `${role} t${term}`;
 }
 
@@ -159,7 +159,7 @@ export function effectText(id: NodeId, effect: Effect): string | null {
     case "compactLog":
       return `  ${id} forgets its log up to ${position(effect.base)}`;
     case "announce":
-      return `  ${id}: ${standingText(effect.from)} -> ${standingText(effect.to)} (${effect.cause})`;
+      return `  ${id}: ${roleStatusText(effect.from)} -> ${roleStatusText(effect.to)} (${effect.cause})`;
     case "probePeer":
       return `  ${id} looks for ${effect.to}`;
     case "reportLoss":

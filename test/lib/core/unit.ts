@@ -82,7 +82,7 @@ export function on(state: ServerState, event: Parameters<typeof step>[1], nowMs:
   return effects;
 }
 
-export const hear = (state: ServerState, from: Member, term: number, body: Body, nowMs: number): Effect[] =>
+export const receiveFrom = (state: ServerState, from: Member, term: number, body: Body, nowMs: number): Effect[] =>
   on(state, { type: "receive", message: { from, to: state.self.id, term, body } }, nowMs);
 
 export const persisted = (state: ServerState, nowMs: number): Effect[] =>
@@ -98,7 +98,7 @@ export function follower(spec: ServerSpec = {}): ServerState {
 /** Following `leader` in `term`, which it heard at `nowMs`. */
 export function followerOf(leader: Member, term: number, nowMs: number, spec: ServerSpec = {}): ServerState {
   const state = follower(spec);
-  hear(state, leader, term, heartbeat(1), nowMs);
+  receiveFrom(state, leader, term, heartbeat(1), nowMs);
   persisted(state, nowMs);
   return state;
 }
@@ -130,7 +130,8 @@ export function candidate(spec: ServerSpec = {}): {
 } {
   const { state, nowMs } = preCandidate(spec);
   let effects: Effect[] = [];
-  for (const voter of others(state)) effects = hear(state, voter, state.term, preVoteGranted(state.term + 1), nowMs);
+  for (const voter of others(state))
+    effects = receiveFrom(state, voter, state.term, preVoteGranted(state.term + 1), nowMs);
   return { state, nowMs, effects };
 }
 
@@ -142,7 +143,7 @@ export function leader(spec: ServerSpec = {}): {
 } {
   const { state, nowMs } = candidate(spec);
   let effects = persisted(state, nowMs);
-  for (const voter of others(state)) effects = hear(state, voter, state.term, voteGranted, nowMs);
+  for (const voter of others(state)) effects = receiveFrom(state, voter, state.term, voteGranted, nowMs);
   return { state, nowMs, effects };
 }
 
@@ -158,8 +159,8 @@ export const heartbeatAck = (round: number, verifiedIndex = 0, matchIndex = veri
 export function readRound(state: ServerState, nowMs: number): Effect[] {
   on(state, { type: "readIndex", requestIds: [nowMs] }, nowMs);
   const round = state.role.name === "leader" ? state.role.round : 0;
-  hear(state, b, 1, heartbeatAck(round, state.commitIndex), nowMs);
-  return hear(state, c, 1, heartbeatAck(round, 0), nowMs);
+  receiveFrom(state, b, 1, heartbeatAck(round, state.commitIndex), nowMs);
+  return receiveFrom(state, c, 1, heartbeatAck(round, 0), nowMs);
 }
 
 export const appendEntries = (prev: LogPosition, entries: readonly Entry[] = [], commitIndex = 0): Body => ({
@@ -182,19 +183,19 @@ export const voteRequest = (last: LogPosition = NO_LOG, transfer = false): Body 
 export const voteGranted: Body = { type: "voteResponse", granted: true, early: false };
 export const voteGrantedEarly: Body = { type: "voteResponse", granted: true, early: true };
 export const voteRefused: Body = { type: "voteResponse", granted: false, early: false };
-export const preVoteRequest = (nextTerm: number, last: LogPosition = NO_LOG, lot = 0): Body => ({
+export const preVoteRequest = (nextTerm: number, last: LogPosition = NO_LOG, tiebreaker = 0): Body => ({
   type: "preVoteRequest",
   nextTerm,
   last,
   isHinted: false,
-  tiebreaker: lot,
+  tiebreaker: tiebreaker,
 });
 export const preVoteGranted = (nextTerm: number): Body => ({ type: "preVoteResponse", nextTerm, granted: true });
 export const preVoteRefused = (nextTerm: number): Body => ({ type: "preVoteResponse", nextTerm, granted: false });
 export const timeoutNow: Body = { type: "timeoutNow" };
 
 /** What leaves at once. */
-export const said = (effects: readonly Effect[]): Message[] =>
+export const sentMessages = (effects: readonly Effect[]): Message[] =>
   effects.flatMap((effect) => (effect.type === "send" ? [effect.message] : []));
 
 /** What waits for the disk. */
@@ -202,7 +203,7 @@ export const held = (effects: readonly Effect[]): Message[] =>
   effects.flatMap((effect) => (effect.type === "persist" ? effect.release : []));
 
 /** All messages of a step, whenever they leave. */
-export const messages = (effects: readonly Effect[]): Message[] => [...said(effects), ...held(effects)];
+export const messages = (effects: readonly Effect[]): Message[] => [...sentMessages(effects), ...held(effects)];
 
 export const written = (effects: readonly Effect[]): HardState[] =>
   effects.flatMap((effect) => (effect.type === "persist" && effect.hardState !== null ? [effect.hardState] : []));
