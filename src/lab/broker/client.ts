@@ -1,8 +1,8 @@
 /**
- * One client's side of the protocol: what each of its operations does, and what it is answered.
+ * The broker's side of one client connection: it performs the client's operations and sends the replies.
  *
- * Law: it answers as nats-server does, in the same order and words. Once it has ended, for whatever reason, it has no
- * subscription left, takes nothing more, and none of its bytes is acted upon, even those of the same packet.
+ * Invariants: replies have the same text and order as nats-server's. Once the connection has ended, the client has no
+ * subscriptions and receives nothing, and its remaining input is ignored, even within the same packet.
  */
 import { isProtected, type Traffic } from "./disconnect-events.ts";
 import { BEFORE_CONNECT, type ConnectOptions, readConnect } from "./info.ts";
@@ -23,7 +23,7 @@ const CLOSE_REASONS: Readonly<Record<ProtocolProblem, CloseReason>> = {
 
 const NO_RESPONDERS_HEADERS = "NATS/1.0 503\r\n\r\n";
 
-/** On average, over all subscriptions that a client may have. Each token may cost a level of the router's tree. */
+/** The average number of tokens allowed per subscription. Each token may cost a level in the router's trie. */
 const TOKENS_PER_SUBSCRIPTION = 8;
 
 const tokensOf = (subject: string): number => subject.split(".").length;
@@ -32,7 +32,7 @@ export interface ClientDeps {
   readonly options: ResolvedOptions;
   readonly router: Router;
   readonly counters: BrokerCounters;
-  /** Called once for each client, after its last subscription has gone. */
+  /** Called once for each client, after its last subscription has been removed. */
   clientEnded(client: Client, reason: CloseReason): void;
 }
 
@@ -43,7 +43,7 @@ export class Client implements Receiver, OperationHandlers {
   readonly sent: Traffic = { messages: 0, bytes: 0 };
   readonly received: Traffic = { messages: 0, bytes: 0 };
   connect: ConnectOptions = BEFORE_CONNECT;
-  /** Whether it has said CONNECT. */
+  /** Whether the client has sent CONNECT. */
   introduced = false;
   readonly #deps: ClientDeps;
   readonly #socket: ClientSocket;
@@ -64,12 +64,12 @@ export class Client implements Receiver, OperationHandlers {
     this.#keepAlive = setInterval(() => this.#checkAlive(), deps.options.pingIntervalMs);
   }
 
-  /** What it has not read yet. */
+  /** The number of bytes that the client has not read yet. */
   get pendingBytes(): number {
     return this.#socket.pendingBytes;
   }
 
-  /** Bytes of a message that is not complete yet. */
+  /** The memory held for an incomplete message. */
   get heldBytes(): number {
     return this.#parser.heldBytes;
   }
@@ -79,15 +79,15 @@ export class Client implements Receiver, OperationHandlers {
     this.#parser.feed(packet);
   }
 
-  /** The connection is gone, or is to go without another word. */
+  /** Ends the connection at once, without an error message. */
   drop(reason: CloseReason): void {
     if (this.#ended) return;
-    // First, so that its event finds the memory that it held free, and cuts nobody else off.
+    // Free the pending bytes first, so that the disconnect event does not push another client over the total limit.
     this.#socket.destroy();
     this.#finish(reason);
   }
 
-  /** Says why, if there are words for it, lets the client read that, and ends. */
+  /** Sends `text` as an error, if given, and ends the connection after the client has had time to read it. */
   end(reason: CloseReason, text: string | null): void {
     if (this.#ended) return;
     if (text !== null) this.#error(text);
@@ -118,7 +118,7 @@ export class Client implements Receiver, OperationHandlers {
     if (!isPattern(subject)) return this.#error(ERROR_TEXTS.invalidSubject);
     const known = this.#subscriptions.has(sid);
     if (!known && !this.#maySubscribe(subject)) return this.#error(ERROR_TEXTS.tooManySubscriptions);
-    // A sid in use keeps its first subscription.
+    // If the sid is already in use, its first subscription stays.
     if (!known) {
       const subscription = { receiver: this, subject, queue, sid, delivered: 0, max: 0, active: true };
       this.#subscriptions.set(sid, subscription);
@@ -162,7 +162,7 @@ export class Client implements Receiver, OperationHandlers {
     const reply = publication.reply === "" ? "" : `${publication.reply} `;
     const address = `${publication.subject} ${subscription.sid} ${reply}`;
     const withHeaders = publication.headerBytes > 0 && this.connect.headers;
-    // Who cannot read headers gets the message without them.
+    // A client that does not support headers gets the message without them.
     const start = withHeaders ? publication.start : publication.start + publication.headerBytes;
     const size = publication.end - start;
     const line = withHeaders ? `HMSG ${address}${publication.headerBytes} ${size}\r\n` : `MSG ${address}${size}\r\n`;
@@ -176,7 +176,7 @@ export class Client implements Receiver, OperationHandlers {
     this.#tokens -= tokensOf(subscription.subject);
   }
 
-  /** No word: it would come behind all that the client does not read. */
+  /** Sends no error message, because it would be queued behind everything that the client has not read. */
   dropAsSlow(): void {
     if (this.#ended) return;
     this.#deps.counters.slowConsumers++;
@@ -194,11 +194,11 @@ export class Client implements Receiver, OperationHandlers {
     if (subscription === undefined) return;
     const size = NO_RESPONDERS_HEADERS.length;
     this.#deps.counters.noResponders++;
-    // Not counted towards the subscription's maximum, as in nats-server.
+    // As in nats-server, the 503 does not count towards the subscription's maximum.
     this.#socket.addText(`HMSG ${reply} ${subscription.sid} ${size} ${size}\r\n${NO_RESPONDERS_HEADERS}\r\n`);
   }
 
-  /** Runs once an interval: what came since the last one proves life, as a PONG does. */
+  /** Runs once per ping interval. Any input since the last run shows that the client is alive, as a PONG does. */
   #checkAlive(): void {
     if (this.#hasReceived) {
       this.#hasReceived = false;
@@ -212,7 +212,7 @@ export class Client implements Receiver, OperationHandlers {
     }
   }
 
-  /** Once, also where its last words were what made it a slow consumer. */
+  /** Runs only once, even if the final error message made the client a slow consumer. */
   #finish(reason: CloseReason): void {
     if (this.#ended) return;
     this.#ended = true;

@@ -1,8 +1,8 @@
 /**
- * The arguments behind a verb: cut into words, and words into numbers.
+ * Splits the arguments of a NATS control line and parses the numbers among them.
  *
- * Law: bytes stand for themselves. A word becomes a string of one char a byte (latin1) and goes out as it came in, so a
- * subject in UTF-8 survives without ever being decoded.
+ * Arguments are decoded as latin1, one character per byte, and are written out the same way. So a UTF-8 subject passes
+ * through unchanged without being decoded.
  */
 const TAB = 9;
 const CR = 13;
@@ -11,20 +11,20 @@ const ZERO = 48;
 const SIZE_DIGITS_MAX = 9;
 const NOTHING: Buffer = Buffer.alloc(0);
 
-/** No verb takes more; a fifth is noticed, not kept. */
+/** No verb takes more than four arguments. The fifth slot only detects that there are too many. */
 const ARGUMENTS_MAX = 5;
 
-/** A blank between words: nats-server takes a carriage return for one, too. */
+/** Returns whether the byte separates arguments. nats-server treats a carriage return as a separator too. */
 export const isBlank = (byte: number | undefined): boolean => byte === SPACE || byte === TAB || byte === CR;
 
-/** The words of one control line; the object is used again for the next. */
+/** The arguments of one control line. The object is reused for the next line. */
 export class LineArguments {
   count = 0;
   #bytes: Buffer = NOTHING;
   readonly #starts = new Int32Array(ARGUMENTS_MAX);
   readonly #ends = new Int32Array(ARGUMENTS_MAX);
 
-  /** Looks at `bytes` in [start, end) without copying: valid only as long as they are. */
+  /** Splits `bytes` in [start, end) without copying. The arguments are valid only while those bytes are unchanged. */
   split(bytes: Buffer, start: number, end: number): void {
     this.#bytes = bytes;
     this.count = 0;
@@ -42,7 +42,7 @@ export class LineArguments {
     return this.#bytes.toString("latin1", this.#starts[position], this.#ends[position]);
   }
 
-  /** `known`, where it is the same text: spares the copy where one subject comes again and again. */
+  /** Like `text`, but returns `known` if it is equal. That saves an allocation when one subject repeats. */
   textLike(position: number, known: string): string {
     const start = this.#starts[position] ?? 0;
     if ((this.#ends[position] ?? 0) - start !== known.length) return this.text(position);
@@ -52,7 +52,7 @@ export class LineArguments {
     return known;
   }
 
-  /** A size in decimal, at most nine digits; -1 where the word is anything else. */
+  /** Parses a decimal size of at most nine digits. Returns -1 for anything else. */
   size(position: number): number {
     const start = this.#starts[position] ?? 0;
     const end = this.#ends[position] ?? 0;
@@ -66,7 +66,7 @@ export class LineArguments {
     return value;
   }
 
-  /** Lets go of the bytes. */
+  /** Releases the reference to the bytes. */
   clear(): void {
     this.#bytes = NOTHING;
     this.count = 0;

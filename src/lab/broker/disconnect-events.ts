@@ -1,12 +1,13 @@
 /**
- * Tells whoever listens that a client's connection has ended: the advisory that nats-server sends to its system account.
+ * Builds the event that reports the end of a client's connection. It is the advisory that nats-server sends to its
+ * system account.
  *
- * Law: only the broker speaks on these subjects, so what is heard there is true of this broker's connections. An event says
- * that a connection ended, not why a program died: a crash and a clean close look the same, and names can be used twice.
- * Compare {server.id, client.id} with what INFO told that client.
+ * Only the broker can publish on these subjects, so subscribers can trust the events. An event does not say why a
+ * program ended: a crash and a clean close look the same. Client names can be reused, so subscribers should compare
+ * {server.id, client.id} with the INFO that the client received.
  *
- * The same message goes to both subjects: the first is nats-server's own, for its account `$G`; the second is the one that
- * graft listens to, which a real server gets by an export and import (`nats-server.ts`).
+ * Each event goes to two subjects. The first is nats-server's own subject for the account `$G`. The second is the one
+ * that nodes subscribe to, which a real server provides through an export and an import (see `nats-server.ts`).
  */
 import { BROKER_VERSION, newEventId, type ServerIdentity } from "./info.ts";
 import type { CloseReason } from "./tokens.ts";
@@ -15,7 +16,7 @@ export const SYSTEM_DISCONNECT_SUBJECT = "$SYS.ACCOUNT.$G.DISCONNECT";
 export const GRAFT_DISCONNECT_SUBJECT = "graft.disconnect";
 export const DISCONNECT_SUBJECTS: readonly string[] = [SYSTEM_DISCONNECT_SUBJECT, GRAFT_DISCONNECT_SUBJECT];
 
-/** Whether clients are refused to publish here. */
+/** Returns whether clients are forbidden to publish on `subject`. */
 export const isProtected = (subject: string): boolean =>
   subject === GRAFT_DISCONNECT_SUBJECT || subject === SYSTEM_DISCONNECT_SUBJECT;
 
@@ -32,9 +33,9 @@ export interface EndedConnection {
   readonly version: string;
   readonly startedAtMs: number;
   readonly endedAtMs: number;
-  /** To the client. */
+  /** The traffic to the client. */
   readonly sent: Readonly<Traffic>;
-  /** From the client. */
+  /** The traffic from the client. */
   readonly received: Readonly<Traffic>;
   readonly reason: CloseReason;
 }

@@ -1,6 +1,6 @@
 /**
- * Gathers what is to be done once at the end of an event-loop turn. Law: each task asked for in a turn runs once, after
- * the input that was ready has been read. One `setImmediate` serves all.
+ * Runs tasks at the end of an event-loop turn, after the available input has been read. A task runs once, however often
+ * it was added in that turn. All tasks share one `setImmediate`.
  */
 export interface TurnTask {
   endOfTurn(): void;

@@ -1,12 +1,12 @@
 /**
- * INFO, which the broker says first, and CONNECT, with which a client answers.
+ * The NATS handshake: the broker sends INFO, and the client replies with CONNECT.
  *
- * Law: `readConnect` never throws, and what it yields has the right types; unknown fields are ignored, a field of the wrong
- * type refuses the whole. Fields that a CONNECT leaves out stay as they were, as in nats-server.
+ * `readConnect` never throws. It ignores unknown fields, and refuses the whole CONNECT if a field has the wrong type.
+ * Omitted fields keep their previous values, as in nats-server.
  */
 import { randomBytes } from "node:crypto";
 
-/** The newest nats-server whose client protocol this is. */
+/** The newest nats-server version whose client protocol the broker implements. */
 export const BROKER_VERSION = "2.10.0-graft";
 
 export interface ServerIdentity {
@@ -29,10 +29,10 @@ const randomText = (alphabet: string, length: number): string => {
   return text;
 };
 
-/** Looks like nats-server's: `N` and 55 letters of base 32, new at each start. */
+/** Returns a random id in nats-server's format: `N` and 55 base-32 characters. */
 export const newServerId = (): string => `N${randomText(BASE32, 55)}`;
 
-/** Looks like a NUID. */
+/** Returns a random id in the format of a NUID. */
 export const newEventId = (): string => randomText(BASE62, 22);
 
 export function infoLine(server: ServerInfo, clientId: number, clientIp: string): string {
@@ -62,7 +62,7 @@ export interface ConnectOptions {
   readonly version: string;
 }
 
-/** What holds for a client that has said no CONNECT: nats-server's defaults. */
+/** The options of a client that has not sent CONNECT. They are nats-server's defaults. */
 export const BEFORE_CONNECT: ConnectOptions = {
   verbose: true,
   pedantic: true,
@@ -74,7 +74,7 @@ export const BEFORE_CONNECT: ConnectOptions = {
   version: "",
 };
 
-/** null: not a CONNECT. `before` is what held so far. */
+/** Merges a CONNECT into the previous options `before`. Returns null if the CONNECT is invalid. */
 export function readConnect(json: string, before: ConnectOptions): ConnectOptions | null {
   const fields = parseObject(json);
   if (fields === null) return null;

@@ -1,8 +1,10 @@
 /**
- * One client's socket: bytes in, bytes out, and how many wait.
+ * Wraps one client's socket, batches the writes to it, and counts the pending bytes.
  *
- * Law: one write a turn; the next only when the system has taken the last, so that `pendingBytes` (added, or written and
- * not yet taken) is all that a slow reader costs. A link ends once, and says so once, before anything else happens to it.
+ * Invariants:
+ * - Output is normally written once per turn of the event loop, and only after the operating system has accepted the
+ *   previous write. So `pendingBytes` is all the memory that a slow reader costs.
+ * - The connection ends once, and its loss is reported once, before the socket is destroyed.
  */
 import type { Socket } from "node:net";
 import { codeOf } from "../../lib/errors.ts";
@@ -10,15 +12,15 @@ import type { EndOfTurn, TurnTask } from "./end-of-turn.ts";
 import { Outbox } from "./outbox.ts";
 import type { CloseReason } from "./tokens.ts";
 
-/** Within a turn, this much is handed to the system without waiting for its end. */
+/** This much output is written without waiting for the end of the turn. */
 const EARLY_FLUSH_BYTES = 256 * 1024;
 const FINAL_FLUSH_BYTES_MAX = 1024 * 1024;
 
 export interface ClientSocketHandlers {
   onBytes(packet: Buffer): void;
-  /** The other side, or the network, ended the connection. */
+  /** Called when the client or the network has ended the connection. */
   onLost(reason: CloseReason): void;
-  /** `pendingBytes` grew or shrank. */
+  /** Called when `pendingBytes` changes. */
   onPending(changeBytes: number): void;
 }
 
@@ -29,7 +31,7 @@ export class ClientSocket implements TurnTask {
   readonly #outbox = new Outbox();
   #inFlightBytes = 0;
   #ended = false;
-  /** Whether this turn's end will come by here. */
+  /** True if `endOfTurn` is scheduled for this turn. */
   #awaited = false;
   #linger: NodeJS.Timeout | null = null;
 
@@ -56,8 +58,8 @@ export class ClientSocket implements TurnTask {
   }
 
   /**
-   * A control line, and the payload behind it. Told as one: who hears that more is pending may cut somebody off, and tell this
-   * very client of it, which must not come between the two.
+   * Adds a control line and its payload, and calls `onPending` once for both. That handler may disconnect another
+   * client and send the disconnect event to this one, and the event must not land between the line and the payload.
    */
   addMessage(line: string, source: Buffer, start: number, end: number): void {
     if (this.#ended) return;
@@ -74,8 +76,8 @@ export class ClientSocket implements TurnTask {
   }
 
   /**
-   * Writes what waits, then ends; the other side has `lingerMs` to read it. What still comes in is ignored. Who has left
-   * much unread gets no last word: it would be kept in memory for nobody.
+   * Writes the pending bytes and closes the connection, giving the client `lingerMs` to read them. Further input is
+   * ignored. A client with a large backlog is dropped at once, because the backlog would probably never be read.
    */
   end(lingerMs: number): void {
     if (this.#ended) return;
@@ -86,7 +88,7 @@ export class ClientSocket implements TurnTask {
     this.#linger = setTimeout(() => this.#socket.destroy(), lingerMs);
   }
 
-  /** Ends at once; what waits is dropped, and counts no longer. */
+  /** Closes the connection at once. Pending bytes are dropped and no longer counted. */
   destroy(): void {
     this.#ended = true;
     this.#release();
@@ -115,7 +117,7 @@ export class ClientSocket implements TurnTask {
     const chunks = this.#outbox.take();
     const last = chunks.length - 1;
     this.#inFlightBytes += bytes;
-    // Corked, all chunks leave in one system call.
+    // Corking sends all chunks in one system call.
     if (last > 0) this.#socket.cork();
     for (let i = 0; i < last; i++) this.#socket.write(chunks[i] ?? "");
     this.#socket.write(chunks[last] ?? "", () => this.#taken(bytes));

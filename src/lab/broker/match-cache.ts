@@ -1,9 +1,9 @@
 /**
- * Remembers who matches a subject, within a bound.
+ * A bounded cache of the subscriptions that match each subject.
  *
- * Law: never more than `entriesMax` entries. There are two generations: what is asked for moves to the young one; when that
- * has taken half of the entries it becomes the old one, and what was in the old one is forgotten. So subjects in use stay,
- * while reply subjects, each used once, pass through.
+ * Invariant: the cache holds at most `entriesMax` entries, in two generations. A hit moves an entry to the young
+ * generation. When the young generation holds half of the limit, it replaces the old one. So subjects in use stay
+ * cached, while reply subjects, which are used once, drop out.
  */
 export class MatchCache<V> {
   #young = new Map<string, V>();

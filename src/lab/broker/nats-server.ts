@@ -1,13 +1,14 @@
 /**
- * A real nats-server: found on PATH, started on a loopback port, and stopped.
+ * Finds a real nats-server on PATH, starts it on a loopback port, and stops it.
  *
- * Law: it is handed over only once it has greeted a client; and when it is closed, its process and its temporary folder are
- * gone. It ends with this process too, also where this is killed outright, and not before: Ctrl-C on a terminal reaches all
- * of its process group, and nodes need their server to hand over and leave in order.
+ * Invariants:
+ * - The server is returned only after it has sent INFO to a client.
+ * - After `close`, the server's process and temporary folder are gone.
+ * - The server ends with this process, even after SIGKILL, but not earlier. It has its own process group, because
+ *   Ctrl-C reaches the terminal's whole group and nodes need the server to shut down gracefully.
  *
- * Its configuration does what the embedded broker does by itself: everybody is in one account without a password, hears
- * disconnect events on `graft.disconnect`, and cannot publish there. The port is read from its log, where it says on what
- * it listens.
+ * The default configuration matches the embedded broker: all clients share one account without a password, and can
+ * subscribe but not publish to `graft.disconnect`. The port is read from the server's log.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
@@ -26,32 +27,35 @@ const LOG_LINES_KEPT = 20;
 const OWN_GROUP = { detached: true, windowsHide: true };
 
 export interface NatsServerOptions {
-  /** Default: the one on PATH. */
+  /** The default is the nats-server on PATH. */
   readonly executable?: string;
-  /** 0, the default, takes a free one. */
+  /** The default, 0, picks a free port. */
   readonly port?: number;
-  /** Default 10 000 ms. */
+  /** The default is 10,000 ms. */
   readonly startTimeoutMs?: number;
-  /** In place of the accounts below; where it listens is added. Files that it names are looked for from where this process runs. */
+  /**
+   * Replaces the default accounts. The `listen` line is added. Relative paths start at this process's working
+   * directory.
+   */
   readonly configuration?: string;
 }
 
 export interface NatsServer {
-  /** nats://127.0.0.1:port */
+  /** The address, as `nats://127.0.0.1:port`. */
   readonly url: string;
   readonly port: number;
   readonly pid: number;
-  /** As the server gives it, such as "2.10.22". */
+  /** The version that the server reports, such as "2.10.22". */
   readonly version: string;
-  /** Resolves once its process has ended, for whatever reason. */
+  /** Resolves once the server's process has ended, for any reason. */
   readonly ended: Promise<void>;
-  /** Asks it to stop, kills it where it does not, and removes its folder. */
+  /** Sends SIGTERM, kills the server if it does not stop, and removes its folder. */
   close(): Promise<void>;
-  /** Kills it at once; its folder goes as soon as it has gone. */
+  /** Kills the server at once. Its folder is removed when the process has ended. */
   kill(): void;
 }
 
-/** The full path of nats-server, or null where no folder of `path` has it. */
+/** Returns the full path of nats-server, or null if no folder in `path` has it. */
 export async function findNatsServer(path: string = process.env.PATH ?? ""): Promise<string | null> {
   const name = process.platform === "win32" ? "nats-server.exe" : "nats-server";
   for (const folder of path.split(delimiter)) {
@@ -68,8 +72,9 @@ const isExecutable = (path: string): Promise<boolean> =>
   );
 
 /**
- * @throws GraftError NATS_SERVER_NOT_FOUND where there is none; BROKER_FAILED where it did not start in time, with the
- * end of its log in the message.
+ * Starts a nats-server, and resolves once it accepts clients.
+ * @throws GraftError NATS_SERVER_NOT_FOUND; BROKER_FAILED, with the end of the server's log, if it does not start in
+ * time.
  */
 export async function startNatsServer(options: NatsServerOptions = {}): Promise<NatsServer> {
   const executable = options.executable ?? (await findNatsServer());
@@ -102,10 +107,10 @@ export async function startNatsServer(options: NatsServerOptions = {}): Promise<
   }
 }
 
-/** -1 is what nats-server calls a free port. */
+/** nats-server picks a free port when the port is -1. */
 const listenLine = (port: number): string => `listen: "${HOST}:${port === 0 ? -1 : port}"\n`;
 
-/** The passwords are for nobody: clients come in as `app` without one. */
+/** Returns the default accounts. The random passwords are never used, because clients connect as `app` without one. */
 export function openAccounts(): string {
   const password = (): string => JSON.stringify(randomBytes(24).toString("hex"));
   return `accounts {
@@ -126,14 +131,17 @@ no_auth_user: app
 `;
 }
 
-/** A shell that waits for the end of the pipe which this process holds, whatever ends it; then it clears up. */
+/**
+ * Starts a shell that kills the server and removes its folder when this process ends for any reason, which closes the
+ * shell's input.
+ */
 function startReaper(pid: number, folder: string): ChildProcess {
   const script = 'read -r _; kill -9 "$1"; rm -rf "$2"';
   const reaper = spawn("/bin/sh", ["-c", script, "sh", String(pid), folder], {
     ...OWN_GROUP,
     stdio: ["pipe", "ignore", "ignore"],
   });
-  reaper.on("error", () => {}); // No shell here: only a process that is killed leaves its server behind then.
+  reaper.on("error", () => {}); // Without a shell, the server is left behind only if this process is killed.
   reaper.unref();
   return reaper;
 }
@@ -141,7 +149,7 @@ function startReaper(pid: number, folder: string): ChildProcess {
 class ServerProcess {
   readonly #child: ChildProcess;
   readonly #folder: string;
-  /** null: there is no process. */
+  /** Null if the server's process could not be started. */
   readonly #reaper: ChildProcess | null;
   readonly ended: Promise<void>;
   readonly #log: string[] = [];
@@ -149,7 +157,7 @@ class ServerProcess {
   readonly #killChild = (): void => {
     this.#child.kill("SIGKILL");
   };
-  /** This process exits without having closed it. */
+  /** Cleans up when this process exits without having closed the server. */
   readonly #leave = (): void => {
     this.#killChild();
     this.#reaper?.kill("SIGKILL");
@@ -160,7 +168,7 @@ class ServerProcess {
     this.#child = child;
     this.#folder = folder;
     this.#reaper = child.pid === undefined ? null : startReaper(child.pid, folder);
-    // "error" instead of "exit": it could not even be started.
+    // A process that cannot be started emits "error" instead of "exit".
     this.ended = new Promise((resolve) => {
       child.once("exit", () => resolve());
       child.once("error", () => resolve());
@@ -168,7 +176,7 @@ class ServerProcess {
     process.once("exit", this.#leave);
   }
 
-  /** What to tell of a failed start: the last lines of the log, or the failure itself where it logged nothing. */
+  /** Describes a failed start with the last lines of the log, or with `cause` if the log is empty. */
   logEnd(cause: unknown): string {
     return this.#log.length > 0 ? this.#log.join(" | ") : String(cause);
   }
@@ -204,7 +212,7 @@ class ServerProcess {
     await rm(this.#folder, { recursive: true, force: true });
   }
 
-  /** Reads the log to its end, so that the server never waits for its reader. */
+  /** Finds the port in the log. It keeps reading afterwards, so that the server never blocks on a full pipe. */
   #listeningPort(): Promise<number> {
     const { stderr } = this.#child;
     if (stderr === null) return Promise.reject(new Error("no log"));
@@ -219,7 +227,7 @@ class ServerProcess {
   }
 }
 
-/** The version that a server's INFO tells. */
+/** Connects to the server and returns the version in its INFO. */
 function greeting(port: number): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = connect(port, HOST);

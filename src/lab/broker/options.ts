@@ -1,24 +1,25 @@
 /**
- * What a broker can be told, and the values where it is told nothing.
- *
- * Law: a broker starts only with limits that hold together; each limit bounds one thing that a client could otherwise
- * make grow.
+ * The broker's options and their defaults. Each limit bounds one resource that a client could otherwise exhaust, and
+ * the broker starts only if the limits are consistent.
  */
 import { GraftError } from "../../lib/errors.ts";
 
-/** Plain values, so that they can be handed to a worker. */
+/** The options that are plain values, and so can be passed to a worker. */
 export interface BrokerSettings {
-  /** The loopback port; 0, the default, takes a free one. */
+  /** The loopback port. The default, 0, picks a free port. */
   readonly port?: number;
   /** Shown to clients as `server_name`. Default: the server's id. */
   readonly serverName?: string;
   /** The largest message, headers included; shown to clients as `max_payload`. Default 1 MiB. */
   readonly payloadBytesMax?: number;
-  /** The longest list of arguments behind a verb. Default 4096. */
+  /** The maximum length of a control line's arguments. Default 4096. */
   readonly controlLineBytesMax?: number;
   /** A client that leaves more than this unread is cut off as a slow consumer. Default 64 MiB. */
   readonly pendingBytesMax?: number;
-  /** All clients together; beyond it, the one that leaves the most unread is cut off. Default 256 MiB. */
+  /**
+   * The same limit for all clients together. Beyond it, the client with the most unread bytes is cut off. Default 256
+   * MiB.
+   */
   readonly pendingBytesTotalMax?: number;
   /** A client that was silent for this long is pinged. Default 120 000 ms. */
   readonly pingIntervalMs?: number;
@@ -26,16 +27,16 @@ export interface BrokerSettings {
   readonly pingsOutMax?: number;
   /** Default 4096. */
   readonly connectionsMax?: number;
-  /** For each client; with eight tokens each on average, or fewer subscriptions. Default 65 536. */
+  /** The limit for each client. It is lower if the subjects have more than eight tokens on average. Default 65 536. */
   readonly subscriptionsMax?: number;
-  /** Subjects whose subscribers are remembered. Default 8192. */
+  /** The number of subjects whose subscribers are cached. Default 8192. */
   readonly matchCacheEntriesMax?: number;
-  /** How long a connection that the broker ends may take to read its last bytes. Default 1000 ms. */
+  /** How long a client has to read the last bytes when the broker ends its connection. Default 1000 ms. */
   readonly lingerMs?: number;
 }
 
 export interface BrokerOptions extends BrokerSettings {
-  /** Picks the member of a queue group that is asked first, from [0, members). Default: at random. */
+  /** Picks the member of a queue group that is tried first, from [0, members). The default picks at random. */
   readonly chooseMember?: (members: number) => number;
 }
 
@@ -46,7 +47,7 @@ const LARGEST_TIMER_MS = 2 ** 31 - 1;
 
 type NumberName = keyof Omit<BrokerSettings, "serverName">;
 
-/** [lowest, default, highest]. A size on the wire has at most nine digits. */
+/** Each range is [lowest, default, highest]. A size on the wire has at most nine digits. */
 const RANGES: Readonly<Record<NumberName, readonly [number, number, number]>> = {
   port: [0, 0, 65_535],
   payloadBytesMax: [1, MIB, 999_999_999],
@@ -63,7 +64,10 @@ const RANGES: Readonly<Record<NumberName, readonly [number, number, number]>> = 
 
 const randomMember = (members: number): number => Math.floor(Math.random() * members);
 
-/** @throws GraftError INVALID_OPTION, naming the option, its value and what it must be. */
+/**
+ * Fills in the defaults and checks the ranges.
+ * @throws GraftError INVALID_OPTION
+ */
 export function resolveOptions(options: BrokerOptions): ResolvedOptions {
   const number = (name: NumberName): number => inRange(name, options[name]);
   const resolved: ResolvedOptions = {

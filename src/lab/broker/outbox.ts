@@ -1,10 +1,9 @@
 /**
- * What is to be written to one client.
+ * Buffers the bytes to be written to one client.
  *
- * Law: bytes leave in the order in which they were added, each once; and what is kept alive is at most about twice what is
- * counted. Small pieces are copied one behind the other into pages, so that a turn's messages leave in few pieces. A large
- * payload is not copied for each of its receivers, but referred to; only where it fills at least half of the memory that it
- * keeps alive.
+ * Invariant: bytes leave once and in order, and the retained memory is at most about twice the counted bytes. Small
+ * writes are copied into pages, so that the messages of one turn leave in few chunks. A large payload is referenced
+ * instead of copied for each receiver, but only if it fills at least half of the buffer that the reference retains.
  */
 const PAGE_BYTES = 16 * 1024;
 const REFER_FROM_BYTES = 16 * 1024;
@@ -12,17 +11,17 @@ const REFER_FROM_BYTES = 16 * 1024;
 export class Outbox {
   #chunks: Uint8Array[] = [];
   #page: Buffer | null = null;
-  /** The part of the page in [sealed, filled) is not among the chunks yet; what lies before `sealed` has left. */
+  /** The bytes of the page before `#sealed` have been turned into chunks, and those in [sealed, filled) have not. */
   #sealed = 0;
   #filled = 0;
   #bytes = 0;
 
-  /** Added and not yet taken. */
+  /** The number of bytes that were added and not yet taken. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** One byte for each char. */
+  /** Adds one byte for each character. */
   addText(text: string): void {
     const page = this.#reserve(text.length);
     page.write(text, this.#filled, "latin1");
@@ -30,7 +29,7 @@ export class Outbox {
     this.#bytes += text.length;
   }
 
-  /** `source` in [start, end), which must never change afterwards. */
+  /** Adds `source` in [start, end). The caller must never change those bytes afterwards. */
   addBytes(source: Buffer, start: number, end: number): void {
     const length = end - start;
     if (length === 0) return;
@@ -44,7 +43,7 @@ export class Outbox {
     this.#bytes += length;
   }
 
-  /** All that was added since the last call, in order. */
+  /** Returns everything that was added since the last call, in order. */
   take(): Uint8Array[] {
     this.#seal();
     const chunks = this.#chunks;
@@ -59,11 +58,11 @@ export class Outbox {
     this.#bytes = 0;
   }
 
-  /** The page, with room for `length` bytes at `#filled`. */
+  /** Returns a page with space for `length` bytes at `#filled`. */
   #reserve(length: number): Buffer {
     if (this.#page !== null && this.#page.length - this.#filled >= length) return this.#page;
     this.#seal();
-    // Not from Node's shared pool: a page belongs to one client.
+    // Avoid Node's shared pool, so that a page belongs to one client.
     this.#page = Buffer.allocUnsafeSlow(Math.max(PAGE_BYTES, length));
     this.#sealed = 0;
     this.#filled = 0;

@@ -1,16 +1,16 @@
 /**
- * Bytes of a client -> operations: an incremental state machine.
+ * An incremental parser for the NATS client protocol.
  *
- * Law: what comes out depends on the bytes alone, never on how they were cut into packets; nothing that comes in makes it
- * throw; and it holds at most one control line and one payload, each within its limit.
+ * Invariants: the result depends only on the bytes and not on packet boundaries. No input makes the parser throw. The
+ * parser holds at most one control line and one payload, each within its limit.
  *
  *     verb -> gap -> arguments -> payload -> verb     PUB, HPUB
  *     verb -> gap -> arguments -> verb                SUB, UNSUB, CONNECT, INFO, -ERR
  *     verb -> rest of line -> verb                    PING, PONG, +OK
  *
- * Where a control line or a payload lies whole within one packet it is read in place, and a publication is handed on as a
- * range of that packet: the receiver copies what it keeps. Only what a packet cuts in two is collected in a buffer of its
- * own, made to measure, so no packet is kept alive for the sake of its tail.
+ * A control line or payload that lies within one packet is read in place. A publication is passed on as a range of that
+ * packet, so the receiver must copy what it keeps. Data that spans packets is collected in a separate buffer, so that
+ * no packet is retained for the sake of its tail.
  */
 import { isBlank, LineArguments } from "./control-line.ts";
 import { FIRST_ROW, nextRow, type Verb, verbAt } from "./verbs.ts";
@@ -18,14 +18,14 @@ import { FIRST_ROW, nextRow, type Verb, verbAt } from "./verbs.ts";
 const CR = 13;
 const LF = 10;
 
-/** A message on its way; the object and its bytes are valid only during the call that hands it over. */
+/** A published message. The object and its bytes are valid only during the call that receives it. */
 export interface Publication {
   subject: string;
-  /** "" for none. */
+  /** The reply subject, or "" if there is none. */
   reply: string;
-  /** How many of the bytes are headers; 0 for none. */
+  /** The number of leading bytes that are headers, or 0. */
   headerBytes: number;
-  /** Said with HPUB. */
+  /** Whether the message was published with HPUB. */
   hasHeaders: boolean;
   bytes: Buffer;
   start: number;
@@ -39,9 +39,9 @@ export interface OperationHandlers {
   onPing(): void;
   onPong(): void;
   onPublish(publication: Publication): void;
-  /** `queue` null: no group. */
+  /** `queue` is null for a subscription without a queue group. */
   onSubscribe(subject: string, queue: string | null, sid: string): void;
-  /** `max` null: at once; otherwise once that many messages were delivered since it was made. */
+  /** Removes the subscription after `max` deliveries in total, or at once if `max` is null. */
   onUnsubscribe(sid: string, max: number | null): void;
   /** Called once; nothing is parsed afterwards. */
   onProblem(problem: ProtocolProblem): void;
@@ -69,10 +69,10 @@ export class Parser {
   #verb: Verb = "PING";
   /** Whether the verb has been followed by a blank yet. */
   #gapSeen = false;
-  /** A control line that a packet cut in two, and how much of it is here. */
+  /** Collects a control line that spans packets. `#lineBytes` is the length so far. */
   #line: Buffer = NOTHING;
   #lineBytes = 0;
-  /** A payload and its CR LF that a packet cut in two; empty where the payload is still to be looked for. */
+  /** Collects a payload and its CR LF that span packets. It is empty otherwise. */
   #body: Buffer = NOTHING;
   #bodyBytes = 0;
   #size = 0;
@@ -92,12 +92,12 @@ export class Parser {
     this.#limits = limits;
   }
 
-  /** Bytes collected so far: bounded by one control line and one payload. */
+  /** The size of the collecting buffers, which is at most one control line and one payload. */
   get heldBytes(): number {
     return this.#line.length + this.#body.length;
   }
 
-  /** Takes the next packet. A handler may call `stop`. */
+  /** Parses the next packet. A handler may call `stop`. */
   feed(packet: Buffer): void {
     let at = 0;
     while (at < packet.length) {
@@ -177,7 +177,8 @@ export class Parser {
   }
 
   #arguments(packet: Buffer, from: number): number {
-    // One more than the limit is a carriage return or too long, two more are too long whatever they are.
+    // Scan at most two bytes past the limit. The first may be a carriage return, but two mean that the line is too
+    // long.
     const scanUntil = Math.min(packet.length, from + this.#limits.controlLineBytesMax + 2 - this.#lineBytes);
     let newline = from;
     while (newline < scanUntil && packet[newline] !== LF) newline++;
@@ -220,14 +221,14 @@ export class Parser {
         this.#expectVerb();
         return this.#handlers.onConnect(bytes.toString("utf8", start, end).trimEnd());
       case "-ERR":
-        // A client has nothing to complain of to a server: nats-server hangs up.
+        // nats-server closes the connection when a client sends -ERR.
         return this.#fail("parserError");
       default:
         return this.#expectVerb();
     }
   }
 
-  /** PUB subject [reply] size; HPUB subject [reply] headerSize totalSize. */
+  /** Parses `PUB subject [reply] size` or `HPUB subject [reply] headerSize totalSize`. */
   #publishLine(hasHeaders: boolean): void {
     const args = this.#args;
     const publication = this.#publication;
@@ -257,7 +258,7 @@ export class Parser {
     const args = this.#args;
     if (args.count !== 1 && args.count !== 2) return this.#fail("parserError");
     this.#expectVerb();
-    // Zero and what is no number mean "at once" to nats-server.
+    // nats-server treats zero and non-numbers as "unsubscribe at once".
     const max = args.count === 2 ? args.size(1) : 0;
     this.#handlers.onUnsubscribe(args.text(0), max > 0 ? max : null);
   }

@@ -1,8 +1,8 @@
 /**
- * What the supervisor and the broker's worker say to each other: one union for each direction.
+ * The messages between the supervisor and the broker's worker thread.
  *
- * The worker is started with a `BrokerWorkerData`, answers once, with `ready` or `failed`, and after `failed` exits by
- * itself. On `freeze` it stands still, once it has said so, for as long as the word in `freeze` says; on `close` it closes
+ * The worker starts with a `BrokerWorkerData` and replies once, with `ready` or `failed`. It exits after `failed`. On
+ * `freeze` it replies `freezing`, and then blocks for as long as the shared cell `freeze` says. On `close` it closes
  * the broker and exits.
  */
 import type { ErrorCode, ErrorValues } from "../../lib/errors.ts";
@@ -10,7 +10,7 @@ import type { BrokerSettings } from "./options.ts";
 
 export interface BrokerWorkerData {
   readonly options: BrokerSettings;
-  /** By which the thread is made to stand still. None: it never is. */
+  /** The shared cell that freezes the thread. Without it, the thread cannot be frozen. */
   readonly freeze?: SharedArrayBuffer;
 }
 

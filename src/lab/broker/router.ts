@@ -1,25 +1,25 @@
 /**
- * From one publication to all who are to have it.
+ * Delivers a publication to its subscribers.
  *
- * Law: each plain subscription gets it once, and each queue group once, by a member that could take it. A subscription with
- * a maximum is removed by the delivery that reaches it.
+ * Invariant: each plain subscription gets the message once, and each queue group gets it once, through a member that
+ * can accept it. A subscription with a maximum is removed by the delivery that reaches that maximum.
  */
 import type { Publication } from "./parser.ts";
 import { type Pattern, SubscriptionTable } from "./subscriptions.ts";
 
 export interface Receiver {
-  /** false: not taken, since the client is gone or wants no echo of its own. */
+  /** Returns false if the client has disconnected, or has disabled the echo of its own messages. */
   deliver(subscription: BrokerSubscription, publication: Publication, publisher: Receiver | null): boolean;
-  /** The client's own record of the subscription is to go. */
+  /** Called so that the client removes its own record of the subscription. */
   unsubscribed(subscription: BrokerSubscription): void;
 }
 
 export interface BrokerSubscription extends Pattern {
   readonly receiver: Receiver;
   readonly sid: string;
-  /** Messages delivered since it was made. */
+  /** The number of messages delivered so far. */
   delivered: number;
-  /** Removed when this many were delivered; 0: never. */
+  /** The subscription is removed after this many deliveries. 0 means no limit. */
   max: number;
   active: boolean;
 }
@@ -52,7 +52,7 @@ export class Router {
     subscription.receiver.unsubscribed(subscription);
   }
 
-  /** `publisher` null: the broker itself. false: nobody took it. */
+  /** Returns whether any subscriber accepted the message. `publisher` is null for the broker's own messages. */
   publish(publication: Publication, publisher: Receiver | null): boolean {
     const match = this.#table.match(publication.subject);
     let taken = false;
@@ -65,7 +65,7 @@ export class Router {
     return taken;
   }
 
-  /** The plain subscription of `receiver` that hears `subject`, if any. */
+  /** Returns a plain subscription of `receiver` that matches `subject`, if there is one. */
   find(subject: string, receiver: Receiver): BrokerSubscription | undefined {
     return this.#table.match(subject).plain.find((each) => each.active && each.receiver === receiver);
   }

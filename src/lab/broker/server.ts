@@ -1,11 +1,12 @@
 /**
- * The embedded broker: the core client protocol of NATS on a loopback port.
+ * The embedded broker, which serves the core NATS client protocol on a loopback port.
  *
- * Law: every limit holds for each client and for all together; a client that breaks one is cut off, and no other notices.
- * Whatever becomes of a connection that introduced itself, its end is told once, as a disconnect event.
+ * Invariants: a client that exceeds a limit is cut off without affecting other clients. The end of every connection
+ * that has sent CONNECT is published once, as a disconnect event.
  *
- * A socket's bytes go link -> parser -> client -> router -> the links of the receivers, all within one turn; at its end each
- * link with something to say writes once. There is no authentication: who can reach the loopback interface may take part.
+ * Input passes through socket -> parser -> client -> router -> the receivers' sockets within one turn of the event
+ * loop. Each socket with output writes once at the end of the turn. There is no authentication, so any process that can
+ * reach the loopback interface can connect.
  */
 import { createServer, type Server, type Socket } from "node:net";
 import { GraftError } from "../../lib/errors.ts";
@@ -22,18 +23,18 @@ import { type CloseReason, ERROR_TEXTS } from "./tokens.ts";
 const HOST = "127.0.0.1";
 
 export interface Broker {
-  /** nats://127.0.0.1:port */
+  /** The address, as `nats://127.0.0.1:port`. */
   readonly url: string;
   readonly port: number;
   readonly serverId: string;
   stats(): BrokerStats;
-  /** Ends every connection and frees the port. No disconnect events: nobody is left to hear them. */
+  /** Ends every connection and frees the port. It publishes no disconnect events, because no subscriber remains. */
   close(): Promise<void>;
 }
 
 /**
- * Resolves once clients can connect.
- * @throws GraftError INVALID_OPTION where an option is out of range, or the port is taken.
+ * Starts the broker, and resolves once clients can connect.
+ * @throws GraftError INVALID_OPTION if an option is out of range or the port is in use.
  */
 export async function startBroker(options: BrokerOptions = {}): Promise<Broker> {
   const resolved = resolveOptions(options);
@@ -80,7 +81,7 @@ class RunningBroker implements Broker, ClientDeps {
     this.router = new Router(options.matchCacheEntriesMax, options.chooseMember);
     this.#info = { id, name: options.serverName ?? id, host: HOST, port, payloadBytesMax: options.payloadBytesMax };
     server.on("connection", (socket) => this.#accept(socket));
-    // A failed accept (out of file descriptors) costs that connection, not the broker.
+    // A failed accept, for example for lack of file descriptors, loses that connection but must not stop the broker.
     server.on("error", () => {});
   }
 
@@ -131,7 +132,10 @@ class RunningBroker implements Broker, ClientDeps {
     }
   }
 
-  /** Of whatever is said to a client, answers too: who asks and never reads is as slow as who subscribes. */
+  /**
+   * Enforces the limits on all output, including protocol replies. A client that sends requests and never reads is a
+   * slow consumer too.
+   */
   #pendingChanged(client: Client, changeBytes: number): void {
     this.#pendingBytes += changeBytes;
     if (changeBytes <= 0) return;

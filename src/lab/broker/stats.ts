@@ -1,29 +1,29 @@
-/** What a broker counts. Law: counters only grow, from the broker's start. */
+/** The broker's statistics. The counters start at zero when the broker starts, and only grow. */
 export interface BrokerCounters {
-  /** Connections accepted. */
+  /** The number of accepted connections. */
   accepted: number;
   messagesIn: number;
-  /** Payload and headers, without control lines. */
+  /** Counts payloads and headers, but not control lines. */
   bytesIn: number;
-  /** Once for each receiver. */
+  /** Counts a message once for each receiver. */
   messagesOut: number;
   bytesOut: number;
   slowConsumers: number;
   staleConnections: number;
-  /** Connections ended because what they sent could not be read. */
+  /** The number of connections that were closed because their input could not be parsed. */
   protocolErrors: number;
   permissionViolations: number;
-  /** Publications answered with a 503. */
+  /** The number of publications that were answered with a 503. */
   noResponders: number;
 }
 
 export interface BrokerStats extends Readonly<BrokerCounters> {
-  /** At present, as all below. */
+  /** This field and the following ones are current values, not totals. */
   readonly connections: number;
   readonly subscriptions: number;
-  /** Added for clients and not yet taken by the system. */
+  /** The output that the operating system has not accepted yet. */
   readonly pendingBytes: number;
-  /** Of messages and control lines that are not complete yet. */
+  /** The memory held for incomplete messages and control lines. */
   readonly heldBytes: number;
   readonly matchCacheEntries: number;
 }

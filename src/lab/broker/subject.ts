@@ -1,15 +1,15 @@
 /**
- * What is a subject: tokens with dots between them. `*` as a whole token stands for any one token, `>` as the last for all
- * the rest, at least one.
+ * Checks the syntax of NATS subjects. A subject is a list of tokens separated by dots. The token `*` matches any one
+ * token, and a final `>` matches one or more tokens.
  */
 
-/** May be subscribed to: no token is empty, and `>` comes last. */
+/** Returns whether a client may subscribe to `subject`: no token is empty, and `>` appears only at the end. */
 export function isPattern(subject: string): boolean {
   const tokens = subject.split(".");
   return tokens.every((token, i) => token !== "" && (token !== ">" || i === tokens.length - 1));
 }
 
-/** Names one subject: no token is empty or a wildcard. */
+/** Returns whether `subject` has no empty token and no wildcard. */
 export const isLiteral = (subject: string): boolean =>
   subject.split(".").every((token) => token !== "" && token !== "*" && token !== ">");
 

@@ -1,28 +1,31 @@
 /**
- * Who has subscribed to what: a tree with a level for each token, and a cache in front of it.
+ * Finds the subscriptions that match a subject, using a trie with one level per token and a cache in front of it.
  *
- * Law: `match` gives each plain subscription that fits a subject once, and all that fit and name one queue group as one
- * list, whatever their patterns; exactly as if every pattern had been compared. A list that was handed out never changes,
- * so it can be walked while subscriptions come and go.
+ * Invariant: `match` returns the same result as comparing every pattern. Each matching plain subscription appears once,
+ * and the matching members of a queue group form one list, whatever their patterns. A returned list never changes, so
+ * callers can iterate over it while subscriptions come and go.
  *
- * `*` and `>` are children under those names. A subscription without a wildcard touches the cache for its own subject alone;
- * one with a wildcard, which is rare, empties it.
+ * The wildcards `*` and `>` are ordinary children in the trie. A change to a literal subscription invalidates one cache
+ * entry. A change to a wildcard subscription, which is rare, clears the cache.
  */
 import { MatchCache } from "./match-cache.ts";
 import { hasWildcard } from "./subject.ts";
 
-/** A longer list is made anew each time: to deliver to so many costs more, and thousands of such lists fill the memory. */
+/**
+ * Longer results are not cached. Delivering to so many receivers costs more than the search, and thousands of such
+ * lists would fill the memory.
+ */
 const REMEMBERED_MAX = 1024;
 
 export interface Pattern {
   readonly subject: string;
-  /** null: every message; otherwise one member of the group gets it. */
+  /** The queue group, in which one member gets each message. Null for a plain subscription. */
   readonly queue: string | null;
 }
 
 export interface Match<S> {
   readonly plain: readonly S[];
-  /** One list for each queue group, never an empty one. */
+  /** One non-empty list for each queue group. */
   readonly queues: readonly (readonly S[])[];
 }
 
@@ -74,7 +77,7 @@ export class SubscriptionTable<S extends Pattern> {
     this.#forget(subscription.subject);
   }
 
-  /** A subject with an empty token matches nobody, not even `>`. */
+  /** A subject with an empty token matches no subscription, not even `>`. */
   match(subject: string): Match<S> {
     const known = this.#cache.get(subject);
     if (known !== undefined) return known;
@@ -106,7 +109,7 @@ function collect<S>(level: Level<S>, tokens: readonly string[], depth: number, f
   for (const subscription of rest?.here ?? []) found.push(subscription);
   const any = level.children.get("*");
   if (any !== undefined) collect(any, tokens, depth + 1, found);
-  // A published `*` or `>` is matched by the wildcard above, and by no token of its own.
+  // A published `*` or `>` has already matched the wildcard above, and must not match it again as a literal.
   if (token === "*" || token === ">") return;
   const same = level.children.get(token);
   if (same !== undefined) collect(same, tokens, depth + 1, found);
@@ -126,7 +129,7 @@ function grouped<S extends Pattern>(found: readonly S[]): Match<S> {
   return { plain, queues: [...queues.values()] };
 }
 
-/** Removes it and the levels that it alone held up; false where it is not there. */
+/** Removes the subscription and any levels that become empty. Returns false if it was not found. */
 function removeBelow<S>(level: Level<S>, tokens: readonly string[], depth: number, subscription: S): boolean {
   const token = tokens[depth];
   if (token === undefined) return level.here.delete(subscription);

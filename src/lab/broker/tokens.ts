@@ -1,8 +1,7 @@
 /**
- * The words that NATS has for what goes wrong on a connection.
- *
- * Law: they are nats-server's own, letter for letter, since clients tell the cases apart by the text. Two that the protocol's
- * documentation lists are said here where nats-server hangs up without a word: `parserError`, `headersNotSupported`.
+ * The error texts of the NATS protocol. They match nats-server's exactly, because clients distinguish errors by their
+ * text. The broker also sends `parserError` and `headersNotSupported`, which the protocol documentation lists, in cases
+ * where nats-server closes the connection silently.
  */
 export const ERROR_TEXTS = {
   unknownOperation: "Unknown Protocol Operation",
@@ -20,7 +19,7 @@ export const ERROR_TEXTS = {
 
 export const publishViolation = (subject: string): string => `Permissions Violation for Publish to "${subject}"`;
 
-/** Why a connection ended, as disconnect events say it. */
+/** Why a connection ended, as reported in disconnect events. */
 export type CloseReason =
   | "Client Closed"
   | "Protocol Violation"

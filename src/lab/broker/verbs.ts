@@ -1,9 +1,9 @@
 /**
- * The verbs that a client may say, as one table of transitions.
+ * Recognizes the verbs of the NATS client protocol with a transition table.
  *
- * Law: a byte that no verb continues with is noticed at that byte, so garbage is never collected in the hope of a newline.
- * The table has a row of 128 for each prefix of a verb; upper and lower case lead to the same row. No verb is the beginning
- * of another, so reaching a verb's last byte decides.
+ * An invalid verb is detected at its first wrong byte, so the parser never buffers garbage while it waits for a
+ * newline. The table has one row of 128 entries for each prefix of a verb, and ignores case. No verb is a prefix of
+ * another, so a verb is recognized at its last byte.
  */
 const VERB_NAMES = ["PUB", "HPUB", "SUB", "UNSUB", "PING", "PONG", "CONNECT", "INFO", "+OK", "-ERR"] as const;
 export type Verb = (typeof VERB_NAMES)[number];
@@ -29,7 +29,7 @@ for (const verb of VERB_NAMES) {
   verbOfRow[row] = verb;
 }
 
-/** The row after `byte`; 0 where no verb goes on like this. */
+/** Returns the row that follows `byte`, or 0 if no verb continues with that byte. */
 export const nextRow = (row: number, byte: number): number =>
   byte < ROW ? (transitions[row * ROW + byte] ?? NOWHERE) : NOWHERE;
 

@@ -1,12 +1,12 @@
 /**
- * A disk in memory that forgets what was not synced, for tests and the simulator.
+ * An in-memory file system that can lose unsynced data, for tests and the simulator.
  *
- * Law: it keeps no more than the port promises. After `crash`, each unsynced write is kept, lost, cut to a prefix or kept
- * in some of its sectors, and each unsynced name is kept or lost, in any combination, as `choose` decides; equal choices
- * give equal disks. A sync that failed loses its writes for good although they can still be read: no later sync brings
- * them to the disk, as on Linux.
+ * It guarantees no more than the FileSystem port does. After `crash`, each unsynced write is kept, lost, cut to a
+ * prefix, or kept in some of its sectors, and each unsynced directory change is kept or lost. `choose` makes these
+ * decisions, and equal choices give equal disks. As on Linux, the writes of a failed sync stay readable, but no later
+ * sync makes them durable.
  *
- * `crash` and `kill` part the holder from the disk: its files and locks are dead, and whatever it still tries is refused.
+ * `crash` and `kill` invalidate all open files and locks, so the previous user's further operations on them fail.
  */
 import { basename, dirname } from "node:path";
 import type { File, FileLock, FileSystem } from "../../lib/ports/file-system.ts";
@@ -20,7 +20,7 @@ import {
   syncInode,
 } from "./memory-inode.ts";
 
-/** A whole number from 0 up to, but not including, `bound`. */
+/** Returns an integer from 0 up to, but not including, `bound`. */
 export type Choose = (bound: number) => number;
 
 export type OperationType = "makeFolder" | "create" | "open" | "write" | "sync" | "rename" | "remove" | "syncFolder";
@@ -29,53 +29,56 @@ export type OperationType = "makeFolder" | "create" | "open" | "write" | "sync" 
 export interface FileOperation {
   readonly type: OperationType;
   readonly path: string;
-  /** Bytes written; 0 for all else. */
+  /** The number of bytes written, or 0 for other operations. */
   readonly bytes: number;
 }
 
 interface NameChange {
   readonly name: string;
-  /** null: the name goes. */
+  /** Null if the name is removed. */
   readonly inode: Inode | null;
-  /** Of a rename: this name goes together with the change, or not at all. */
+  /** The old name in a rename. It is removed atomically with this change. */
   readonly former: string | null;
 }
 
 interface Folder {
-  /** What `list` shows. */
+  /** The names that `list` shows. */
   names: Map<string, Inode>;
-  /** What a crash goes back to. */
+  /** The names that are sure to survive a crash. */
   durable: Map<string, Inode>;
   unsynced: NameChange[];
 }
 
 export class MemoryFileSystem implements FileSystem {
-  /** Asked before each operation: the error that it returns is what the operation fails with, and nothing is changed. */
+  /** Called before each operation. If it returns an error, the operation fails with that error and is not performed. */
   failOperation: ((operation: FileOperation) => Error | null) | null = null;
-  /** How many bytes of a write that fails land all the same. */
+  /** Returns how many bytes of a failed write are written anyway. */
   landedOfFailed: ((operation: FileOperation) => number) | null = null;
-  /** Told after each operation that took place. May call `powerOff`. */
+  /** Called after each completed operation. It may call `powerOff`. */
   onOperation: ((operation: FileOperation) => void) | null = null;
 
   readonly #folders = new Map<string, Folder>();
   readonly #locks = new Map<string, symbol>();
   #powered = true;
-  /** Counts up with each crash: files of an earlier life are dead. */
+  /** Increases with each crash or kill. Files that were opened in an earlier generation are invalid. */
   #generation = 0;
 
-  /** From now on nothing reaches the disk and every call is refused, until `crash` or `kill`. */
+  /** Makes every call fail until `crash` or `kill` is called. */
   powerOff(): void {
     this.#powered = false;
   }
 
-  /** The power fails and comes back: unsynced changes survive only as `choose` decides. */
+  /** Simulates a power failure and a reboot. `choose` decides which unsynced changes survive. */
   crash(choose: Choose): void {
     for (const folder of this.#folders.values()) crashFolder(folder, choose);
     for (const inode of this.#inodes()) crashInode(inode, choose);
     this.kill();
   }
 
-  /** The process dies, the machine does not: all that was written can be read, and is synced or not as it was before. */
+  /**
+   * Simulates the death of the process while the host keeps running. All writes stay readable, and unsynced ones stay
+   * unsynced.
+   */
   kill(): void {
     this.#generation += 1;
     this.#powered = true;
@@ -92,17 +95,17 @@ export class MemoryFileSystem implements FileSystem {
     return copy;
   }
 
-  /** What `list` would show. */
+  /** Returns what `list` would return, synchronously. */
   names(folder: string): string[] {
     return [...(this.#folders.get(folder)?.names.keys() ?? [])].sort();
   }
 
-  /** A copy of what a reader would see. */
+  /** Returns a copy of the file as a reader would see it. */
   contents(path: string): Buffer {
     return Buffer.from(this.#inode(path).visible);
   }
 
-  /** Changes a file behind its writer's back, and durably. */
+  /** Overwrites part of a file durably, without its writer's knowledge. */
   corrupt(path: string, position: number, bytes: Uint8Array): void {
     const inode = this.#inode(path);
     changeInode(inode, { bytes: Buffer.from(bytes), position });

@@ -1,7 +1,6 @@
 /**
- * One file of the disk in memory, and what a crash does to it.
- *
- * Law: what was synced is never touched by a crash; of what was not, any part may survive, in any mixture.
+ * One file of the in-memory file system. A crash never affects synced data, and any combination of the unsynced data
+ * may survive.
  */
 import type { Choose } from "./memory-file-system.ts";
 
@@ -11,13 +10,13 @@ interface Write {
 }
 
 export interface Inode {
-  /** The name it goes by, for reports; follows a rename. */
+  /** The file's current path, for reports. A rename updates it. */
   path: string;
-  /** What reads show. */
+  /** The contents that reads return. */
   visible: Buffer;
-  /** What a crash goes back to. */
+  /** The contents as of the last sync. */
   durable: Buffer;
-  /** In order; each is in `visible` and not in `durable`. */
+  /** The writes that are in `visible` but not in `durable`, in order. */
   unsynced: Write[];
 }
 
@@ -48,7 +47,7 @@ export function syncInode(inode: Inode): void {
   inode.unsynced = [];
 }
 
-/** What was to be synced is lost, and still shows in reads. */
+/** The unsynced writes will never become durable, but reads still return them. */
 export function failSyncInode(inode: Inode): void {
   inode.unsynced = [];
 }
@@ -69,7 +68,7 @@ function survivingFragments(change: Write, choose: Choose): Write[] {
   return sectors(change.bytes, change.position).filter(() => choose(2) === 1);
 }
 
-/** The write, cut where a sector of the file ends. */
+/** Splits a write at the file's sector boundaries. */
 function sectors(bytes: Buffer, position: number): Write[] {
   const fragments: Write[] = [];
   for (let from = 0; from < bytes.length; ) {
@@ -85,7 +84,7 @@ const fragment = (bytes: Buffer, position: number, from: number, to: number): Wr
   position: position + from,
 });
 
-/** `content` itself is changed where its length allows it. */
+/** Applies a write. `content` is changed in place if it is long enough. */
 function applied(content: Buffer, { bytes, position }: Write): Buffer {
   const end = position + bytes.length;
   const result = end <= content.length ? content : grown(content, end);

@@ -1,13 +1,13 @@
 /**
- * A network in memory, for tests and for the simulator: what nodes say to each other passes through the codec's bytes and
- * the same checks as on NATS, and arrives when, and if, its owner says so.
+ * An in-memory network for tests and the simulator. Messages pass through the same codec and checks as on NATS, and the
+ * owner of the network decides whether and when they arrive.
  *
- * Law: nothing happens by itself. A frame waits in flight until `deliverNext`, `flush` or `release` takes it, or, where the
- * network was given a schedule, until its clock comes to it. The same calls in the same order give the same deliveries.
+ * The network is deterministic. A frame stays in flight until `deliverNext`, `flush` or `release` delivers it or, with
+ * a schedule, until its delay has elapsed. The same calls in the same order give the same deliveries.
  *
- * Links are directions between node ids; every new one is open. What is sent into a cut link, or is in flight on it
- * when it is cut, is lost. What is held waits until it is released, and loses its place in the order. A node that is disconnected
- * loses what is in flight to it, as a subscriber of NATS does, and sends nothing.
+ * A link is one direction between two node ids, and is open by default. A cut link loses new frames and those in
+ * flight. A held frame waits for `release`, so later frames can overtake it. A disconnected node sends nothing and,
+ * like a NATS subscriber, loses the frames in flight to it.
  */
 import type { Message } from "../../lib/core/message.ts";
 import { noLog, type TransportLog } from "../../lib/nats/log.ts";
@@ -18,10 +18,10 @@ import type { Transport, TransportCounters, TransportHandlers, TransportIdentity
 import { Endpoint, newEndpointStats } from "../../lib/transport/endpoint.ts";
 
 export interface InFlight {
-  /** Counts up over the network. */
+  /** Numbers the frames of the whole network. */
   readonly sequence: number;
   readonly from: string;
-  /** Who would hear it. A broadcast is in flight once for each. */
+  /** The receiver. A broadcast has one frame for each receiver. */
   readonly to: string;
   readonly subject: string;
   readonly bytes: Uint8Array;
@@ -29,21 +29,21 @@ export interface InFlight {
 
 export interface Schedule {
   readonly clock: Clock;
-  /** Infinity: lost. */
+  /** Returns the frame's delay, or Infinity to lose the frame. */
   delayMs(frame: InFlight): number;
 }
 
 export interface MemoryNetworkOptions {
   readonly codec: Codec;
-  /** Used by the transports to tell doubles from echoes. */
+  /** The transports use the clock to distinguish a duplicate node from an echo of their own frames. */
   readonly clock: Clock;
-  /** Default: frames wait for `deliverNext`, `flush` or `release`. */
+  /** Without a schedule, frames wait for `deliverNext`, `flush` or `release`. */
   readonly schedule?: Schedule;
   readonly log?: TransportLog;
 }
 
 export interface MemoryTransport extends Transport {
-  /** The node's connection goes, and comes back. */
+  /** Simulates the loss of the node's connection, until `connect` is called. */
   disconnect(reason?: string): void;
   connect(): void;
 }
@@ -53,7 +53,7 @@ interface Pending {
   readonly receiver: Node;
 }
 
-/** `flush` ends with an error rather than never, where frames beget frames for ever. */
+/** `flush` throws after this many frames, so that an endless exchange of messages cannot hang it. */
 const FLUSH_FRAMES_MAX = 100_000;
 
 const link = (from: string, to: string): string => `${from} > ${to}`;
@@ -73,7 +73,7 @@ export class MemoryNetwork {
     this.options = options;
   }
 
-  /** Another process on the network. Two of one id are two machines. */
+  /** Creates the transport of another process. Two transports with the same node id act as two separate hosts. */
   transport(boot: string): MemoryTransport {
     const node = new Node(this, boot);
     this.#nodes.push(node);
@@ -102,12 +102,12 @@ export class MemoryNetwork {
     return this.#held.map(({ frame }) => frame);
   }
 
-  /** In the order in which they will be delivered; empty where there is a schedule. */
+  /** The frames in delivery order. The list is empty if the network has a schedule. */
   get inFlight(): readonly InFlight[] {
     return this.#pending.map(({ frame }) => frame);
   }
 
-  /** Delivers, now, the held frames that `chosen` picks. Returns how many. */
+  /** Delivers the held frames that `chosen` selects, and returns their number. */
   release(chosen: (frame: InFlight) => boolean = () => true): number {
     const released = this.#held.filter(({ frame }) => chosen(frame));
     this.#held = this.#held.filter((pending) => !released.includes(pending));
@@ -115,7 +115,7 @@ export class MemoryNetwork {
     return released.length;
   }
 
-  /** False: nothing is in flight. */
+  /** Delivers one frame. Returns false if none is in flight. */
   deliverNext(): boolean {
     const next = this.#pending.shift();
     if (next === undefined) return false;
@@ -123,7 +123,7 @@ export class MemoryNetwork {
     return true;
   }
 
-  /** Delivers until nothing is in flight. Returns how many. */
+  /** Delivers frames until none is in flight, and returns their number. */
   flush(): number {
     for (let count = 0; count < FLUSH_FRAMES_MAX; count += 1) {
       if (!this.deliverNext()) return count;
@@ -131,7 +131,7 @@ export class MemoryNetwork {
     throw new Error(`more than ${FLUSH_FRAMES_MAX} frames, and still no end: do two nodes answer each other for ever?`);
   }
 
-  /** For the transports: takes a frame to everybody who listens. */
+  /** Called by a transport to send a frame to all subscribers. */
   publish(sender: Node, from: string, subject: string, bytes: Uint8Array): void {
     const addresses = parseSubject(subject);
     if (addresses === null) return;
@@ -144,7 +144,7 @@ export class MemoryNetwork {
     }
   }
 
-  /** For the transports: what was on its way to one that went. */
+  /** Called by a transport that disconnects, to drop the frames in flight to it. */
   loseAllTo(receiver: Node): void {
     this.#lose((pending) => pending.receiver === receiver);
   }
@@ -185,7 +185,7 @@ class Node implements MemoryTransport {
   #identity: TransportIdentity | null = null;
   #isConnected = true;
   #isClosed = false;
-  /** Counts disconnects, so that a scheduled frame of an earlier connection is known for one. */
+  /** Counts disconnects, so that frames scheduled for an earlier connection can be dropped. */
   era = 0;
 
   constructor(network: MemoryNetwork, boot: string) {
@@ -201,7 +201,7 @@ class Node implements MemoryTransport {
     return this.#identity?.nodeId ?? null;
   }
 
-  /** The three subscriptions of a node on NATS. */
+  /** Mirrors the three subscriptions that a node has on NATS. */
   isSubscribedTo(addresses: Addresses): boolean {
     const identity = this.#identity;
     if (identity === null || !this.#isConnected || addresses.cluster !== identity.clusterName) return false;
@@ -225,7 +225,7 @@ class Node implements MemoryTransport {
     if (this.#isConnected) this.#endpoint.connected("");
   }
 
-  /** There is no server here that could be asked. */
+  /** Does nothing, because there is no server to probe. */
   probe(): void {}
 
   readonly detector = null;

@@ -1,10 +1,10 @@
 /**
  * Lets a member remove itself from its cluster, for `close({ leave: true })`.
  *
- * The request travels on the member's own formation subject, as a request to join does. So it is signed with the cluster key, and NATS
- * permissions that let a node publish only under its own id allow it. The member repeats its stance with `isLeaving` set, and the
- * leader removes one member at a time. The member knows that it has left only from a committed configuration without it, so it keeps
- * voting for as long as the change may need its vote.
+ * The request travels on the member's own formation subject, as a request to join does. So it is signed with the
+ * cluster key, and NATS permissions that let a node publish only under its own id allow it. The member repeats its
+ * status with `isLeaving` set, and the leader removes one member at a time. The member knows that it has left only from
+ * a committed configuration without it, so it keeps voting for as long as the change may need its vote.
  */
 import { type Member, type NodeId, sameMember } from "../core/types.ts";
 import { supervised } from "../driver/driver-errors.ts";
@@ -30,7 +30,7 @@ export interface DepartureHost {
 export interface DepartureDeps {
   readonly self: Member;
   readonly clusterName: string;
-  /** One program runs all nodes and decides who the members are. */
+  /** Whether one program runs all nodes and decides who the members are. */
   readonly isSupervised: boolean;
   readonly clock: Clock;
   /** Returns null until the node runs. */
@@ -41,7 +41,7 @@ export interface DepartureDeps {
 
 export class Departures {
   readonly #deps: DepartureDeps;
-  /** Ends this node's own departure, with null if it has left. Null while it is not leaving. */
+  /** Settles this node's own departure, and takes null on success. The field is null while the node is not leaving. */
   #settle: ((error: GraftError | null) => void) | null = null;
   #isClosed = false;
 
@@ -51,7 +51,8 @@ export class Departures {
 
   /**
    * Resolves once this node's removal is committed. `timeoutMs` counts from the end of the drain.
-   * @throws GraftError LAST_VOTER, TOO_FEW_VOTERS, CLUSTER_SUPERVISED, NO_LEADER: it is still a member; UNCERTAIN, NODE_STOPPED: it may be
+   * @throws GraftError LAST_VOTER, TOO_FEW_VOTERS, CLUSTER_SUPERVISED or NO_LEADER if the node is still a member;
+   * UNCERTAIN or NODE_STOPPED if it may still be one.
    */
   async leave(timeoutMs: number): Promise<void> {
     const host = this.#deps.host();
@@ -69,7 +70,7 @@ export class Departures {
       );
   }
 
-  /** The members have committed this node's removal. Returns whether it had asked for that. */
+  /** Called when the members have committed this node's removal. Returns whether the node had requested to leave. */
   confirm(): boolean {
     const settle = this.#settle;
     settle?.(null);

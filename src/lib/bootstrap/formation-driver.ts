@@ -1,7 +1,9 @@
 /**
- * Brings about what `formation` decides: hears and says, writes and syncs, and wakes it. Law: a word that rests on something
- * written leaves after it is durable, which `formation` sees to, since it is told so only then; and a node that is formed
- * goes on answering for as long as it runs, for somebody else may still be in doubt.
+ * Runs the formation protocol of `formation.ts`: it delivers messages and timer events, and performs the sends and
+ * writes.
+ *
+ * The protocol receives `saved` only after a write is durable, so no message depends on unsynced state. A member keeps
+ * answering for as long as it runs, because another node may still be in doubt about the formation.
  */
 import type { Member } from "../core/types.ts";
 import { supervised } from "../driver/driver-errors.ts";
@@ -30,33 +32,33 @@ import {
 } from "./formation.ts";
 import { ANNOUNCE_PERIOD_MS, latestClusterOf, memberIdsOf, VOTERS_RECOMMENDED_MAX } from "./formation-peers.ts";
 
-/** The node itself, once it takes part. */
+/** The running Raft node, as the formation protocol sees it. */
 export interface Participant {
-  /** Who the members are, as is committed; and the index of the entry that made them so. */
+  /** The latest committed configuration and the index of its log entry. */
   readonly membership: CommittedMembership;
-  /** `member` asks to be one of them. It asks again until it is, so nobody waits for an answer. */
+  /** Handles a request to join. The node repeats its request until it is a member, so no answer is needed. */
   admit(member: Member, featureLevel: number): void;
-  /** Default: members cannot leave by themselves. */
+  /** If absent, members cannot leave by themselves. */
   readonly departureHost?: DepartureHost;
 }
 
 export interface FormationDeps extends FormationRequest {
   readonly clusterName: string;
   readonly self: Member;
-  /** null: the folder is new. */
+  /** The stored formation, or null if the data folder is new. */
   readonly formation: Formation | null;
   readonly store: FormationStore;
   readonly transport: FormationTransport;
   readonly clock: Clock;
-  /** Takes the warning about a join that makes too many voters. */
+  /** Receives the warning about a join that makes too many voters. */
   readonly log?: Logger;
-  /** 16 random bytes in hex. */
+  /** Returns 16 random bytes in hex. */
   readonly makeId: () => string;
-  /** null: it does not run yet. */
+  /** Returns the Raft node, or null if it does not run yet. */
   readonly participant: () => Participant | null;
-  /** On whom it waits now. */
+  /** Called when the reason for waiting changes. */
   readonly onWait: (on: FormationWait) => void;
-  /** It was of a cluster, whose members have removed it. */
+  /** Called when the members have removed this node from its cluster. */
   readonly onRemoved: () => void;
 }
 
@@ -88,9 +90,9 @@ export class FormationDriver {
   }
 
   /**
-   * Resolves once this node is of a cluster, which is in its log then.
-   * @throws GraftError CLUSTER_FULL, CLUSTER_SUPERVISED, DUPLICATE_ID, NATS_REFUSED, NATS_UNREACHABLE, STORAGE_FAILED; NODE_STOPPED
-   * where it is closed before
+   * Resolves once this node belongs to a cluster and the formation is in its log.
+   * @throws GraftError CLUSTER_FULL, CLUSTER_SUPERVISED, DUPLICATE_ID, NATS_REFUSED, NATS_UNREACHABLE or
+   * STORAGE_FAILED; NODE_STOPPED if `close` is called first.
    */
   async run(): Promise<Formation> {
     await this.#deps.transport.start(
@@ -130,7 +132,7 @@ export class FormationDriver {
   }
 
   #announce(extra: Partial<FormedBody>): void {
-    // A step takes up the latest committed members.
+    // Step first, so that the message holds the latest committed members.
     this.#step({ type: "wake" });
     const message = statusMessageOf(this.#state);
     if (!this.#isClosed && message.body.type === "formed")
@@ -176,7 +178,10 @@ export class FormationDriver {
     }
   }
 
-  /** Who asks to join is refused only where one program runs all the nodes. */
+  /**
+   * Builds the error for a node that the cluster does not accept. A joining node is refused only by a supervised
+   * cluster.
+   */
   #refusal(members: readonly Member[]): GraftError {
     const { aim, clusterName, self } = this.#deps;
     if (aim === "join") return supervised(clusterName);
@@ -202,7 +207,7 @@ export class FormationDriver {
     );
   }
 
-  /** Who is formed only answers others, and can do without. */
+  /** A member only answers other nodes, so it can keep running when NATS refuses formation messages. */
   #onRefused(error: Error): void {
     if (this.#state.status.type !== "formed") this.#fail(error);
   }
@@ -214,9 +219,9 @@ export class FormationDriver {
 }
 
 /**
- * For who forms a cluster by other means, which other processes have no part in: asks whether there is one of this name already,
- * and gives it time to answer.
- * @throws GraftError CLUSTER_EXISTS where there is; NATS_REFUSED, NATS_UNREACHABLE
+ * Checks that no cluster with this name exists, by announcing a free node and waiting for a reply. It is meant for
+ * callers that form a cluster without this protocol, such as the supervisor.
+ * @throws GraftError CLUSTER_EXISTS, NATS_REFUSED or NATS_UNREACHABLE
  */
 export async function refuseSecondCluster(
   deps: Pick<FormationDeps, "clusterName" | "self" | "transport" | "clock" | "leaseMs"> & { readonly size: number },
@@ -228,7 +233,7 @@ export async function refuseSecondCluster(
     finish = resolve;
     fail = reject;
   });
-  answered.catch(() => undefined); // a refusal may come before anybody waits
+  answered.catch(() => undefined); // A refusal may arrive before the promise is awaited.
   let timer: Timer | null = null;
   try {
     await transport.start(({ body }) => (body.type === "formed" ? finish(body.members) : undefined), fail);

@@ -1,13 +1,13 @@
 /**
- * What a node that is to be of a cluster has heard of the others. Laws: it only looks; and the last word of each is what counts. Who is
- * there is told by fresh words alone; that there is a cluster, or may be one, by any.
+ * Read-only queries on the last formation message from each peer. Only recent messages show which peers are alive, but
+ * a message of any age shows that a cluster exists or may exist.
  */
 import { type Index, type Member, type NodeId, sameMember } from "../core/types.ts";
 import type { FormationMessage, FormationProposal, FormationWait, FormedBody } from "../ports/formation.ts";
 
-/** Between two words of an unformed node. */
+/** The interval between the status messages of a node that is not in a cluster yet. */
 export const ANNOUNCE_PERIOD_MS = 250;
-/** Whoever was not heard for as long is not counted on. */
+/** A peer that has been silent for longer than this is not counted as alive. */
 const RECENT_MS = 4 * ANNOUNCE_PERIOD_MS;
 
 interface Peer {
@@ -17,10 +17,10 @@ interface Peer {
 
 export interface PeerView {
   readonly self: Member;
-  /** Of the cluster that it is to be of. */
+  /** The configured size of the cluster. */
   readonly size: number;
   readonly leaseMs: number;
-  /** The last word of each. */
+  /** The last message from each peer. */
   readonly peers: Map<NodeId, Peer>;
 }
 
@@ -34,7 +34,7 @@ const messagesOf = ({ peers }: PeerView): FormationMessage[] => [...peers.values
 export const recentMessages = ({ peers }: PeerView, nowMs: number): FormationMessage[] =>
   [...peers.values()].filter(({ receivedAtMs }) => nowMs - receivedAtMs <= RECENT_MS).map(({ message }) => message);
 
-/** Each told by its proposer lately; the lowest first. */
+/** Returns the proposals that their proposers have announced recently, lowest proposer id first. */
 export const recentProposals = (view: PeerView, nowMs: number): FormationProposal[] =>
   recentMessages(view, nowMs)
     .flatMap(({ from, body }) =>
@@ -47,7 +47,7 @@ export interface FormedPeer extends FormedBody {
   readonly leaseMs: number;
 }
 
-/** However long ago: a cluster does not pass. */
+/** Returns the peers that have announced a cluster. Messages of any age count, because a cluster does not expire. */
 export const formedOf = (view: PeerView): FormedPeer[] =>
   messagesOf(view).flatMap(({ from, leaseMs, body }) => (body.type === "formed" ? [{ ...body, from, leaseMs }] : []));
 
@@ -55,8 +55,8 @@ export const latestChangeOf = (view: PeerView): Index =>
   Math.max(0, ...formedOf(view).map(({ changeIndex }) => changeIndex));
 
 /**
- * The proposer of what may have been formed without us, and nobody has told us. Not so where we are to be a member, and have
- * not said yes; nor where its proposer holds it no more.
+ * Returns the proposer of a cluster that may have been formed without this node's knowledge. A proposal does not count
+ * if it needs this node's acceptance, or if its proposer no longer holds it.
  */
 export function inDoubt(view: PeerView): Member | undefined {
   for (const { from, body } of messagesOf(view)) {
@@ -92,10 +92,10 @@ export const freePeers = (view: PeerView, nowMs: number): Member[] =>
     message.body.type === "free" && hasSameSettings(view, message) ? [message.from] : [],
   );
 
-/** Every voter takes part in each commit and counts towards the majority, so more than this many bring little but risk. */
+/** Every voter takes part in each commit and counts towards the majority, so more voters than this mostly add risk. */
 export const VOTERS_RECOMMENDED_MAX = 7;
 
-/** The most recent membership that a member has announced, or undefined if no cluster was heard. */
+/** Returns the most recent membership that a member has announced, or undefined if no cluster is known. */
 export function latestClusterOf(view: PeerView): FormedPeer | undefined {
   const latest = latestChangeOf(view);
   return formedOf(view).find(({ changeIndex }) => changeIndex === latest);
@@ -105,7 +105,7 @@ export function latestClusterOf(view: PeerView): FormedPeer | undefined {
 export const memberIdsOf = ({ members, learners }: FormedBody): Set<NodeId> =>
   new Set([...members, ...learners].map(({ id }) => id));
 
-/** What a node waits for that asks to join. A node that takes the place of a member with its id adds no voter. */
+/** Describes what a joining node waits for. A node that replaces a member with the same id adds no voter. */
 export function waitForAdmission(view: PeerView): FormationWait {
   const cluster = latestClusterOf(view);
   if (cluster === undefined) return { type: "admission", members: [] };
@@ -115,7 +115,7 @@ export function waitForAdmission(view: PeerView): FormationWait {
   return { type: "admission", members, ...(isTooMany ? { tooManyVoters: ids.size + 1 } : {}) };
 }
 
-/** What it waits for where `free` are too few. */
+/** Describes what the node waits for when there are too few `free` nodes. */
 export function waitForMembers(view: PeerView, free: readonly Member[], nowMs: number): FormationWait {
   const other = recentMessages(view, nowMs).find((message) => !hasSameSettings(view, message));
   return other === undefined
@@ -123,7 +123,7 @@ export function waitForMembers(view: PeerView, free: readonly Member[], nowMs: n
     : settingsMismatch(other);
 }
 
-/** What it waits for where somebody else has to propose. */
+/** Describes what the node waits for when another node has to propose. */
 export function waitForProposer(view: PeerView, proposer: Member, nowMs: number): FormationWait {
   const message = recentMessages(view, nowMs).find(({ from }) => sameMember(from, proposer));
   if (message !== undefined && !hasSameSettings(view, message)) return settingsMismatch(message);

@@ -1,7 +1,9 @@
 /**
- * How nodes hear each other before they are a cluster, over a link to NATS. Law: nothing is said while disconnected, and
- * nothing is kept for later: who has to say something says it again. A word whose subject names another than its sender is
- * dropped, so that a server's permissions stop one node from saying another's yes.
+ * Carries formation messages over NATS, before the nodes have become a cluster.
+ *
+ * Nothing is sent or queued while the connection is down, because every node repeats its status. A message whose
+ * subject names another node than its sender is dropped, so that NATS permissions can stop one node from accepting a
+ * proposal in another's name.
  */
 import type { NodeId } from "../core/types.ts";
 import type { GraftError } from "../errors.ts";
@@ -16,14 +18,14 @@ import { createFormationCodec, type FormationCodec } from "../wire/formation-cod
 import type { KeySource } from "../wire/signature.ts";
 
 export interface FormationTransportOptions {
-  /** Left open. */
+  /** The transport does not close the link. */
   readonly link: NatsLink;
   readonly keys: KeySource;
   readonly clusterName: string;
   readonly nodeId: NodeId;
   readonly clock: Clock;
   readonly log: TransportLog;
-  /** For the server's word on the subscription. Default 2500. */
+  /** How long to wait for the server to confirm the subscription. The default is 2500 ms. */
   readonly timeoutMs?: number;
 }
 
@@ -62,7 +64,7 @@ class LinkFormationTransport implements FormationTransport {
       subscriptionToFormation(clusterName),
       (frame) => this.#receive(frame, onMessage),
       (reason) => {
-        if (this.#refused !== null) return; // the link asks again
+        if (this.#refused !== null) return; // The link retries, so refusals repeat.
         this.#refused = natsRefused(link.servers, "a subscription", reason);
         this.#options.log(this.#refused.message, this.#refused.values);
       },

@@ -1,26 +1,32 @@
 /**
- * How separate processes become one cluster (DESIGN 5), as a pure function of what was heard and how late it is.
+ * The protocol by which separate processes form a cluster or join one (docs/architecture.md, Formation). Like the Raft
+ * core, it is a pure state machine: `stepFormation` takes an event and the time, and returns effects.
  *
- * Laws:
- * - a node is bound to one proposal at a time. Its yes is durable before it is said, and binds until it hears, from the proposer
- *   itself, that the proposal was abandoned, or from one of its members that it was formed, or that it can not be any more;
- * - a proposer forms only when all members have said yes to this very proposal, and while it holds it; once it has let go of
- *   it, durably, it never comes back to it. So of two clusters no node is a member, and a cluster's id has one set of members;
- * - while something is being written nothing is said, and nothing is decided: what is said is what the disk holds;
- * - nobody proposes before others had time to answer that there is a cluster already;
- * - who wants to join is of a cluster only once the members have committed that it is a learner there. So nothing is on its
- *   disk, and it has said nothing as a node, while the leader may yet refuse it because somebody else runs under its id;
- * - who asks to join names the latest change of members that it heard of, and is not heard if there was another since. So each
- *   change, its own admission too, ends all requests before it: one that was recorded takes nobody's place later;
- * - a member is told that it was removed by nothing but what is committed, later than what gave it a place. Its own log cannot tell
- *   that: a change that it holds may never have been committed, or may need its vote yet.
+ * Each node repeatedly broadcasts its status: free, proposing, bound to a proposal, formed, or joining. The free node
+ * with the lowest id proposes the first members, and yields to a proposer with a lower id. A node that knows of a
+ * proposal in progress makes none itself. That proposal may already have succeeded, and waiting is better than forming
+ * a second cluster with the same name.
  *
- * Everybody says again and again where it stands; all is decided from the last that was heard of each, so that loss, doubles
- * and old words only cost time. An old "free" makes a proposer ask somebody in vain; an old "proposing" binds somebody until
- * the proposer, who hears of it, says that it is over; that this is over is said by name, and is true for ever.
+ * All decisions use the last message from each peer, so lost, duplicated and stale messages only cost time. A stale
+ * "free" makes a proposer wait for a node in vain. A stale "proposing" binds a node until the proposer notices and
+ * replies "abandoned". That reply names the proposal and stays true forever.
  *
- * The lowest id proposes, and a proposer gives way to a lower one. Whoever knows that a proposal is under way makes none:
- * it might be formed already, and a second cluster of the same name is worse than to wait for the one who knows.
+ * Invariants:
+ * - A node is bound to one proposal at a time, and its acceptance is durable before it is sent. The node stays bound
+ *   until the proposer reports the proposal as abandoned, or one of the proposed members reports that this cluster or
+ *   another one was formed.
+ * - A proposer forms the cluster only while it holds the proposal and after all members have accepted that exact
+ *   proposal. It never returns to a proposal that it has durably abandoned. So no node belongs to two clusters, and a
+ *   cluster id has one set of initial members.
+ * - A node neither announces its status nor decides anything during a write, so its messages always match its disk.
+ * - No node proposes before the others have had time to reply that a cluster already exists.
+ * - A joining node belongs to the cluster only once the members have committed it as a learner. Until then the leader
+ *   may refuse it because another process uses its id, so it writes nothing to disk and sends no Raft messages.
+ * - A request to join names the latest membership change that the node knows of, and is ignored if there is a later
+ *   change. Each change, including the node's own admission, thus invalidates all earlier requests, and a replayed
+ *   request cannot replace a member.
+ * - A member learns of its removal only from a committed configuration that is later than the one that included it. Its
+ *   own log is not enough, because a change in that log may never commit or may still need this member's vote.
  */
 import {
   type Configuration,
@@ -57,63 +63,69 @@ import {
   waitForProposer,
 } from "./formation-peers.ts";
 
-/** Between two words of a formed one: whoever knows that it has no place any more answers. */
+/** The interval between a member's status messages. A peer that knows of the member's removal replies to them. */
 export const MEMBER_ANNOUNCE_PERIOD_MS = 4_000;
-/** A proposal that not all have said yes to is abandoned after this. */
+/** A proposal is abandoned if not all members have accepted it within this time. */
 export const PROPOSAL_MS = 5_000;
 
 export type FormationStatus = FormationRecord | { readonly type: "formed"; readonly formation: Formation };
 
 export interface FormationState extends PeerView {
   readonly aim: FormationAim;
-  /** As the disk has it. */
+  /** The status that is on disk. */
   status: FormationStatus;
-  /** Of the latest change of members that is committed; 0: this node does not run yet. */
+  /** The index of the latest committed membership change, or 0 if this node does not run Raft yet. */
   changeIndex: Index;
-  /** The highest known at which what is committed had a place for this node; null: none is known. */
+  /** The highest known index at which the committed configuration included this node, or null if none is known. */
   memberAtIndex: Index | null;
-  /** What is being written. */
+  /** The status that is being written. */
   saving: FormationStatus | null;
   announceAtMs: number;
-  /** When it first said where it stands. */
+  /** The time at which this node first announced its status. */
   firstAnnouncedAtMs: number;
   proposedAtMs: number;
-  /** A refusal ends it. */
+  /** Set when a refusal or a removal has ended the protocol. */
   isEnded: boolean;
   waitsOn: FormationWait | null;
 }
 
 export interface CommittedMembership {
-  /** Of the entry that made it so. It only grows while the node runs; who leads has committed, and so knows the latest. */
+  /**
+   * The index of the configuration's entry. It only grows while the node runs. A leader that has committed an entry
+   * knows the latest one.
+   */
   readonly index: Index;
   readonly configuration: Configuration;
 }
 
-/** `freshId`: 16 random bytes in hex, never given twice; a proposal that is made now takes it. */
+/**
+ * The inputs of a step besides the event. `freshId` is 16 new random bytes in hex, and becomes the id of a proposal
+ * made in this step.
+ */
 export interface FormationContext {
   readonly nowMs: number;
   readonly freshId: string;
-  /** Who the members are by now, as is committed; null: this node does not run yet. */
+  /** The committed membership, or null if this node does not run Raft yet. */
   readonly membership: CommittedMembership | null;
 }
 
 export type FormationEvent =
   | { readonly type: "wake" }
   | { readonly type: "heard"; readonly message: FormationMessage }
-  /** What was to be saved, or formed, is durable. */
+  /** The write of a `save` or `form` effect is durable. */
   | { readonly type: "saved" };
 
 export type FormationEffect =
   | { readonly type: "say"; readonly message: FormationMessage }
   | { readonly type: "save"; readonly record: FormationRecord }
-  /** Into the log; answered by `saved`, as `save` is. */
+  /** Writes the formation to the log. Like `save`, it is answered with `saved`. */
   | { readonly type: "form"; readonly formation: Formation }
   | { readonly type: "formed"; readonly formation: Formation }
-  /** It asks to be a member: who leads decides. */
+  /** A node requests to join. The leader decides. */
   | { readonly type: "admit"; readonly member: Member; readonly featureLevel: number }
-  /** The members of its cluster have removed it. */
+  /** The members have removed this node from its cluster. */
   | { readonly type: "removed" }
-  /** Another cluster of this name is there, of these members. */
+  /** A cluster with this name already exists, and has these members. */
   | { readonly type: "full"; readonly members: readonly Member[] }
   | { readonly type: "duplicateId" }
   | { readonly type: "waits"; readonly on: FormationWait };
@@ -139,11 +151,14 @@ export const initialFormation = (
   waitsOn: null,
 });
 
-/** A founder has had its place from the beginning. The log of one that has joined may end before the entry that took it in. */
+/**
+ * A founding member counts from index 0. A node that joined uses `admittedIndex`, because its log may end before the
+ * entry that admitted it.
+ */
 const firstMemberAtIndex = ({ configuration, admittedIndex }: Formation, self: Member): Index | null =>
   isAmong(configuration.voters, self) ? 0 : (admittedIndex ?? null);
 
-/** When to wake it, at the latest; Infinity: only a word can change anything. */
+/** Returns the latest time for the next `wake` event, or Infinity if only a message can change anything. */
 export const formationWakesAtMs = ({ status, aim, isEnded, announceAtMs }: FormationState): number =>
   isEnded || (status.type === "formed" && aim === "answer") ? Number.POSITIVE_INFINITY : announceAtMs;
 
@@ -171,7 +186,7 @@ function updateMembership(
 ): void {
   state.status = { type: "formed", formation: { ...formation, configuration } };
   state.changeIndex = index;
-  // The log of one that joined begins with those who took it in, and itself; that was committed later than at 0.
+  // A joined node's log starts with a configuration that includes the node, although it was admitted after index 0.
   if (index > 0 || isAmong(configuration.voters, state.self)) noteMembership(state, index, membersOf(configuration));
 }
 
@@ -187,7 +202,7 @@ function noteMembership(state: FormationState, index: Index, members: Members): 
   if (includesMember(members, state.self)) state.memberAtIndex = Math.max(state.memberAtIndex ?? 0, index);
 }
 
-/** While the voters change, those before: the vote of one that goes may be needed until it is done. */
+/** During joint consensus the old voters count as the members, because a departing voter's vote may still be needed. */
 function membersOf({ voters, outgoing, learners }: Configuration): Members {
   if (outgoing.length === 0) return { members: voters, learners };
   const coming = [...voters, ...learners].filter(({ id }) => !outgoing.some((member) => member.id === id));
@@ -221,11 +236,11 @@ function handleMessage(
   const known = peers.get(message.from.id);
   const knowsFormed = known?.message.body.type === "formed" && sameMember(known.message.from, message.from);
   if (!knowsFormed || message.body.type === "formed") peers.set(message.from.id, { message, receivedAtMs: nowMs });
-  // Whoever is new has not heard us.
+  // A new peer has not received this node's status yet.
   if (known === undefined && state.saving === null) effects.push(broadcast(state, bodyOf(state)));
 }
 
-/** Of another member, what has become of this node's place; a stranger may not end it. */
+/** Learns from another member whether this node is still a member. Messages from non-members are ignored. */
 function handleAsMember(
   state: FormationState,
   { clusterId, configuration }: Formation,
@@ -240,7 +255,10 @@ function handleAsMember(
     end(state, { type: "removed" }, effects);
 }
 
-/** It says that it is of this cluster, and does not know that it was removed: or its word would be of a later change than ours. */
+/**
+ * Returns whether the sender claims to be a member but was removed by a change that is later than the last one it
+ * knows.
+ */
 const isUnawareOfRemoval = (
   state: FormationState,
   { clusterId, configuration }: Formation,
@@ -251,7 +269,7 @@ const isUnawareOfRemoval = (
   body.changeIndex < state.changeIndex &&
   !includesMember(membersOf(configuration), from);
 
-/** What only we can say: what has become of a proposal of ours, and that there is a cluster. */
+/** Sends the replies that only this node can give: that a cluster exists, and that its own proposal was abandoned. */
 function answer(state: FormationState, message: FormationMessage, effects: FormationEffect[]): void {
   const { from, body } = message;
   const { self, status, saving, aim } = state;
@@ -319,7 +337,7 @@ function decideBound(
   for (const { clusterId, from } of formedOf(state)) {
     if (!isAmong(proposal.members, from)) continue;
     if (clusterId === proposal.clusterId) return form(state, proposed(proposal), effects);
-    // Who is of another cluster has said yes to that; so not to this one, or this one was abandoned before.
+    // The peer belongs to another cluster, so it never accepted this proposal, or this proposal was abandoned earlier.
     return save(state, { type: "free" }, effects);
   }
   const isResponsive = recentMessages(state, nowMs).some(({ from }) => sameMember(from, proposal.proposer));
@@ -343,7 +361,7 @@ function decideProposing(
   wait(state, { type: "answers", from: silent.map(({ id }) => id) }, effects);
 }
 
-/** Only what asks for the cluster that this node is to be of. */
+/** A node accepts only a proposal that includes it and matches its own settings. */
 const canTake = ({ self, size, leaseMs }: FormationState, proposal: FormationProposal): boolean =>
   isAmong(proposal.members, self) && proposal.members.length === size && proposal.leaseMs === leaseMs;
 
@@ -357,7 +375,10 @@ const proposed = ({ clusterId, members, leaseMs }: FormationProposal): Formation
   configuration: configurationOfVoters(members, leaseMs),
 });
 
-/** What a learner has to know: whom it may hear from, and since when it has a place. The log will tell the rest. */
+/**
+ * Returns what a new learner needs: the members to accept messages from, and the index of its admission. The log
+ * supplies the rest.
+ */
 const joined = ({ clusterId, members, learners, leaseMs, changeIndex }: FormedPeer): Formation => ({
   clusterId,
   configuration: { ...configurationOfVoters(members, leaseMs), learners },
@@ -375,7 +396,7 @@ function end(state: FormationState, refusal: FormationEffect, effects: Formation
   effects.push(refusal);
 }
 
-/** Told once, until it is another. */
+/** Reports what the node is waiting for, if that has changed. */
 function wait(state: FormationState, on: FormationWait, effects: FormationEffect[]): void {
   if (JSON.stringify(on) === JSON.stringify(state.waitsOn)) return;
   state.waitsOn = on;
@@ -389,7 +410,7 @@ function announceStatus(state: FormationState, { nowMs }: FormationContext, effe
   effects.push(broadcast(state, bodyOf(state)));
 }
 
-/** The message that states this node's current stance. */
+/** Returns the message that announces this node's current status. */
 export const statusMessageOf = (state: FormationState): FormationMessage => broadcast(state, bodyOf(state)).message;
 
 function broadcast(
@@ -421,6 +442,6 @@ function bodyOf(state: FormationState): FormationBody {
   }
 }
 
-/** Of the proposal that is its own. */
+/** Returns the cluster id of this node's own proposal, or null if it is not proposing. */
 const clusterIdOf = (status: FormationRecord): string | null =>
   status.type === "proposing" ? status.proposal.clusterId : null;

@@ -1,16 +1,17 @@
 /**
- * What a node does while its disk is full (DESIGN 5).
+ * Keeps a node running while its disk is full (docs/architecture.md, Replication).
  *
- * Law: what is not on the disk is not claimed. A leader refuses commands before they are in its log; a follower lets
- * AppendEntries with entries pass by, as if the network had lost it, so the leader's window to it stays shut and it is sent
- * again; and so it does with a lead that is handed to it. Heartbeats, votes and terms go on: nobody loses a vote for want of room.
- * A leader offers the lead to others after a while (`lead-offers.ts`).
+ * Invariant: the node never acknowledges data that is not on disk. A leader refuses commands before they reach its log.
+ * A follower drops AppendEntries messages that carry entries, as if the network had lost them, so the leader's send
+ * window stays closed and the entries are resent. The follower also drops TimeoutNow. Heartbeats, votes and terms
+ * continue to work. After a while a leader offers leadership to other nodes (see `leadership-offers.ts`).
  *
- * What fills the disk may be the log itself, and while nothing is applied no snapshot becomes due: so one is taken now, and the log
- * on disk then begins where that ends, without the entries that are otherwise kept for those who lag. They stay in memory.
+ * The log itself may be what fills the disk, and no snapshot becomes due while nothing is applied. So the node takes a
+ * snapshot at once and compacts the log on disk up to its end. The trailing entries that are normally kept for slow
+ * followers stay in memory only.
  *
- * Looks for room at the period of heartbeats, but not while a snapshot is written, which needs what is left. Once there is some,
- * what was withheld is written first.
+ * The node checks for space once per heartbeat interval, except while it writes a snapshot, which needs the remaining
+ * space. When space is available, the withheld entries are written first.
  */
 import type { Message } from "../core/message.ts";
 import type { ServerState } from "../core/state.ts";
@@ -33,7 +34,7 @@ export interface DiskSpaceDeps {
   readonly log: Logger;
 }
 
-/** A snapshot makes room, and needs some. */
+/** A snapshot frees space, but also needs space while it is written. */
 type Snapshots = Pick<SnapshotManager, "isTaking" | "takeNow" | "retry">;
 
 export class DiskSpace {
@@ -41,13 +42,13 @@ export class DiskSpace {
   readonly #persister: Persister;
   readonly #snapshots: Snapshots;
   readonly #offers: LeadershipOffers;
-  /** Set while there is no room. */
+  /** Set while the disk is full. */
   #timer: Timer | null = null;
-  /** Up to where the log on disk may go. */
+  /** The index up to which the log on disk may be deleted. */
   #forgettable: Index = 0;
-  /** `forget` was told something that no write has carried yet. */
+  /** True if `forget` has been called and no write has carried out the compaction yet. */
   #forgot = false;
-  /** What was applied when a snapshot was last taken to make room. */
+  /** The applied index at which a snapshot was last taken to free space. */
   #takenAt: Index = 0;
   #isStopped = false;
 
@@ -66,7 +67,7 @@ export class DiskSpace {
     return failure("OVERLOADED", "the disk of the leader is full: not executed, try again later", false, leader);
   }
 
-  /** Whether to act as if `message` had been lost. */
+  /** Returns whether the node should act as if the message had been lost. */
   shouldDrop({ body }: Message): boolean {
     const needsSpace = body.type === "timeoutNow" || (body.type === "appendEntries" && body.entries.length > 0);
     return needsSpace && this.full;
@@ -79,7 +80,7 @@ export class DiskSpace {
     this.#deps.storage.forget(base);
   }
 
-  /** Looks again after a while, where there is no room now. */
+  /** Starts polling for space if the disk is full. */
   watch(): void {
     if (this.#timer !== null || this.#isStopped || !this.full) return;
     this.#deps.log.warn({}, DISK_FULL);
@@ -99,7 +100,7 @@ export class DiskSpace {
     if (!this.#snapshots.isTaking) storage.recheckSpace();
   }
 
-  /** Once for what is applied: if that makes no room, the same once more does not, either. */
+  /** Takes at most one snapshot per applied index. If that snapshot frees no space, repeating it would not help. */
   #takeSnapshot(): void {
     const { appliedIndex, snapshot } = this.#deps.state;
     if (this.#snapshots.isTaking || appliedIndex <= Math.max(this.#takenAt, snapshot?.last.index ?? 0)) return;

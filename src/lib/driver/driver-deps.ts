@@ -1,4 +1,4 @@
-/** What a driver is put together from, and whom it tells. Law: everything of the outside that a driver knows is here. */
+/** Declares everything that the driver needs from outside, and the observer that it notifies. */
 import type { Effect, Lease } from "../core/effect.ts";
 import type { ServerState } from "../core/state.ts";
 import type { LeaderChangeDeps } from "../diagnostics/leader-change/recorder.ts";
@@ -21,17 +21,19 @@ export interface LeaderWork {
   /** While this is set, running work is aborted and no work starts. */
   setDraining(isDraining: boolean): void;
   isRunning(): boolean;
-  /** Whether work runs that a drain must wait for. Work that has itself asked for a hand-over does not count. */
+  /** Whether a drain must wait for running work. Work that has itself requested a hand-over does not count. */
   isAwaited(): boolean;
 }
 
 export interface DriverObserver {
-  /** Default: there is no work, and hand-overs begin at once. */
+  /** If absent, there is no work and hand-overs begin at once. */
   readonly work?: LeaderWork;
-  /** At once, and before anything else that follows from it. Times are of the driver's clock. */
+  /**
+   * Called as soon as the lease changes, before any effect that follows from the change. Times use the driver's clock.
+   */
   onLease(lease: Lease | null): void;
   onAnnounce(announcement: Announcement): void;
-  /** The node has stopped and let go of its folder and connection. `error` null: it was closed. Called once. */
+  /** Called once, after the node has released its folder and connection. `error` is null after a normal close. */
   onStopped(error: GraftError | null): void;
 }
 
@@ -41,9 +43,9 @@ export interface DriverDeps {
   readonly storage: Storage;
   readonly listener: ClientListener;
   readonly stateMachine: Sessions;
-  /** Entries between two snapshots; fewer where they are large. */
+  /** The number of entries between two snapshots. Large entries trigger a snapshot sooner. */
   readonly snapshotEvery: number;
-  /** Of a piece of a snapshot, as it is sent. Default PIECE_BYTES. */
+  /** The maximum size of a snapshot chunk on the wire. The default is SNAPSHOT_CHUNK_BYTES. */
   readonly chunkBytesMax?: number;
   readonly transport: Transport;
   readonly clock: Clock & WallClock;
@@ -51,10 +53,10 @@ export interface DriverDeps {
   readonly randomHex: () => string;
   readonly log: Logger;
   readonly observer: DriverObserver;
-  /** Told of each block of entries that was applied here from its first to its last. Default: nobody is. */
+  /** Called with the digest of each block of entries that this node has applied completely. */
   readonly onBlock?: ((block: AppliedBlock) => void) | undefined;
-  /** Default: nothing is recorded. */
+  /** Records each step of the core. If absent, nothing is recorded. */
   readonly recorder?: FlightRecorder | undefined;
-  /** Default: nobody says why the lead has changed. */
+  /** Creates the observer that explains leader changes. If absent, leader changes are not explained. */
   readonly leaderChanges?: LeaderChangeDeps | undefined;
 }

@@ -1,8 +1,8 @@
-/** What the driver ends with, or refuses with. Law: an error that has a code keeps it; what was caught is its cause. */
+/** Builds the errors with which the driver stops or refuses a request. */
 import type { NodeId } from "../core/types.ts";
 import { GraftError, isGraftError, reasonOf } from "../errors.ts";
 
-/** What was caught, with a code: its own, or else `code`. */
+/** Returns a GraftError unchanged, and wraps any other error as the cause of a GraftError with `code`. */
 export function withErrorCode(
   error: unknown,
   code: "STORAGE_FAILED" | "INVARIANT_BROKEN" | "HOOK_FAILED" | "STATE_NOT_SAVED",

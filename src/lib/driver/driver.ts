@@ -1,11 +1,14 @@
 /**
- * Performs what the core asks, and tells it what happened: inbox, drain, step, persist, send.
+ * The driver connects the pure Raft core to the network, the disk and the state machine. It feeds events to the core's
+ * `step` and performs the effects that `step` returns. Start reading at `#drain`, which handles one batch of events.
  *
- * Laws, in the order in which a drain keeps them:
- * - the inbox is taken, then the time sampled, and a deadline looked at last (`inbox.ts`);
- * - requests leave during the drain; what was held leaves after the sync that covers it (`persist.ts`);
- * - an exception of the core, or on the way to the disk, is a broken invariant: the node stops, and nothing that the step
- *   asked for is done.
+ * Invariants, in the order in which a drain keeps them:
+ * - The drain takes the queued events first, then reads the clock, and checks the core's deadline last (see
+ *   `inbox.ts`).
+ * - Requests are sent during the drain. A message that promises durable state is sent only after the sync that covers
+ *   that state (see `persist.ts`).
+ * - An exception in the core or on the way to the disk means that an invariant is broken. The node stops and performs
+ *   none of the effects of that step.
  */
 
 import type { DepartureHost } from "../bootstrap/departures.ts";
@@ -55,7 +58,7 @@ const LOST_ENTRIES =
 
 const LEADERSHIP_NOT_TAKEN = "the disk is full, and another node, which may have room, did not take the lead";
 
-/** A new member has this long to be caught up, unless it is given another time. */
+/** The default time that a new member has to catch up. */
 const CHANGE_MEMBERS_MS = 60_000;
 
 export class Driver {
@@ -64,7 +67,7 @@ export class Driver {
   readonly #counters: NodeCounters;
   readonly #handovers: Handovers;
   readonly #nextRequestId: () => number;
-  /** What the world was told last. */
+  /** The role, term and leader that were last announced to the observer. They can lag behind the core's state. */
   #announced: RoleStatus;
   readonly #requests: PendingProposals;
   readonly #admission: Admission;
@@ -76,10 +79,10 @@ export class Driver {
   readonly #sleep: SleepWatch;
   readonly #settings: SettingsLog;
   #isListening = false;
-  /** The state machine has been given entries, and the core does not know yet that it is done with them. */
+  /** True if the state machine has received entries and the core has not yet received the matching `applied` event. */
   #hasApplied = false;
   #stopping: Promise<void> | null = null;
-  /** What it has stopped of. */
+  /** The error that stopped the node, if any. */
   #failure: GraftError | null = null;
 
   constructor(deps: DriverDeps) {
@@ -88,7 +91,8 @@ export class Driver {
     this.#counters = new NodeCounters(deps.clock.nowMs());
     this.#sleep = new SleepWatch(deps.clock);
     this.#settings = new SettingsLog(deps.state, deps.log);
-    // Starts elsewhere in each life: the leader's late answer to a read of a former life must not allow one of this life.
+    // Request ids start at a different value in each run. Otherwise the leader's late answer to a read from before a
+    // restart could confirm a new read.
     let lastRequestId = (deps.state.random.seed >>> 0) * 2 ** 20;
     const nextRequestId = (): number => ++lastRequestId;
     this.#nextRequestId = nextRequestId;
@@ -142,7 +146,7 @@ export class Driver {
       leaderChanges === undefined ? null : new LeaderChangeRecorder(leaderChanges, state, clock, conditions);
   }
 
-  /** Resolves once the node hears others, and they it. */
+  /** Starts the transport. Resolves once the node can send and receive messages. */
   async start(): Promise<void> {
     const { transport, identity, log } = this.#deps;
     const started = transport.start(identity, {
@@ -158,7 +162,7 @@ export class Driver {
       onConnectionEnded: (connection) => this.#push({ type: "connectionEnded", connection }),
     });
     await started.catch((error: unknown) => {
-      // Closed because of that, the connection only says that it was.
+      // If a failure closed the transport, report that failure. The transport's own error only says that it was closed.
       throw this.#failure ?? error;
     });
     this.#leaderChanges?.start();
@@ -180,8 +184,10 @@ export class Driver {
   }
 
   /**
-   * Hands the lead to `to`, or to the voter in step that was heard of last; resolves once this node leads no more.
-   * @throws GraftError NOT_LEADER, UNKNOWN_NODE, NOT_A_VOTER, or TIMED_OUT when the heir did not win: this node may lead still.
+   * Transfers leadership to `to`, or, if `to` is null, to the caught-up voter that answered last (thesis 3.10).
+   * Resolves once this node is no longer the leader.
+   * @throws GraftError NOT_LEADER, UNKNOWN_NODE or NOT_A_VOTER; TIMED_OUT if the successor did not win, in which case
+   * this node may still be the leader.
    */
   transferLeadership(to: NodeId | null, by: TransferBy = "request"): Promise<void> {
     if (this.#stopping !== null) return Promise.reject(notLeader(this.#deps.identity.nodeId));
@@ -189,17 +195,22 @@ export class Driver {
   }
 
   /**
-   * Adds a member (as a learner, which becomes a voter by itself once it has caught up), removes one, or replaces one: an `add`
-   * of the same id under another incarnation. Resolves once that is committed and an added member votes.
-   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, INVALID_OPTION:
-   * nothing was changed; UNCERTAIN: the lead was lost, or `timeoutMs` (default 60,000) is over, and the change may yet commit.
+   * Adds, removes or replaces a member. An added member starts as a learner and becomes a voter once it has caught up.
+   * An `add` of an existing id with another incarnation replaces that member. Resolves once the change is committed and
+   * an added member is a voter.
+   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS or
+   * INVALID_OPTION if nothing was changed; UNCERTAIN if leadership was lost or `timeoutMs` (default 60,000) elapsed, in
+   * which case the change may still commit.
    */
   changeMembers(change: MemberChange, timeoutMs = CHANGE_MEMBERS_MS): Promise<void> {
     if (this.#stopping !== null) return Promise.reject(notLeader(this.#deps.identity.nodeId));
     return this.#handovers.changeMembers(change, timeoutMs);
   }
 
-  /** How the members do. @throws GraftError NOT_LEADER */
+  /**
+   * Returns the leader's view of each member.
+   * @throws GraftError NOT_LEADER
+   */
   membersReport(): MembersReport {
     const { state, identity, clock } = this.#deps;
     const report = this.#stopping === null ? reportOfMembers(state, identity.clusterName, clock.nowMs()) : null;
@@ -207,15 +218,15 @@ export class Driver {
     return { ...report, ...this.#handovers.drainReport };
   }
 
-  /** Who the members are, as is committed; and the index of the entry that made them so. */
+  /** The latest committed configuration and the index of its log entry. */
   get membership(): { readonly index: Index; readonly configuration: Configuration } {
     const { log, commitIndex } = this.#deps.state;
     return changeAt(log, commitIndex);
   }
 
   /**
-   * A process asks to be a member, and goes on asking until it is one. Where this node leads, it is made a learner, in the place of
-   * whoever had its id and is silent.
+   * Handles a request to join, which the joining process repeats until it is a member. The leader adds the process as a
+   * learner, replacing an unresponsive member with the same id. Other nodes ignore the request.
    */
   admit(member: Member, featureLevel: number): void {
     const { state, clock, log } = this.#deps;
@@ -229,26 +240,28 @@ export class Driver {
     return this.#handovers;
   }
 
-  /** What a node that is to join this cluster has to know: its id, and the latest configuration. */
+  /** Returns what a joining node needs to know: the cluster id and the latest configuration. */
   formation(): Formation {
     const { state, identity } = this.#deps;
     return { clusterId: identity.clusterId, configuration: configurationIn(state) };
   }
 
-  /** Takes a snapshot of all that is applied, though none may be due; it is there when the report says so. */
+  /**
+   * Starts a snapshot of the applied state, even if none is due. The report's `snapshotIndex` shows when it is durable.
+   */
   takeSnapshot(): void {
     if (this.#stopping === null) this.#snapshots.takeNow();
   }
 
-  /** What the state machine holds, as one value: the same on all nodes that have applied the same entries. */
+  /** Returns a hash of the replicated state. The hash is equal on all nodes that have applied the same entries. */
   stateHash(): Promise<StateHash> {
     return hashOf(this.#host, this.#deps.clock);
   }
 
   /**
-   * Writes what the node has done lately to `file`, where none may be yet, or where it writes it by itself when it fails; gives
-   * the path.
-   * @throws GraftError NOT_RECORDING, RECORDING_NOT_WRITTEN
+   * Writes the flight recording to `file`, which must not exist yet, and returns the path. If `file` is null, the
+   * recording goes to the folder that is used when the node fails.
+   * @throws GraftError NOT_RECORDING or RECORDING_NOT_WRITTEN
    */
   async dumpRecording(file: string | null): Promise<string> {
     const { recorder, identity } = this.#deps;
@@ -256,18 +269,20 @@ export class Driver {
     return recorder.dump(null, file);
   }
 
-  /** A client's request, from wherever. `respond` is called once, sometimes before this returns. */
+  /** Handles a request from a local or remote client. `respond` is called exactly once, possibly synchronously. */
   request(request: ClientRequest, respond: Respond): void {
     if (this.#stopping !== null) return respond(STOPPED);
     this.#admission.request(request, respond);
   }
 
-  /** As `close`, for what is wrong with it as others say. */
+  /** Stops the node with an error that was detected outside the driver, for example by its peers. */
   end(error: GraftError): void {
     this.#fail(error);
   }
 
-  /** Takes part no more, and lets go of connection and folder. The state stays on disk (DESIGN 3.7). */
+  /**
+   * Stops the node and releases its connection and data folder. The state stays on disk (docs/architecture.md, rule 7).
+   */
   close(): Promise<void> {
     return this.#stop({ type: "stop" }, null);
   }
@@ -292,7 +307,7 @@ export class Driver {
       for (const event of this.#admission.take(nowMs)) this.#step(event, nowMs);
       if (firedAtMs !== null && this.#deps.state.wakeAtMs <= firedAtMs) this.#step({ type: "wake" }, nowMs);
       this.#takeApplied(nowMs);
-      // The disk works on while the rest is looked after.
+      // Start the write now, so that the disk works in parallel with the rest of the drain.
       this.#persister.flush();
       this.#updateListener();
       this.#handovers.poll();
@@ -310,8 +325,9 @@ export class Driver {
   }
 
   /**
-   * What this drain has applied is told in it, which spares each commit a turn of its own. What that hands over in its turn is
-   * told in the next drain, and so is what the machine had no time for: a long log to be applied must not keep the heartbeats waiting.
+   * Reports applied entries to the core within the same drain, which saves one event-loop turn per commit. Entries that
+   * the core hands over in response, and entries that the state machine had no time for, are reported in the next
+   * drain, so that a long backlog cannot delay heartbeats.
    */
   #takeApplied(nowMs: number): void {
     if (this.#host.isBehind) this.#apply([]);
@@ -378,7 +394,7 @@ export class Driver {
       case "reportLoss":
         return this.#deps.log.error({ member: effect.member, index: effect.index }, LOST_ENTRIES);
       case "wakeAt":
-        return; // `#drain` reads the state at its end
+        return; // `#drain` sets the timer from `state.wakeAtMs` when it ends.
     }
   }
 
@@ -388,7 +404,10 @@ export class Driver {
     this.#snapshots.applied();
   }
 
-  /** From what was told before, which may be older than what was: a stop does not wait for the disk. */
+  /**
+   * Notifies the observer of a change of role, term or leader. `from` is the last announced status and not the core's
+   * previous one, because a stop does not wait for announcements that are queued behind a write.
+   */
   #announce({ to, cause }: Announcement): void {
     const from = this.#announced;
     this.#announced = to;
@@ -400,7 +419,10 @@ export class Driver {
     this.#deps.observer.onAnnounce({ type: "announce", from, to, cause });
   }
 
-  /** Clients are served by the leader alone; who is about to lead listens already, and who is giving the lead away no more. */
+  /**
+   * Opens or closes the client listener. Only the leader serves clients, but a candidate listens already because it is
+   * about to win, and a leader stops listening once it hands over leadership.
+   */
   #updateListener(): void {
     const { listener, state } = this.#deps;
     const { name } = state.role;
@@ -412,7 +434,7 @@ export class Driver {
   }
 
   #send(message: Message): void {
-    // Before it leaves: when the heir says that it listens, NATS sends clients to nobody else.
+    // Close the listener before TimeoutNow is sent, so that NATS routes clients only to the successor once it listens.
     if (message.body.type === "timeoutNow") this.#updateListener();
     if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
     this.#deps.transport.send(withFeatureLevel(this.#deps.state, message));
@@ -426,7 +448,7 @@ export class Driver {
     void this.#stop({ type: isDiskFault ? "persistFailed" : "stop" }, error);
   }
 
-  /** `#stopping` is set first: whoever is told of the stop may ask for it again. */
+  /** Sets `#stopping` before notifying anyone, because an observer may react to the stop by calling `close` again. */
   #stop(event: Event, error: GraftError | null): Promise<void> {
     if (this.#stopping !== null) return this.#stopping;
     this.#stopping = Promise.resolve().then(() => this.#release(error));
@@ -455,7 +477,7 @@ export class Driver {
     this.#admission.close();
   }
 
-  /** Folder and connection are let go of each for itself, and the end is told, whatever becomes of either. */
+  /** Closes the transport and the storage independently, and notifies the observer even if either fails to close. */
   async #release(error: GraftError | null): Promise<void> {
     const { transport, storage, log, observer } = this.#deps;
     const closed = (part: Transport | Storage): Promise<void> =>

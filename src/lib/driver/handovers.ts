@@ -23,7 +23,10 @@ import { changeRefused, PendingConfChanges, problemOf, TRANSIENT_REFUSALS } from
 import { notTakenOver, PendingTransfers, transferRefused } from "./requests/pending-transfers.ts";
 import { pollUntil, WorkDrain } from "./work-drain.ts";
 
-/** After a hand-over by priority has interrupted work in vain, the next one waits this many election timeouts. The wait doubles. */
+/**
+ * After a hand-over by priority has interrupted work and then failed, the next one waits this many election timeouts.
+ * The wait doubles with each failure.
+ */
 const OFFER_PAUSE_MIN = 10;
 const OFFER_PAUSE_MAX = 640;
 
@@ -47,7 +50,7 @@ export class Handovers implements DepartureHost {
   readonly #changes: PendingConfChanges;
   /** Null if no application is attached, as in the simulator. */
   readonly #drain: WorkDrain | null;
-  /** The leader's `offerAtMs` at the last offer, which tells a new offer from one that was handled. */
+  /** The leader's `offerAtMs` at the last offer. It distinguishes a new offer from one that was already handled. */
   #lastOfferAtMs: number | null = null;
   #ignoresOffersUntilMs = Number.NEGATIVE_INFINITY;
   #offerPause = OFFER_PAUSE_MIN;
@@ -88,7 +91,7 @@ export class Handovers implements DepartureHost {
         : this.#changes.open(change, timeoutMs);
     if (this.#drain === null || problemOf(change) !== null || idOf(change) !== state.self.id) return begin();
     const refusal = state.role.name === "leader" ? refusalOf(state, state.role, change, clock.nowMs()) : "notLeader";
-    // Some refusals end with the next commit, and `MemberDesk` waits for that.
+    // Some refusals end with the next commit, and `PendingConfChanges` waits for that.
     if (refusal !== null && !TRANSIENT_REFUSALS.has(refusal)) return Promise.reject(changeRefused(refusal, change));
     return this.#drain.before(begin);
   }
@@ -109,7 +112,7 @@ export class Handovers implements DepartureHost {
     return this.#drain?.before(action) ?? action();
   }
 
-  /** Takes the core's answer to any request, and ignores those that are not its own. */
+  /** Handles the core's answer to a request. Answers to other kinds of request are ignored. */
   answer(requestId: number, answer: Answer): void {
     this.#transfers.answer(requestId, answer);
     this.#changes.answer(requestId, answer);
@@ -149,13 +152,16 @@ export class Handovers implements DepartureHost {
       if (!isReady && by !== "shutdown") throw stillReplaying(to);
     }
     return drain.before(async () => {
-      // Leadership passed on during the drain, which is all that a request without a target asks for.
+      // Another node became leader during the drain, which satisfies a request without a target.
       if (to === null && state.role.name !== "leader") return;
       return this.#beginTransfer(to, by);
     });
   }
 
-  /** Whether `to`, or without it the best-placed voter, could not serve clients yet. This leader serves them meanwhile. */
+  /**
+   * Returns whether `to` (by default the best-placed voter) is not ready to serve clients. This leader serves them
+   * meanwhile.
+   */
   #isReplaying(to: NodeId | null): boolean {
     const { state, clock } = this.#deps;
     if (state.role.name !== "leader") return false;
@@ -163,7 +169,10 @@ export class Handovers implements DepartureHost {
     return successor !== undefined && !canServe(successor);
   }
 
-  /** The core accepts a transfer to a voter that is down, and lets it time out. That is no reason to interrupt the work. */
+  /**
+   * Waits until `to` responds. The core accepts a transfer to a voter that is down and lets it time out, which would
+   * interrupt the work for nothing.
+   */
   async #untilResponsive(to: NodeId): Promise<void> {
     const { state, clock } = this.#deps;
     const timeoutMs = state.timing.electionTimeoutMinMs;

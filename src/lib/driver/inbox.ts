@@ -1,17 +1,20 @@
 /**
- * What happens to a node, gathered until it is looked at: one drain for all that has arrived together, and one timer.
+ * Queues a node's events and hands them to the driver in batches. Handling one batch is called a drain. The inbox also
+ * owns the single timer for the driver's deadlines.
  *
- * Laws: the time of a drain is sampled after its events are taken, so none of them is younger. A deadline is for whoever drains
- * to look at last, once all that had arrived has been heard: a pause must not start an election. And it counts only if it had
- * come when the timer fired (`firedAtMs`): a pause may also strike between that and the look, and what arrived since then may
- * still be unread.
+ * Invariants:
+ * - A drain reads the clock after it takes its events, so no event is newer than `nowMs`.
+ * - The driver checks its deadline only after it has handled the queued events. Otherwise a pause of the process would
+ *   start an election although heartbeats are waiting.
+ * - A deadline counts only if it had passed when the timer fired (`firedAtMs`). A pause can also occur between the
+ *   timer and the drain, and messages that arrived during that pause may still be unread.
  */
 import type { Clock, Timer } from "../ports/clock.ts";
 
 export interface Drained<Event> {
   readonly events: readonly Event[];
   readonly nowMs: number;
-  /** When a timer fired on whose deadline nobody has looked yet; null: none did. */
+  /** The time at which the timer fired, or null if it has not fired since the previous drain. */
   readonly firedAtMs: number | null;
 }
 
@@ -23,7 +26,7 @@ export class Inbox<Event> {
   #firedAtMs: number | null = null;
   #timer: Timer | null = null;
   #timerAtMs = Number.POSITIVE_INFINITY;
-  /** What the timer is for: at the same time, or later. */
+  /** The current deadline, which is never earlier than `#timerAtMs`. */
   #deadlineMs = Number.POSITIVE_INFINITY;
   #isStopped = false;
 
@@ -45,8 +48,9 @@ export class Inbox<Event> {
   }
 
   /**
-   * One timer. It looks again when it fires, so it is left alone while the deadline only moves away; but not so long that it would wake
-   * up a thread that is at rest.
+   * Sets the deadline. When the deadline only moves later, the timer is left alone, because it rechecks the deadline
+   * when it fires. The timer is reset once less than half of the wait remains, so that it does not wake an idle thread
+   * for nothing.
    */
   wakeAt(atMs: number, nowMs: number): void {
     this.#deadlineMs = atMs;
@@ -56,7 +60,7 @@ export class Inbox<Event> {
     if (!this.#isStopped && atMs !== Number.POSITIVE_INFINITY) this.#arm(Math.max(atMs, nowMs));
   }
 
-  /** Nothing is drained any more. */
+  /** Stops all further drains. */
   stop(): void {
     this.#isStopped = true;
     this.#timer?.cancel();
@@ -78,7 +82,7 @@ export class Inbox<Event> {
     this.#timer = this.#clock.at(atMs, () => this.#timerFired());
   }
 
-  /** Where the deadline has moved away meanwhile, nobody need look. */
+  /** Requests a drain, or sets the timer again if the deadline has moved later in the meantime. */
   #timerFired(): void {
     this.#timer = null;
     if (this.#isStopped) return;

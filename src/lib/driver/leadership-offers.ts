@@ -1,26 +1,26 @@
 /**
- * A leader whose disk is full offers the lead to others, who may have room: otherwise one full disk would keep all clients from
- * writing.
+ * Makes a leader whose disk is full offer leadership to other voters. Otherwise one full disk would block all writes.
  *
- * Laws: none is made before an election timeout is over, since a snapshot may make room sooner. It goes to a voter in step, to each
- * in its turn: which of them have room is not known here, but whoever has none lets it pass by (`disk-room.ts`). So the lead does not
- * go round where all disks are full. Clients wait while an offer is open, so the pause before the next one doubles, up to a bound.
+ * The first offer waits for one election timeout, because a snapshot may free space sooner. Offers then go to each
+ * caught-up voter in turn. The leader does not know which voters have space, but a voter without space ignores the
+ * offer (see `disk-space.ts`), so leadership does not circulate when all disks are full. Clients wait while an offer is
+ * open, so the pause between offers doubles up to a limit.
  */
 import { lastPosition } from "../core/log.ts";
 import { configurationIn, type Leader, progressOf, type ServerState } from "../core/state.ts";
 import type { NodeId } from "../core/types.ts";
 
-/** In election timeouts. */
+/** The bounds of the pause between two offers, in election timeouts. */
 const PAUSE_MIN = 2;
 const PAUSE_MAX = 64;
 
 export class LeadershipOffers {
   readonly #state: ServerState;
   readonly #offer: (to: NodeId) => void;
-  /** null: it does not lead, or its disk has room. */
+  /** The time of the next offer, or null if this node is not the leader or its disk has space. */
   #dueMs: number | null = null;
   #made = 0;
-  /** After the next offer. */
+  /** The pause after the next offer. */
   #pause = PAUSE_MIN;
 
   constructor(state: ServerState, offer: (to: NodeId) => void) {
@@ -28,7 +28,7 @@ export class LeadershipOffers {
     this.#offer = offer;
   }
 
-  /** There is no room, still. */
+  /** Called periodically while the disk is full. Makes an offer if one is due. */
   poll(nowMs: number): void {
     const { role, timing } = this.#state;
     if (role.name !== "leader") {
@@ -53,7 +53,7 @@ export class LeadershipOffers {
   }
 }
 
-/** The voters that have the whole log, and were heard within an election timeout. */
+/** Returns the voters that have the whole log and have answered within an election timeout. */
 const caughtUpVoters = (state: ServerState, leader: Leader, nowMs: number): NodeId[] =>
   configurationIn(state)
     .voters.filter((voter) => {

@@ -1,4 +1,4 @@
-/** How the members do, as their leader sees it. Law: it reads the core's state, and changes nothing. */
+/** Builds the leader's report on each member from the core's state, without changing that state. */
 import { isReplaying } from "../core/apply-lag.ts";
 import { enabledFeatureLevel } from "../core/feature-level.ts";
 import { lastPosition } from "../core/log.ts";

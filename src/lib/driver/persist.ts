@@ -1,13 +1,18 @@
 /**
- * The way to the disk. Law: what a write releases leaves after the sync that covers it, in the order of the writes; one write
- * is under way at a time, and all that gathers behind it goes with the next, under one sync (group commit). A write that
- * failed is the last: nothing is released after it, nor once the node stops. What the world is told waits in the same queue
- * while it holds a term or a vote, so nobody hears of one that a crash could still take back; it does not wait for entries,
- * since a leader whose disk is slow must be able to say that it leads no more.
+ * Writes the core's hard state and entries to storage, and holds back messages until their writes are durable
+ * (docs/architecture.md, rule 1).
  *
- * Entries for which the disk has no room are withheld, with all that promises them, until `retry`. Terms and votes do not
- * wait for them: storage keeps room for those, and a vote promises nothing of the log (§5.4.1 compared the longer log, the one
- * in memory). Nothing is reported as persisted meanwhile, so a node that cannot write its log wins no election.
+ * Invariants:
+ * - A held message is sent after the sync that covers its write, in the order of the writes.
+ * - One write is in progress at a time. Everything that queues up behind it shares the next sync (group commit).
+ * - Nothing is sent after a write has failed or the node has stopped.
+ * - A notification waits behind any unsynced term or vote, so no observer sees a term or vote that a crash could undo.
+ *   It does not wait for entries, because a leader with a slow disk must be able to announce that it has stepped down.
+ *
+ * When the disk is full, entries and their acknowledgements are withheld until `retry`. Terms and votes do not wait for
+ * those entries: storage reserves space for them, and a vote promises nothing about the log (the check of Raft paper
+ * §5.4.1 used the longer log in memory). No write is reported as persisted meanwhile, so a node that cannot write its
+ * log cannot win an election.
  */
 import type { Effect } from "../core/effect.ts";
 import type { Entry } from "../core/entry.ts";
@@ -18,17 +23,17 @@ import type { Storage, StorageBatch } from "../ports/storage.ts";
 
 export type PersistEffect = Extract<Effect, { type: "persist" }>;
 
-/** In the order of the core's effects. */
+/** A queued write or notification. The queue keeps the order of the core's effects. */
 type Waiting = PersistEffect | { readonly type: "tell"; readonly notify: () => void };
 
 export interface PersistHandlers {
-  /** Durable now: may leave. */
+  /** Sends a message whose write has become durable. */
   release(message: Message): void;
   persisted(writeId: number): void;
   failed(error: Error): void;
-  /** A bug, here or in what was called: nothing is written or released any more. */
+  /** Called after an unexpected exception, which is a bug. Nothing is written or released afterwards. */
   broken(error: unknown): void;
-  /** The disk has no room: call `retry` once it may have some. */
+  /** Called when the disk is full. The owner must call `retry` once space may be available. */
   withheld(): void;
 }
 
@@ -36,15 +41,18 @@ export class Persister {
   readonly #storage: Storage;
   readonly #handlers: PersistHandlers;
   #waiting: Waiting[] = [];
-  /** The write under way; null: none is. */
+  /** The batch that is being written, or null. */
   #writing: readonly Waiting[] | null = null;
-  /** For want of room, before what waits. As many as hold something, however long that lasts. */
+  /**
+   * The writes that failed for lack of space. They precede `#waiting`. Empty writes are pruned, so the list does not
+   * grow with time.
+   */
   #withheld: readonly Waiting[] = [];
   #retrying = false;
   #isStopped = false;
-  /** Syncs done since the start. */
+  /** The number of syncs since the node started. */
   syncs = 0;
-  /** The last that is on disk. */
+  /** The latest term and vote that are on disk. */
   durable: HardState;
 
   constructor(storage: Storage, durable: HardState, handlers: PersistHandlers) {
@@ -57,7 +65,7 @@ export class Persister {
     this.#waiting.push(effect);
   }
 
-  /** Calls `tell` once every term and vote that was added before is durable: at once where it is. In the order of the calls. */
+  /** Calls `notify` once all terms and votes added so far are durable, which may be at once. Calls keep their order. */
   notifyWhenDurable(notify: () => void): void {
     const mustWait = [this.#writing ?? [], this.#withheld, this.#waiting].some((queue) =>
       queue.some((before) => before.type === "tell" || before.hardState !== null),
@@ -66,12 +74,12 @@ export class Persister {
     else notify();
   }
 
-  /** Also while what was withheld is being tried again. */
+  /** Whether writes are withheld for lack of space. It stays true while they are being retried. */
   get withholds(): boolean {
     return this.#withheld.length > 0 || this.#retrying;
   }
 
-  /** What was withheld goes first, all of it at once. */
+  /** Writes all withheld entries again, ahead of the waiting ones. */
   retry(): void {
     if (this.#writing !== null || this.#withheld.length === 0) return;
     this.#retrying = true;
@@ -81,8 +89,8 @@ export class Persister {
   }
 
   /**
-   * Writes nothing, so that what `forget` was told takes effect: no other write may come while the disk is full. False: a write
-   * is under way, try later.
+   * Writes an empty batch, so that a compaction requested with `Storage.forget` takes effect. No other write may occur
+   * while the disk is full. Returns false if a write is in progress, and the caller should try again later.
    */
   writeEmptyBatch(): boolean {
     if (this.#writing !== null || this.#isStopped) return false;
@@ -90,7 +98,7 @@ export class Persister {
     return true;
   }
 
-  /** Starts on what waits, unless a write is under way: then that one's end does. */
+  /** Starts writing the waiting effects. If a write is in progress, they are written when it finishes. */
   flush(): void {
     this.#guarded(() => this.#flush());
   }
@@ -109,19 +117,21 @@ export class Persister {
     this.#append(batch, { ...NOTHING, hardState, entries, restartFrom }, () => this.#confirm(batch));
   }
 
-  /** For good: a write under way may still become durable, but nobody hears of it, and none follows it. */
+  /** Stops for good. A write in progress may still become durable, but it is not reported and no write follows it. */
   stop(): void {
     this.#isStopped = true;
   }
 
-  /** Behind entries that are withheld: terms and votes alone, and what rests on no more than those. */
+  /**
+   * Writes only the term and vote while entries are withheld, and releases the messages that depend on nothing else.
+   */
   #flushTerms(): void {
     const batch = [...this.#withheld, ...this.#waiting];
     this.#waiting = [];
     const hardState = lastHardState(batch);
     const confirm = (): void => {
       const left = batch.flatMap((waiting) => this.#releaseTerms(waiting));
-      // An answered heartbeat leaves a write of nothing: of those the last is enough, since its id confirms them all.
+      // Each answered heartbeat leaves an empty write. Only the last is kept, because its id confirms all earlier ones.
       this.#withheld = left.filter((write, place) => place === left.length - 1 || holdsAny(write));
     };
     if (hardState === null) return confirm();
@@ -129,7 +139,7 @@ export class Persister {
     this.#append(batch, { ...NOTHING, hardState }, confirm);
   }
 
-  /** `batch` is what is being written, and withheld where there is no room. */
+  /** Appends `written` to storage. If the disk is full, the effects in `batch` are withheld. */
   #append(batch: readonly Waiting[], written: StorageBatch, confirm: () => void): void {
     this.#writing = batch;
     this.#guarded(() =>
@@ -156,7 +166,10 @@ export class Persister {
     this.#handlers.failed(error);
   }
 
-  /** Whoever calls has no `catch`, often no caller of its own: an exception there would end the process, not the node. */
+  /**
+   * Catches exceptions. The caller is often an I/O callback, where an exception would end the process and not just the
+   * node.
+   */
   #guarded(work: () => void): void {
     try {
       work();
@@ -166,7 +179,7 @@ export class Persister {
     }
   }
 
-  /** Performs what rests on terms and votes alone; gives what is left. */
+  /** Releases whatever depends only on the term and vote, and returns the rest of the write. */
   #releaseTerms(waiting: Waiting): PersistEffect[] {
     if (waiting.type === "tell") {
       waiting.notify();
@@ -191,14 +204,14 @@ export class Persister {
 
 const NOTHING: StorageBatch = { formation: null, hardState: null, entries: [], restartFrom: null };
 
-/** All other answers promise a term or a vote at most. */
+/** Returns whether the message acknowledges log data. All other replies promise at most a term or a vote. */
 const promisesEntries = ({ body }: Message): boolean =>
   body.type === "appendAck" || (body.type === "snapshotAck" && body.installed);
 
 const holdsAny = ({ entries, restartFrom, release }: PersistEffect): boolean =>
   entries.length > 0 || restartFrom !== null || release.length > 0;
 
-/** Later states contain the earlier ones: a term only grows, and a vote stands within it. */
+/** Only the last hard state needs writing, because the term only grows and a vote never changes within its term. */
 function lastHardState(batch: readonly Waiting[]): HardState | null {
   let last: HardState | null = null;
   for (const waiting of batch) if (waiting.type === "persist") last = waiting.hardState ?? last;
@@ -206,8 +219,8 @@ function lastHardState(batch: readonly Waiting[]): HardState | null {
 }
 
 /**
- * What the disk is to hold in the end: each write's entries replace all from their first index on, and a new beginning replaces
- * all before it.
+ * Merges the log changes of a batch. Each write replaces all entries from its first index on, and a write with
+ * `restartFrom` discards all earlier entries.
  */
 function mergedLog(batch: readonly Waiting[]): Pick<StorageBatch, "entries" | "restartFrom"> {
   const [only] = batch;
@@ -223,7 +236,7 @@ function mergedLog(batch: readonly Waiting[]): Pick<StorageBatch, "entries" | "r
     const [first] = write.entries;
     if (first === undefined) continue;
     const kept = first.index - (entries[0]?.index ?? first.index);
-    // Most writes replace nothing, and to set a length costs more than to ask for it.
+    // Most writes replace nothing, and setting `length` is slower than reading it.
     if (kept < entries.length) entries.length = Math.max(0, kept);
     for (const entry of write.entries) entries.push(entry);
   }

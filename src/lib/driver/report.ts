@@ -1,4 +1,7 @@
-/** What a node says of itself. Law: a plain value, cloneable, made anew for each who asks; term and vote are the durable ones. */
+/**
+ * Defines and builds a node's status report. Each report is a new, cloneable value, and shows the durable term and
+ * vote.
+ */
 import type { Cause, RoleName, RoleStatus } from "../core/effect.ts";
 import { enabledFeatureLevel } from "../core/feature-level.ts";
 import { quorumContactMs } from "../core/leader.ts";
@@ -13,53 +16,57 @@ export interface NodeReport {
   readonly clusterName: string;
   readonly clusterId: string;
   readonly voters: readonly Member[];
-  /** Those who voted before, while the voters are being changed: until it is done, a majority of them is needed as well. */
+  /** The voters of the old configuration during joint consensus. Decisions need a majority of these voters too. */
   readonly outgoing: readonly Member[];
-  /** Receive the log, and count for nothing yet. */
+  /** Members that receive the log but do not vote yet. */
   readonly learners: readonly Member[];
   /** The feature level of the cluster, as far as this node knows it to be committed. */
   readonly featureLevel: number;
-  /** The lease duration of the cluster. While it is being changed, this is the old one. */
+  /** The lease duration of the cluster. While a change of the duration is in progress, this is the old value. */
   readonly leaseMs: number;
   readonly role: RoleName;
   readonly term: Term;
   readonly votedFor: Member | null;
-  /** null: it knows none. */
+  /** The current leader, or null if this node knows of none. */
   readonly leader: NodeId | null;
   readonly connected: boolean;
-  /** Heartbeat rounds sent while leading plus heartbeats heard, since the node's start. */
+  /** The heartbeat rounds sent as leader plus the heartbeats received, since the node started. */
   readonly heartbeats: number;
-  /** Since a leader was heard, or, on the leader, since a majority answered; null: never. */
+  /**
+   * The time since the last contact with a leader or, on the leader, since a majority answered. Null if there was none.
+   */
   readonly lastContactMs: number | null;
-  /** How often this node won an election since its start. */
+  /** The number of elections that this node has won since it started. */
   readonly electionsWon: number;
   readonly lastCause: Cause | null;
   readonly syncs: number;
-  /** The disk has no room: commands are refused, or, on a follower, not taken; all else goes on. */
+  /**
+   * Whether the disk is full. If so, a leader refuses commands and a follower accepts no entries. All else continues.
+   */
   readonly diskFull: boolean;
-  /** What log and snapshots take on disk, in bytes. */
+  /** The size of the log and the snapshots on disk, in bytes. */
   readonly logBytes: number;
   readonly lastIndex: Index;
   readonly commitIndex: Index;
   readonly appliedIndex: Index;
-  /** Of the last entry in the latest durable snapshot; 0: there is none. */
+  /** The index of the last entry in the latest durable snapshot, or 0 if there is no snapshot. */
   readonly snapshotIndex: Index;
-  /** Messages that counted for nothing: of no member, or of another incarnation of a member's id. */
+  /** Counts of ignored messages, which came from a non-member or from another incarnation of a member's id. */
   readonly ignored: { readonly notMember: number; readonly otherIncarnation: number };
   readonly traffic: Readonly<TransportCounters>;
-  /** Whether hints that the leader is gone can be had here; null: not from this transport. */
+  /** Shows which sources of hints about a failed leader work. Null if the transport has no failure detector. */
   readonly detector: DetectorReport | null;
   readonly uptimeMs: number;
 }
 
-/** What a report says of the node's surroundings. */
+/** The values of a report that come from outside the core. */
 export interface ReportContext
   extends Pick<NodeReport, "syncs" | "diskFull" | "logBytes" | "traffic" | "detector">,
     Pick<TransportIdentity, "clusterName" | "clusterId"> {
   readonly nowMs: number;
 }
 
-/** Counts what the core does not keep. */
+/** Keeps the counters that the core does not keep. */
 export class NodeCounters {
   readonly #startedAtMs: number;
   heartbeats = 0;

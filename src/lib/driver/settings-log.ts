@@ -7,7 +7,7 @@ export class SettingsLog {
   readonly #state: ServerState;
   readonly #log: Logger;
   #configuration: Configuration;
-  /** A refused node asks again several times a second, and is logged once. */
+  /** A refused node repeats its request several times a second, but is logged only once. */
   #lastRefused: Member | null = null;
 
   constructor(state: ServerState, log: Logger) {

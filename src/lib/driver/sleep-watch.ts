@@ -1,21 +1,21 @@
 /**
- * Notices that the machine has slept: the calendar went on then, and the clock stood still. That somebody set the calendar cannot be
- * told from it, and is taken for the same.
+ * Detects that the host was suspended. During a suspend the wall clock advances while the monotonic clock stands still.
+ * Setting the wall clock forward looks the same and is treated as a suspend.
  *
- * Law: a thread that is kept from its core between a look at the one and a look at the other is not taken for a machine that slept; it
- * looks again. On a busy machine that happens every few seconds, and would cost the leader its lease each time.
+ * A thread that is descheduled between reading the two clocks also sees a gap. On a busy host that happens every few
+ * seconds and would cost the leader its lease each time, so such a reading is repeated.
  */
 import type { Clock, WallClock } from "../ports/clock.ts";
 
 const READINGS_MAX = 10;
-/** Two looks that nothing came between take less. */
+/** An uninterrupted reading of both clocks takes less time than this. */
 const READING_MS = 1;
-/** The calendar is read in whole ms, twice. */
+/** The rounding error of comparing two wall-clock readings, each in whole milliseconds. */
 const WALL_CLOCK_STEP_MS = 2;
 
 export class SleepWatch {
   readonly #clock: Clock & WallClock;
-  /** By how much the calendar was ahead of the clock when last looked at. */
+  /** How far the wall clock was ahead of the monotonic clock at the last check. */
   #aheadMs: number;
 
   constructor(clock: Clock & WallClock) {
@@ -23,7 +23,9 @@ export class SleepWatch {
     this.#aheadMs = wallClockAheadMs(clock);
   }
 
-  /** Whether the machine has slept for more than `marginMs` since the last call. `nowMs`: the clock, read just now. */
+  /**
+   * Returns whether the host has slept for more than `marginMs` since the last call. `nowMs` must be a fresh reading.
+   */
   hasSlept(nowMs: number, marginMs: number): boolean {
     const estimateMs = this.#clock.wallMs() - nowMs;
     const isAsBefore = Math.abs(estimateMs - this.#aheadMs) <= WALL_CLOCK_STEP_MS;

@@ -1,6 +1,6 @@
 /**
- * The board of events over a link to NATS (`graft.<cluster>.events.<id>`). Law: what is no JSON, too long, or on a subject that names
- * nobody is dropped.
+ * Implements the event bus on the NATS subjects `graft.<cluster>.events.<id>`. A message is dropped if it is not JSON,
+ * is too long, or has a subject that names no node.
  */
 
 import { onceLog, type TransportLog } from "../../nats/log.ts";

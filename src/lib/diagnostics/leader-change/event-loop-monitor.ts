@@ -1,10 +1,10 @@
 /**
- * How long the own thread stood still, and why. A timer that is due `periodMs` after the last look fires late by as much as the event
- * loop was kept; what the machine says of the thread in that time tells whether it ran something else, waited for a core, or neither:
- * then it was frozen.
+ * Measures how long this thread's event loop stalled, and why. A timer is due `periodMs` after each sample, and its
+ * lateness is the length of the stall. The operating system's statistics show whether the thread ran other code, waited
+ * for a CPU, or did neither and so was frozen.
  *
- * Laws: it costs next to nothing (two system calls a look), and wakes no thread that has heartbeats to send or to hear: that is a
- * look, too (`beat`). A stop is known also before the timer has had its turn: who looks at the stops looks at the clock first.
+ * A sample costs two system calls. The timer does not wake a thread that handles heartbeats anyway, because `beat`
+ * takes a sample too. `stallsSince` checks the clock first, so it reports a stall even before the late timer has fired.
  */
 import type { Clock, Timer } from "../../ports/clock.ts";
 import type { ThreadMeter, ThreadUse } from "../../ports/thread-meter.ts";
@@ -16,12 +16,12 @@ export interface EventLoopStall {
 }
 
 const STALLS_MAX = 32;
-/** A shorter one is no stop. */
+/** Shorter delays do not count as stalls. */
 const STALL_MIN_MS = 20;
 const KEPT_MS = 60_000;
 const PERIOD_MIN_MS = 5;
 const PERIOD_MAX_MS = 125;
-/** A heartbeat comes before the timer, also where it comes a little late. */
+/** The period in heartbeat intervals. It is above 1, so that even a slightly late heartbeat comes before the timer. */
 const PERIOD_HEARTBEATS = 1.25;
 
 export class EventLoopMonitor {
@@ -42,13 +42,13 @@ export class EventLoopMonitor {
     this.#arm();
   }
 
-  /** Those that ended at or after `sinceMs`, in order. */
+  /** Returns the stalls that ended at or after `sinceMs`, oldest first. */
   stallsSince(sinceMs: number): readonly EventLoopStall[] {
     if (this.#lateMs() >= STALL_MIN_MS) this.#sample();
     return this.#stalls.filter(({ untilMs }) => untilMs >= sinceMs);
   }
 
-  /** The thread has its turn for something else. Asked for often, it looks no more than twice a period. */
+  /** Called when the thread is awake for other work. It takes at most two samples per period. */
   beat(nowMs: number): void {
     if (this.#timer === null || nowMs - this.#lastMs < this.#periodMs / 2) return;
     this.#timer.cancel();
@@ -85,7 +85,7 @@ export class EventLoopMonitor {
     if (this.#stalls.length > STALLS_MAX) this.#forgetShortest();
   }
 
-  /** A long one is worth more than a late one. */
+  /** A long stall explains more than a recent one. */
   #forgetShortest(): void {
     const shortest = this.#stalls.reduce((a, b) => (b.forMs < a.forMs ? b : a));
     this.#stalls = this.#stalls.filter((stall) => stall !== shortest);

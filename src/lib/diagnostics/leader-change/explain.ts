@@ -1,23 +1,25 @@
 /**
- * Why the lead has passed on: one named cause for one change, from what the witnesses have said.
+ * Derives one named cause for a leader change from the nodes' observations.
  *
- * Laws:
- * - A node is blamed only by its own word, by that of who watches over its worker, or by its next life, where that began soon: who
- *   is restarted later may have been cut off until then, and so may a leader whose connection had not ended. That it was silent
- *   proves nothing: it may be paused, cut off or dead, so nothing but `unknown` or `gone` follows from silence, and neither is
+ * Invariants:
+ * - A node is blamed only on the evidence of its own report, its supervisor's report, or a quick restart. A late
+ *   restart proves nothing, because the node may have been cut off until then, and the same holds for a leader whose
+ *   connection did not end.
+ * - A silent node may be paused, cut off or dead. So silence alone yields only `unknown` or `gone`, and neither is
  *   final.
- * - A first-hand cause outranks what follows from it: who was paused also lost the majority, and perhaps its connection.
- * - The order in which testimonies came in does not matter, and one that has nothing to do with the change changes nothing.
+ * - A root cause outranks its consequences. For example, a paused leader also loses its quorum, and perhaps its
+ *   connection.
+ * - The order in which observations arrive does not matter, and an unrelated observation changes nothing.
  *
- * A record is final once the old leader, its next life or its supervisor has said what became of it; until then a later
- * testimony may refine it.
+ * A record is final once the old leader, its next instance or its supervisor has reported what happened. Until then a
+ * later observation may refine the record.
  */
 import type { Cause } from "../../core/effect.ts";
 import type { NodeId, Term } from "../../core/types.ts";
 import type { Hint, NodeHealth, Observation, Stall, TransferBy } from "./observation.ts";
 import { clipped, type Interval, SLACK_MS, worstStall } from "./stalls.ts";
 
-/** All that a change of leader can come of. */
+/** All causes of a leader change. */
 export const WHY_CAUSES = [
   "firstElection",
   "crash",
@@ -37,23 +39,29 @@ export const WHY_CAUSES = [
   "unknown",
 ] as const;
 
-/** gone: its connection ended, so it died or was cut off, and which of the two is not known yet. */
+/**
+ * The cause of a leader change. `gone` means that the old leader's connection ended, and it is not yet known whether
+ * the node died or was cut off.
+ */
 export type WhyCause = (typeof WHY_CAUSES)[number];
 
-/** What the cause rests on. All that is not null was measured by the node that is named beside it. */
+/** The measurements that support a cause. A field is null if the node that measures it has not reported it. */
 export interface WhyEvidence {
-  /** The new leader's: since it had heard the old one when it began to ask; null: it never had. */
+  /**
+   * How long the new leader had been without a message from the old leader when it began to campaign. Null if it never
+   * had one.
+   */
   readonly silenceMs: number | null;
   readonly hint: Hint | null;
   /** Why the new leader campaigned. */
   readonly campaign: Cause;
-  /** The new leader's, from its first question to its election. */
+  /** The time from the start of the new leader's campaign to its election. */
   readonly askedMs: number;
-  /** Why the old leader stepped down, by its own word; null: it has not said. */
+  /** Why the old leader stepped down, according to its own report. Null if it has not reported. */
   readonly steppedDown: Cause | null;
-  /** The old leader's, since a majority had answered it. */
+  /** How long the old leader had been without an answer from a majority. */
   readonly quorumSilenceMs: number | null;
-  /** The old leader's stops about that time. */
+  /** The stalls of the old leader's thread around that time. */
   readonly stops: readonly Stall[];
   readonly diskOwesMs: number | null;
   readonly syncMaxMs: number | null;
@@ -61,23 +69,23 @@ export interface WhyEvidence {
   /** How long NATS took to answer the old leader. */
   readonly natsEchoMs: number | null;
   readonly errorCode: string | null;
-  /** Who else has said that it missed the old leader. */
+  /** The nodes that reported losing the old leader. */
   readonly missedBy: readonly NodeId[];
 }
 
 export interface Why {
-  /** Who leads, since when and in which term. */
+  /** The new leader. `term` and `atMs` are the term and the wall-clock time of its election. */
   readonly leader: NodeId;
   readonly term: Term;
   readonly atMs: number;
-  /** Who led before; null: nobody is known to have. */
+  /** The previous leader, or null if none is known. */
   readonly previous: NodeId | null;
   readonly cause: WhyCause;
-  /** Whom it befell; empty: nobody in particular. */
+  /** The nodes that the cause affected. The list is empty if the cause concerns no particular node. */
   readonly blamed: readonly NodeId[];
-  /** How long that lasted, where the cause is one of time. */
+  /** How long the cause lasted, if it has a duration. */
   readonly forMs: number | null;
-  /** False: somebody may yet say more. */
+  /** False if a later observation may still refine this record. */
   readonly final: boolean;
   readonly evidence: WhyEvidence;
 }
@@ -89,21 +97,27 @@ type Missed = Extract<Observation, { type: "missed" }>;
 
 type Verdict = Pick<Why, "cause" | "blamed" | "forMs" | "final">;
 
-/** By so much a supervisor may learn later of an end than the others elect. */
+/** A supervisor may notice the end of a worker this long after the other nodes have elected a new leader. */
 const EXIT_REPORT_DELAY_MS = 1_000;
-/** Who dies is started again within this time by whatever watches over processes; a person takes longer. */
+/** A process manager restarts a crashed process within this time. A person takes longer. */
 const QUICK_RESTART_MS = 10_000;
-/** Of the silence, that a node must have stood still for that to be its cause. */
+/** A stall is the cause of a silence only if it covers this share of the silence. */
 const STALL_SHARE = 0.5;
-/** Of the time that a disk has owed an answer: a thread that stood still for so much of it could not have heard one. */
+/**
+ * A stall outranks a slow disk if it lasts this share of the wait for the disk, because the thread could not have seen
+ * the write finish.
+ */
 const DISK_SHARE = 0.8;
-/** No server cuts off a connection that has not been served for less. */
+/** A NATS server does not drop a connection that has been unresponsive for less than this. */
 const CUT_OFF_MS = 3_000;
-/** The same for nodes that are to have kept a leader from its majority: that they were busy besides is no cause. */
+/**
+ * Like STALL_SHARE, for followers whose stalls cost a leader its quorum. It is higher, because followers that were
+ * merely busy are not the cause.
+ */
 const OTHERS_SHARE = 0.8;
-/** Within this time all of them lose a broker that goes. */
+/** When a NATS server fails, all nodes lose their connections within this time. */
 const TOGETHER_MS = 1_500;
-/** A broker that works answers sooner. */
+/** A healthy NATS server answers faster than this. */
 const ECHO_SLOW_MS = 250;
 
 export interface LeaderTerm {
@@ -135,14 +149,14 @@ interface Facts {
 const lostBy = ({ node, term }: LeaderTerm, all: readonly Observation[]): Lost | null =>
   all.findLast((one): one is Lost => one.type === "lost" && one.node === node && one.term === term) ?? null;
 
-/** The word of who led, of the moment when it won that lead. */
+/** Returns the observation that the leader made when it won this term. */
 const beginningOf = ({ node, term }: LeaderTerm, all: readonly Observation[]): Leads | undefined =>
   all.find((one): one is Leads => one.type === "leads" && one.node === node && one.term === term);
 
 /**
- * The end of the life that led, if that came before the next lead: not the end of a later life, nor of one that had lost it; nor
- * that of the life before, after which this one has started. Who dies right after it has won says nothing of that any more: then
- * it is the latest life that led.
+ * Returns the end of the instance that was the leader, if it came before the next election. The ends of earlier and
+ * later instances do not count, nor does the end of an instance that had already stepped down. A leader that dies right
+ * after winning never reports its win, and then its latest instance is taken as the leader.
  */
 function endOf(lead: LeaderTerm, leads: Leads, lost: Lost | null, all: readonly Observation[]): Ended | null {
   if (lost !== null && lost.cause !== "closed") return null;
@@ -213,7 +227,9 @@ const BY: Readonly<Record<TransferBy, WhyCause>> = {
   diskFull: "diskFull",
 };
 
-/** It asked this very node, and that campaigned for being asked. */
+/**
+ * Detects a transfer: the old leader sent TimeoutNow to the new leader, and the new leader campaigned for that reason.
+ */
 function handOver({ leads }: Facts, { node, transfer }: Lost): Verdict | null {
   if (transfer === null || leads.campaign !== "timeoutNow" || transfer.to !== leads.node) return null;
   return blame(BY[transfer.by], node);
@@ -222,7 +238,10 @@ function handOver({ leads }: Facts, { node, transfer }: Lost): Verdict | null {
 const silenceOf = ({ leads, missed }: Facts, { quorumSilenceMs }: Lost): number =>
   Math.max(quorumSilenceMs ?? 0, leads.silenceMs ?? Math.max(0, ...missed.map(({ silenceMs }) => silenceMs ?? 0)));
 
-/** From when the followers had last heard it, or a majority had last answered it, until it knew that it led no more. */
+/**
+ * Returns the interval from the old leader's last contact with the followers, or with a majority, until it had stepped
+ * down and been replaced.
+ */
 function timeMissed({ leads, missed }: Facts, { atMs, quorumSilenceMs }: Lost): Interval {
   const { silenceMs } = leads;
   const since =
@@ -232,7 +251,7 @@ function timeMissed({ leads, missed }: Facts, { atMs, quorumSilenceMs }: Lost): 
   return { fromMs: Math.min(atMs - (quorumSilenceMs ?? 0), ...since), untilMs: Math.max(leads.atMs, atMs) };
 }
 
-/** `lengthMs`: see `worstStop`. */
+/** See `worstStall` for `leastMs` and `lengthMs`. */
 function stallVerdict(
   node: NodeId,
   stops: readonly Stall[],
@@ -244,7 +263,7 @@ function stallVerdict(
   return worst && blame(worst.kind === "paused" ? "paused" : "eventLoopBlocked", node, worst.forMs);
 }
 
-/** It ran, and its disk answered: so it was not heard, or did not hear. */
+/** The old leader's thread and disk worked, so its messages or the replies to them were lost. */
 function byTheNetwork(known: Facts, lost: Lost): Verdict {
   const { node, atMs, cause, health, natsEchoMs, quorumSilenceMs } = lost;
   const { natsLostAtMs } = health;
@@ -253,14 +272,14 @@ function byTheNetwork(known: Facts, lost: Lost): Verdict {
   const wasAway = cause === "disconnected" || (natsLostAtMs !== null && natsLostAtMs >= fromMs);
   if (wasAway) return lostNats(known, natsLostAtMs ?? atMs, node);
   if (natsEchoMs !== null && natsEchoMs >= ECHO_SLOW_MS) {
-    // Votes go over NATS, so it was there for the others.
+    // Votes travel over NATS, so an election during the slow echo shows that NATS worked for the other nodes.
     const wonMeanwhile = known.leads.atMs + SLACK_MS < atMs + natsEchoMs;
     return wonMeanwhile ? lostNats(known, atMs, node) : blame("brokerDown", null, natsEchoMs);
   }
   const others = othersThatFailed(known, lost);
   if (others !== null) return others;
   if (cause === "lostQuorum") return blame("partition", node, quorumSilenceMs);
-  // It was deposed though it led: nobody campaigns against a leader that is heard, unless it is asked to.
+  // The leader was deposed. Except in a transfer, no node campaigns against a leader whose heartbeats it receives.
   if (known.leads.campaign === "electionTimeout" || known.missed.length > 0) return deposed(known, node);
   return blame("unknown", null);
 }
@@ -268,7 +287,10 @@ function byTheNetwork(known: Facts, lost: Lost): Verdict {
 const deposed = ({ leads }: Facts, node: NodeId): Verdict =>
   leads.silenceMs === null ? blame("unknown", null) : blame("partition", node, leads.silenceMs);
 
-/** Whether it alone lost NATS, or others did at the same time: not what had befallen them before that lead began. */
+/**
+ * Decides whether only this node lost NATS, or other nodes did at the same time. Disconnects from before the old
+ * leader's election are ignored.
+ */
 function lostNats(known: Facts, lostAtMs: number, node: NodeId): Verdict {
   const { leads, missed, all } = known;
   const others = [leads, ...missed, ...all.filter((one): one is Lost => one.type === "lost")];
@@ -278,18 +300,19 @@ function lostNats(known: Facts, lostAtMs: number, node: NodeId): Verdict {
     return Math.abs(atMs - lostAtMs) < TOGETHER_MS;
   });
   if (together) return blame("brokerDown", null);
-  // Who takes the lead back does not know of the others before one of them has spoken.
+  // A node that regains leadership knows nothing about the other nodes until one of them has reported.
   const isAlone = leads.node === node && missed.length === 0;
   return isAlone ? provisional("disconnected", node) : blame("disconnected", node);
 }
 
-/** When the lead that was lost began; -Infinity: nobody has said. */
+/** Returns the time of the old leader's election, or -Infinity if that was not reported. */
 const beganAtMsOf = ({ previous, all }: Facts): number =>
   (previous === null ? undefined : beginningOf(previous, all)?.atMs) ?? Number.NEGATIVE_INFINITY;
 
 /**
- * A leader that is well loses its majority where the others end or stand still; but who ran, and did not hear it, disproves that.
- * An end outranks a stop, and nobody is blamed for what befell another.
+ * Checks whether a healthy leader lost its quorum because other nodes ended or stalled. A node that was running and
+ * received no heartbeats disproves that. An end outranks a stall, and only nodes with the same cause are blamed
+ * together.
  */
 function othersThatFailed(known: Facts, { node, quorumSilenceMs, atMs }: Lost): Verdict | null {
   if (quorumSilenceMs === null || quorumSilenceMs === 0) return null;
@@ -309,7 +332,10 @@ function othersThatFailed(known: Facts, { node, quorumSilenceMs, atMs }: Lost): 
   return { ...first, blamed: [...new Set(alike)] };
 }
 
-/** By the word of who watches over it, by its own, or by its next life, unless the one before had ended earlier. */
+/**
+ * Detects that a node ended in the interval, from its supervisor's report, its own report, or a restart. A restart does
+ * not count if the previous instance had ended earlier.
+ */
 function endWithin(id: NodeId, { fromMs, untilMs }: Interval, { leads, all }: Facts): Verdict | null {
   const ofNode = all.filter(({ node, atMs }) => node === id && atMs <= leads.atMs).sort((a, b) => a.atMs - b.atMs);
   const wasBack = (end: Observation): boolean =>
@@ -325,7 +351,7 @@ function endWithin(id: NodeId, { fromMs, untilMs }: Interval, { leads, all }: Fa
   return start.atMs <= untilMs + QUICK_RESTART_MS ? blame("crash", id) : provisional("gone", id);
 }
 
-/** Seen by who watches over it, or its own goodbye. */
+/** Returns whether a supervisor saw the node end, or the node reported its own shutdown. */
 const isEnd = (one: Observation): boolean =>
   one.type === "ended" || ((one.type === "missed" || one.type === "lost") && one.cause === "closed");
 
@@ -334,7 +360,10 @@ function stallWithin({ node, health }: Leads | Missed, time: Interval): Verdict 
   return stallVerdict(node, stops, time, OTHERS_SHARE * (time.untilMs - time.fromMs));
 }
 
-/** Who began to live meanwhile, or heard the old leader until that gave up, is no witness against it. */
+/**
+ * Returns whether the new leader was running and yet received nothing from the old leader. That is not the case if it
+ * started during the interval, or still received heartbeats in the second half of the interval.
+ */
 function ranWithoutContact(
   { boot, atMs, askedMs, silenceMs }: Leads,
   time: Interval,
@@ -356,7 +385,7 @@ function fromSilence({ leads, missed, all }: Facts, lead: LeaderTerm): Verdict {
       one.atMs >= won.atMs &&
       one.atMs <= leads.atMs + QUICK_RESTART_MS,
   );
-  // Its end may have come much later, and in good order.
+  // The old instance may have ended much later, with a normal shutdown.
   const outlived = [leads, ...all].some(({ boot, atMs }) => boot === won?.boot && atMs >= leads.atMs);
   const hinted = leads.hint !== null || missed.some(({ hint }) => hint !== null);
   if (!hinted) return provisional("unknown", null);

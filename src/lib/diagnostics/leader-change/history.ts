@@ -1,8 +1,12 @@
 /**
- * The records of why the lead has changed, kept from testimonies as they come in. Laws: a record is told when it is made and
- * again whenever a later testimony changes it, and at no other time; what is kept is bounded; who says the same again (it may
- * not have been heard) changes nothing. Each testimony has the open records explained anew, on a thread that owes heartbeats: so what they
- * cannot rest on is forgotten, or every change of leader would make the next one slower.
+ * Collects observations and keeps one `Why` record for each recent leader change.
+ *
+ * Invariants:
+ * - A record is emitted when it is created and whenever a later observation changes it, and at no other time.
+ * - A repeated observation changes nothing. Nodes resend observations that may have been lost.
+ * - Memory is bounded. Each observation makes the history explain all open records again, on the thread that sends
+ *   heartbeats. So observations that no open record can use are dropped, or each leader change would slow down the
+ *   next.
  */
 import { explain, type LeaderTerm, type Why } from "./explain.ts";
 import type { Observation } from "./observation.ts";
@@ -10,26 +14,26 @@ import { SLACK_MS } from "./stalls.ts";
 
 const RECORDS_MAX = 32;
 const OBSERVATIONS_MAX = 1024;
-/** The latest records, which may still be refined. */
+/** The number of most recent records that can still be refined. */
 const OPEN_MAX = 8;
 
 export interface WhyUpdate {
   readonly why: Why;
-  /** It has been told before, and says more now. */
+  /** True if this record replaces an earlier version for the same leader change. */
   readonly refined: boolean;
 }
 
 export class WhyHistory {
   readonly #onWhy: (update: WhyUpdate) => void;
   #observations: Observation[] = [];
-  /** Oldest first. */
+  /** The records, oldest first. */
   #records: { readonly why: Why; readonly text: string }[] = [];
 
   constructor(onWhy: (update: WhyUpdate) => void) {
     this.#onWhy = onWhy;
   }
 
-  /** Latest first. */
+  /** The records, latest first. */
   get whys(): readonly Why[] {
     return this.#records.map(({ why }) => why).reverse();
   }
@@ -42,7 +46,7 @@ export class WhyHistory {
     this.#update();
   }
 
-  /** Older ones are settled, and what they rest on may have been forgotten. */
+  /** Explains the open records again. Older records are settled, and their observations may have been dropped. */
   #update(): void {
     const leads = this.#observations
       .filter((one) => one.type === "leads")
@@ -67,8 +71,9 @@ export class WhyHistory {
 }
 
 /**
- * Of what came before `lead`, each node's last word of each type: it tells since when that node lives, or that it is down. Calendars
- * may be wrong and words late, so "before" is by calendar, by term and by arrival alike.
+ * Drops the observations from before `lead`, except each node's last one of each type, which shows when the node
+ * started or that it is down. Wall clocks can be wrong and messages late, so an observation must be earlier by time, by
+ * term and by arrival.
  */
 function stillOfUse(all: readonly Observation[], lead: Observation & LeaderTerm): Observation[] {
   const before = all
@@ -80,14 +85,14 @@ function stillOfUse(all: readonly Observation[], lead: Observation & LeaderTerm)
   return all.filter((one) => !outdated.has(one));
 }
 
-/** Whom others know to have led, or whom the new leader does: of the later term. */
+/** Returns the previous leader from the history or from the new leader's report, whichever has the later term. */
 function newer(known: LeaderTerm | undefined, reported: LeaderTerm | null): LeaderTerm | null {
   if (known === undefined) return reported;
   const { node, term } = known;
   return reported !== null && reported.term > term ? reported : { node, term };
 }
 
-/** Of one thing that happened: what is said of it last counts. */
+/** Returns whether two observations describe the same event. The later one then replaces the earlier one. */
 function isSame(a: Observation, b: Observation): boolean {
   if (a.type !== b.type || a.node !== b.node || a.boot !== b.boot) return false;
   if (a.type === "ended" || b.type === "ended") return a.atMs === b.atMs;

@@ -1,92 +1,96 @@
 /**
- * What a node says of itself when a lead begins or ends. Law: a testimony holds what its witness has measured or done itself,
- * and nothing that it concludes of others; plain values, so that it can travel as JSON. What follows from several of them is for
- * `explain` to say.
+ * Defines the observations that a node reports when leadership changes. An observation holds only what the node itself
+ * measured or did, and `explain.ts` draws the conclusions. Observations are plain values that travel as JSON.
  *
- * Moments are the calendar's (`atMs`), since witnesses may live on different machines; durations are of each witness' own
+ * Points in time (`atMs`) use the wall clock, because nodes may run on different hosts. Durations use each node's
  * monotonic clock.
  */
 import type { Cause, RoleName } from "../../core/effect.ts";
 import type { NodeId, Term } from "../../core/types.ts";
 
 /**
- * The witness' thread did nothing for a while. paused: it neither ran nor asked to; blocked: it ran something else; starved: it
- * waited for a core; stood: which of these cannot be told here.
+ * Why a node's thread made no progress:
+ * - `paused`: the thread neither ran nor waited for a CPU.
+ * - `blocked`: the thread ran other code.
+ * - `starved`: the thread waited for a CPU.
+ * - `stood`: the platform cannot distinguish these cases.
  */
 export type StallKind = "paused" | "blocked" | "starved" | "stood";
 
 export interface Stall {
   readonly kind: StallKind;
-  /** When it ended. */
+  /** The time at which the stall ended. */
   readonly atMs: number;
   readonly forMs: number;
 }
 
-/** How the witness has fared lately: up to HEALTH_WINDOW_MS before it speaks. */
+/** The node's health during the HEALTH_WINDOW_MS before the observation. */
 export interface NodeHealth {
-  /** The longest ones, latest last. */
+  /** The longest stalls, oldest first. */
   readonly stops: readonly Stall[];
-  /** How long the disk has owed an answer; null: it owes none. */
+  /** How long the pending disk write has taken so far, or null if none is pending. */
   readonly diskOwesMs: number | null;
-  /** The longest that the disk took to answer. */
+  /** The duration of the slowest sync. */
   readonly syncMaxMs: number;
-  /** When the connection to NATS was lost last; null: not lately. */
+  /** The time of the last disconnect from NATS, or null if there was none in the window. */
   readonly natsLostAtMs: number | null;
-  /** How often it came back since the node's start. */
+  /** The number of reconnects since the node started. */
   readonly reconnects: number;
   readonly connected: boolean;
-  /** The disk has no room. */
   readonly diskFull: boolean;
 }
 
 export const HEALTH_WINDOW_MS = 30_000;
 
-/** What made the witness believe that its leader is gone, before its time was up. */
+/** The signal that made a node suspect its leader before the election timeout had elapsed. */
 export type Hint = "connectionEnded" | "noResponders";
 
 export type TransferBy = "request" | "priority" | "shutdown" | "diskFull";
 
 interface ObservationOrigin {
   readonly node: NodeId;
-  /** Random for each life of the witness. */
+  /** A random id that is new for each start of the node. */
   readonly boot: string;
   readonly atMs: number;
 }
 
 export type Observation =
-  /** A life begins. */
+  /** The node has started. */
   | (ObservationOrigin & { readonly type: "started" })
-  /** The witness has won `term`. */
+  /** The node has won the election for `term`. */
   | (ObservationOrigin & {
       readonly type: "leads";
       readonly term: Term;
-      /** Why it campaigned. */
+      /** Why the node campaigned. */
       readonly campaign: Cause;
-      /** Whom it followed last, or who it was that led: of the newest term that it has heard a leader of in this life. */
+      /** The most recent leader that the node has known since it started, which may be the node itself. */
       readonly previous: { readonly node: NodeId; readonly term: Term } | null;
-      /** Since it had heard that leader when it began to ask; null: it never had, or led itself. */
+      /**
+       * How long that leader had been silent when the campaign began. Null if the node never had contact, or was that
+       * leader.
+       */
       readonly silenceMs: number | null;
       readonly hint: Hint | null;
-      /** From its first question to its election: long where nobody answered. */
+      /** The time from the start of the campaign to the election. It is long if no voter answered. */
       readonly askedMs: number;
       readonly health: NodeHealth;
     })
-  /** The witness led `term`, and does no more. */
+  /** The node was the leader of `term` and has stepped down. */
   | (ObservationOrigin & {
       readonly type: "lost";
       readonly term: Term;
       readonly cause: Cause;
-      /** Of the error that stopped it; null: none did. */
+      /** The code of the error that stopped the node, or null. */
       readonly errorCode: string | null;
-      /** Since it had sent the newest round of heartbeats that a majority answered. */
+      /** The time since the node sent the latest heartbeat round that a majority answered. */
       readonly quorumSilenceMs: number | null;
-      /** The hand-over that it began last in this term. */
+      /** The last leadership transfer that the node began in this term. */
       readonly transfer: { readonly to: NodeId; readonly by: TransferBy } | null;
-      /** How long NATS itself took to answer at that moment; null: it has not, or was not asked. */
+      /** The round-trip time to NATS at that moment, or null if it was not measured. */
       readonly natsEchoMs: number | null;
       readonly health: NodeHealth;
     })
-  /** The witness followed `leader` in `term`, and does no more. */
+  /** The node followed `leader` in `term` and no longer does. */
   | (ObservationOrigin & {
       readonly type: "missed";
       readonly leader: NodeId;
@@ -97,7 +101,7 @@ export type Observation =
       readonly hint: Hint | null;
       readonly health: NodeHealth;
     })
-  /** Said by who watches over the witness, not by it: its worker has ended. `code`: of the error; null: none. */
+  /** The supervisor reports that the node's worker has ended. `code` is the error code, or null. */
   | (ObservationOrigin & {
       readonly type: "ended";
       readonly how: "crashed" | "closed";

@@ -1,6 +1,7 @@
 /**
- * Testimonies that have come over NATS. Law: what is not one in every field is none; what is left has numbers that are finite, and
- * lists that are short. Anybody who may publish events can lie in them, so nothing but an explanation ever rests on one.
+ * Validates observations that arrive over NATS. An observation is accepted only if every field is valid, with finite
+ * numbers and short lists. Anyone who may publish events can forge observations, so they are used for explanations
+ * only.
  */
 import type { Observation } from "./observation.ts";
 
@@ -75,7 +76,10 @@ const hasOrigin = shaped({ node: name, boot: name, atMs: number });
 const isObservation = (value: object): value is Observation =>
   "type" in value && isType(value.type) && hasOrigin(value) && shaped(SHAPES[value.type])(value);
 
-/** `from`: whom the subject names. null: it is no testimony, not one of `from`, or one that no node gives of itself. */
+/**
+ * `from` is the node that the subject names. Returns null if `value` is invalid, names another node, or has the type
+ * `ended`, which a node never reports about itself.
+ */
 export function parseObservation(from: string, value: unknown): Observation | null {
   if (typeof value !== "object" || value === null || !isObservation(value)) return null;
   return value.node === from && value.type !== "ended" ? value : null;

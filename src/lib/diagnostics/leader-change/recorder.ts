@@ -1,10 +1,11 @@
 /**
- * What this node has measured, told when a lead begins or ends: the testimonies of `why/`. Laws: it watches the core and never
- * touches it; what it tells was measured here; and nothing waits for it.
+ * Makes this node's observations about leader changes, and exchanges them with the other nodes. The recorder only reads
+ * the core's state, reports only its own measurements, and never makes the node wait.
  *
- * A testimony is taken in the step that the change belongs to, and told once that is durable and the change has had its time: each
- * is work for every node, and while the lead passes on, clients wait for them. What was not heard (the connection was away), or may
- * not have been (a partition stood between), is told again once there is a leader.
+ * An observation is made in the step that changes the role or the leader. It is emitted once that change is durable and
+ * a short delay has passed, because every node has to process it and clients are waiting during an election. An
+ * observation that was not delivered (the connection was down) or may not have been (there was a partition) is sent
+ * again once there is a leader.
  */
 import type { Effect, RoleStatus } from "../../core/effect.ts";
 import type { Event } from "../../core/event.ts";
@@ -27,12 +28,14 @@ import {
 } from "./observation.ts";
 import { parseObservation } from "./parse.ts";
 
-/** So long NATS has to answer a node that has lost its majority, before that is told without it. */
+/**
+ * A node that has lost its quorum waits this long for an echo from NATS before it emits the observation without one.
+ */
 const ECHO_WAIT_MS = 1_000;
 
 const SLEEPS_MAX = 8;
 
-/** An election takes a few ms. */
+/** The delay before observations are emitted. It lets the election, which takes a few milliseconds, finish first. */
 const EMIT_AFTER_MS = 25;
 
 type Announcement = Extract<Effect, { type: "announce" }>;
@@ -41,9 +44,9 @@ type Lost = Extract<Observation, { type: "lost" }>;
 export interface LeaderChangeDeps {
   readonly bus: EventBus;
   readonly meter: ThreadMeter;
-  /** Random for each life. */
+  /** A random id that is new for each start of the node. */
   readonly boot: string;
-  /** Of its own. */
+  /** Called with each of this node's own observations. */
   readonly onObservation: (observation: Observation) => void;
   readonly onWhy: (update: WhyUpdate) => void;
 }
@@ -54,7 +57,7 @@ export interface NodeConditions {
   readonly reconnects: number;
 }
 
-/** From the first question on until a leader is heard. */
+/** A campaign, from the first vote request until a leader is known. */
 interface Candidacy {
   readonly sinceMs: number;
   readonly campaign: Announcement["cause"];
@@ -74,15 +77,17 @@ export class LeaderChangeRecorder {
   #hint: Hint | null = null;
   #transferRequest: { readonly by: TransferBy; readonly atMs: number } | null = null;
   #natsLostAtMs: number | null = null;
-  /** By how much the calendar was ahead of the clock at the last event: it gains what the machine sleeps. */
+  /**
+   * How far the wall clock was ahead of the monotonic clock at the last event. It grows while the host is suspended.
+   */
   #wallAheadMs: number;
   #sleeps: Stall[] = [];
   #syncs: { readonly atMs: number; readonly forMs: number }[] = [];
-  /** The lead that this step began with, if it was this node's. */
+  /** The leader state at the start of this step, or null if this node was not the leader. */
   #led: Leader | null = null;
   #diskBusySinceMs = Number.POSITIVE_INFINITY;
   #lastLost: Lost | null = null;
-  /** Told while NATS was away. */
+  /** Observations that could not be published because NATS was unavailable. */
   #undelivered: Observation[] = [];
   #deferred: (() => void)[] = [];
   #emitTimer: Timer | null = null;
@@ -97,25 +102,21 @@ export class LeaderChangeRecorder {
     this.#monitor = new EventLoopMonitor(clock, deps.meter, state.timing.heartbeatMs);
   }
 
-  /** Once the node hears others, and they it. */
   start(): void {
     this.#deps.bus.listen((from, event) => this.#handleEvent(from, event));
     this.#emit({ type: "started", ...this.#origin() });
   }
 
-  /** Tells what is still to be told. */
   close(): void {
     this.#emitTimer?.cancel();
     this.#emitDeferred();
     this.#monitor.close();
   }
 
-  /** A hand-over is about to be asked for; without that, it is the core's own, to a node of higher priority. */
   transferRequested(by: TransferBy): void {
     this.#transferRequest = { by, atMs: this.#clock.nowMs() };
   }
 
-  /** The thread has its turn. */
   beat(nowMs: number): void {
     this.#monitor.beat(nowMs);
   }
@@ -137,7 +138,7 @@ export class LeaderChangeRecorder {
     else if (event.type === "connectionEnded") this.#hint ??= "connectionEnded";
   }
 
-  /** The clock stood still while the machine slept, so no timer was late. */
+  /** Records a suspend as a stall. The monotonic clock stood still, so the event loop monitor saw no late timer. */
   #watchWallClock(event: Event, nowMs: number): void {
     const aheadMs = this.#clock.wallMs() - nowMs;
     const forMs = rounded(aheadMs - this.#wallAheadMs);
@@ -149,7 +150,6 @@ export class LeaderChangeRecorder {
     ];
   }
 
-  /** Takes what is to be told of a change; the function given tells it. */
   observe(announcement: Announcement, event: Event, nowMs: number, errorCode: string | null = null): () => void {
     this.afterStep(event, nowMs);
     const { from, to, cause } = announcement;
@@ -282,7 +282,7 @@ export class LeaderChangeRecorder {
     };
   }
 
-  /** Only what could be the longest of the time that is told of is kept. */
+  /** Records the duration of a sync. Only syncs that could still become the longest in the health window are kept. */
   #synced(nowMs: number): void {
     const forMs = nowMs - this.#diskBusySinceMs;
     if (!Number.isFinite(forMs)) return;
@@ -291,7 +291,9 @@ export class LeaderChangeRecorder {
     if ((this.#syncs[0]?.atMs ?? nowMs) < nowMs - HEALTH_WINDOW_MS) this.#syncs.shift();
   }
 
-  /** Who has lost its majority asks NATS whether that is there. */
+  /**
+   * Emits an observation. After a lost quorum it first measures a round trip to NATS, to see whether NATS is the cause.
+   */
   #emitWithEcho(observation: Observation): void {
     if (observation.type !== "lost" || observation.cause !== "lostQuorum") return this.#emit(observation);
     const sentAtMs = this.#clock.nowMs();
@@ -304,7 +306,7 @@ export class LeaderChangeRecorder {
     const timer = this.#clock.at(sentAtMs + ECHO_WAIT_MS, () => answered(ECHO_WAIT_MS));
     this.#deps.bus.echo().then(
       () => answered(rounded(this.#clock.nowMs() - sentAtMs)),
-      () => undefined, // the connection went, and the timer tells
+      () => undefined, // The connection is gone, so the timer emits the observation.
     );
   }
 

@@ -1,12 +1,12 @@
 /**
- * Times in which a node stood still, held against the time in which it was missed.
+ * Compares a node's stalls with the interval in which the node was silent.
  *
- * Law: a stop counts as far as it falls into that time. Who stood still before it, however long, was heard again; and calendars
- * of different threads may be a little apart.
+ * A stall counts only as far as it overlaps that interval, because the node was in contact again after any earlier
+ * stall. The comparison allows for small differences between wall clocks.
  */
 import type { Stall } from "./observation.ts";
 
-/** What calendars of different threads, and the moments of telling, may be apart. */
+/** The tolerance for differences between wall clocks and for delays in reporting. */
 export const SLACK_MS = 300;
 
 export interface Interval {
@@ -14,13 +14,13 @@ export interface Interval {
   readonly untilMs: number;
 }
 
-/** A stop is told of at its end. */
+/** A stall's `atMs` is its end. */
 const overlapMs = ({ atMs, forMs }: Stall, { fromMs, untilMs }: Interval): number =>
   Math.max(0, Math.min(atMs, untilMs) - Math.max(atMs - forMs, fromMs));
 
 /**
- * The stop that took up most of `time`; null where all about it took up less than `leastMs` of it, or lasted less than
- * `lengthMs`, with what lies before and behind.
+ * Returns the stall that overlaps `time` most. Returns null if the stalls around `time` together overlap it by less
+ * than `leastMs`, or if their full lengths add up to less than `lengthMs`.
  */
 export function worstStall(stalls: readonly Stall[], time: Interval, leastMs: number, lengthMs: number): Stall | null {
   const about = { fromMs: time.fromMs - SLACK_MS, untilMs: time.untilMs + SLACK_MS };
@@ -31,7 +31,7 @@ export function worstStall(stalls: readonly Stall[], time: Interval, leastMs: nu
   return near.reduce((a, b) => (overlapMs(b, time) > overlapMs(a, time) ? b : a));
 }
 
-/** As much of it as falls into that time. */
+/** Returns the part of the stall that lies within `time`, or an empty list. */
 export function clipped(stall: Stall, time: Interval): Stall[] {
   const forMs = overlapMs(stall, time);
   return forMs > 0 ? [{ ...stall, atMs: Math.min(stall.atMs, time.untilMs), forMs }] : [];

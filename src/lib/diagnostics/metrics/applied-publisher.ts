@@ -1,7 +1,4 @@
-/**
- * How a node tells what it has applied, over its link to NATS. Law: nobody waits for it; while disconnected nothing is said,
- * and nothing is kept for later.
- */
+/** Publishes the digests of a node's applied entries on NATS. Digests are dropped while the connection is down. */
 
 import { appliedBy } from "../../nats/subjects.ts";
 import type { AppliedBlock, AppliedMessage } from "../../ports/applied.ts";

@@ -1,6 +1,6 @@
 /**
- * A door that counts who comes in and how long they wait. Law: nothing passes otherwise than without it; what is counted
- * stays over all the times that the door was open.
+ * Wraps a client listener to count requests and measure their latency. Requests and responses pass through unchanged,
+ * and the counts persist when the listener closes and reopens.
  */
 import type { ClientListener, ClientRequest, Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
@@ -8,18 +8,18 @@ import type { Clock } from "../../ports/clock.ts";
 export interface EndpointTally {
   requests: number;
   answered: number;
-  /** Answered with an error. */
+  /** The number of error responses. */
   errors: number;
-  /** "" while there was none. */
+  /** The last error, or "" if there was none. */
   lastError: string;
-  /** From request to answer, over all answered ones. */
+  /** The total time from request to response, over all answered requests. */
   totalMs: number;
 }
 
 const newTally = (): EndpointTally => ({ requests: 0, answered: 0, errors: 0, lastError: "", totalMs: 0 });
 
 export class MeteredListener implements ClientListener {
-  /** Registrations too. */
+  /** Counts proposals and registrations. */
   readonly proposals = newTally();
   readonly reads = newTally();
   isOpen = false;

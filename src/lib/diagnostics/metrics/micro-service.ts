@@ -1,13 +1,13 @@
 /**
- * A node as a micro service of NATS (ADR-32 of NATS), so that tools which know nothing of graft find it, ask what it is, and
- * read how many requests of clients it has served: `$SRV.PING`, `$SRV.INFO`, `$SRV.STATS`, each also followed by the
- * service's name, and by name and id.
+ * Exposes a node as a NATS micro service (NATS ADR-32), so that generic NATS tools can discover the node and read its
+ * request statistics. The node answers `$SRV.PING`, `$SRV.INFO` and `$SRV.STATS`, each also with the service name, or
+ * the name and id, appended.
  *
- * Law: it answers what is asked, to an inbox and nowhere else, and says nothing by itself. A server that does not let it
- * listen costs the node nothing but a line in its log.
+ * The service only replies, and only to inbox subjects. If the server refuses the subscriptions, the node logs that
+ * once and carries on.
  *
- * The name is `graft-<cluster>`, the id is the node's. The two endpoints are where clients propose and read; every node tells
- * of both, and `data.open` says whether it is the one that serves them now.
+ * The service name is `graft-<cluster>`, and the service id is the node id. Every node lists the endpoints `propose`
+ * and `read`, and `data.open` shows whether this node currently serves them.
  */
 
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
@@ -20,7 +20,7 @@ export interface NatsServiceOptions {
   readonly link: NatsLink;
   readonly clusterName: string;
   readonly nodeId: string;
-  /** Of the program, as semver has it. */
+  /** The program's version, in semver format. */
   readonly version: string;
   readonly listener: MeteredListener;
   readonly clock: Clock & WallClock;
@@ -30,7 +30,7 @@ export interface NatsServiceOptions {
 const TYPE = "io.nats.micro.v1.";
 const NS_PER_MS = 1_000_000;
 
-/** Subscribes; ends with the link. */
+/** Subscribes to the service subjects. The subscriptions end when the link closes. */
 export function startNatsService(options: NatsServiceOptions): void {
   const service = new Service(options);
   service.listen("PING", () => service.ping());

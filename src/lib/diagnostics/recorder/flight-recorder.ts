@@ -1,10 +1,12 @@
 /**
- * Keeps what the core has done lately, to be replayed elsewhere: the events, the times, and checksums of the effects.
+ * Records the core's recent steps so that they can be replayed: each event, its time, and a checksum of its effects.
  *
- * Law: what it keeps is bounded, and always whole. Steps are kept in chunks, each of which begins with the core's state, so that
- * the oldest may be dropped at any time; the last full one and the one being written always stay. `bytesMax` bounds all of
- * them; only where a state alone takes more than a quarter of it, so that two chunks do not fit, it is exceeded by that much.
- * A recorder that fails does not harm the node: it keeps nothing more, and says so when it is asked.
+ * Invariant: the recording is bounded and can always be replayed. Steps are kept in chunks that each start with the
+ * core's state, so the oldest chunk can be dropped at any time. The last full chunk and the current chunk are always
+ * kept. The total stays within `bytesMax`, unless the state alone takes more than a quarter of it and those two chunks
+ * do not fit.
+ *
+ * A failure of the recorder does not affect the node. Recording stops, and the next dump reports the error.
  */
 import { crc32 } from "node:zlib";
 import type { Effect } from "../../core/effect.ts";
@@ -14,7 +16,7 @@ import { GraftError, reasonOf } from "../../errors.ts";
 import { encodeRecording, hashOfState, type RecordedFault } from "./recording.ts";
 import { ValueWriter } from "./value-writer.ts";
 
-/** Of the bound, the steps of one chunk: so four chunks or so are kept. */
+/** The share of `bytesMax` for the steps of one chunk, so about four chunks are kept. */
 const CHUNK_SHARE = 0.25;
 
 interface Chunk {
@@ -26,25 +28,25 @@ export interface RecorderOptions {
   readonly state: ServerState;
   readonly cluster: string;
   readonly bytesMax: number;
-  /** ms since 1970. */
+  /** Returns the milliseconds since 1970. */
   readonly wallMs: () => number;
-  /** Writes it to `file`, or under a name of its own where that is null; gives the path. */
+  /** Writes the recording to `file`, or under a generated name if `file` is null, and returns the path. */
   readonly save: (recording: Uint8Array, file: string | null) => Promise<string>;
 }
 
 export class FlightRecorder {
   readonly #options: RecorderOptions;
-  /** Full ones, the oldest first. */
+  /** The completed chunks, oldest first. */
   readonly #full: Chunk[] = [];
   #fullBytes = 0;
-  /** In the chunks that were dropped. */
+  /** The number of steps in dropped chunks. */
   #dropped = 0;
   #writer = new ValueWriter();
   #effects = new ValueWriter();
   #steps = 0;
-  /** Where the steps of the chunk being written begin. */
+  /** The offset of the first step in the current chunk. */
   #stepsFrom = 0;
-  /** A step was taken whose effects have not been told. */
+  /** True if an event has been recorded and its effects have not. */
   #owesOutcome = false;
   #failed: unknown = null;
 
@@ -53,7 +55,6 @@ export class FlightRecorder {
     this.#guarded(() => this.#begin());
   }
 
-  /** Before the core takes its step: `event` at `nowMs`. */
   recordEvent(event: Event, nowMs: number): void {
     this.#guarded(() => {
       this.#endStep();
@@ -65,7 +66,6 @@ export class FlightRecorder {
     });
   }
 
-  /** After it: what the step gave. Not called where it gave nothing but an exception. */
   recordEffects(effects: readonly Effect[]): void {
     this.#guarded(() => {
       this.#owesOutcome = false;
@@ -75,8 +75,8 @@ export class FlightRecorder {
   }
 
   /**
-   * All that is kept, as a file has it (`recording.ts`).
-   * @throws GraftError NOT_RECORDING where the recorder has failed.
+   * Returns the recording in the file format of `recording.ts`.
+   * @throws GraftError NOT_RECORDING if the recorder has failed.
    */
   recording(fault: RecordedFault | null): Uint8Array {
     this.#guarded(() => this.#endStep());
@@ -92,15 +92,11 @@ export class FlightRecorder {
     return encodeRecording({ cluster, node, writtenAtMs: Math.floor(wallMs()), fault, ...kept }, chunks);
   }
 
-  /**
-   * Writes all that is kept to `file`, where none may be yet, or under a name of its own where that is null; gives the path.
-   * @throws GraftError NOT_RECORDING, RECORDING_NOT_WRITTEN
-   */
   async dump(fault: RecordedFault | null, file: string | null): Promise<string> {
     return this.#options.save(this.recording(fault), file);
   }
 
-  /** In its chunks, full or not. */
+  /** The total size of all chunks, including the current one. */
   get bytes(): number {
     return this.#fullBytes + this.#writer.length;
   }
@@ -142,7 +138,10 @@ export class FlightRecorder {
   }
 }
 
-/** `writer` has written nothing but effects since the chunk began: both sides name texts and shapes alike. */
+/**
+ * `writer` must have written only effects since the chunk began, so that recording and replay number texts and shapes
+ * alike.
+ */
 export function checksum(writer: ValueWriter, effects: readonly Effect[]): number {
   writer.rewind();
   writer.write(effects);

@@ -1,15 +1,18 @@
 /**
- * Where recordings go. Law: no file is ever replaced, and a node that stops again and again fills no disk: under names of its
- * own it keeps a few, the earliest, which are nearest to the cause.
+ * Saves recordings to files, and never overwrites a file. A node that fails repeatedly cannot fill the disk, because it
+ * keeps only its first few automatically named recordings, which are closest to the cause.
  */
 import { join } from "node:path";
 import { GraftError, isGraftError, reasonOf } from "../../errors.ts";
 import type { FileSystem } from "../../ports/file-system.ts";
 
-/** Of one node in one folder. */
+/** The most automatically named recordings of one node in one folder. */
 const FILES_MAX = 10;
 
-/** Under the first free name in `folder`; gives the path. @throws GraftError RECORDING_NOT_WRITTEN */
+/**
+ * Saves the recording under the first free name in `folder`, and returns the path.
+ * @throws GraftError RECORDING_NOT_WRITTEN
+ */
 export async function saveInFolder(
   fileSystem: FileSystem,
   folder: string,
@@ -27,7 +30,10 @@ export async function saveInFolder(
   });
 }
 
-/** At `path`, where no file may be yet. @throws GraftError RECORDING_NOT_WRITTEN */
+/**
+ * Saves the recording at `path`, which must not exist yet.
+ * @throws GraftError RECORDING_NOT_WRITTEN
+ */
 export const saveAs = (fileSystem: FileSystem, path: string, recording: Uint8Array): Promise<string> =>
   orNotWritten(path, () => write(fileSystem, path, recording));
 

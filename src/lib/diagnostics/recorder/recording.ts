@@ -1,20 +1,20 @@
 /**
- * A recording as bytes: what a core has done lately, and where it stood before. Written by `flight-recorder.ts`, read by who
- * replays it.
+ * The file format of a recording, which holds the core's recent steps. `flight-recorder.ts` writes recordings, and the
+ * replay reads them. The reader accepts a file only if it is complete.
  *
- * Law: a recording is whole or refused. Each chunk begins with all that the core knew then, so whatever was dropped before it
- * is not needed; what follows are the events in their order, each with the time that the step was told and a checksum of the
- * effects that it gave. Values are written as `plain-values.ts` says: bytes of commands are not kept.
+ * Each chunk starts with the core's whole state, so it does not depend on earlier chunks. The events follow in order,
+ * each with the time of its step and a checksum of the step's effects. Values use the encoding of `plain-values.ts`,
+ * which omits the contents of commands.
  *
  *   file       "GRAFTREC" | version u8 (1) | blocks: first a header, then chunks, the oldest first
  *   block      kind u8 | length u32 | CRC-32 of the body u32 | body of that length
  *   header  1  a value: RecordingHeader
  *   chunk   2  the core's state, a graph | steps, each: now ms f64 | event, a value | outcome
- *   outcome    1 | CRC-32 u32 of the effects, an array value, by a writer that writes effects only and begins with the chunk
- *              0: there are none, the step ended in an exception
+ *   outcome    1 | CRC-32 u32 of the effects, encoded as an array by a separate writer that is new for each chunk
+ *              0: the step threw an exception and has no effects
  *
- * Numbers are little-endian. A file ends with the last of the chunks that its header announces. A reader refuses what another
- * version has written. The header's `stateHash` is of the state after the last step (`hashOfState`).
+ * Numbers are little-endian. A file ends after the number of chunks that its header states. The reader refuses other
+ * versions. The header's `stateHash` is the `hashOfState` of the state after the last step.
  */
 import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
@@ -30,7 +30,7 @@ const VERSION = 1;
 const HEADER = 1;
 const CHUNK = 2;
 const BLOCK_HEAD_BYTES = 9;
-/** Of a file: far more than a recorder is allowed to keep. */
+/** The largest file that is read. It is far more than a recorder may keep. */
 export const RECORDING_BYTES_MAX = 512 * 1024 * 1024;
 const CHUNKS_MAX = 4096;
 
@@ -43,11 +43,11 @@ export interface RecordedFault {
 export interface RecordingHeader {
   readonly cluster: string;
   readonly node: string;
-  /** By the machine's calendar, in ms since 1970. */
+  /** The wall-clock time, in milliseconds since 1970. */
   readonly writtenAtMs: number;
-  /** null: it was asked for, and the node went on. */
+  /** Null if the recording was requested from a running node. */
   readonly fault: RecordedFault | null;
-  /** The number of the first step that is kept; those before it were dropped. */
+  /** The number of the first recorded step. Earlier steps were dropped. */
   readonly firstStep: number;
   readonly steps: number;
   readonly chunks: number;
@@ -57,7 +57,7 @@ export interface RecordingHeader {
 export interface RecordedStep {
   readonly nowMs: number;
   readonly event: Event;
-  /** CRC-32; null: the step ended in an exception. */
+  /** The CRC-32 of the effects, or null if the step threw an exception. */
   readonly effects: number | null;
 }
 
@@ -71,7 +71,7 @@ export interface Recording {
   readonly chunks: readonly RecordedChunk[];
 }
 
-/** Of everything that the core knows, in hex; which of its objects are the same is not told by it. */
+/** Returns the SHA-256 of the core's state, in hex. Object identity does not affect the hash. */
 export function hashOfState(state: ServerState): string {
   const writer = new ValueWriter();
   writer.write(state);
@@ -115,7 +115,7 @@ export function decodeRecording(bytes: Buffer): Recording {
 interface Block {
   readonly kind: number;
   readonly body: Buffer;
-  /** Of the body in the file. */
+  /** The offset of the body in the file. */
   readonly offset: number;
 }
 
@@ -184,7 +184,10 @@ const isHeader = (value: unknown): value is RecordingHeader =>
   ["writtenAtMs", "firstStep", "steps", "chunks"].every((key) => Number.isSafeInteger(value[key])) &&
   isFault(value.fault);
 
-/** Its checksum was right, so this is about files that something else has made: what the core would stumble on at once. */
+/**
+ * The checksum has passed, so this check only guards against files from other programs. It covers the fields that the
+ * core reads first.
+ */
 const isState = (value: unknown): value is ServerState =>
   isFields(value) &&
   ["self", "timing", "log", "role", "random"].every((key) => isFields(value[key])) &&

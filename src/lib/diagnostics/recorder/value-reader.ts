@@ -1,18 +1,18 @@
 /**
- * Reads plain values, as `plain-values.ts` draws them. Law: whatever the bytes are, they are read in bounded memory and depth, or
- * refused with MalformedValue.
+ * Decodes the format of `plain-values.ts`. Any input is either read with bounded memory and depth, or refused with
+ * MalformedValue.
  */
 
 import { MalformedValue, SMALL, TAGS } from "./plain-values.ts";
 import { propertiesOf } from "./stored-keys.ts";
 
 const DEPTH_MAX = 64;
-/** Of a command, or a piece of a snapshot; far more than a frame holds. */
+/** The largest command or snapshot chunk. It is far more than a frame can hold. */
 const BYTES_MAX = 16 * 1024 * 1024;
-/** That the commands of one recording may stand for at the most: far more than a log in memory holds. */
+/** The most commands that one reader expands. It is far more than a log in memory holds. */
 const COMMANDS_MAX = 2 ** 25;
 
-/** Reads what one writer has written, from its beginning. Throws MalformedValue. */
+/** Reads the output of one writer from its beginning. Its methods throw MalformedValue. */
 export class ValueReader {
   readonly #buffer: Buffer;
   #at = 0;
@@ -178,7 +178,7 @@ export class ValueReader {
     return found;
   }
 
-  /** Of an array's elements or the like: where commands do not stand for many, each takes a byte at least. */
+  /** Reads the size of a collection. Except in a run of commands, each element takes at least one byte. */
   #count(): number {
     const count = this.#varint();
     if (count > this.left + this.#commandsLeft) throw new MalformedValue("more values than there are bytes");
@@ -205,7 +205,7 @@ export class ValueReader {
 
 let zeros = new Uint8Array(0);
 
-/** Zeros, one memory for all of them: nobody writes there. */
+/** Returns `length` zeros. All results share one buffer, which is never written to. */
 function standIn(length: number): Uint8Array {
   if (length > BYTES_MAX) throw new MalformedValue(`${length} bytes, which no message holds`);
   if (length > zeros.length) zeros = new Uint8Array(Math.max(length, zeros.length * 2));

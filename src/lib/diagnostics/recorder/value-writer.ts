@@ -1,17 +1,17 @@
 /**
- * Writes plain values, as `plain-values.ts` draws them. Law: what a reader needs to know of what was written before, it has read
- * before: a writer that is rewound writes for nobody but who compares bytes.
+ * Encodes values in the format of `plain-values.ts`. Later output refers to texts and shapes in earlier output, so the
+ * bytes written after `rewind` can be compared but not decoded.
  */
 import type { Command } from "../../core/entry.ts";
 import { SMALL, SMALL_MAX, TAGS } from "./plain-values.ts";
 import { storedKeyOf } from "./stored-keys.ts";
 
-/** What one value may take at the most: a number, or the head of a longer one. */
+/** The most bytes that a number, or the head of a longer value, can take. */
 const HEAD_BYTES_MAX = 48;
 
 type Plain = Readonly<Record<string, unknown>>;
 
-/** Shapes by their keys, a key a level. */
+/** A trie of shapes, with one level for each key. */
 interface ShapeNode {
   readonly next: Map<string, ShapeNode>;
   shape: Shape | null;
@@ -37,7 +37,7 @@ export class ValueWriter {
   readonly #texts = new Map<string, number>();
   readonly #shapes: ShapeNode = { next: new Map(), shape: null };
   #shapeCount = 0;
-  /** While a graph is written: what has begun so far. */
+  /** The number of each object seen so far. It is set only while a graph is written. */
   #begun: Map<object, number> | null = null;
 
   constructor(capacity = 1024) {
@@ -48,12 +48,12 @@ export class ValueWriter {
     return this.#length;
   }
 
-  /** A view, good until the next write. */
+  /** Returns a view that is valid until the next write. */
   bytes(): Buffer {
     return this.#buffer.subarray(0, this.#length);
   }
 
-  /** What was written so far is gone; the texts and shapes that it has named stay known. */
+  /** Discards the output so far, but keeps the numbering of texts and shapes. */
   rewind(): void {
     this.#length = 0;
   }
@@ -73,7 +73,7 @@ export class ValueWriter {
     this.#length = this.#buffer.writeDoubleLE(value, this.#length);
   }
 
-  /** A value in which it does not matter which objects are the same. */
+  /** Writes a value without preserving object identity. */
   write(value: unknown): void {
     switch (typeof value) {
       case "number":
@@ -91,7 +91,7 @@ export class ValueWriter {
     }
   }
 
-  /** A value in which it does. */
+  /** Writes a value and preserves object identity. */
   writeGraph(value: unknown): void {
     this.#begun = new Map();
     try {
@@ -161,7 +161,7 @@ export class ValueWriter {
     }
   }
 
-  /** As many as follow each other in one term; gives how many. */
+  /** Writes a run of consecutive commands of one term, and returns their number. */
   #commands(first: Command, values: readonly unknown[], from: number): number {
     const { index, term } = first;
     this.#head(TAGS.commands, index);
@@ -205,7 +205,7 @@ export class ValueWriter {
     this.#varint(value);
   }
 
-  /** Of a safe integer from 0; there is room. */
+  /** Writes a non-negative safe integer. The caller must have reserved the space. */
   #varint(value: number): void {
     let rest = value;
     for (; rest >= 128; rest = Math.floor(rest / 128)) this.#buffer[this.#length++] = 128 | (rest % 128);
@@ -221,7 +221,7 @@ export class ValueWriter {
   }
 }
 
-/** The command that stands at `at`, if it goes on with a run. The first of a run was looked at more closely. */
+/** Returns the command at `at` if it continues the run. Only the first command of a run gets the full type check. */
 function followerAt(values: readonly unknown[], at: number, index: number, term: number): Command | null {
   const value = values[at] as Partial<Command> | null | undefined;
   if (value?.type !== "command" || value.index !== index || value.term !== term) return null;

@@ -1,9 +1,9 @@
 /**
- * A digest of what was applied, a block of entries at a time. Law: a block is told only by a node that has applied all of it,
- * one entry after the other; so what a snapshot stands for is left out, and nothing has to be kept over a restart.
+ * Computes a digest for each block of applied entries, so that nodes can be checked for divergence.
  *
- * A checksum that is carried from entry to entry would be lost with each snapshot. Blocks begin at the same indexes everywhere,
- * so any two nodes have some in common soon after both apply entries.
+ * A node reports a block only if it has applied every entry of the block in sequence. Entries covered by a snapshot are
+ * left out, and no state has to survive a restart, whereas a running checksum would be lost with each snapshot. Blocks
+ * start at the same indexes on all nodes, so any two nodes soon have blocks in common.
  */
 import { crc32 } from "node:zlib";
 import type { Entry } from "../../core/entry.ts";
@@ -13,18 +13,18 @@ import { type AppliedBlock, BLOCK_ENTRIES } from "../../ports/applied.ts";
 const FNV_PRIME = 16777619;
 const FNV_BASIS = 2166136261 | 0;
 
-/** Contents up to this many bytes are digested together: to call the checksum costs more than a small one's bytes do. */
+/** Small contents are buffered up to this size and digested together, because each checksum call has a fixed cost. */
 const GATHERED_BYTES_MAX = 16 * 1024;
 
 export class AppliedBlocks {
   readonly #onBlock: (block: AppliedBlock) => void;
-  /** Up to where it was applied. */
+  /** The last applied index. */
   #index: Index;
-  /** Where the block under way begins; null: it was not applied from its beginning. */
+  /** The first index of the current block, or null if this node did not apply the block from its start. */
   #from: Index | null = null;
-  /** Of positions and kinds. */
+  /** The hash of the entries' positions, types and lengths. */
   #shape = 0;
-  /** Of contents, but for those that are gathered. */
+  /** The checksum of the entries' contents, excluding the bytes that are still in `#gathered`. */
   #content = 0;
   readonly #gathered = Buffer.allocUnsafeSlow(GATHERED_BYTES_MAX);
   #gatheredBytes = 0;
@@ -75,7 +75,7 @@ export class AppliedBlocks {
   }
 }
 
-/** A configuration's members are written out: both forms of an entry's content are bytes. */
+/** Returns the bytes to digest for an entry. A configuration is serialized as JSON. */
 function contentOf(entry: Entry): Uint8Array {
   if (entry.type === "command") return entry.command;
   return entry.type === "noOp" ? NOTHING : Buffer.from(JSON.stringify(entry.configuration));
@@ -83,7 +83,7 @@ function contentOf(entry: Entry): Uint8Array {
 
 const NOTHING = new Uint8Array();
 
-/** `value`: a safe integer. */
+/** Mixes a safe integer into an FNV-style hash. */
 const mixed = (hash: number, value: number): number =>
   Math.imul(Math.imul(hash ^ (value >>> 0), FNV_PRIME) ^ Math.floor(value / 2 ** 32), FNV_PRIME);
 

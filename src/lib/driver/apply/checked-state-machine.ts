@@ -1,19 +1,22 @@
 /**
- * The user's machine, whose types nobody has checked: it is a plain module. Law: nothing but bytes comes out of it. A string
- * would be written to disk as no snapshot that can be read, and kept in a session as zeros; both would be found too late.
+ * Wraps the user's state machine, which may be untyped JavaScript, and checks that it returns only bytes. A string
+ * would be saved as an unreadable snapshot or stored in a session as zeros, and both would be noticed too late.
  *
- * A snapshot is begun when it is asked for, up to its first chunk, and not when its reader comes: nothing of a generator is
- * executed before that, so one that copies the state first would copy what later commands have made of it.
+ * `snapshot` runs the user's generator up to its first chunk at once. A generator executes nothing until it is read, so
+ * one that starts by copying the state would otherwise copy the effects of later commands.
  *
- * What `apply` and `query` give that is no bytes is an exception of theirs. What goes wrong in `snapshot`, at once or while it
- * is read, is told to whoever reads it, as SNAPSHOT_FAILED: the state itself is as good as before. What `restore` throws is no
- * fault of the disk's either: SNAPSHOT_UNREADABLE.
+ * Errors are reported as follows:
+ * - If `apply` or `query` returns anything but bytes, the call throws a TypeError.
+ * - Any error in `snapshot` reaches the reader of the stream as SNAPSHOT_FAILED. The state is still valid.
+ * - An error in `restore` becomes SNAPSHOT_UNREADABLE, so that it is not mistaken for a disk failure.
  */
 import { types } from "node:util";
 import { GraftError, isGraftError, reasonOf } from "../../errors.ts";
 import type { StateMachine } from "../../ports/state-machine.ts";
 
-/** A snapshot that has been begun. Who does not read it to its end gives it back by `return`, even where nothing was read. */
+/**
+ * A snapshot in progress. A caller that does not read it to the end must call `return`, even if it has read nothing.
+ */
 export interface SnapshotStream extends AsyncIterableIterator<Uint8Array> {
   return(): Promise<IteratorResult<Uint8Array>>;
 }
@@ -38,14 +41,14 @@ export class CheckedStateMachine implements StateMachine {
   snapshot(): SnapshotStream {
     const chunks = checked(this.#stateMachine);
     let first: Promise<IteratorResult<Uint8Array>> | null = chunks.next();
-    first.catch(() => undefined); // told to whoever reads it
+    first.catch(() => undefined); // The reader gets the error from `next`.
     return {
       next: () => {
         const next = first ?? chunks.next();
         first = null;
         return next;
       },
-      return: () => chunks.return(undefined).catch(() => DONE), // nobody wants it any more, nor what is wrong with it
+      return: () => chunks.return(undefined).catch(() => DONE), // Errors no longer matter.
       [Symbol.asyncIterator]() {
         return this;
       },
@@ -77,7 +80,7 @@ async function* checked(stateMachine: StateMachine): AsyncGenerator<Uint8Array, 
   }
 }
 
-/** Also of another realm, such as a test runner's, where `instanceof` would deny it. */
+/** Also accepts arrays from another realm, such as a test runner's, which `instanceof` would reject. */
 function bytesOf(method: "apply" | "query" | "snapshot", value: unknown): Uint8Array {
   if (types.isUint8Array(value)) return value;
   const kind = Object.prototype.toString.call(value).slice("[object ".length, -1);

@@ -1,28 +1,31 @@
 /**
- * Sessions: exactly-once above the user's machine (thesis 6.3).
+ * Client sessions, which give exactly-once execution on top of the user's state machine (thesis 6.3).
  *
- * Laws: (client id, sequence) is executed once, whatever repeats and reorders the retries; the log alone decides, so that all
- * nodes hold the same sessions; and a session begins by its own entry only, never by being used, for then a late retry of a
- * forgotten client would be executed a second time.
+ * Invariants:
+ * - Each (client id, sequence) is executed once, however often and in whatever order it is retried.
+ * - Sessions depend only on the log, so all nodes hold the same sessions.
+ * - Only a registration entry creates a session. If a command could create one, a late retry from an expired client
+ *   would be executed twice.
  *
- * A registration entry holds the client's id. At feature level 1 it holds none, and its index serves as the id
- * (`client-ids.ts`). A client has one command on its way: a higher sequence says that it has, or has
- * given up, the answers to the lower ones. So one result is kept for each session, and whatever comes below it is refused. Of
- * more than SESSIONS_MAX sessions the one that the log has not named for longest expires; so it does where their results take more
- * than RESULTS_BYTES_MAX.
+ * A registration entry holds the client's id. At feature level 1 it holds none, and its index serves as the id (see
+ * `client-ids.ts`).
  *
- * An entry's command, as the log holds it (numbers big-endian):
+ * A client has one command in flight. A higher sequence means that the client has received or abandoned the answers to
+ * all lower ones, so each session keeps one result and refuses lower sequences. The least recently used session expires
+ * when there are more than SESSIONS_MAX sessions, or when their results take more than RESULTS_BYTES_MAX.
+ *
+ * The log stores each request in an envelope (numbers are big-endian):
  *
  *     register    1
  *     in session  2 | client id u64 | sequence u64 | command
  *     no session  3 | command
  *     register    4 | client id u64                              from feature level 2 on
  *
- * In a snapshot, before the machine's bytes, the least recently used first:
+ * A snapshot stores the sessions before the state machine's bytes, least recently used first:
  *
  *     version u8 = 1 | bytes u32 | count u32 | count x (client id u64 | sequence u64 | index u64 | length u32 | result)
  *
- * where `bytes` counts all from `count` on.
+ * The field `bytes` is the length of everything from `count` on.
  */
 import { GraftError } from "../../errors.ts";
 import type { ClientRequest, ClientResponse } from "../../ports/client-listener.ts";
@@ -42,32 +45,38 @@ const IN_SESSION_HEADER_BYTES = 17;
 const SNAPSHOT_VERSION = 1;
 const SNAPSHOT_HEADER_BYTES = 5;
 const SESSION_HEADER_BYTES = 28;
-/** A chunk of a snapshot ends with the session that takes it so far. */
+/** A snapshot chunk ends with the first session that brings it to this size. */
 const CHUNK_BYTES = 64 * 1024;
 
 const NOTHING = new Uint8Array();
 
-/** Never changed, only replaced: a snapshot shares it. */
+/** A session is immutable, because a snapshot in progress may share it. */
 interface Session {
-  /** The highest that was executed; 0: none. */
+  /** The highest executed sequence, or 0 if none was executed. */
   readonly sequence: number;
-  /** Of the entry that executed it. */
+  /** The index of the entry that executed `sequence`. */
   readonly index: number;
   readonly result: Uint8Array;
-  /** Of the entry that named the session last. Of one from a snapshot its place there, below zero: all the rest came later. */
+  /**
+   * The index of the last entry that used the session. Restored sessions have negative values in snapshot order, so
+   * they sort before all later uses.
+   */
   readonly usedAt: number;
 }
 
 /**
- * Where envelopes are kept: a page holds many and nothing else. They leave the log in the order in which they came, so pages
- * are given back whole; in Buffer's pool each would lie among bytes of other lives, and hold them in memory for as long.
+ * Envelopes are allocated from dedicated pages. Envelopes leave the log in the order of their arrival, so whole pages
+ * are freed together. In Buffer's shared pool, each envelope would keep unrelated short-lived bytes in memory.
  */
 const PAGE_BYTES = 64 * 1024;
 const PAGED_BYTES_MAX = PAGE_BYTES / 8;
 let page = new ArrayBuffer(0);
 let pageUsed = 0;
 
-/** No Buffer: those that come from a leader are none either, and whoever reads both is faster where all are of one kind. */
+/**
+ * Allocates a plain Uint8Array and not a Buffer. Envelopes from the leader are plain arrays too, and V8 runs the code
+ * that reads them faster when it sees only one type.
+ */
 function paged(bytes: number): Uint8Array {
   if (bytes > PAGED_BYTES_MAX) return new Uint8Array(bytes);
   if (bytes > page.byteLength - pageUsed) {
@@ -78,7 +87,7 @@ function paged(bytes: number): Uint8Array {
   return new Uint8Array(page, pageUsed - bytes, bytes);
 }
 
-/** A request as the log holds it: a copy. */
+/** Copies a request into the envelope that the log stores. */
 export function encodeEnvelope(request: Exclude<ClientRequest, { type: "read" }>): Uint8Array {
   if (request.type === "register") return Uint8Array.of(REGISTER);
   const { clientId, sequence, command } = request;
@@ -102,9 +111,9 @@ export function encodeRegistration(clientId: number): Uint8Array {
 
 export class Sessions {
   readonly #stateMachine: CheckedStateMachine;
-  /** By client id. */
+  /** The sessions by client id. */
   #sessions = new Map<number, Session>();
-  /** Of all their results. */
+  /** The total size of the sessions' results. */
   #resultsBytes = 0;
 
   constructor(stateMachine: StateMachine) {
@@ -115,13 +124,13 @@ export class Sessions {
     return this.#sessions.size;
   }
 
-  /** What became of a command that has been executed, or that its client has gone on from; null: nothing is known of it. */
+  /** Returns the response to a command that was already executed or superseded, or null if the command is unknown. */
   outcomeOf(clientId: number, sequence: number): ClientResponse | null {
     const session = this.#sessions.get(clientId);
     return session === undefined || sequence > session.sequence ? null : outcomeIn(session, sequence);
   }
 
-  /** Executes a committed entry. What the machine throws goes through. */
+  /** Executes a committed entry. Exceptions of the state machine propagate. */
   apply(envelope: Uint8Array, index: number): ClientResponse {
     const kind = envelope[0];
     if (kind === REGISTER && envelope.length === 1) return this.#register(index, index);
@@ -139,7 +148,7 @@ export class Sessions {
     return this.#stateMachine.query(query);
   }
 
-  /** Both halves are taken now, and read later. */
+  /** Captures the sessions and the state machine's state now. The returned stream can be read later. */
   snapshot(): SnapshotStream {
     const leastRecentFirst = [...this.#sessions].sort(([, a], [, b]) => a.usedAt - b.usedAt);
     const section = encodeSection(leastRecentFirst);
@@ -156,7 +165,7 @@ export class Sessions {
     };
   }
 
-  /** @throws GraftError SNAPSHOT_UNREADABLE, and what the machine throws */
+  /** @throws GraftError SNAPSHOT_UNREADABLE, or a GraftError that the state machine throws */
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     const { section, rest } = await sectionOf(chunks);
     const sessions = decodeSection(section);
@@ -173,7 +182,7 @@ export class Sessions {
     return done(clientId, NOTHING);
   }
 
-  /** The entry that is being executed has named its session last, so that one stays. */
+  /** Evicts sessions until both limits hold. The current entry's session is the most recently used one, so it stays. */
   #expire(): void {
     while (this.#sessions.size > SESSIONS_MAX || (this.#resultsBytes > RESULTS_BYTES_MAX && this.#sessions.size > 1)) {
       const clientId = this.#leastRecentlyUsed();
@@ -182,7 +191,9 @@ export class Sessions {
     }
   }
 
-  /** Looked for where one has to go: to keep them in that order would cost each command more than to look costs a client. */
+  /**
+   * Scans all sessions. Keeping them sorted would add a cost to every command, whereas the scan runs only on eviction.
+   */
   #leastRecentlyUsed(): number {
     let least = { clientId: 0, usedAt: Number.POSITIVE_INFINITY };
     for (const [clientId, { usedAt }] of this.#sessions) if (usedAt < least.usedAt) least = { clientId, usedAt };
@@ -223,7 +234,7 @@ const ID_TAKEN: ClientResponse = {
   leader: null,
 };
 
-/** An earlier copy may have been executed while the session lived; this one was not. */
+/** This copy of the command was not executed, but an earlier copy may have been while the session existed. */
 export const SESSION_EXPIRED: ClientResponse = {
   type: "error",
   code: "SESSION_EXPIRED",
@@ -232,7 +243,7 @@ export const SESSION_EXPIRED: ClientResponse = {
   leader: null,
 };
 
-/** The client has said that it does not wait for this one. It will not be executed any more, but may have been. */
+/** The client has moved on to a higher sequence. The command will not be executed now, but may have been earlier. */
 const OVERTAKEN: ClientResponse = {
   type: "error",
   code: "INVALID_REQUEST",
@@ -241,13 +252,13 @@ const OVERTAKEN: ClientResponse = {
   leader: null,
 };
 
-/** Of a command that is not above the highest. */
+/** Returns the response for a `sequence` that is not above the session's highest. */
 const outcomeIn = (session: Session, sequence: number): ClientResponse =>
   sequence < session.sequence ? OVERTAKEN : done(session.index, session.result);
 
 const HIGH = 2 ** 32;
 
-/** `value` is a safe integer, as is what is read where it was written here; BigInts would be garbage in each command. */
+/** `value` must be a safe integer. BigInt is avoided because it would allocate for every command. */
 function writeU64(bytes: Uint8Array, value: number, at: number): void {
   writeU32(bytes, Math.floor(value / HIGH), at);
   writeU32(bytes, value % HIGH, at + 4);
@@ -266,7 +277,7 @@ function readU64(bytes: Uint8Array, at: number): number {
   return value;
 }
 
-/** Some sessions at a time: their results may take more than a node can copy between two heartbeats. */
+/** Yields a few sessions at a time, because copying all results at once could take longer than a heartbeat interval. */
 function* encodeSection(sessions: readonly (readonly [number, Session])[]): Iterator<Uint8Array> {
   const header = Buffer.alloc(SNAPSHOT_HEADER_BYTES + 4);
   header.writeUInt8(SNAPSHOT_VERSION);
@@ -288,7 +299,7 @@ function* encodeSection(sessions: readonly (readonly [number, Session])[]): Iter
   if (buffers.length > 0) yield Buffer.concat(buffers);
 }
 
-/** Without its result, which follows. */
+/** Encodes the session's header. The result follows it. */
 function encodeSession(clientId: number, { sequence, index, result }: Session): Buffer {
   const header = Buffer.alloc(SESSION_HEADER_BYTES);
   writeU64(header, clientId, 0);
@@ -298,7 +309,7 @@ function encodeSession(clientId: number, { sequence, index, result }: Session): 
   return header;
 }
 
-/** Cuts the sessions' section off the stream; `rest` is the machine's. */
+/** Splits the sessions section off the stream. `rest` is the state machine's data. */
 async function sectionOf(chunks: AsyncIterable<Uint8Array>) {
   const source = chunks[Symbol.asyncIterator]();
   const header = await filled(Buffer.alloc(0), SNAPSHOT_HEADER_BYTES, source);
@@ -308,7 +319,7 @@ async function sectionOf(chunks: AsyncIterable<Uint8Array>) {
   return { section: bytes.subarray(SNAPSHOT_HEADER_BYTES, end), rest: continued(bytes.subarray(end), source) };
 }
 
-/** `bytes` and what follows, `length` at least. Put together once: to do so with each chunk would cost the square of them. */
+/** Extends `bytes` from `source` to at least `length` bytes. It concatenates once, which avoids quadratic copying. */
 async function filled(bytes: Buffer, length: number, source: AsyncIterator<Uint8Array>): Promise<Buffer> {
   const buffers: Uint8Array[] = [bytes];
   for (let missing = length - bytes.length; missing > 0; ) {

@@ -1,6 +1,7 @@
 /**
- * The replicated state as one value, for comparing nodes. Law: it covers all that the log decides (the machine and the
- * sessions above it) and nothing else, so that nodes which have applied the same entries agree, whatever led them there.
+ * Hashes the replicated state, so that nodes can be compared. The hash covers exactly what the log determines: the
+ * state machine and the sessions. Nodes that have applied the same entries have the same hash, whether they replayed
+ * the log or restored a snapshot.
  */
 import { createHash } from "node:crypto";
 import type { Index } from "../../core/types.ts";
@@ -10,11 +11,11 @@ import { inTimeSlices } from "./time-slices.ts";
 
 export interface StateHash {
   readonly appliedIndex: Index;
-  /** SHA-256 in hex of what a snapshot at `appliedIndex` would hold. */
+  /** The SHA-256, in hex, of the data that a snapshot at `appliedIndex` would hold. */
   readonly hash: string;
 }
 
-/** As of now, whatever is applied while it is computed. */
+/** Hashes the current state. Entries that are applied during the computation do not affect the result. */
 export async function hashOf(host: StateMachineHost, clock: Clock): Promise<StateHash> {
   const { appliedIndex } = host;
   const hash = createHash("sha256");

@@ -1,10 +1,12 @@
 /**
- * The state machine's keeper. Law: committed entries reach the machine in the order of their indexes, each once; while a
- * snapshot is being taken up, they wait; those that it holds already are not applied again. What an exception in the machine
- * means for its state nobody knows, so the node stops, and names the entry.
+ * Applies committed entries to the state machine.
  *
- * However much is committed at once, and however slow the machine is, it works for a few ms in a turn of the event loop; the rest
- * waits for the next one. A node that is silent for longer would lose the lead, and so would each that follows it.
+ * Invariant: each committed entry is applied once, in index order. Entries wait while a snapshot is restored, and
+ * entries that the snapshot covers are skipped. An exception leaves the state machine in an unknown state, so the node
+ * stops with an error that names the entry.
+ *
+ * The state machine runs for about TURN_MS per turn of the event loop, and the remaining entries wait for the next
+ * turn. A leader that blocked for much longer would lose leadership, and so would each of its successors.
  */
 import { type Entry, entryBytes } from "../../core/entry.ts";
 import type { Index } from "../../core/types.ts";
@@ -20,7 +22,10 @@ import type { Sessions } from "./sessions.ts";
 const NOTHING = new Uint8Array();
 
 const TURN_MS = 10;
-/** Entries between two looks at the clock, each of which may cost as much as a small command. The first looks come sooner. */
+/**
+ * The most entries applied between two clock readings, each of which can cost as much as a small command. The first
+ * readings of a turn are closer together.
+ */
 const UNTIMED_MAX = 16;
 
 export class StateMachineHost {
@@ -30,14 +35,14 @@ export class StateMachineHost {
   readonly #blocks: AppliedBlocks | null;
   #appliedIndex: Index;
   #appliedBytes = 0;
-  /** Snapshots still to be taken up. */
+  /** The number of pending restores. */
   #restores = 0;
-  /** For that, or for their turn. */
+  /** Committed entries that wait for a restore or for a later turn. */
   #waiting: Entry[] = [];
-  /** null: nothing has been applied in this turn. */
+  /** The end of this turn's time budget, or null if nothing has been applied in this turn. */
   #turnEndsMs: number | null = null;
 
-  /** `blocks` null: nobody is told what was applied. */
+  /** If `blocks` is null, no digests of applied entries are computed. */
   constructor(
     stateMachine: Sessions,
     requests: PendingProposals,
@@ -60,7 +65,7 @@ export class StateMachineHost {
     return { index: this.#appliedIndex, bytes: this.#appliedBytes };
   }
 
-  /** Entries wait for another turn. */
+  /** Whether entries are waiting for a later turn. */
   get isBehind(): boolean {
     return this.#restores === 0 && this.#waiting.length > 0;
   }
@@ -70,7 +75,7 @@ export class StateMachineHost {
   }
 
   /**
-   * Applies what waits, and then `entries`, as far as this turn allows.
+   * Applies the waiting entries and then `entries`, as far as this turn's time budget allows.
    * @throws GraftError APPLY_FAILED
    */
   apply(entries: readonly Entry[]): void {
@@ -81,7 +86,7 @@ export class StateMachineHost {
     if (nowMs < this.#turnEndsMs) this.#applyUntil(this.#turnEndsMs);
   }
 
-  /** What became of a command that comes again, where that is known. */
+  /** Returns the stored response to a retried command, or null if there is none. */
   outcomeOf(request: WriteRequest): ClientResponse | null {
     return request.type === "propose" ? this.#stateMachine.outcomeOf(request.clientId, request.sequence) : null;
   }
@@ -95,17 +100,17 @@ export class StateMachineHost {
     }
   }
 
-  /** The state as of `appliedIndex`, whatever is applied while it is read. */
+  /** Returns the state as of `appliedIndex`. Entries that are applied while the stream is read do not affect it. */
   snapshot(): SnapshotStream {
     return this.#stateMachine.snapshot();
   }
 
-  /** A snapshot is going to be taken up: from now on entries wait, until as many were restored as were announced. */
+  /** Holds back entries until the matching call of `restore` has finished. */
   awaitRestore(): void {
     this.#restores += 1;
   }
 
-  /** Replaces the state by that of a snapshot which ends at `index`, then applies what came meanwhile. */
+  /** Replaces the state with a snapshot that ends at `index`, and then applies the entries that arrived meanwhile. */
   async restore(index: Index, chunks: AsyncIterable<Uint8Array>): Promise<void> {
     await this.#stateMachine.restore(chunks);
     this.#appliedIndex = index;

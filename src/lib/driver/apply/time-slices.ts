@@ -1,7 +1,7 @@
 /**
- * The state, read a stretch at a time. Law: reading it never holds the node up, however much there is: after each stretch the node
- * goes on with what has come meanwhile. A write that the page cache takes at once does not wait, so a large snapshot would
- * otherwise be a single turn, and longer than an election timeout.
+ * Yields to the event loop at regular intervals while a stream of chunks is read. A write that the page cache accepts
+ * does not wait, so a large snapshot could otherwise occupy a single turn of the event loop for longer than an election
+ * timeout.
  */
 import type { Clock } from "../../ports/clock.ts";
 

@@ -1,8 +1,10 @@
 /**
- * What clients ask, from where it comes in to the drain that takes it into the core.
+ * Admits or refuses client requests, and batches the admitted ones for the next drain.
  *
- * Laws: what comes in together goes into the log, and to the others, together; what is refused here has not been executed,
- * neither now nor when it was sent before; and no more is taken than the machine can execute while its client still waits.
+ * Invariants:
+ * - Requests that arrive together are appended and replicated together.
+ * - A command that is refused here was not executed, neither now nor as an earlier copy.
+ * - The node admits no more commands than the state machine can execute while their clients still wait.
  */
 import type { Event, Proposal } from "../../core/event.ts";
 import { enabledFeatureLevel, isFeatureLevelImminent } from "../../core/feature-level.ts";
@@ -18,17 +20,18 @@ import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
 import { failure, type PendingProposals, refused, STOPPED, type WriteRequest } from "./pending-proposals.ts";
 import { ReadQueue } from "./read-queue.ts";
 
-/** Of a command with what the session adds. */
+/** The maximum size of a command together with its session header. */
 export const ENVELOPE_BYTES_MAX = 257 * 1024;
 
-/** Of the queries that wait for their reads to be allowed. The core, which bounds their number, sees none of them. */
+/** The maximum total size of waiting queries. The core limits the number of reads, but never sees the queries. */
 export const QUERY_BYTES_MAX = 32 * 1024 * 1024;
 
 const NO_SNAPSHOT = "the state machine gives no snapshot, and the log is full: not executed, correct the machine";
 
 /**
- * A client waits no longer before it asks again, and not much longer before it gives up. The log takes commands faster than a slow
- * machine executes them: without a bound each would wait longer than the one before, until none is answered in time any more.
+ * Commands are refused once an accepted command has waited this long, which is when its client retries. The log accepts
+ * commands faster than a slow state machine executes them. Without a limit, each command would wait longer than the
+ * previous one, until none is answered in time.
  */
 const EXECUTED_WITHIN_MS = 1_000;
 
@@ -46,9 +49,9 @@ export interface AdmissionDeps {
   readonly host: StateMachineHost;
   readonly diskSpace: DiskSpace;
   readonly snapshots: SnapshotManager;
-  /** Who leads, as far as the world was told. */
+  /** Returns the leader that was last announced. */
   readonly leader: () => string | null;
-  /** Something waits for the next drain. */
+  /** Called when a request is waiting for the next drain. */
   readonly onWaiting: () => void;
 }
 
@@ -57,9 +60,9 @@ export class Admission {
   readonly #readQueue: ReadQueue;
   #proposals: Proposal[] = [];
   #reads: number[] = [];
-  /** Of all queries that wait, also of those that the core has been asked for. */
+  /** The total size of the waiting queries, including those whose reads were already submitted to the core. */
   #queryBytes = 0;
-  /** When last looked at, a command had waited too long for the machine. */
+  /** True if a command had waited longer than EXECUTED_WITHIN_MS at the last drain. */
   #isStateMachineSlow = false;
 
   constructor(deps: AdmissionDeps) {
@@ -67,12 +70,12 @@ export class Admission {
     this.#readQueue = new ReadQueue(deps);
   }
 
-  /** Reads that the core has not been asked for yet. */
+  /** The ids of the reads that have not been submitted to the core yet. */
   get reads(): ReadonlySet<number> {
     return new Set(this.#reads);
   }
 
-  /** `respond` is called once, sometimes before this returns. */
+  /** Handles a client request. `respond` is called exactly once, possibly synchronously. */
   request(request: ClientRequest, respond: Respond): void {
     const { clientIds } = this.#deps;
     if (request.type === "read") return this.#admitRead(request, respond);
@@ -83,7 +86,10 @@ export class Admission {
     this.#admitCommand({ ...request, clientId }, respond);
   }
 
-  /** An id that a restore could repeat is given out only while old or unreachable members keep the feature level at 1. */
+  /**
+   * Registers a client. An id that a restore could repeat is issued only while old or unreachable members keep the
+   * feature level at 1.
+   */
   #register(request: WriteRequest, respond: Respond): void {
     const { state, clock, clientIds, leader } = this.#deps;
     if (enabledFeatureLevel(state) >= RANDOM_IDS_LEVEL)
@@ -93,7 +99,7 @@ export class Admission {
     this.#admitCommand(request, clientIds.withOffset(respond));
   }
 
-  /** `request` names its session as the log does. */
+  /** `request.clientId` must be the session id that the log uses (see `ClientIds.sessionIdOf`). */
   #admitCommand(
     request: WriteRequest,
     respond: Respond,
@@ -136,7 +142,7 @@ export class Admission {
     this.#readQueue.beginTurn();
   }
 
-  /** What the core is to be asked now. Reads that it has allowed before are served first. */
+  /** Serves the reads that are already confirmed, and returns the events that submit the new requests to the core. */
   take(nowMs: number): readonly Event[] {
     this.#readQueue.serveWaiting();
     const { requests, host } = this.#deps;
@@ -151,12 +157,14 @@ export class Admission {
     return events;
   }
 
-  /** The node stops: what it had no time for is not served any more. */
+  /** Fails the queued reads when the node stops. */
   close(): void {
     this.#readQueue.close(STOPPED);
   }
 
-  /** Who asks for votes has the lead in a moment, and takes them then; or it has not, and refuses them then. */
+  /**
+   * A candidate holds requests back, within limits. The election ends soon, and the node then accepts or refuses them.
+   */
   #shouldHold(nowMs: number): boolean {
     const { state, requests } = this.#deps;
     if (state.role.name !== "candidate" || nowMs >= requests.expiresAtMs) return false;

@@ -1,13 +1,16 @@
 /**
- * Client ids. Invariant: a session is never taken for another one, even though a client can outlive the log that registered it.
- * That happens when a cluster is formed anew under the same name, or when its folders are restored from a backup.
+ * Assigns client ids and maps them to sessions.
  *
- * From feature level 2 on, the leader draws each id at random and writes it into the registration entry. A restored log repeats
- * its indexes and terms, but not those 52 random bits.
+ * Invariant: one session is never mistaken for another, even though a client can outlive the log that registered it.
+ * That happens when a cluster is formed again under the same name, or when its folders are restored from a backup.
  *
- * At feature level 1 a registration entry cannot hold an id, so the log knows a session by the index of that entry. The client is
- * given the index plus a 48-bit offset that is derived from the cluster id. That tells two clusters apart, but a restore repeats
- * such ids. They stay valid after the level is raised, and they are all below the random ids.
+ * From feature level 2 on, the leader draws each id at random and writes it into the registration entry. A restored log
+ * repeats its indexes and terms, but not those 52 random bits.
+ *
+ * At feature level 1 a registration entry cannot hold an id, so the log identifies a session by the index of that
+ * entry. The client receives the index plus a 48-bit offset that is derived from the cluster id. The offset
+ * distinguishes two clusters, but a restore repeats such ids. They stay valid after the level is raised, and they are
+ * all below the random ids.
  */
 import { createHash } from "node:crypto";
 import type { Respond } from "../../ports/client-listener.ts";

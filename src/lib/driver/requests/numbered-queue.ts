@@ -1,16 +1,16 @@
 /**
- * What waits under numbers that lie close together, and mostly comes and goes in their order.
- * Law: what was taken is held by nothing here.
+ * A map for integer keys that lie close together and are mostly added and removed in order. It keeps no reference to a
+ * removed value.
  *
- * A `Map` does not keep that law in V8. As entries come and go it moves to a new table again and again, and each table that it has
- * left holds its entries and the next table. Once one of them is in the old generation, all that passes through the map counts as
- * alive for the collector of the young one, is copied twice, and stays until the whole heap is marked.
+ * V8's `Map` does keep such references. It moves to a new table again and again as entries come and go, and each old
+ * table references its entries and the next table. Once one table reaches the old generation, every value that passes
+ * through the map survives the young collections, is copied twice, and stays until the next full collection.
  */
 export class NumberedQueue<T> {
   readonly #slots: (T | undefined)[] = [];
-  /** The number of the slot at 0. */
+  /** The key of `#slots[0]`. */
   #base = 0;
-  /** The first slot that is not empty; behind the last one where all are. */
+  /** The first occupied slot, or `#slots.length` if all slots are empty. */
   #head = 0;
   #size = 0;
 
@@ -18,12 +18,12 @@ export class NumberedQueue<T> {
     return this.#size;
   }
 
-  /** That of the lowest number. */
+  /** The value with the lowest key. */
   get first(): T | undefined {
     return this.#size === 0 ? undefined : this.#slots[this.#head];
   }
 
-  /** In the place of what had this number. */
+  /** Stores `value` under `number`, replacing any previous value. */
   set(number: number, value: T): void {
     const slots = this.#slots;
     if (this.#size === 0) this.#base = number;
@@ -35,7 +35,7 @@ export class NumberedQueue<T> {
     this.#head = Math.min(this.#head, slot);
   }
 
-  /** undefined: nothing waits under this number. */
+  /** Removes and returns the value under `number`, or returns undefined if there is none. */
   take(number: number): T | undefined {
     const slot = number - this.#base;
     const value = slot >= 0 && slot < this.#slots.length ? this.#slots[slot] : undefined;
@@ -46,7 +46,7 @@ export class NumberedQueue<T> {
     return value;
   }
 
-  /** In the order of their numbers. */
+  /** Removes and returns the matching values in key order. */
   takeAll(isWanted: (value: T, number: number) => boolean = () => true): T[] {
     const base = this.#base;
     const wanted = this.#slots.flatMap((value, slot) =>
@@ -56,7 +56,7 @@ export class NumberedQueue<T> {
     return wanted.map(({ value }) => value);
   }
 
-  /** The empty slots in front are let go once they are half of all. */
+  /** Drops the leading empty slots once they make up half of the array. */
   #compact(): void {
     const slots = this.#slots;
     while (this.#head < slots.length && slots[this.#head] === undefined) this.#head += 1;

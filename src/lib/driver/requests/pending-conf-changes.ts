@@ -1,11 +1,14 @@
 /**
- * Those who wait for a change of members.
+ * Tracks membership changes until their outcome is known.
  *
- * Law: each is answered once, and truly. Done: the configuration that was asked for is committed, and a member that was to be
- * added is a voter in it. Refused: nothing was or will be changed. UNCERTAIN: the change is in a log, and may yet commit.
+ * Invariant: each change is answered once, and the answer is true.
+ * - Success means that the requested configuration is committed, and that an added member is a voter in it.
+ * - A refusal means that nothing was or will be changed.
+ * - UNCERTAIN means that the change is in a log and may still commit.
  *
- * The core says at once whether it takes a change; how far it has come is read from the committed configurations. A leader
- * too new to have committed in its own term refuses what it would take a moment later: such a change waits here for that.
+ * The core accepts or refuses a change at once, and further progress is read from the committed configurations. A new
+ * leader refuses changes until it has committed an entry of its own term. Such a change is deferred here and submitted
+ * again.
  */
 import type { Answer, Refusal } from "../../core/effect.ts";
 import type { MemberChange } from "../../core/event.ts";
@@ -20,15 +23,15 @@ import type { Clock, Timer } from "../../ports/clock.ts";
 interface Waiting {
   readonly change: MemberChange;
   readonly timer: Timer;
-  /** Of its first entry in the log; null: the core has not taken it. */
+  /** The index of the change's first log entry, or null if the core has not accepted the change. */
   index: Index | null;
-  /** The leader could not take it yet: it is asked for again. */
+  /** True if the leader could not accept the change yet, so the change must be submitted again. */
   isDeferred: boolean;
   readonly resolve: () => void;
   readonly reject: (error: GraftError) => void;
 }
 
-/** These refusals end by themselves with the next commit, so the change is asked for again. */
+/** These refusals end with the next commit, so the change is submitted again. */
 export const TRANSIENT_REFUSALS: ReadonlySet<Refusal> = new Set(["noOwnCommitYet", "changingSettings"] as const);
 
 export class PendingConfChanges {
@@ -37,14 +40,14 @@ export class PendingConfChanges {
   readonly #nextRequestId: () => number;
   readonly #submit: (requestId: number, change: MemberChange) => void;
 
-  /** `ask` puts the change to the core, which answers through `answer`. */
+  /** `submit` passes a change to the core. The core's reply arrives through `answer`. */
   constructor(clock: Clock, nextRequestId: () => number, submit: (requestId: number, change: MemberChange) => void) {
     this.#clock = clock;
     this.#nextRequestId = nextRequestId;
     this.#submit = submit;
   }
 
-  /** @throws GraftError INVALID_OPTION, as a rejection, where the change names nobody, or the time is no number */
+  /** Submits a change. Rejects with INVALID_OPTION if the change is malformed or `timeoutMs` is not a number. */
   open(change: MemberChange, timeoutMs: number): Promise<void> {
     const problem = problemOf(change) ?? problemOfTime(timeoutMs);
     if (problem !== null) return Promise.reject(problem);
@@ -57,7 +60,7 @@ export class PendingConfChanges {
     });
   }
 
-  /** The core's word; answers to requests of others pass by. */
+  /** Handles the core's answer to a request. Answers to other kinds of request are ignored. */
   answer(requestId: number, answer: Answer): void {
     const waiting = this.#waiting.get(requestId);
     if (waiting === undefined) return;
@@ -66,7 +69,7 @@ export class PendingConfChanges {
     else if (answer.type === "refused") this.#take(requestId)?.reject(changeRefused(answer.refusal, waiting.change));
   }
 
-  /** To be called when the core has moved. */
+  /** Resubmits deferred changes and settles finished ones. It is called after the core's state has changed. */
   poll(state: ServerState): void {
     if (this.#waiting.size === 0) return;
     const { role, commitIndex } = state;
@@ -82,7 +85,10 @@ export class PendingConfChanges {
     }
   }
 
-  /** What is not committed by now is out of this node's hands; a leader that has removed itself has committed that. */
+  /**
+   * Rejects the changes that have not committed. It polls first, because a leader that removes itself steps down only
+   * after that change has committed.
+   */
   leadershipLost(state: ServerState): void {
     this.poll(state);
     for (const [requestId, { index, isDeferred, change }] of [...this.#waiting]) {
@@ -91,7 +97,7 @@ export class PendingConfChanges {
     }
   }
 
-  /** The node has stopped: what the core has not heard of it never will. */
+  /** Rejects all changes when the node stops, including those that the core has not received. */
   close(state: ServerState): void {
     this.leadershipLost(state);
     for (const [requestId, { change }] of [...this.#waiting])
@@ -112,7 +118,7 @@ export class PendingConfChanges {
   }
 }
 
-/** By the committed configuration: what is only in the log may yet be taken out of it. */
+/** Uses the committed configuration, because an uncommitted one may still be removed from the log. */
 function outcomeOf({ change, index }: Waiting, { log, commitIndex }: ServerState): "open" | "done" | "undone" {
   if (index === null || commitIndex < index) return "open";
   const committed = configurationAt(log, commitIndex);
@@ -125,7 +131,9 @@ function outcomeOf({ change, index }: Waiting, { log, commitIndex }: ServerState
 
 const NAME = /^[A-Za-z0-9_-]{1,64}$/;
 
-/** Who calls may have no compiler, and a change that is none would stop the node as soon as it is looked at. */
+/**
+ * Validates a change at run time, for JavaScript callers. A malformed change would stop the node once the core read it.
+ */
 export function problemOf(change: MemberChange): GraftError | null {
   const { type }: { readonly type: unknown } = change;
   if (type !== "add" && type !== "remove") return invalid("change.type", type, "add, remove");
@@ -135,7 +143,7 @@ export function problemOf(change: MemberChange): GraftError | null {
   return bad === -1 ? null : invalid("member", names[bad], "1 to 64 letters, digits, _ or -");
 }
 
-/** Whatever is compared with it is false: the clock would never come to the timers behind it. */
+/** Rejects NaN too. Every comparison with NaN is false, so such a timer would block all timers queued behind it. */
 const problemOfTime = (timeoutMs: unknown): GraftError | null =>
   typeof timeoutMs === "number" && !Number.isNaN(timeoutMs) ? null : invalid("timeoutMs", timeoutMs, "ms");
 

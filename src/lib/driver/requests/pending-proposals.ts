@@ -1,10 +1,13 @@
 /**
- * Requests that wait for their entry to be applied, or for a read to be allowed.
+ * Tracks client requests until they are answered. A command waits for its entry to be applied, and a read waits for its
+ * read index to be confirmed and applied (thesis 6.4).
  *
- * Law: what the client is told is true (DESIGN 3.10). "Not executed" is said of a command that the core refused, and of one
- * whose place in the log another entry has been committed to; a command that was accepted and whose fate this node cannot
- * see any more "may yet commit". Each request is answered once. A command of a session that has come before, and waits still, is
- * given that one's answer: a refusal of its own would say of both that they were not executed.
+ * Invariants:
+ * - Each request is answered once, and the answer is true (docs/architecture.md, rule 10). A command is reported as not
+ *   executed only if the core refused it or another entry was committed at its index. An accepted command whose outcome
+ *   this node can no longer observe is reported as UNCERTAIN.
+ * - A retry of a command that is still pending gets the same answer as the original. Refusing the retry would wrongly
+ *   tell the client that neither copy was executed.
  */
 import type { Answer, Refusal } from "../../core/effect.ts";
 import type { Index, Term } from "../../core/types.ts";
@@ -20,35 +23,37 @@ interface WaitingRead {
   readonly serve: () => void;
 }
 
-/** One object for all the time that a request waits: there are thousands at once, and what lives that long is dear to move. */
+/**
+ * A request keeps one object for its whole wait. Thousands wait at once, and long-lived objects are costly to collect.
+ */
 interface Pending {
   readonly openedMs: number;
   readonly respond: Respond;
-  /** Of a read: serves it. */
+  /** Serves the request if it is a read. Null for a command. */
   readonly serve: (() => void) | null;
-  /** Of the entry that holds it, once it is accepted. */
+  /** The term of the command's entry, once the core has accepted the command. */
   term: Term;
-  /** Of a command of a session; otherwise 0. */
+  /** The client id, or 0 if the request is not a command in a session. */
   readonly clientId: number;
   readonly sequence: number;
-  /** Who sent it again meanwhile; null: nobody. */
+  /** The callbacks of retries that arrived during the wait, or null if there are none. */
   duplicates: Respond[] | null;
 }
 
 const NO_SESSION = 0;
 const NONE: ReadonlySet<number> = new Set();
-/** A client asks again a few times; who asks more often is told at once that nothing is known. */
+/** A client normally retries a few times. Retries beyond this limit are answered with UNCERTAIN at once. */
 const DUPLICATES_MAX = 16;
 
 const PENDING_MS_MAX = 10_000;
 
 export class PendingProposals {
   readonly #nextRequestId: () => number;
-  /** Asked of the core, not answered by it yet; by their ids. */
+  /** Requests that the core has not answered yet, by request id. */
   readonly #pending = new NumberedQueue<Pending>();
-  /** By the indexes of their entries. */
+  /** Commands that the core has accepted, by log index. */
   readonly #accepted = new NumberedQueue<Pending>();
-  /** The newest command of each session that waits, in either of them. */
+  /** The newest command of each session in `#pending` or `#accepted`. */
   readonly #latestByClient = new Map<number, Pending>();
   #reads: WaitingRead[] = [];
   #appliedIndex: Index;
@@ -58,12 +63,12 @@ export class PendingProposals {
     this.#appliedIndex = appliedIndex;
   }
 
-  /** How many wait, for whatever. */
+  /** The total number of unanswered requests. */
   get waiting(): number {
     return this.#pending.size + this.#accepted.size + this.#reads.length;
   }
 
-  /** Opens a read; gives its id. `serve` is called once the state is new enough. */
+  /** Registers a read and returns its request id. `serve` is called once the applied state is recent enough. */
   openRead(nowMs: number, respond: Respond, serve: () => void): number {
     return this.#open({
       openedMs: nowMs,
@@ -76,7 +81,7 @@ export class PendingProposals {
     });
   }
 
-  /** Opens a command; gives its id. */
+  /** Registers a command and returns its request id. */
   openCommand(nowMs: number, respond: Respond, request: WriteRequest): number {
     const { clientId, sequence } = request.type === "propose" ? request : { clientId: NO_SESSION, sequence: 0 };
     const pending: Pending = { openedMs: nowMs, respond, serve: null, term: 0, clientId, sequence, duplicates: null };
@@ -84,7 +89,7 @@ export class PendingProposals {
     return this.#open(pending);
   }
 
-  /** Whether this very command waits already: then `respond` is given the same answer. */
+  /** Returns whether the same command is already pending. If so, `respond` will receive that command's answer. */
   joins(request: WriteRequest, respond: Respond): boolean {
     if (request.type !== "propose" || request.clientId === NO_SESSION) return false;
     const waiting = this.#latestByClient.get(request.clientId);
@@ -107,7 +112,7 @@ export class PendingProposals {
     if (pending.duplicates !== null) for (const respond of pending.duplicates) respond(response);
   }
 
-  /** The core's word. `leader`: who leads, as far as is known. */
+  /** Handles the core's answer to a request. `leader` is the last known leader. */
   answer(requestId: number, answer: Answer, leader: string | null): void {
     const pending = this.#pending.take(requestId);
     if (pending === undefined) return;
@@ -115,7 +120,7 @@ export class PendingProposals {
       pending.term = answer.term;
       this.#accepted.set(answer.index, pending);
     } else if (answer.type === "readAt" && pending.serve !== null)
-      // Field by field: a spread that adds one takes V8 microseconds.
+      // The fields are copied one by one, because a spread that adds a field is slow in V8.
       this.#read({ index: answer.index, openedMs: pending.openedMs, respond: pending.respond, serve: pending.serve });
     else if (answer.type === "refused") this.#settle(pending, refused(answer.refusal, leader));
   }
@@ -125,14 +130,14 @@ export class PendingProposals {
     else this.#reads.push(read);
   }
 
-  /** The entry of `index` and `term` has been executed, with this outcome. */
+  /** Answers the command that waits for `index`. A different `term` means that another leader's entry replaced it. */
   executed(index: Index, term: Term, response: ClientResponse): void {
     const accepted = this.#accepted.take(index);
     if (accepted === undefined) return;
     this.#settle(accepted, accepted.term === term ? response : OVERRULED);
   }
 
-  /** All up to `index` is applied. */
+  /** Serves the reads that were waiting for the entries up to `index` to be applied. */
   applied(index: Index): void {
     this.#appliedIndex = index;
     if (this.#reads.length === 0) return;
@@ -141,12 +146,12 @@ export class PendingProposals {
     for (const { serve } of ready) serve();
   }
 
-  /** Since when the accepted command waits that is executed next; Infinity: there is none. */
+  /** The arrival time of the accepted command that will be executed next, or Infinity if there is none. */
   get oldestCommandMs(): number {
     return this.#accepted.first?.openedMs ?? Number.POSITIVE_INFINITY;
   }
 
-  /** When `expire` has something to do; Infinity: never. */
+  /** The time at which `expire` next has work to do, or Infinity. */
   get expiresAtMs(): number {
     const [read] = this.#reads;
     const openedMs = Math.min(
@@ -157,8 +162,8 @@ export class PendingProposals {
   }
 
   /**
-   * Gives up reads that the core has not answered for long (a question to the leader, or its answer, was lost), and those for
-   * which this node has not applied enough: it may have been removed, and get no more entries.
+   * Fails reads that have waited too long. Either the ReadIndex request or its answer was lost, or this node has not
+   * applied enough entries, for example because it was removed from the cluster.
    */
   expire(nowMs: number): void {
     while (nowMs - (this.#reads[0]?.openedMs ?? nowMs) >= PENDING_MS_MAX)
@@ -169,8 +174,8 @@ export class PendingProposals {
   }
 
   /**
-   * This node leads no more: it will not learn in time what became of what it had accepted; its reads are not confirmed.
-   * `unasked`: reads that the core has not been asked for yet, and will be.
+   * Fails accepted commands as uncertain, because this node may not learn their outcome in time, and fails unconfirmed
+   * reads. The reads in `unsubmitted` stay pending, because the core has yet to receive them.
    */
   leadershipLost(leader: string | null, unsubmitted: ReadonlySet<number> = NONE): void {
     for (const { respond } of this.#pending.takeAll(({ serve }, id) => serve !== null && !unsubmitted.has(id)))
@@ -178,7 +183,9 @@ export class PendingProposals {
     for (const pending of this.#accepted.takeAll()) this.#settle(pending, uncertain(leader));
   }
 
-  /** The node stops: what it had accepted is uncertain, the rest is surely not executed. */
+  /**
+   * Fails all requests when the node stops. Accepted commands are uncertain, and the others were surely not executed.
+   */
   close(): void {
     this.leadershipLost(null);
     const [pending, reads] = [this.#pending.takeAll(), this.#reads];

@@ -1,6 +1,6 @@
 /**
- * Those who wait for a hand-over. Law: each is answered once: done when the lead is lost, refused by the core's word, or
- * timed out when the heir did not take it.
+ * Tracks leadership transfers until their outcome is known. Each transfer is answered once. It succeeds when this node
+ * loses leadership, and fails when the core refuses it or the successor does not take over in time.
  */
 import type { Answer, Refusal } from "../../core/effect.ts";
 import type { NodeId } from "../../core/types.ts";
@@ -10,7 +10,7 @@ import type { Clock, Timer } from "../../ports/clock.ts";
 interface Waiting {
   readonly to: NodeId | null;
   readonly timer: Timer;
-  /** Once the core has begun; before that, a change of roles has nothing to do with it. */
+  /** True once the core has started the transfer. A change of role before that is not caused by the transfer. */
   started: boolean;
   readonly resolve: () => void;
   readonly reject: (error: GraftError) => void;
@@ -37,7 +37,7 @@ export class PendingTransfers {
     return { requestId, done };
   }
 
-  /** Answers to requests of others pass by. */
+  /** Handles the core's answer to a request. Answers to other kinds of request are ignored. */
   answer(requestId: number, answer: Answer): void {
     const waiting = this.#waiting.get(requestId);
     if (waiting === undefined) return;
@@ -54,7 +54,7 @@ export class PendingTransfers {
     for (const [requestId, { started }] of [...this.#waiting]) if (started) this.#take(requestId)?.resolve();
   }
 
-  /** The node has stopped: it leads no more, and what it had not begun it will not begin. */
+  /** Settles all transfers when the node stops. Started transfers succeed, because the node is no longer the leader. */
   close(): void {
     this.leadershipLost();
     for (const [requestId, { to }] of [...this.#waiting])
@@ -69,7 +69,7 @@ export class PendingTransfers {
   }
 }
 
-/** An heir without room on its disk lets the lead pass by, and cannot be told from one that is not reached. */
+/** A successor with a full disk ignores TimeoutNow, which looks the same as a successor that is unreachable. */
 export function notTakenOver(to: NodeId | null, timeoutMs: number): GraftError {
   if (to === null) {
     const values = { timeoutMs, reason: "notTakenOver" };

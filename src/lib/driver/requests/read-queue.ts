@@ -1,7 +1,9 @@
 /**
- * Reads that may be served. Laws: in their order, for a few ms in a turn of the event loop, however many there are and however much each
- * asks for: a leader that was silent for longer would lose the lead to one of whom the same reads are asked next. And a read that has
- * waited here for so long that its client is about to ask again is refused, so that the time goes to those that are still waited for.
+ * Serves confirmed and stale reads in order, for about TURN_MS per turn of the event loop. A leader that blocked for
+ * much longer would lose leadership, and its successor would receive the same reads.
+ *
+ * A read that has waited so long that its client is about to retry is refused, which leaves the time to reads that
+ * clients still wait for.
  */
 import type { ClientResponse, Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
@@ -9,7 +11,7 @@ import { failure } from "./pending-proposals.ts";
 
 const TURN_MS = 10;
 
-/** Half of what a client waits before it asks again: the rest is for the ways, and for a leader's word with the majority. */
+/** Half of a client's retry timeout. The other half is left for the network and for the leader's heartbeat round. */
 const SERVED_WITHIN_MS = 500;
 
 const TOO_MANY = failure("OVERLOADED", "more is read than the state machine can serve: try again later", false, null);
@@ -23,14 +25,14 @@ interface Waiting {
 export interface ReadQueueDeps {
   readonly host: { query(query: Uint8Array): ClientResponse };
   readonly clock: Pick<Clock, "nowMs">;
-  /** Some are left for the next turn. */
+  /** Called when reads are left for the next turn. */
   readonly onWaiting: () => void;
 }
 
 export class ReadQueue {
   readonly #deps: ReadQueueDeps;
   #waiting: Waiting[] = [];
-  /** null: nothing has been served in this turn. */
+  /** The end of this turn's time budget, or null if nothing has been served in this turn. */
   #turnEndsMs: number | null = null;
 
   constructor(deps: ReadQueueDeps) {
@@ -41,7 +43,7 @@ export class ReadQueue {
     this.#turnEndsMs = null;
   }
 
-  /** Served at once, where the turn has time for it. */
+  /** Serves the read at once if this turn has time left, and queues it otherwise. */
   serve(query: Uint8Array, respond: Respond): void {
     const nowMs = this.#deps.clock.nowMs();
     if (this.#waiting.length === 0 && this.#hasTime(nowMs)) return respond(this.#deps.host.query(query));
@@ -49,7 +51,7 @@ export class ReadQueue {
     if (this.#waiting.length === 1) this.#deps.onWaiting();
   }
 
-  /** What former turns had no time for, as far as this one has. */
+  /** Serves the reads left over from earlier turns, as far as this turn's time budget allows. */
   serveWaiting(): void {
     const { host, clock, onWaiting } = this.#deps;
     if (this.#waiting.length === 0) return;

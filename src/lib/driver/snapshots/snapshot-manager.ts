@@ -1,15 +1,19 @@
 /**
- * Takes, sends and receives snapshots, beside the drain and never in it.
+ * Takes, sends and receives snapshots (Raft paper §7). The work is asynchronous and never blocks a drain.
  *
- * Laws: one snapshot is being written at a time; one that arrives goes before one of our own, since a node that needs it has
- * nothing worth taking. A piece is written only where the last one ended; the answer always says where that is. Pieces of two
- * leaders are never put together: their snapshots of one position hold the same state, but need not be the same bytes. A
- * snapshot for which the disk has no room, or which the machine does not give, is given up, and nothing else is: the one before
- * it stays, the log is not cut. One of our own is tried again after some more entries, or when there is room; one that was
- * arriving, when its leader sends again.
- * A snapshot whose receivers get further is not replaced meanwhile, unless the log grows out of all proportion: under load the
- * next would come before the last piece has left, and a receiver that is far away would begin anew for ever. The latest is never
- * replaced by one that ends before it: the log may have begun anew behind it, and could not be read without it.
+ * Invariants:
+ * - One snapshot is written at a time. An incoming snapshot takes priority over a local one, because a node that needs
+ *   the leader's snapshot has no state worth saving.
+ * - A chunk is written only at the offset where the previous chunk ended, and the reply always reports that offset.
+ * - Chunks from two leaders are never combined. Their snapshots of one position hold the same state, but their bytes
+ *   may differ.
+ * - If the disk is full or the state machine fails to produce a snapshot, only that snapshot is abandoned. The previous
+ *   snapshot stays and the log is not compacted. A local snapshot is retried after more entries or when space is
+ *   available, and an incoming one when the leader resends it.
+ * - A snapshot is not replaced while followers make progress receiving it, unless the log grows far beyond its limit.
+ *   Otherwise, under load, a distant follower would have to start over forever.
+ * - The latest snapshot is never replaced by one that ends earlier. The log may start right after the latest snapshot
+ *   and would be unreadable without it.
  */
 import type { Event } from "../../core/event.ts";
 import { configurationAt } from "../../core/log.ts";
@@ -30,11 +34,14 @@ export const SNAPSHOT_CHUNK_BYTES = 64 * 1024;
 /** The most chunks in flight to one follower. Its send window may allow fewer and smaller ones. */
 const CHUNKS_IN_FLIGHT_MAX = 8;
 
-/** A machine may work long on a snapshot that it then does not give: clients that ask again at once must not keep the node at that. */
+/**
+ * The minimum time between attempts at an overdue snapshot. A failing attempt can be slow, and clients that retry at
+ * once must not keep the node busy with such attempts.
+ */
 const OVERDUE_MS = 1000;
 
 interface Receiver {
-  /** It has all before this. */
+  /** The follower has acknowledged all bytes before this offset. */
   readonly offset: number;
   readonly sentTo: number;
 }
@@ -43,9 +50,9 @@ export interface SnapshotHandlers extends Pick<Clock, "afterInput"> {
   push(event: Event): void;
   send(message: Message): void;
   failed(error: unknown): void;
-  /** The machine gave no snapshot; what there was before is still there. */
+  /** Called when the state machine fails to produce a snapshot. The previous snapshot is still valid. */
   missed(error: GraftError): void;
-  /** The disk has no room for one, be it our own or one that arrives. Told once, until there is one. */
+  /** Called when the disk has no space for a local or incoming snapshot, and not again until a snapshot succeeds. */
   noSpace(error: GraftError): void;
 }
 
@@ -57,19 +64,19 @@ export class SnapshotManager {
   readonly #chunkBytesMax: number;
   readonly #handlers: SnapshotHandlers;
   #taking = false;
-  /** The machine gave no snapshot when last asked. */
+  /** True if the state machine failed at the last attempt to take a snapshot. */
   #isStateMachineBroken = false;
-  /** When an overdue one may next be tried. */
+  /** The earliest time of the next attempt at an overdue snapshot. */
   #overdueAtMs = Number.NEGATIVE_INFINITY;
-  /** There was no room for the last one, and that was told. */
+  /** True if `noSpace` has been called since the last successful snapshot. */
   #isOutOfSpace = false;
-  /** Who needs the latest. */
+  /** The followers that are receiving the latest snapshot. */
   readonly #receivers = new Map<NodeId, Receiver>();
   #arriving: { readonly term: Term; readonly last: LogPosition; readonly sink: SnapshotSink } | null = null;
-  /** Work on the store, one after the other. */
+  /** Serializes the operations on the store. */
   #queue: Promise<void> = Promise.resolve();
 
-  /** `every`: entries between two snapshots. `pieceBytes`: the largest chunk that is sent. */
+  /** `every` is the number of entries between two snapshots. `chunkBytesMax` limits the chunks that are sent. */
   constructor(
     state: ServerState,
     store: SnapshotStore,
@@ -86,14 +93,16 @@ export class SnapshotManager {
     this.#pace = new SnapshotPace(every, { index: store.latest?.last.index ?? 0, bytes: store.latest?.bytes ?? 0 });
   }
 
-  /** More has been applied: perhaps enough for a snapshot. */
+  /** Called after entries were applied. Takes a snapshot if one is due. */
   applied(): void {
     const { applied } = this.#host;
-    if (this.#arriving !== null && this.#arriving.last.index <= applied.index) this.#arriving = null; // the log was quicker
+    if (this.#arriving !== null && this.#arriving.last.index <= applied.index) this.#arriving = null; // The log caught up first.
     if (this.#pace.isDue(applied)) this.takeNow();
   }
 
-  /** Of all that is applied, whether one is due or not; none while another is on its way. */
+  /**
+   * Takes a snapshot of the applied state even if none is due, unless another snapshot is being written or received.
+   */
   takeNow(): void {
     if (this.#taking || this.#arriving !== null) return;
     const { applied } = this.#host;
@@ -127,17 +136,20 @@ export class SnapshotManager {
     this.#isOutOfSpace = true;
   }
 
-  /** One of our own is being written. */
+  /** Whether a local snapshot is being written. */
   get isTaking(): boolean {
     return this.#taking;
   }
 
-  /** The machine gives no snapshot, and the log must not grow any more. */
+  /** Whether the state machine keeps failing to produce snapshots and the log must not grow further. */
   get isOverdue(): boolean {
     return this.#isStateMachineBroken && this.#pace.isOverdue(this.#host.applied);
   }
 
-  /** For each command that is refused meanwhile: without commands nothing is applied, and nothing else would try again. */
+  /**
+   * Retries an overdue snapshot. It is called for each refused command, because without new commands nothing is applied
+   * and nothing else would trigger a retry.
+   */
   takeOverdue(nowMs: number): void {
     if (nowMs < this.#overdueAtMs) return;
     this.#overdueAtMs = nowMs + OVERDUE_MS;
@@ -151,7 +163,7 @@ export class SnapshotManager {
     this.#receivers.clear();
   }
 
-  /** The disk has room again: what is due and found none is taken now. */
+  /** Retries a failed snapshot. It is called when the disk has space again. */
   retry(): void {
     if (this.#pace.hasMissed) this.takeNow();
   }
@@ -172,8 +184,8 @@ export class SnapshotManager {
   }
 
   /**
-   * `to` has the snapshot up to `offset`. Who has got further is sent as many pieces as may be under way; the first piece goes
-   * alone, and so does one that may have been lost.
+   * Sends chunks to the follower `to`, which has acknowledged the snapshot up to `offset`. A follower that has made
+   * progress gets a full window of chunks. The first chunk, and a chunk that may have been lost, is sent alone.
    */
   sendChunks(to: NodeId, last: LogPosition, offset: number): void {
     const before = this.#receivers.get(to);
@@ -190,7 +202,7 @@ export class SnapshotManager {
     this.#receivers.set(to, { offset, sentTo });
   }
 
-  /** Unless another snapshot has taken its place, or this node leads no more. */
+  /** Reads and sends one chunk, unless the snapshot has been replaced or this node is no longer the leader. */
   #sendChunk(to: NodeId, last: LogPosition, offset: number, chunkBytes: number): void {
     const { term } = this.#state;
     this.#enqueue(async () => {
@@ -208,12 +220,12 @@ export class SnapshotManager {
     const { term } = this.#state;
     this.#enqueue(async () => {
       const { latest } = this.#store;
-      // Of another leader, heard before the latest was here.
+      // The chunk comes from another leader and was queued before the latest snapshot was complete.
       if (latest !== null && latest.last.index > chunk.last.index) return;
-      // Still on its way when its leader began with a newer one.
+      // The chunk was still in flight when its leader started to send a newer snapshot.
       if (this.#arriving?.term === term && this.#arriving.last.index > chunk.last.index) return;
       if (latest?.last.index === chunk.last.index) {
-        this.#handlers.push({ type: "snapshotReceived", snapshot: latest }); // the last piece once more
+        this.#handlers.push({ type: "snapshotReceived", snapshot: latest }); // The last chunk was resent.
         return;
       }
       try {
@@ -241,7 +253,7 @@ export class SnapshotManager {
     this.#handlers.push({ type: "snapshotReceived", snapshot });
   }
 
-  /** The machine takes up the latest snapshot; then it has applied all up to its end. */
+  /** Restores the state machine from the latest snapshot, and then reports the snapshot's entries as applied. */
   restore(): void {
     this.#host.awaitRestore();
     this.#enqueue(async () => {
@@ -267,11 +279,11 @@ export class SnapshotManager {
 
 const isDiskFull = (error: unknown): error is GraftError => isGraftError(error) && error.code === "DISK_FULL";
 
-/** It costs the snapshot alone. */
+/** Returns whether the error only fails this snapshot. Any other error stops the node. */
 const isRecoverable = (error: unknown): error is GraftError =>
   isDiskFull(error) || (isGraftError(error) && error.code === "SNAPSHOT_FAILED");
 
-/** The data of the latest snapshot, from its beginning. */
+/** Yields the data of the latest snapshot from its beginning. */
 export async function* latestChunks(store: SnapshotStore): AsyncIterable<Uint8Array> {
   for (let offset = 0; ; ) {
     const chunk = await store.read(offset, SNAPSHOT_CHUNK_BYTES);

@@ -1,41 +1,43 @@
 /**
- * When a node takes its next snapshot: arithmetic alone.
+ * Decides when the next snapshot is due. This file does no I/O.
  *
- * Law: what the log holds behind the latest snapshot is bounded in entries and in bytes, since entries may be large. The bound in
- * bytes grows with the snapshot, so that to write the state costs no more than the log has cost meanwhile (§7: "significantly
- * larger than the expected size of a snapshot"), and both together take a small multiple of the state.
+ * The snapshot interval limits the log after the latest snapshot both in entries and in bytes, because entries can be
+ * large. The byte limit grows with the size of the snapshot (Raft paper §7: "significantly larger than the expected
+ * size of a snapshot"). So writing a snapshot costs no more than writing the log did, and both together take a small
+ * multiple of the state's size.
  */
 import type { Index } from "../../core/types.ts";
 
-/** How much the machine has applied in this life. */
+/** The last applied index, and the bytes applied since the node started. */
 export interface Applied {
   readonly index: Index;
   readonly bytes: number;
 }
 
 const BYTES_MIN = 64 * 1024 * 1024;
-/** What an entry may have on average where more entries than usual are wanted between two snapshots. */
+/** The average entry size that the byte limit allows for. It raises the limit when `every` is large. */
 const ENTRY_BYTES = 640;
-/** A snapshot that was given up is tried again after this part of what lies between two. */
+/** A failed snapshot is retried after this fraction of an interval. */
 const RETRY_FRACTION = 1 / 8;
 /**
- * While a snapshot is being sent, and gets further, it stays the latest until the log has grown by so many times the bytes that
- * lie between two, but no longer. Entries do not count then: how many there are says nothing of how long the sending takes.
+ * While a follower makes progress receiving a snapshot, the next snapshot waits until the log has grown by this
+ * multiple of the byte limit. The entry limit does not apply, because the number of entries says nothing about how long
+ * the transfer takes.
  */
 const SENT_TIMES = 4;
-/** Without a snapshot the log may grow to so many times what lies between two. */
+/** If snapshots keep failing, the log may grow to this many intervals. */
 const MISSED_TIMES = 4;
 
 export class SnapshotPace {
   readonly #every: number;
   #bytes = 0;
   #taken: Applied;
-  /** The latest attempt, where it was given up. */
+  /** The position of the latest attempt, if that attempt failed. */
   #missed: Applied | null = null;
-  /** When a receiver last got further. */
+  /** The position at which a follower last made progress receiving the snapshot. */
   #sent: Applied | null = null;
 
-  /** `every`: entries between two snapshots. `latest`: where the latest ends, and its bytes. */
+  /** `every` is the interval in entries. `latest` holds the last index and the size of the latest snapshot. */
   constructor(every: number, latest: Applied) {
     this.#every = every;
     this.#taken = { index: latest.index, bytes: 0 };
@@ -46,7 +48,7 @@ export class SnapshotPace {
     return this.#missed !== null;
   }
 
-  /** There is a snapshot of `bytes` as of `at`. */
+  /** Records a snapshot of size `bytes` that was taken at `at`. */
   taken(at: Applied, bytes: number): void {
     this.#taken = at;
     this.#bytes = bytes;
@@ -57,7 +59,7 @@ export class SnapshotPace {
     this.#missed = at;
   }
 
-  /** A receiver of the latest has got further. */
+  /** Records that a follower has made progress receiving the latest snapshot. */
   sent(at: Applied): void {
     this.#sent = at;
   }
@@ -68,7 +70,7 @@ export class SnapshotPace {
     return this.#grownSince(this.#taken, now) >= 1;
   }
 
-  /** Whether the log is as long as it may become where no snapshot succeeds. */
+  /** Returns whether snapshots are failing and the log has reached its maximum length. */
   isOverdue(now: Applied): boolean {
     return this.#missed !== null && this.#grownSince(this.#taken, now) >= MISSED_TIMES;
   }
@@ -77,7 +79,7 @@ export class SnapshotPace {
     return this.#sent !== null && this.#grownSince(this.#sent, now) < 1;
   }
 
-  /** By how much of what lies between two snapshots the log has grown. */
+  /** Returns the growth of the log as a fraction of the interval, in entries or in bytes, whichever is greater. */
   #grownSince(then: Applied, now: Applied): number {
     return Math.max((now.index - then.index) / this.#every, this.#bytesSince(then, now));
   }
