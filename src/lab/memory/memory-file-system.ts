@@ -11,6 +11,7 @@
 import { basename, dirname } from "node:path";
 import type { File, FileLock, FileSystem } from "../../lib/ports/file-system.ts";
 import {
+  type Choose,
   changeInode,
   crashInode,
   failSyncInode,
@@ -20,8 +21,7 @@ import {
   syncInode,
 } from "./memory-inode.ts";
 
-/** Returns an integer from 0 up to, but not including, `bound`. */
-export type Choose = (bound: number) => number;
+export type { Choose };
 
 export type OperationType = "makeFolder" | "create" | "open" | "write" | "sync" | "rename" | "remove" | "syncFolder";
 

@@ -2,7 +2,9 @@
  * One file of the in-memory file system. A crash never affects synced data, and any combination of the unsynced data
  * may survive.
  */
-import type { Choose } from "./memory-file-system.ts";
+
+/** Returns an integer from 0 up to, but not including, `bound`. */
+export type Choose = (bound: number) => number;
 
 interface Write {
   readonly bytes: Buffer;

@@ -11,21 +11,13 @@ import { supervised } from "../driver/driver-errors.ts";
 import { changeRefused } from "../driver/requests/pending-conf-changes.ts";
 import { GraftError, isGraftError } from "../errors.ts";
 import type { Clock, Timer } from "../ports/clock.ts";
+import type { DepartureHost } from "../ports/departure-host.ts";
 import type { FormationMessage, FormedBody } from "../ports/formation.ts";
 
 /** The interval between two requests. The leader turns a request down while another change is under way. */
 const REQUEST_PERIOD_MS = 100;
 /** How long the leader waits for a removal to commit, in order to announce it. */
 const REMOVAL_MS = 10_000;
-
-/** What a departure needs of the running node. */
-export interface DepartureHost {
-  leader(): NodeId | null;
-  /** Removes this incarnation of a member. @throws GraftError as `Driver.changeMembers` */
-  removeMember(member: Member, timeoutMs: number): Promise<void>;
-  /** Calls `action` once the application's work has been drained. */
-  afterDrain(action: () => Promise<void>): Promise<void>;
-}
 
 export interface DepartureDeps {
   readonly self: Member;

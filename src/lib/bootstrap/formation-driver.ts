@@ -9,6 +9,7 @@ import type { Member } from "../core/types.ts";
 import { supervised } from "../driver/driver-errors.ts";
 import { GraftError } from "../errors.ts";
 import type { Clock, Timer } from "../ports/clock.ts";
+import type { DepartureHost } from "../ports/departure-host.ts";
 import type {
   FormationMessage,
   FormationRequest,
@@ -19,7 +20,7 @@ import type {
 } from "../ports/formation.ts";
 import type { Logger } from "../ports/log.ts";
 import type { Formation } from "../ports/storage.ts";
-import { type DepartureHost, Departures } from "./departures.ts";
+import { Departures } from "./departures.ts";
 import {
   type CommittedMembership,
   type FormationEffect,
@@ -124,7 +125,7 @@ export class FormationDriver {
   }
 
   #receive(message: FormationMessage): void {
-    this.#step({ type: "heard", message });
+    this.#step({ type: "receive", message });
     const { status } = this.#state;
     const { body } = message;
     if (this.#isClosed || status.type !== "formed" || body.type !== "formed") return;
@@ -154,7 +155,7 @@ export class FormationDriver {
   #perform(effect: FormationEffect): void {
     const { store, transport, participant, onWait, onRemoved, self } = this.#deps;
     switch (effect.type) {
-      case "say":
+      case "send":
         return transport.send(effect.message);
       case "save":
         return this.#stepWhenSaved(store.save(effect.record));

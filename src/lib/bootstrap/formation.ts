@@ -111,12 +111,12 @@ export interface FormationContext {
 
 export type FormationEvent =
   | { readonly type: "wake" }
-  | { readonly type: "heard"; readonly message: FormationMessage }
+  | { readonly type: "receive"; readonly message: FormationMessage }
   /** The write of a `save` or `form` effect is durable. */
   | { readonly type: "saved" };
 
 export type FormationEffect =
-  | { readonly type: "say"; readonly message: FormationMessage }
+  | { readonly type: "send"; readonly message: FormationMessage }
   | { readonly type: "save"; readonly record: FormationRecord }
   /** Writes the formation to the log. Like `save`, it is answered with `saved`. */
   | { readonly type: "form"; readonly formation: Formation }
@@ -173,7 +173,7 @@ export function stepFormation(
   if (status.type === "formed" && context.membership !== null)
     updateMembership(state, status.formation, context.membership);
   if (event.type === "saved") settle(state, context, effects);
-  if (event.type === "heard") handleMessage(state, event.message, context, effects);
+  if (event.type === "receive") handleMessage(state, event.message, context, effects);
   if (state.saving === null && !state.isEnded && state.status.type !== "formed") decide(state, context, effects);
   if (event.type === "wake" && context.nowMs >= state.announceAtMs) announceStatus(state, context, effects);
   return effects;
@@ -416,9 +416,9 @@ export const statusMessageOf = (state: FormationState): FormationMessage => broa
 function broadcast(
   { self, size, leaseMs: configuredLeaseMs, status }: FormationState,
   body: FormationBody,
-): Extract<FormationEffect, { type: "say" }> {
+): Extract<FormationEffect, { type: "send" }> {
   const leaseMs = status.type === "formed" ? status.formation.configuration.leaseMs : configuredLeaseMs;
-  return { type: "say", message: { from: self, size, leaseMs, body } };
+  return { type: "send", message: { from: self, size, leaseMs, body } };
 }
 
 function bodyOf(state: FormationState): FormationBody {

@@ -1,17 +1,18 @@
 /** Declares everything that the driver needs from outside, and the observer that it notifies. */
 import type { Effect, Lease } from "../core/effect.ts";
 import type { ServerState } from "../core/state.ts";
-import type { LeaderChangeDeps } from "../diagnostics/leader-change/recorder.ts";
-import type { FlightRecorder } from "../diagnostics/recorder/flight-recorder.ts";
 import type { GraftError } from "../errors.ts";
 import type { AppliedBlock } from "../ports/applied.ts";
 import type { ClientListener } from "../ports/client-listener.ts";
 import type { Clock, WallClock } from "../ports/clock.ts";
+import type { LeaderChangeObserverFactory } from "../ports/leader-change.ts";
 import type { Logger } from "../ports/log.ts";
+import type { StepRecorder } from "../ports/step-recorder.ts";
 import type { Storage } from "../ports/storage.ts";
 import type { Transport, TransportIdentity } from "../ports/transport.ts";
 import type { Sessions } from "./apply/sessions.ts";
 
+/** The effect with which the core reports a change of role, term or leader. */
 export type Announcement = Extract<Effect, { type: "announce" }>;
 
 /** The application's `lead()` work, as the driver sees it. It may run in another thread. */
@@ -56,7 +57,7 @@ export interface DriverDeps {
   /** Called with the digest of each block of entries that this node has applied completely. */
   readonly onBlock?: ((block: AppliedBlock) => void) | undefined;
   /** Records each step of the core. If absent, nothing is recorded. */
-  readonly recorder?: FlightRecorder | undefined;
+  readonly recorder?: StepRecorder | undefined;
   /** Creates the observer that explains leader changes. If absent, leader changes are not explained. */
-  readonly leaderChanges?: LeaderChangeDeps | undefined;
+  readonly leaderChanges?: LeaderChangeObserverFactory | undefined;
 }

@@ -11,7 +11,6 @@
  *   none of the effects of that step.
  */
 
-import type { DepartureHost } from "../bootstrap/departures.ts";
 import type { Effect, RoleStatus } from "../core/effect.ts";
 import type { Entry } from "../core/entry.ts";
 import type { Event, MemberChange } from "../core/event.ts";
@@ -24,10 +23,10 @@ import { configurationIn, roleStatus } from "../core/state.ts";
 import { step } from "../core/step.ts";
 import { hasSentTimeoutNow } from "../core/transfer.ts";
 import { type Configuration, heldLeaseMs, type Index, leaseMarginMs, type Member, type NodeId } from "../core/types.ts";
-import type { TransferBy } from "../diagnostics/leader-change/observation.ts";
-import { LeaderChangeRecorder } from "../diagnostics/leader-change/recorder.ts";
 import type { GraftError } from "../errors.ts";
 import type { ClientRequest, Respond } from "../ports/client-listener.ts";
+import type { DepartureHost } from "../ports/departure-host.ts";
+import type { LeaderChangeObserver, TransferBy } from "../ports/leader-change.ts";
 import type { MembersReport } from "../ports/members.ts";
 import type { Formation, Storage } from "../ports/storage.ts";
 import type { Transport } from "../ports/transport.ts";
@@ -75,7 +74,7 @@ export class Driver {
   readonly #snapshots: SnapshotManager;
   readonly #diskSpace: DiskSpace;
   readonly #inbox: Inbox<Event>;
-  readonly #leaderChanges: LeaderChangeRecorder | null;
+  readonly #leaderChanges: LeaderChangeObserver | null;
   readonly #sleep: SleepWatch;
   readonly #settings: SettingsLog;
   #isListening = false;
@@ -141,9 +140,7 @@ export class Driver {
       onWaiting: () => this.#inbox.requestDrain(),
     });
     const conditions = () => ({ diskFull: this.#diskSpace.full, reconnects: deps.transport.counters.reconnects });
-    const { leaderChanges, clock } = deps;
-    this.#leaderChanges =
-      leaderChanges === undefined ? null : new LeaderChangeRecorder(leaderChanges, state, clock, conditions);
+    this.#leaderChanges = deps.leaderChanges?.(conditions) ?? null;
   }
 
   /** Starts the transport. Resolves once the node can send and receive messages. */

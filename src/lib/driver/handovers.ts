@@ -5,7 +5,6 @@
  * A request that the core would refuse is refused before the drain, so it does not interrupt the work.
  */
 
-import type { DepartureHost } from "../bootstrap/departures.ts";
 import { canServe } from "../core/apply-lag.ts";
 import type { Answer } from "../core/effect.ts";
 import type { Event, MemberChange } from "../core/event.ts";
@@ -16,8 +15,9 @@ import { successorOf } from "../core/succession.ts";
 import { transferLeadership } from "../core/transfer.ts";
 import { beginTurn } from "../core/turn.ts";
 import { type Member, type NodeId, sameMember } from "../core/types.ts";
-import type { TransferBy } from "../diagnostics/leader-change/observation.ts";
 import { GraftError } from "../errors.ts";
+import type { DepartureHost } from "../ports/departure-host.ts";
+import type { TransferBy } from "../ports/leader-change.ts";
 import type { DriverDeps } from "./driver-deps.ts";
 import { changeRefused, PendingConfChanges, problemOf, TRANSIENT_REFUSALS } from "./requests/pending-conf-changes.ts";
 import { notTakenOver, PendingTransfers, transferRefused } from "./requests/pending-transfers.ts";

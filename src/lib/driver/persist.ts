@@ -24,7 +24,7 @@ import type { Storage, StorageBatch } from "../ports/storage.ts";
 export type PersistEffect = Extract<Effect, { type: "persist" }>;
 
 /** A queued write or notification. The queue keeps the order of the core's effects. */
-type Waiting = PersistEffect | { readonly type: "tell"; readonly notify: () => void };
+type Waiting = PersistEffect | { readonly type: "notify"; readonly notify: () => void };
 
 export interface PersistHandlers {
   /** Sends a message whose write has become durable. */
@@ -68,9 +68,9 @@ export class Persister {
   /** Calls `notify` once all terms and votes added so far are durable, which may be at once. Calls keep their order. */
   notifyWhenDurable(notify: () => void): void {
     const mustWait = [this.#writing ?? [], this.#withheld, this.#waiting].some((queue) =>
-      queue.some((before) => before.type === "tell" || before.hardState !== null),
+      queue.some((before) => before.type === "notify" || before.hardState !== null),
     );
-    if (mustWait) this.#waiting.push({ type: "tell", notify });
+    if (mustWait) this.#waiting.push({ type: "notify", notify });
     else notify();
   }
 
@@ -181,7 +181,7 @@ export class Persister {
 
   /** Releases whatever depends only on the term and vote, and returns the rest of the write. */
   #releaseTerms(waiting: Waiting): PersistEffect[] {
-    if (waiting.type === "tell") {
+    if (waiting.type === "notify") {
       waiting.notify();
       return [];
     }
@@ -192,7 +192,7 @@ export class Persister {
   #confirm(batch: readonly Waiting[]): void {
     let writeId = 0;
     for (const waiting of batch) {
-      if (waiting.type === "tell") waiting.notify();
+      if (waiting.type === "notify") waiting.notify();
       else {
         for (const message of waiting.release) this.#handlers.release(message);
         writeId = waiting.writeId;

@@ -1,7 +1,8 @@
 /** A follower's request to leave and the leader's answer, over a wire with the real codec. Time is virtual. */
 import { expect, test } from "vitest";
-import { type DepartureHost, Departures } from "../../../src/lib/bootstrap/departures.ts";
+import { Departures } from "../../../src/lib/bootstrap/departures.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
+import type { DepartureHost } from "../../../src/lib/ports/departure-host.ts";
 import type { FormedBody } from "../../../src/lib/ports/formation.ts";
 import { createFormationCodec } from "../../../src/lib/wire/formation-codec.ts";
 import { noKeys } from "../../../src/lib/wire/signature.ts";

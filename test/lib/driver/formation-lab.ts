@@ -83,7 +83,7 @@ export class FormationLab {
         const word = node.inbox[at];
         if (word === undefined) return;
         if (action.type === "lose" || !action.keep) node.inbox.splice(at, 1);
-        if (action.type === "deliver") this.#step(node, { type: "heard", message: word });
+        if (action.type === "deliver") this.#step(node, { type: "receive", message: word });
         return;
       }
       case "save":
@@ -130,7 +130,7 @@ export class FormationLab {
         for (const node of this.nodes) {
           busy ||= node.state !== null && (node.state.saving !== null || node.inbox.length > 0);
           this.#saved(node);
-          for (const word of node.inbox.splice(0)) this.#step(node, { type: "heard", message: word });
+          for (const word of node.inbox.splice(0)) this.#step(node, { type: "receive", message: word });
         }
       }
     }
@@ -198,7 +198,7 @@ export class FormationLab {
     const moment = { nowMs, freshId: `c${this.#ids}`, membership };
     const effects = stepFormation(node.state, event, moment);
     for (const effect of effects) {
-      if (effect.type === "say") {
+      if (effect.type === "send") {
         this.#checkSaid(node, effect.message);
         this.#broadcast(node, effect.message);
       }

@@ -16,7 +16,8 @@
  */
 import type { Cause } from "../../core/effect.ts";
 import type { NodeId, Term } from "../../core/types.ts";
-import type { Hint, NodeHealth, Observation, Stall, TransferBy } from "./observation.ts";
+import type { TransferBy } from "../../ports/leader-change.ts";
+import type { Hint, NodeHealth, Observation, Stall } from "./observation.ts";
 import { clipped, type Interval, SLACK_MS, worstStall } from "./stalls.ts";
 
 /** All causes of a leader change. */

@@ -7,6 +7,9 @@
  */
 import type { Cause, RoleName } from "../../core/effect.ts";
 import type { NodeId, Term } from "../../core/types.ts";
+import type { TransferBy } from "../../ports/leader-change.ts";
+
+export type { TransferBy };
 
 /**
  * Why a node's thread made no progress:
@@ -44,8 +47,6 @@ export const HEALTH_WINDOW_MS = 30_000;
 
 /** The signal that made a node suspect its leader before the election timeout had elapsed. */
 export type Hint = "connectionEnded" | "noResponders";
-
-export type TransferBy = "request" | "priority" | "shutdown" | "diskFull";
 
 interface ObservationOrigin {
   readonly node: NodeId;

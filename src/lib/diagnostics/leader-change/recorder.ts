@@ -14,18 +14,12 @@ import { isCampaigning, type Leader, type ServerState } from "../../core/state.t
 import type { NodeId } from "../../core/types.ts";
 import type { Clock, Timer, WallClock } from "../../ports/clock.ts";
 import type { EventBus } from "../../ports/event-bus.ts";
+import type { LeaderChangeObserver, NodeConditions, TransferBy } from "../../ports/leader-change.ts";
 import type { ThreadMeter } from "../../ports/thread-meter.ts";
 import { EventLoopMonitor } from "./event-loop-monitor.ts";
 import type { LeaderTerm } from "./explain.ts";
 import { WhyHistory, type WhyUpdate } from "./history.ts";
-import {
-  HEALTH_WINDOW_MS,
-  type Hint,
-  type NodeHealth,
-  type Observation,
-  type Stall,
-  type TransferBy,
-} from "./observation.ts";
+import { HEALTH_WINDOW_MS, type Hint, type NodeHealth, type Observation, type Stall } from "./observation.ts";
 import { parseObservation } from "./parse.ts";
 
 /**
@@ -51,12 +45,6 @@ export interface LeaderChangeDeps {
   readonly onWhy: (update: WhyUpdate) => void;
 }
 
-/** What the core does not keep. */
-export interface NodeConditions {
-  readonly diskFull: boolean;
-  readonly reconnects: number;
-}
-
 /** A campaign, from the first vote request until a leader is known. */
 interface Candidacy {
   readonly sinceMs: number;
@@ -65,7 +53,7 @@ interface Candidacy {
   readonly hint: Hint | null;
 }
 
-export class LeaderChangeRecorder {
+export class LeaderChangeRecorder implements LeaderChangeObserver {
   readonly #deps: LeaderChangeDeps;
   readonly #state: ServerState;
   readonly #clock: Clock & WallClock;
@@ -317,6 +305,7 @@ export class LeaderChangeRecorder {
   }
 
   #publish(observation: Observation): void {
+    // "testimony" is the name of an observation on the wire, which other versions and subscribers rely on.
     if (!this.#deps.bus.emit({ type: "testimony", testimony: observation })) this.#undelivered.push(observation);
   }
 

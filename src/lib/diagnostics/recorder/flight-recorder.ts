@@ -13,7 +13,8 @@ import type { Effect } from "../../core/effect.ts";
 import type { Event } from "../../core/event.ts";
 import type { ServerState } from "../../core/state.ts";
 import { GraftError, reasonOf } from "../../errors.ts";
-import { encodeRecording, hashOfState, type RecordedFault } from "./recording.ts";
+import type { RecordedFailure, StepRecorder } from "../../ports/step-recorder.ts";
+import { encodeRecording, hashOfState } from "./recording.ts";
 import { ValueWriter } from "./value-writer.ts";
 
 /** The share of `bytesMax` for the steps of one chunk, so about four chunks are kept. */
@@ -34,7 +35,7 @@ export interface RecorderOptions {
   readonly save: (recording: Uint8Array, file: string | null) => Promise<string>;
 }
 
-export class FlightRecorder {
+export class FlightRecorder implements StepRecorder {
   readonly #options: RecorderOptions;
   /** The completed chunks, oldest first. */
   readonly #full: Chunk[] = [];
@@ -78,7 +79,7 @@ export class FlightRecorder {
    * Returns the recording in the file format of `recording.ts`.
    * @throws GraftError NOT_RECORDING if the recorder has failed.
    */
-  recording(fault: RecordedFault | null): Uint8Array {
+  recording(fault: RecordedFailure | null): Uint8Array {
     this.#guarded(() => this.#endStep());
     const { state, cluster, wallMs } = this.#options;
     const node = state.self.id;
@@ -92,7 +93,7 @@ export class FlightRecorder {
     return encodeRecording({ cluster, node, writtenAtMs: Math.floor(wallMs()), fault, ...kept }, chunks);
   }
 
-  async dump(fault: RecordedFault | null, file: string | null): Promise<string> {
+  async dump(fault: RecordedFailure | null, file: string | null): Promise<string> {
     return this.#options.save(this.recording(fault), file);
   }
 

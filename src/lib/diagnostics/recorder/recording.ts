@@ -21,6 +21,7 @@ import { crc32 } from "node:zlib";
 import type { Event } from "../../core/event.ts";
 import type { ServerState } from "../../core/state.ts";
 import { GraftError } from "../../errors.ts";
+import type { RecordedFailure } from "../../ports/step-recorder.ts";
 import { MalformedValue } from "./plain-values.ts";
 import { ValueReader } from "./value-reader.ts";
 import { ValueWriter } from "./value-writer.ts";
@@ -34,19 +35,13 @@ const BLOCK_HEAD_BYTES = 9;
 export const RECORDING_BYTES_MAX = 512 * 1024 * 1024;
 const CHUNKS_MAX = 4096;
 
-/** Why the node stopped. */
-export interface RecordedFault {
-  readonly code: string;
-  readonly message: string;
-}
-
 export interface RecordingHeader {
   readonly cluster: string;
   readonly node: string;
   /** The wall-clock time, in milliseconds since 1970. */
   readonly writtenAtMs: number;
   /** Null if the recording was requested from a running node. */
-  readonly fault: RecordedFault | null;
+  readonly fault: RecordedFailure | null;
   /** The number of the first recorded step. Earlier steps were dropped. */
   readonly firstStep: number;
   readonly steps: number;

@@ -1,0 +1,38 @@
+/**
+ * The interface through which the driver reports the core's steps, so that leader changes can be explained. The
+ * leader-change recorder implements it. An observer may read the core's state, but must not change it.
+ */
+import type { Effect } from "../core/effect.ts";
+import type { Event } from "../core/event.ts";
+
+type Announcement = Extract<Effect, { type: "announce" }>;
+
+/** The reason for a leadership transfer. */
+export type TransferBy = "request" | "priority" | "shutdown" | "diskFull";
+
+/** The facts about a node that the driver knows and the core does not. */
+export interface NodeConditions {
+  readonly diskFull: boolean;
+  readonly reconnects: number;
+}
+
+export interface LeaderChangeObserver {
+  /** Called once the node can send and receive messages. */
+  start(): void;
+  /** Called at the start of each drain. It shows that the event loop is running. */
+  beat(nowMs: number): void;
+  beforeStep(): void;
+  afterStep(event: Event, nowMs: number): void;
+  /** Called just before a transfer is submitted. Any other transfer is the core's own, to a node of higher priority. */
+  transferRequested(by: TransferBy): void;
+  /**
+   * Called in the step that made the announcement. The driver calls the returned function once the change is durable.
+   * `errorCode` is the code of the error that stops the node, if any.
+   */
+  observe(announcement: Announcement, event: Event, nowMs: number, errorCode?: string): () => void;
+  /** Emits any observations that are still deferred, and stops. */
+  close(): void;
+}
+
+/** Creates the observer while the driver is being constructed. `conditions` returns the current values. */
+export type LeaderChangeObserverFactory = (conditions: () => NodeConditions) => LeaderChangeObserver;

@@ -1,0 +1,22 @@
+/** The interface through which the driver records the core's steps for replay. The flight recorder implements it. */
+import type { Effect } from "../core/effect.ts";
+import type { Event } from "../core/event.ts";
+
+/** The error that stopped the node. */
+export interface RecordedFailure {
+  readonly code: string;
+  readonly message: string;
+}
+
+export interface StepRecorder {
+  /** Called before the core handles `event`. */
+  recordEvent(event: Event, nowMs: number): void;
+  /** Called after the step, unless the step threw an exception. */
+  recordEffects(effects: readonly Effect[]): void;
+  /**
+   * Writes the recording to `file`, which must not exist yet, and returns the path. If `file` is null, a name is
+   * generated. `fault` is null if the node is still running.
+   * @throws GraftError NOT_RECORDING or RECORDING_NOT_WRITTEN
+   */
+  dump(fault: RecordedFailure | null, file: string | null): Promise<string>;
+}
