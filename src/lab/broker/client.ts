@@ -4,15 +4,16 @@
  * Invariants: replies have the same text and order as nats-server's. Once the connection has ended, the client has no
  * subscriptions and receives nothing, and its remaining input is ignored, even within the same packet.
  */
+
+import type { ClientSocket } from "./client-socket.ts";
 import { isProtected, type Traffic } from "./disconnect-events.ts";
+import { type CloseReason, ERROR_TEXTS, publishViolation } from "./error-texts.ts";
 import { BEFORE_CONNECT, type ConnectOptions, readConnect } from "./info.ts";
-import type { ClientSocket } from "./link.ts";
 import type { ResolvedOptions } from "./options.ts";
 import { type OperationHandlers, Parser, type ProtocolProblem, type Publication } from "./parser.ts";
 import type { BrokerSubscription, Receiver, Router } from "./router.ts";
 import type { BrokerCounters } from "./stats.ts";
 import { isLiteral, isPattern } from "./subject.ts";
-import { type CloseReason, ERROR_TEXTS, publishViolation } from "./tokens.ts";
 
 const CLOSE_REASONS: Readonly<Record<ProtocolProblem, CloseReason>> = {
   unknownOperation: "Protocol Violation",

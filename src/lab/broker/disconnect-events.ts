@@ -9,8 +9,9 @@
  * Each event goes to two subjects. The first is nats-server's own subject for the account `$G`. The second is the one
  * that nodes subscribe to, which a real server provides through an export and an import (see `nats-server.ts`).
  */
+
+import type { CloseReason } from "./error-texts.ts";
 import { BROKER_VERSION, newEventId, type ServerIdentity } from "./info.ts";
-import type { CloseReason } from "./tokens.ts";
 
 export const SYSTEM_DISCONNECT_SUBJECT = "$SYS.ACCOUNT.$G.DISCONNECT";
 export const GRAFT_DISCONNECT_SUBJECT = "graft.disconnect";

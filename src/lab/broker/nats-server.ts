@@ -80,7 +80,7 @@ export async function startNatsServer(options: NatsServerOptions = {}): Promise<
   const executable = options.executable ?? (await findNatsServer());
   if (executable === null || !(await isExecutable(executable))) {
     const where = executable ?? "PATH";
-    throw new GraftError("NATS_SERVER_NOT_FOUND", `No nats-server at ${where}.`, { path: where });
+    throw new GraftError("NATS_SERVER_NOT_FOUND", `nats-server was not found in ${where}.`, { path: where });
   }
   const folder = await mkdtemp(join(tmpdir(), "graft-nats-"));
   const configuration = join(folder, "nats-server.conf");

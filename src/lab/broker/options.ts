@@ -2,7 +2,7 @@
  * The broker's options and their defaults. Each limit bounds one resource that a client could otherwise exhaust, and
  * the broker starts only if the limits are consistent.
  */
-import { GraftError } from "../../lib/errors.ts";
+import { invalidOption } from "../../lib/errors.ts";
 
 /** The options that are plain values, and so can be passed to a worker. */
 export interface BrokerSettings {
@@ -88,7 +88,11 @@ export function resolveOptions(options: BrokerOptions): ResolvedOptions {
   // Otherwise one allowed message would make its receiver a slow consumer.
   const largestMessageBytes = resolved.payloadBytesMax + 2 * resolved.controlLineBytesMax;
   if (resolved.pendingBytesMax < largestMessageBytes) {
-    throw invalid("pendingBytesMax", resolved.pendingBytesMax, `at least ${largestMessageBytes}, one largest message`);
+    throw invalidOption(
+      "pendingBytesMax",
+      resolved.pendingBytesMax,
+      `at least ${largestMessageBytes}, one largest message`,
+    );
   }
   return resolved;
 }
@@ -97,12 +101,5 @@ function inRange(name: NumberName, given: number | undefined): number {
   const [lowest, fallback, highest] = RANGES[name];
   const value = given ?? fallback;
   if (Number.isSafeInteger(value) && value >= lowest && value <= highest) return value;
-  throw invalid(name, value, `an integer from ${lowest} to ${highest}`);
+  throw invalidOption(name, value, `an integer from ${lowest} to ${highest}`);
 }
-
-const invalid = (option: string, value: number, allowed: string): GraftError =>
-  new GraftError("INVALID_OPTION", `The broker's ${option} is ${value}; it must be ${allowed}.`, {
-    option,
-    value,
-    allowed,
-  });

@@ -9,16 +9,16 @@
  * reach the loopback interface can connect.
  */
 import { createServer, type Server, type Socket } from "node:net";
-import { GraftError } from "../../lib/errors.ts";
+import { invalidOption } from "../../lib/errors.ts";
 import { Client, type ClientDeps } from "./client.ts";
+import { ClientSocket } from "./client-socket.ts";
 import { DISCONNECT_SUBJECTS, disconnectEvent } from "./disconnect-events.ts";
 import { EndOfTurn } from "./end-of-turn.ts";
+import { type CloseReason, ERROR_TEXTS } from "./error-texts.ts";
 import { infoLine, newServerId, type ServerInfo } from "./info.ts";
-import { ClientSocket } from "./link.ts";
 import { type BrokerOptions, type ResolvedOptions, resolveOptions } from "./options.ts";
 import { Router } from "./router.ts";
 import { type BrokerStats, newCounters } from "./stats.ts";
-import { type CloseReason, ERROR_TEXTS } from "./tokens.ts";
 
 const HOST = "127.0.0.1";
 
@@ -46,8 +46,9 @@ export async function startBroker(options: BrokerOptions = {}): Promise<Broker> 
 function listen(server: Server, port: number): Promise<number> {
   return new Promise((resolve, reject) => {
     server.once("error", (cause: Error) => {
-      const values = { option: "port", value: port, allowed: "a free port" };
-      reject(new GraftError("INVALID_OPTION", `The broker cannot listen on port ${port}.`, values, { cause }));
+      const error = invalidOption("port", port, "a free port");
+      error.cause = cause;
+      reject(error);
     });
     server.listen(port, HOST, () => {
       server.removeAllListeners("error");

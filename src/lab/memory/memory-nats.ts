@@ -1,9 +1,9 @@
 /**
- * NATS in memory, for nodes that share a thread and only rehearse: subscriptions, queue groups, requests that nobody answers, and
- * connections whose end is told.
+ * An in-memory NATS server for tests that run in one thread. It supports subscriptions, queue groups, "no responders"
+ * replies and disconnect events.
  *
- * Law: a frame arrives in a turn of its own, in the order in which it was sent, at whoever is subscribed then, and never at its
- * sender; of a queue group one hears it. Nothing is lost but by `flap`.
+ * Each frame arrives in its own turn, in the order of sending. It reaches the current subscribers except the sender,
+ * and one member of each queue group. Frames are lost only during `flap`.
  */
 
 import { DISCONNECTS } from "../../lib/nats/subjects.ts";
@@ -41,7 +41,7 @@ export class MemoryNats {
     return this.#names;
   }
 
-  /** In a turn of its own. */
+  /** Runs `turn` in its own turn of the event loop. */
   later(turn: () => void): void {
     this.#clock.afterInput(turn);
   }
@@ -66,7 +66,7 @@ export class MemoryNats {
     if (others.length === 0 && reply !== "") this.#noResponders(reply);
   }
 
-  tellEnded(client: number): void {
+  publishDisconnect(client: number): void {
     const event = JSON.stringify({ server: { id: SERVER }, client: { id: client } });
     this.publish(null, DISCONNECTS, new TextEncoder().encode(event), "");
   }
@@ -84,7 +84,7 @@ export class MemoryLink implements NatsLink {
   readonly #nats: MemoryNats;
   readonly #watchers: LinkWatcher[] = [];
   readonly #subscriptions = new Set<Subscription>();
-  /** Of this connection. */
+  /** The client id of the current connection. */
   #client: number;
   #isUp = true;
 
@@ -135,15 +135,15 @@ export class MemoryLink implements NatsLink {
     if (!this.#isUp) return;
     for (const subscription of this.#subscriptions) this.#nats.remove(subscription);
     this.#isUp = false;
-    this.#nats.later(() => this.#nats.tellEnded(this.#client));
+    this.#nats.later(() => this.#nats.publishDisconnect(this.#client));
   }
 
-  /** The connection ends, which others are told of, and another takes its place. */
+  /** Drops the connection, publishes the disconnect event, and reconnects with a new client id. */
   flap(): void {
     const ended = this.#client;
     this.#isUp = false;
-    for (const { onDown } of this.#watchers) onDown?.("rehearsed");
-    this.#nats.later(() => this.#nats.tellEnded(ended));
+    for (const { onDown } of this.#watchers) onDown?.("flapped");
+    this.#nats.later(() => this.#nats.publishDisconnect(ended));
     this.#nats.later(() => {
       this.#client = this.#nats.nextName();
       this.#isUp = true;

@@ -128,7 +128,9 @@ export class MemoryNetwork {
     for (let count = 0; count < FLUSH_FRAMES_MAX; count += 1) {
       if (!this.deliverNext()) return count;
     }
-    throw new Error(`more than ${FLUSH_FRAMES_MAX} frames, and still no end: do two nodes answer each other for ever?`);
+    throw new Error(
+      `frames are still in flight after ${FLUSH_FRAMES_MAX} deliveries: two nodes may be answering each other forever`,
+    );
   }
 
   /** Called by a transport to send a frame to all subscribers. */

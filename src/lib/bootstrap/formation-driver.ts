@@ -121,7 +121,7 @@ export class FormationDriver {
 
   #stopped(): GraftError {
     const { id: node } = this.#deps.self;
-    return new GraftError("NODE_STOPPED", `${node} was closed before it was in a cluster`, { node });
+    return new GraftError("NODE_STOPPED", `${node} was closed before it had joined a cluster`, { node });
   }
 
   #receive(message: FormationMessage): void {
@@ -252,7 +252,7 @@ const namesOf = (members: readonly Member[]): string => members.map(({ id }) => 
 
 function clusterExists(cluster: string, members: readonly Member[]): GraftError {
   const names = namesOf(members);
-  const message = `a cluster ${cluster} runs on these servers already (${names}): give this one another name`;
+  const message = `a cluster named ${cluster} already runs on these servers (${names}): give this one another name`;
   return new GraftError("CLUSTER_EXISTS", message, { cluster, members: names });
 }
 

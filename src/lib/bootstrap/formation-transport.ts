@@ -96,6 +96,6 @@ class LinkFormationTransport implements FormationTransport {
   }
 
   #logInvalid(subject: string, problem: string): void {
-    this.#logOnce("a word about the forming of a cluster was not understood", problem, { subject, problem });
+    this.#logOnce("dropped an invalid formation message", problem, { subject, problem });
   }
 }

@@ -211,7 +211,7 @@ function membersOf({ voters, outgoing, learners }: Configuration): Members {
 
 function settle(state: FormationState, context: FormationContext, effects: FormationEffect[]): void {
   const { status: before, saving } = state;
-  if (saving === null) throw new Error("nothing was being saved");
+  if (saving === null) throw new Error("a saved event arrived while no write was in progress");
   state.status = saving;
   state.saving = null;
   if (before.type === "proposing" && saving.type !== "formed")

@@ -25,7 +25,8 @@ import type { Persister } from "./persist.ts";
 import { failure } from "./requests/pending-proposals.ts";
 import type { SnapshotManager } from "./snapshots/snapshot-manager.ts";
 
-const DISK_FULL = "the disk is full, or no more files may be opened: commands are refused until that is over";
+const DISK_FULL =
+  "the disk is full, or the limit of open files is reached: commands are refused until that is resolved";
 
 export interface DiskSpaceDeps {
   readonly state: ServerState;
@@ -64,7 +65,12 @@ export class DiskSpace {
   }
 
   refusal(leader: string | null): ClientResponse {
-    return failure("OVERLOADED", "the disk of the leader is full: not executed, try again later", false, leader);
+    return failure(
+      "OVERLOADED",
+      "the leader's disk is full, so the command was not executed: try again later",
+      false,
+      leader,
+    );
   }
 
   /** Returns whether the node should act as if the message had been lost. */
@@ -118,7 +124,7 @@ export class DiskSpace {
     }
     this.#timer = null;
     this.#offers.reset();
-    log.info({}, "the disk has room again");
+    log.info({}, "the disk has space again");
     this.#snapshots.retry();
   }
 }

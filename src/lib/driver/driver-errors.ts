@@ -22,9 +22,10 @@ export const duplicateId = (node: NodeId): GraftError =>
 export const notRecording = (node: NodeId): GraftError =>
   new GraftError("NOT_RECORDING", `${node} keeps no recording: start it with \`record\``, { node });
 
-export const notLeader = (node: NodeId): GraftError => new GraftError("NOT_LEADER", `${node} does not lead`, { node });
+export const notLeader = (node: NodeId): GraftError =>
+  new GraftError("NOT_LEADER", `${node} is not the leader`, { node });
 
 export function supervised(cluster: string): GraftError {
-  const message = `one program runs all nodes of the cluster ${cluster}: it adds and removes them`;
+  const message = `one program runs all nodes of the cluster ${cluster}, and only that program can add or remove them`;
   return new GraftError("CLUSTER_SUPERVISED", message, { cluster });
 }

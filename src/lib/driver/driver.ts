@@ -50,12 +50,12 @@ import { SleepWatch } from "./sleep-watch.ts";
 import { SnapshotManager } from "./snapshots/snapshot-manager.ts";
 
 const NO_SPACE_FOR_SNAPSHOT =
-  "the disk has no room for a snapshot, of this node or from its leader: the log grows, or the node lags, until there is some";
+  "the disk has no space for a local or incoming snapshot: the log will grow, or the node will lag, until space is freed";
 
 const LOST_ENTRIES =
-  "a member has lost entries that it had acknowledged, and gets them again: its disk does not keep what it syncs, or its data folder was put back from a copy";
+  "a member has lost entries that it had acknowledged, and will receive them again: its disk does not keep synced data, or its data folder was restored from a copy";
 
-const LEADERSHIP_NOT_TAKEN = "the disk is full, and another node, which may have room, did not take the lead";
+const LEADERSHIP_NOT_TAKEN = "the disk is full, and the node that was offered leadership did not take over";
 
 /** The default time that a new member has to catch up. */
 const CHANGE_MEMBERS_MS = 60_000;
@@ -229,7 +229,7 @@ export class Driver {
     const { state, clock, log } = this.#deps;
     if (this.#stopping !== null || !mayJoin(state, member, clock.nowMs())) return;
     if (!this.#settings.allowsJoin(member, featureLevel)) return;
-    log.info({ member }, "takes in a node that asks to be a member");
+    log.info({ member }, "adding a node that has requested to join");
     this.#push({ type: "changeMembers", requestId: this.#nextRequestId(), change: { type: "add", member } });
   }
 
@@ -478,7 +478,7 @@ export class Driver {
   async #release(error: GraftError | null): Promise<void> {
     const { transport, storage, log, observer } = this.#deps;
     const closed = (part: Transport | Storage): Promise<void> =>
-      part.close().catch((err: unknown) => log.warn({ err }, "did not close in order"));
+      part.close().catch((err: unknown) => log.warn({ err }, "the connection or the storage did not close cleanly"));
     await closed(transport);
     if (error !== null) await this.#keepRecording(error);
     await closed(storage);
@@ -488,8 +488,8 @@ export class Driver {
   async #keepRecording({ code, message }: GraftError): Promise<void> {
     const { recorder, log } = this.#deps;
     await recorder?.dump({ code, message }, null).then(
-      (recording) => log.warn({ recording }, "wrote down what the node had done before it stopped"),
-      (err: unknown) => log.warn({ err }, "could not write down what the node had done before it stopped"),
+      (recording) => log.warn({ recording }, "saved a recording of the node's last steps"),
+      (err: unknown) => log.warn({ err }, "could not save a recording of the node's last steps"),
     );
   }
 }

@@ -7,8 +7,8 @@
  */
 import { Socket } from "node:net";
 import { Client, type ClientDeps } from "../../../src/lab/broker/client.ts";
+import { ClientSocket } from "../../../src/lab/broker/client-socket.ts";
 import { EndOfTurn } from "../../../src/lab/broker/end-of-turn.ts";
-import { ClientSocket } from "../../../src/lab/broker/link.ts";
 import { resolveOptions } from "../../../src/lab/broker/options.ts";
 import { Router } from "../../../src/lab/broker/router.ts";
 import { newCounters } from "../../../src/lab/broker/stats.ts";

@@ -1,4 +1,4 @@
-/** A full disk refuses new writes and keeps the node alive (SCENARIO 16, DESIGN 5). */
+/** A full disk refuses new writes and keeps the node alive. */
 import { describe, expect, test } from "vitest";
 import type { Entry } from "../../../src/lib/core/entry.ts";
 import type { Message } from "../../../src/lib/core/message.ts";

@@ -29,7 +29,11 @@ export const createEventBus = ({ link, clusterName, nodeId, log }: EventBusOptio
         const event = objectIn(frame.bytes, EVENT_BYTES_MAX);
         if (from !== null && event !== null) onEvent(from, event);
       },
-      (reason) => logOnce("NATS does not let this node hear why others lost the lead", subject, { subject, reason }),
+      (reason) =>
+        logOnce("NATS refused this node's subscription to events, so leader changes may go unexplained", subject, {
+          subject,
+          reason,
+        }),
     );
   },
   emit: (event) => link.publish(events(clusterName, nodeId), new TextEncoder().encode(JSON.stringify(event))),

@@ -87,7 +87,7 @@ export class ValueWriter {
       case "object":
         return value === null ? this.u8(TAGS.null) : this.#object(value);
       default:
-        throw new TypeError(`a ${typeof value} is no plain value`);
+        throw new TypeError(`a ${typeof value} is not a plain value`);
     }
   }
 

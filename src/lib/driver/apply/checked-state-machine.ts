@@ -63,7 +63,7 @@ export class CheckedStateMachine implements StateMachine {
       const reason = reasonOf(cause);
       throw new GraftError(
         "SNAPSHOT_UNREADABLE",
-        `the state machine takes no snapshot: ${reason}`,
+        `the state machine could not restore the snapshot: ${reason}`,
         { reason },
         { cause },
       );
@@ -89,5 +89,10 @@ function bytesOf(method: "apply" | "query" | "snapshot", value: unknown): Uint8A
 
 function snapshotFailed(cause: unknown): GraftError {
   const reason = reasonOf(cause);
-  return new GraftError("SNAPSHOT_FAILED", `the state machine gives no snapshot: ${reason}`, { reason }, { cause });
+  return new GraftError(
+    "SNAPSHOT_FAILED",
+    `the state machine could not produce a snapshot: ${reason}`,
+    { reason },
+    { cause },
+  );
 }

@@ -220,7 +220,7 @@ const done = (index: number, result: Uint8Array): ClientResponse => ({ type: "ok
 const NOT_UNDERSTOOD: ClientResponse = {
   type: "error",
   code: "INVALID_REQUEST",
-  message: "the entry is of no kind that is known here",
+  message: "the log entry has an unknown format",
   mayHaveExecuted: false,
   leader: null,
 };
@@ -229,7 +229,7 @@ const NOT_UNDERSTOOD: ClientResponse = {
 const ID_TAKEN: ClientResponse = {
   type: "error",
   code: "OVERLOADED",
-  message: "the client id that was drawn is in use: register again",
+  message: "the new client id is already in use: register again",
   mayHaveExecuted: false,
   leader: null,
 };
@@ -238,7 +238,7 @@ const ID_TAKEN: ClientResponse = {
 export const SESSION_EXPIRED: ClientResponse = {
   type: "error",
   code: "SESSION_EXPIRED",
-  message: "no such session, or not any more: register anew",
+  message: "the session does not exist or has expired: register again",
   mayHaveExecuted: true,
   leader: null,
 };
@@ -247,7 +247,7 @@ export const SESSION_EXPIRED: ClientResponse = {
 const OVERTAKEN: ClientResponse = {
   type: "error",
   code: "INVALID_REQUEST",
-  message: "the session has gone on to a higher sequence, and the answer to this one is not kept",
+  message: "the session has moved on to a higher sequence, and the result of this command is no longer stored",
   mayHaveExecuted: true,
   leader: null,
 };
@@ -358,4 +358,4 @@ function decodeSection(section: Buffer): Map<number, Session> {
 }
 
 const unreadable = (reason: string): GraftError =>
-  new GraftError("SNAPSHOT_UNREADABLE", `the snapshot's sessions: ${reason}`, { reason });
+  new GraftError("SNAPSHOT_UNREADABLE", `the snapshot's session table cannot be read: ${reason}`, { reason });

@@ -26,7 +26,8 @@ export const ENVELOPE_BYTES_MAX = 257 * 1024;
 /** The maximum total size of waiting queries. The core limits the number of reads, but never sees the queries. */
 export const QUERY_BYTES_MAX = 32 * 1024 * 1024;
 
-const NO_SNAPSHOT = "the state machine gives no snapshot, and the log is full: not executed, correct the machine";
+const NO_SNAPSHOT =
+  "the state machine cannot produce a snapshot and the log is full, so the command was not executed: fix the state machine";
 
 /**
  * Commands are refused once an accepted command has waited this long, which is when its client retries. The log accepts
@@ -35,9 +36,9 @@ const NO_SNAPSHOT = "the state machine gives no snapshot, and the log is full: n
  */
 const EXECUTED_WITHIN_MS = 1_000;
 
-const SLOW_STATE_MACHINE = "the state machine is behind with what it has to execute: not executed, try again later";
+const SLOW_STATE_MACHINE = "the state machine is behind, so the command was not executed: try again later";
 
-const NOT_READY = "the new leader has not settled the feature level yet: not executed, try again";
+const NOT_READY = "the new leader has not settled the feature level yet, so the request was not executed: try again";
 
 const NOTHING: readonly Event[] = [];
 
@@ -118,7 +119,7 @@ export class Admission {
     }
     const command = encode(request);
     if (command.length > ENVELOPE_BYTES_MAX) {
-      const message = `a command of ${command.length} bytes: allowed are ${ENVELOPE_BYTES_MAX}`;
+      const message = `the command has ${command.length} bytes, but the limit is ${ENVELOPE_BYTES_MAX}`;
       return respond(failure("TOO_LARGE", message, false, null));
     }
     this.#proposals.push({ requestId: requests.openCommand(clock.nowMs(), respond, request), command });

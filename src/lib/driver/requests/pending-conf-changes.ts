@@ -17,7 +17,7 @@ import { idOf } from "../../core/membership.ts";
 import { allMembers } from "../../core/quorum.ts";
 import type { ServerState } from "../../core/state.ts";
 import { type Index, isJoint, sameMember } from "../../core/types.ts";
-import { GraftError } from "../../errors.ts";
+import { GraftError, invalidOption } from "../../errors.ts";
 import type { Clock, Timer } from "../../ports/clock.ts";
 
 interface Waiting {
@@ -136,28 +136,21 @@ const NAME = /^[A-Za-z0-9_-]{1,64}$/;
  */
 export function problemOf(change: MemberChange): GraftError | null {
   const { type }: { readonly type: unknown } = change;
-  if (type !== "add" && type !== "remove") return invalid("change.type", type, "add, remove");
+  if (type !== "add" && type !== "remove") return invalidOption("change.type", String(type), "add, remove");
   const names: readonly unknown[] =
     change.type === "add" ? [change.member?.id, change.member?.incarnation] : [change.id];
   const bad = names.findIndex((name) => typeof name !== "string" || !NAME.test(name));
-  return bad === -1 ? null : invalid("member", names[bad], "1 to 64 letters, digits, _ or -");
+  return bad === -1 ? null : invalidOption("member", String(names[bad]), "1 to 64 letters, digits, _ or -");
 }
 
 /** Rejects NaN too. Every comparison with NaN is false, so such a timer would block all timers queued behind it. */
 const problemOfTime = (timeoutMs: unknown): GraftError | null =>
-  typeof timeoutMs === "number" && !Number.isNaN(timeoutMs) ? null : invalid("timeoutMs", timeoutMs, "ms");
-
-function invalid(option: string, given: unknown, allowed: string): GraftError {
-  const value = String(given);
-  return new GraftError("INVALID_OPTION", `${option} is ${JSON.stringify(value)}: allowed is ${allowed}`, {
-    option,
-    value,
-    allowed,
-  });
-}
+  typeof timeoutMs === "number" && !Number.isNaN(timeoutMs)
+    ? null
+    : invalidOption("timeoutMs", String(timeoutMs), "ms");
 
 const uncertain = (reason: string): GraftError =>
-  new GraftError("UNCERTAIN", `the change of members may yet commit: ${reason}`, { reason });
+  new GraftError("UNCERTAIN", `the membership change may yet commit: ${reason}`, { reason });
 
 const tooEarly = (timeoutMs: number): GraftError =>
   new GraftError("TIMED_OUT", `the leader has committed nothing within ${timeoutMs} ms: nothing was changed`, {
@@ -171,17 +164,17 @@ export function changeRefused(refusal: Refusal, change: MemberChange): GraftErro
   const node = idOf(change);
   switch (refusal) {
     case "alreadyMember":
-      return new GraftError("ALREADY_MEMBER", `${node} is a member already`, { node });
+      return new GraftError("ALREADY_MEMBER", `${node} is already a member`, { node });
     case "unknownMember":
       return new GraftError("UNKNOWN_NODE", `${node} is not a member of this cluster`, { node });
     case "lastVoter":
-      return new GraftError("LAST_VOTER", `${node} is the last voter: without it there is no cluster`, { node });
+      return new GraftError("LAST_VOTER", `${node} is the last voter and cannot be removed`, { node });
     case "tooFewAnswer":
-      return new GraftError("TOO_FEW_VOTERS", `without ${node}, too few voters would be left that answer`, { node });
+      return new GraftError("TOO_FEW_VOTERS", `without ${node}, too few responsive voters would remain`, { node });
     case "changeUnderWay":
     case "transferring":
-      return new GraftError("CHANGE_UNDER_WAY", "another change of members, or of the leader, is under way");
+      return new GraftError("CHANGE_UNDER_WAY", "another membership change or a leadership transfer is in progress");
     default:
-      return new GraftError("NOT_LEADER", "this node does not lead, so it cannot change the members", { node });
+      return new GraftError("NOT_LEADER", "this node is not the leader, so it cannot change the members", { node });
   }
 }

@@ -96,7 +96,10 @@ export class PendingProposals {
     if (waiting === undefined || waiting.sequence !== request.sequence) return false;
     waiting.duplicates ??= [];
     if (waiting.duplicates.length < DUPLICATES_MAX) waiting.duplicates.push(respond);
-    else respond(failure("UNCERTAIN", "it was asked for so often, and waits still: it may yet commit", true, null));
+    else
+      respond(
+        failure("UNCERTAIN", "the command is still pending after too many retries: it may yet commit", true, null),
+      );
     return true;
   }
 
@@ -167,7 +170,11 @@ export class PendingProposals {
    */
   expire(nowMs: number): void {
     while (nowMs - (this.#reads[0]?.openedMs ?? nowMs) >= PENDING_MS_MAX)
-      this.#reads.shift()?.respond(failure("NOT_LEADER", "this node did not get so far in time", false, null));
+      this.#reads
+        .shift()
+        ?.respond(
+          failure("NOT_LEADER", "this node did not apply enough of the log in time to serve the read", false, null),
+        );
     if (nowMs - (this.#pending.first?.openedMs ?? nowMs) < PENDING_MS_MAX) return;
     for (const pending of this.#pending.takeAll(({ openedMs }) => nowMs - openedMs >= PENDING_MS_MAX))
       this.#settle(pending, failure("NOT_LEADER", "no leader has confirmed the read in time", false, null));
@@ -179,7 +186,7 @@ export class PendingProposals {
    */
   leadershipLost(leader: string | null, unsubmitted: ReadonlySet<number> = NONE): void {
     for (const { respond } of this.#pending.takeAll(({ serve }, id) => serve !== null && !unsubmitted.has(id)))
-      respond(failure("NOT_LEADER", "the lead was lost before the read was confirmed", false, leader));
+      respond(failure("NOT_LEADER", "leadership was lost before the read was confirmed", false, leader));
     for (const pending of this.#accepted.takeAll()) this.#settle(pending, uncertain(leader));
   }
 
@@ -204,18 +211,18 @@ export const failure = (
 
 export const STOPPED = failure("NODE_STOPPED", "the node has stopped", false, null);
 
-const OVERRULED = failure("NOT_LEADER", "another leader's entry was committed in its place", false, null);
+const OVERRULED = failure("NOT_LEADER", "another leader's entry was committed in place of this command", false, null);
 
 const uncertain = (leader: string | null): ClientResponse =>
-  failure("UNCERTAIN", "the lead was lost before the outcome was known: it may yet commit", true, leader);
+  failure("UNCERTAIN", "leadership was lost before the outcome was known: it may yet commit", true, leader);
 
 export function refused(refusal: Refusal, leader: string | null): ClientResponse {
   switch (refusal) {
     case "overloaded":
-      return failure("OVERLOADED", "too much waits to be committed: try again later", false, leader);
+      return failure("OVERLOADED", "too many requests are pending: try again later", false, leader);
     case "transferring":
-      return failure("OVERLOADED", "the lead is being handed over: try again", false, leader);
+      return failure("OVERLOADED", "leadership is being transferred: try again", false, leader);
     default:
-      return failure("NOT_LEADER", "this node does not lead", false, leader);
+      return failure("NOT_LEADER", "this node is not the leader", false, leader);
   }
 }

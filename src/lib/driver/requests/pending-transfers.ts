@@ -73,9 +73,9 @@ export class PendingTransfers {
 export function notTakenOver(to: NodeId | null, timeoutMs: number): GraftError {
   if (to === null) {
     const values = { timeoutMs, reason: "notTakenOver" };
-    return new GraftError("TIMED_OUT", `nobody has taken the lead over within ${timeoutMs} ms`, values);
+    return new GraftError("TIMED_OUT", `no node took over leadership within ${timeoutMs} ms`, values);
   }
-  const message = `${to} has not taken the lead over within ${timeoutMs} ms: it does not answer, or its disk is full`;
+  const message = `${to} did not take over leadership within ${timeoutMs} ms: it does not answer, or its disk is full`;
   return new GraftError("TIMED_OUT", message, { timeoutMs, node: to, reason: "heirIsSilent" });
 }
 
@@ -86,11 +86,11 @@ export function transferRefused(refusal: Refusal, to: NodeId | null): GraftError
     case "notAVoter":
       return new GraftError("NOT_A_VOTER", `${to} is a learner, and cannot lead`, { node: to ?? "" });
     case "nobodyToTakeOver":
-      return new GraftError("TIMED_OUT", "no other voter has been heard of within an election timeout", {
+      return new GraftError("TIMED_OUT", "no other voter has answered within an election timeout", {
         timeoutMs: 0,
         reason: "noHeir",
       });
     default:
-      return new GraftError("NOT_LEADER", "this node does not lead, so it has no lead to hand over");
+      return new GraftError("NOT_LEADER", "this node is not the leader, so it cannot transfer leadership");
   }
 }

@@ -14,7 +14,7 @@ const TURN_MS = 10;
 /** Half of a client's retry timeout. The other half is left for the network and for the leader's heartbeat round. */
 const SERVED_WITHIN_MS = 500;
 
-const TOO_MANY = failure("OVERLOADED", "more is read than the state machine can serve: try again later", false, null);
+const TOO_MANY = failure("OVERLOADED", "the state machine cannot keep up with the reads: try again later", false, null);
 
 interface Waiting {
   readonly query: Uint8Array;

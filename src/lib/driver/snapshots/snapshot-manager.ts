@@ -258,7 +258,7 @@ export class SnapshotManager {
     this.#host.awaitRestore();
     this.#enqueue(async () => {
       const { latest } = this.#store;
-      if (latest === null) throw new Error("the snapshot to be taken up is gone");
+      if (latest === null) throw new Error("the snapshot to be restored no longer exists");
       await this.#host.restore(latest.last.index, latestChunks(this.#store));
       this.#handlers.push({ type: "applied", index: this.#host.appliedIndex });
     });

@@ -102,7 +102,7 @@ describe("a recording", () => {
     recorder.recordEffects([strange]);
     recorder.recordEvent({ type: "wake" }, 1);
     expect(() => recorder.recording(null)).toThrow(GraftError);
-    expect(() => recorder.recording(null)).toThrow("keeps no recording: a function is no plain value");
+    expect(() => recorder.recording(null)).toThrow("keeps no recording: a function is not a plain value");
   });
 });
 

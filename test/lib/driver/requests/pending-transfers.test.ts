@@ -65,7 +65,7 @@ describe("who waits for a hand-over", () => {
     desk.answer(requestId, { type: "started" });
     clock.pass(TIMEOUT_MS);
     await expect(done).rejects.toMatchObject({
-      message: expect.stringContaining("n2 has not taken the lead over"),
+      message: expect.stringContaining("n2 did not take over leadership"),
       values: { node: "n2", timeoutMs: TIMEOUT_MS },
     });
   });

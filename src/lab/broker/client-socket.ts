@@ -9,8 +9,8 @@
 import type { Socket } from "node:net";
 import { codeOf } from "../../lib/errors.ts";
 import type { EndOfTurn, TurnTask } from "./end-of-turn.ts";
+import type { CloseReason } from "./error-texts.ts";
 import { Outbox } from "./outbox.ts";
-import type { CloseReason } from "./tokens.ts";
 
 /** This much output is written without waiting for the end of the turn. */
 const EARLY_FLUSH_BYTES = 256 * 1024;
