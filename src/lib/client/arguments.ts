@@ -1,4 +1,7 @@
-/** Checks the arguments of client methods at run time, for JavaScript callers. A wrong argument is refused before anything is sent. */
+/**
+ * Checks the arguments of client methods at run time, for JavaScript callers. An invalid argument is rejected before
+ * anything is sent.
+ */
 import { GraftError, isRecord, shownValue } from "../errors.ts";
 import type { Consistency } from "../ports/client-listener.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Clients over NATS, put together from their parts. Law: what was opened is closed, in one call; the link, the time and the
- * dice are the machine's own, unless a simulator hands in others.
+ * Connects clients to a cluster over NATS. Each connection has one `close` method that releases everything it opened.
+ * Clients use the real clock and `Math.random`, unless the simulator passes its own.
  */
 
 import { KvClient } from "../kv/client.ts";
@@ -21,13 +21,16 @@ import { SessionPool } from "./session-pool.ts";
 const CONCURRENCY_MAX = 1024;
 
 export interface ClientConnectionOptions extends NatsOptions {
-  /** Of the cluster. */
+  /** The name of the cluster. */
   readonly cluster: string;
-  /** For each call; after that a command may be UNCERTAIN. Default 5000. Infinity: it is sent again until it is answered. */
+  /**
+   * The time limit of each call. A command that exceeds the limit may fail with UNCERTAIN. The default is 5000. With
+   * Infinity, a request is retried until it is answered.
+   */
   readonly callTimeoutMs?: number;
   /**
-   * How many commands may be under way at once, 1 to 1024. Default 1: they are executed in the order of the calls, however
-   * many are waiting. More: of two calls that wait at the same time, either may be executed first.
+   * How many commands may be in flight at once, from 1 to 1024. With the default of 1, commands are executed in the
+   * order of the calls. With a higher value, concurrent calls may be executed in any order.
    */
   readonly concurrency?: number;
 }
@@ -51,42 +54,59 @@ const OPTIONS: Readonly<Record<keyof ClientConnectionOptions, true>> = {
 
 export interface ClientConnection<Client> {
   readonly client: Client;
-  /** What is under way, or comes later, is refused at once: CLIENT_CLOSED, or UNCERTAIN of a command that was sent. */
+  /**
+   * Closes the connection. Pending and later calls reject with CLIENT_CLOSED, or with UNCERTAIN if the command was
+   * already sent.
+   */
   close(): Promise<void>;
 }
 
 export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs" | "concurrency"> {
-  /** Closed with the client. */
+  /** The link is closed together with the client. */
   readonly link: NatsLink;
   readonly clock: Clock;
-  /** From 0 to 1, exclusive. */
+  /** Returns a number in [0, 1). */
   readonly random: () => number;
 }
 
 /**
- * A client of the key-value store.
+ * Connects a client to the built-in key-value store of a cluster.
  * @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION
+ * @example
+ * const { client: kv, close } = await connectKv({ servers: "nats://localhost:4222", cluster: "app", name: "web" });
+ * await kv.put("greeting", Buffer.from("hello"));
+ * await close();
  */
 export const connectKv = async (options: ClientConnectionOptions): Promise<ClientConnection<KvClient>> =>
   kvOver(await openLink(options));
 
 /**
- * A client of whatever machine the cluster runs: commands executed exactly once, and reads.
+ * Connects a client to a cluster that runs any state machine. The client executes commands exactly once, and runs
+ * queries.
  * @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION
+ * @example
+ * const { client, close } = await connectClient({ servers: "nats://localhost:4222", cluster: "app", name: "web" });
+ * const { index, result } = await client.execute(Buffer.from("increment"));
+ * await close();
  */
 export const connectClient = async (options: ClientConnectionOptions): Promise<ClientConnection<CommandClient>> =>
   clientOver(await openLink(options), (commands) => commands);
 
-/** A client of the key-value store over a link that is there. */
+/** Creates a key-value client over an existing link. */
 export const kvOver = (deps: ClientDeps): ClientConnection<KvClient> =>
   clientOver(deps, (commands) => new KvClient(commands));
 
-/** A change of members is two commits, and may come while another leader is being elected. */
+/** A membership change takes two commits, and may have to wait for an election. */
 const MEMBERS_TIMEOUT_MS = 10_000;
 
 /**
- * For whoever looks after a cluster: who its members are and how they do, and to change them. `callTimeoutMs`: default 10,000.
+ * Connects an administration client, which lists and changes the members of a cluster. `callTimeoutMs` defaults to
+ * 10,000.
  * @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION
+ * @example
+ * const { client, close } = await connectMembers({ servers: "nats://localhost:4222", cluster: "app", name: "admin" });
+ * console.table((await client.list()).members);
+ * await close();
  */
 export async function connectMembers(
   options: Omit<ClientConnectionOptions, "concurrency">,
@@ -127,7 +147,7 @@ function checkOptions(options: ClientConnectionOptions): void {
     throw invalid("callTimeoutMs", printable(callTimeoutMs), "ms, above 0");
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
     throw invalid("concurrency", printable(concurrency), `1 to ${CONCURRENCY_MAX}`);
-  // A warning instead of an error, because a program may pass a larger configuration object.
+  // This is a warning instead of an error, because a program may pass a larger configuration object.
   const unknown = Object.keys(options).filter((option) => !Object.hasOwn(OPTIONS, option));
   if (unknown.length > 0)
     process.emitWarning(`graft-ts ignores unknown client options: ${unknown.join(", ")}`, {
@@ -136,7 +156,7 @@ function checkOptions(options: ClientConnectionOptions): void {
     });
 }
 
-/** A client of whatever machine the cluster runs, over a link that is there. */
+/** Creates a client for any state machine over an existing link. */
 export const commandsOver = (deps: ClientDeps): ClientConnection<ProposalClient> =>
   clientOver(deps, (commands) => commands);
 

@@ -1,8 +1,9 @@
 /**
- * Asks a cluster's leader for the members, and has it change them (`graft.<cluster>.members`).
+ * The administration client. It sends requests to the leader on `graft.<cluster>.members` to list and change the
+ * members.
  *
- * Law: what was not done is asked for again until the time is over; a change that nobody has answered is never sent twice, and may yet
- * come about. "Nothing was changed" is said only where that is so.
+ * A request that was certainly not executed is retried until the deadline. A change that got no answer is never sent
+ * again, and may still commit. An error says that nothing was changed only if that is certain.
  */
 import type { NodeId } from "../core/types.ts";
 import { GraftError } from "../errors.ts";
@@ -15,9 +16,11 @@ import { answerFrom, encodeMembersMessage, errorOf, type MembersAnswer } from ".
 import { isName } from "../wire/names.ts";
 import { invalid } from "./arguments.ts";
 
-/** Of a leader that hangs there is no answer; the next one is asked then. */
+/** A frozen leader never answers, so `list` is retried after this time and can reach the next leader. */
 const LIST_WAIT_MS = 1000;
-/** Also for the answer of another, where one has said that it does not lead. */
+/**
+ * The wait before a retry. After a NOT_LEADER answer, the real leader also has this long to answer the same request.
+ */
 const RETRY_MS = 250;
 /** How often a call that gets no answer asks whether the leader is draining. */
 const DRAIN_POLL_MS = 500;
@@ -27,16 +30,23 @@ type Done = Exclude<MembersAnswer, { type: "error" }>;
 export interface MembersClientOptions {
   readonly link: NatsLink;
   readonly cluster: string;
-  /** For each call. The time that the leader spends draining its `lead()` work does not count. */
+  /** The time limit of each call. The time that the leader spends draining its `lead()` work does not count. */
   readonly timeoutMs: number;
 }
 
+/**
+ * Lists and changes the members of a cluster. `connectMembers` creates it.
+ * @example
+ * const { members } = await client.list();
+ * await client.lead("n2");
+ * await client.remove("n1");
+ */
 export class MembersClient {
   readonly #options: MembersClientOptions;
   readonly #calls = new Set<Call>();
   #isClosed = false;
 
-  /** Use `connectMembers`. */
+  /** Use `connectMembers` instead. */
   constructor(options: MembersClientOptions) {
     this.#options = options;
     const { link, cluster } = options;
@@ -48,18 +58,24 @@ export class MembersClient {
     });
   }
 
-  /** Who the members are, and how they do. @throws GraftError NO_LEADER, NATS_REFUSED, CLIENT_CLOSED */
+  /**
+   * Returns the members and their status.
+   * @throws GraftError NO_LEADER, NATS_REFUSED, CLIENT_CLOSED
+   */
   async list(): Promise<MembersReport> {
     const answer = await this.#request({ type: "list" });
-    if (answer.type !== "members") throw new GraftError("INVALID_REQUEST", "it was not understood", { reason: "list" });
+    if (answer.type !== "members")
+      throw new GraftError("INVALID_REQUEST", "the answer to a list request was not understood", { reason: "list" });
     const { cluster, term, members: all } = answer;
     return { cluster, term, members: all };
   }
 
   /**
-   * Takes `id` out of the cluster for good; to come back it needs an empty folder. Resolves once that is committed.
-   * @throws GraftError NO_LEADER, NATS_REFUSED, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, CHANGE_UNDER_WAY, CLUSTER_SUPERVISED, INVALID_OPTION,
-   * CLIENT_CLOSED: nothing was changed; UNCERTAIN: it may yet commit
+   * Removes the node `id` permanently, and resolves when the change is committed. The node needs an empty data folder
+   * to rejoin.
+   * @throws GraftError NO_LEADER, NATS_REFUSED, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, CHANGE_UNDER_WAY,
+   * CLUSTER_SUPERVISED, INVALID_OPTION or CLIENT_CLOSED if nothing was changed; UNCERTAIN if the change may still
+   * commit
    */
   async remove(id: NodeId): Promise<void> {
     if (!isName(id)) throw invalid("id", id, "1 to 64 letters, digits, _ or -");
@@ -67,17 +83,18 @@ export class MembersClient {
   }
 
   /**
-   * Has the leader hand over to `id`, or to whoever is in step and was heard of last. Resolves once it leads no more.
-   * The leader first drains its `lead()` work, and the timeout is extended by that time.
-   * @throws GraftError NO_LEADER, NATS_REFUSED, UNKNOWN_NODE, NOT_A_VOTER, INVALID_OPTION, CLIENT_CLOSED: nothing was changed;
-   * TIMED_OUT, UNCERTAIN: the lead may have passed on, or not
+   * Transfers leadership to `id`, or by default to the caught-up voter that answered the leader most recently. Resolves
+   * when the old leader has stepped down. The leader first drains its `lead()` work, and the timeout is extended by
+   * that time.
+   * @throws GraftError NO_LEADER, NATS_REFUSED, UNKNOWN_NODE, NOT_A_VOTER, INVALID_OPTION or CLIENT_CLOSED if nothing
+   * was changed; TIMED_OUT or UNCERTAIN if leadership may have been transferred
    */
   async lead(id: NodeId | null = null): Promise<void> {
     if (id !== null && !isName(id)) throw invalid("id", id, "1 to 64 letters, digits, _ or -");
     await this.#request({ type: "lead", id });
   }
 
-  /** What is under way, or comes later, is refused at once. For who has opened the link, and is about to close it. @internal */
+  /** Rejects pending and later calls. The owner of the link calls this before closing the link. @internal */
   close(): void {
     this.#isClosed = true;
     for (const call of this.#calls) call.fail(call.mayBeDone ? uncertain(CLOSED) : closed());
@@ -98,15 +115,15 @@ export class MembersClient {
       for (;;) {
         const isSent = link.publish(members(cluster), encodeMembersMessage(request), inbox);
         call.mayBeDone = request.type !== "list" && (isSent || call.isInDoubt);
-        const answer = isSent ? await this.#answerTo(request, call) : "nobody";
+        const answer = isSent ? await this.#answerTo(request, call) : "retry";
         if (typeof answer === "object") return answer;
-        // There must be time to hear of the next one as well.
+        // A retry needs enough time left to receive its answer.
         const isOver = call.leftMs <= 2 * RETRY_MS;
         if (request.type !== "list" && (answer === "late" || (isOver && call.isInDoubt)))
           throw uncertain(`no answer within ${timeoutMs} ms`);
         if (isOver) throw noLeader(cluster);
-        if (answer === "nobody") call.mayBeDone &&= call.isInDoubt;
-        const meanwhile = answer === "nobody" ? await within(call.answered, RETRY_MS) : answer;
+        if (answer === "retry") call.mayBeDone &&= call.isInDoubt;
+        const meanwhile = answer === "retry" ? await within(call.answered, RETRY_MS) : answer;
         if (meanwhile !== "late") return meanwhile;
       }
     } finally {
@@ -116,7 +133,7 @@ export class MembersClient {
   }
 
   /** While a change goes unanswered, asks whether the leader is draining, and extends the call's deadline once if it is. */
-  async #answerTo(request: MembersRequest, call: Call): Promise<Done | "nobody" | "late"> {
+  async #answerTo(request: MembersRequest, call: Call): Promise<Done | "retry" | "late"> {
     const next = call.next();
     if (request.type === "list") return within(next, Math.min(call.leftMs, LIST_WAIT_MS));
     const { link, cluster, timeoutMs } = this.#options;
@@ -140,13 +157,14 @@ export class MembersClient {
 }
 
 /**
- * What is heard of one request, however often it was sent. One that does not lead says so at once; who does lead may take longer, and
- * then gets it a second time: it refuses that one, since a change is under way, which is this very change.
+ * The state of one request across all its attempts. A former leader answers NOT_LEADER at once, while the real leader
+ * may take longer and therefore receive the retry too. The real leader rejects that retry with CHANGE_UNDER_WAY, which
+ * then refers to this same change.
  */
 class Call {
-  /** It was sent again, though somebody may be about to do it. */
+  /** The request was sent again although a leader may be executing an earlier attempt. */
   isInDoubt = false;
-  /** A change that somebody may have got. */
+  /** The request is a change, and a node may have received it. */
   mayBeDone = false;
   /** The deadline was moved because of a drain. */
   isExtended = false;
@@ -154,7 +172,7 @@ class Call {
   #retry: () => void = () => undefined;
   #settle: (done: Done) => void = () => undefined;
   #fail: (error: GraftError) => void = () => undefined;
-  /** @throws GraftError of the leader's */
+  /** Resolves with the answer, or rejects with the leader's GraftError. */
   readonly answered = new Promise<Done>((resolve, reject) => {
     this.#settle = resolve;
     this.#fail = reject;
@@ -162,7 +180,7 @@ class Call {
 
   constructor(endsAtMs: number) {
     this.#endsAtMs = endsAtMs;
-    this.answered.catch(() => undefined); // it may be refused when nobody waits any more
+    this.answered.catch(() => undefined); // The promise may be rejected after the caller has stopped waiting.
   }
 
   readonly fail = (error: GraftError): void => this.#fail(error);
@@ -177,10 +195,10 @@ class Call {
     this.isExtended = true;
   }
 
-  /** "nobody": it may be sent again. */
-  next(): Promise<Done | "nobody"> {
-    const retry = new Promise<"nobody">((resolve) => {
-      this.#retry = () => resolve("nobody");
+  /** Resolves with the answer, or with "retry" when the request may be sent again. */
+  next(): Promise<Done | "retry"> {
+    const retry = new Promise<"retry">((resolve) => {
+      this.#retry = () => resolve("retry");
     });
     return Promise.race([this.answered, retry]);
   }
@@ -195,7 +213,7 @@ class Call {
     else this.#fail(errorOf(answer));
   }
 
-  /** Another may lead, and answer as well; but it has had its time. */
+  /** Another node may be the leader and may still answer, but the wait for that answer is over. */
   #retryInDoubt(): void {
     this.isInDoubt = true;
     this.#retry();
@@ -203,12 +221,16 @@ class Call {
 }
 
 const noLeader = (cluster: string): GraftError =>
-  new GraftError("NO_LEADER", `nobody leads the cluster ${cluster}, or it does not take such requests`, {
-    reason: "no answer",
-  });
+  new GraftError(
+    "NO_LEADER",
+    `the cluster ${cluster} has no leader, or its leader does not accept administration requests`,
+    {
+      reason: "no answer",
+    },
+  );
 
 const uncertain = (reason: string): GraftError =>
-  new GraftError("UNCERTAIN", `the change may yet come about: ${reason}`, { reason });
+  new GraftError("UNCERTAIN", `the change may still be committed: ${reason}`, { reason });
 
 const CLOSED = "the client was closed";
 

@@ -1,13 +1,16 @@
 /**
- * The requests of a turn, as many as one message carries. Law: together they take no more bytes than the server does; one that fills
- * a message goes alone.
+ * Collects the requests of one event-loop turn for one NATS message. A batch never exceeds the server's payload limit.
+ * A request that fills a message is sent alone.
  */
 import { BATCH_REQUESTS_MAX } from "../wire/client-batches.ts";
 
-/** Under a server's usual limit of 1 MiB: so that several messages are under way, rather than one large one. */
+/**
+ * This is well below a server's usual limit of 1 MiB, so that several messages are in flight instead of a single large
+ * one.
+ */
 const MESSAGE_BYTES_MAX = 64 * 1024;
 
-/** What a batch adds to a request: a tag and a length, and its share of the batch's. */
+/** An upper bound for the tags and lengths that a batch adds to one request. */
 const REQUEST_OVERHEAD_BYTES = 16;
 
 export class RequestBatch<QueuedRequest extends { readonly bytes: Uint8Array }> {
@@ -15,7 +18,7 @@ export class RequestBatch<QueuedRequest extends { readonly bytes: Uint8Array }> 
   readonly #bytesMax: number;
   #bytes = 0;
 
-  /** `payloadBytesMax`: the server's. */
+  /** `payloadBytesMax` is the limit of the NATS server. */
   constructor(payloadBytesMax: number) {
     this.#bytesMax = Math.min(MESSAGE_BYTES_MAX, payloadBytesMax);
   }

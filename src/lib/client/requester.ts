@@ -1,21 +1,21 @@
 /**
- * Requests to the cluster's leader, over a link to NATS: one inbox subscription for all of them, at little more than half the
- * cost of the client's own `request()`; and those of one turn in one message, since a message costs as much as ten
- * requests do. Who has nothing under way waits for no other.
+ * Sends requests to the leader of a cluster over NATS, and matches the replies to them.
  *
- * Law: each request settles once, and in words that are true: `noResponders` and `disconnected` before sending say that nobody
- * got it; all else but a reply says nothing about what became of it. Nothing is sent while the link is away, and nothing that
- * somebody may have got is sent twice. Requests on one subject leave in the order in which they were asked for, but for those that
- * find nobody at first.
+ * Invariant: each request settles once, with a truthful outcome. `noResponders` and `wasSent: false` mean that no node
+ * received the request. Every other outcome except a reply leaves its fate unknown. Nothing is sent while the link is
+ * down, and a request that a node may have received is never sent twice. Requests on one subject are sent in order,
+ * except those that are resent after a 503.
  *
- * They go to the node alone that has said that it listens: an old leader that hangs is still in the queue group of those who lead, and
- * would get its share. Who does not know of one, or doubts it, asks who listens, and requests wait for the answer, though not for
- * long: without one, they go to the group.
+ * Routing: requests go directly to the node that last announced that it listens, because a frozen former leader stays
+ * in the leaders' queue group and would receive its share of them. If that node is unknown or in doubt, the requester
+ * asks on `graft.<cluster>.who` and holds requests briefly. Without an answer, requests go to the queue group.
  *
- * What the server does not let us do is told to who asks for it, and tried again every few seconds: nobody tells us when an
- * operator has corrected it.
+ * Permissions: a refusal by the server is reported to the caller. The subject is tried again every few seconds, because
+ * NATS does not announce that an operator has corrected the permissions.
  *
- * There is one timer, for the earliest deadline of all: thousands that are set and cleared would cost more than the requests.
+ * Cost: a NATS message, a subscription and a timer each cost more than a request. So all requests share one inbox
+ * subscription and one timer, and the requests of one event-loop turn share a message. If nothing is in flight, a
+ * request is sent at once.
  */
 import type { GraftError } from "../errors.ts";
 import { natsRefused } from "../nats/errors.ts";
@@ -29,39 +29,45 @@ import { listenerIn } from "../wire/listener-events.ts";
 import { RequestBatch } from "./request-batch.ts";
 
 export type RequestOutcome =
-  /** A ClientResponse. */
+  /** `bytes` is an encoded ClientResponse. */
   | { readonly kind: "reply"; readonly bytes: Uint8Array }
-  /** Nobody subscribes to the subject: surely not received. */
+  /** The subject has no subscriber, so no node received the request. */
   | { readonly kind: "noResponders" }
-  /** May have been received. */
+  /** A node may have received the request. */
   | { readonly kind: "timedOut" }
-  /** May have been received, by who listened before; another one listens now. */
+  /** Another node listens now. The previous listener may have received the request. */
   | { readonly kind: "leaderChanged" }
-  /** `wasSent` false: surely not received. */
+  /** If `wasSent` is false, no node received the request. */
   | { readonly kind: "disconnected"; readonly wasSent: boolean }
-  /** By the caller, for good. `wasSent` as above. */
+  /** The caller closed the requester. If `wasSent` is false, no node received the request. */
   | { readonly kind: "closed"; readonly wasSent: boolean };
 
 export interface Requester {
   /**
-   * `bytes` is a ClientRequest, but no batch; not to be changed before it is settled. Those of a reply are the caller's to
-   * keep. Rejects with NATS_REFUSED where the server does not let us publish there, or subscribe to an inbox, and with TOO_LARGE
-   * where `bytes` are more than it takes; then nothing was sent.
+   * Sends one encoded ClientRequest, which must not be a batch. `bytes` must not change until the promise settles. The
+   * caller may keep the bytes of the reply. Rejects with NATS_REFUSED if the server forbids the subject or the inbox,
+   * and with TOO_LARGE if `bytes` exceed the server's limit. In both cases nothing was sent.
    */
   request(subject: string, bytes: Uint8Array, timeoutMs: number): Promise<RequestOutcome>;
-  /** As `request`, and throws where that rejects. The bytes of a reply are not to be used once `settle` has returned. */
+  /**
+   * The callback form of `request`. It throws where `request` rejects. The bytes of a reply are valid only until
+   * `settle` returns.
+   */
   submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle): void;
-  /** Calls `told` once, when a node next says that it listens to clients, or when this is closed. Returns what calls that off. */
+  /**
+   * Calls `callback` once, when a node next announces that it listens or when the requester closes. Returns a cancel
+   * function.
+   */
   onLeader(callback: () => void): () => void;
-  /** How often one has said so. */
+  /** How many such announcements have arrived. */
   readonly leaderAnnouncements: number;
-  /** Requests that are not settled yet. */
+  /** The number of unsettled requests. */
   readonly waiting: number;
-  /** Settles what waits, and all that is asked later, as closed; leaves the link open. */
+  /** Settles pending and later requests as "closed". The link stays open. */
   close(): void;
 }
 
-/** Called once, perhaps before `ask` returns. */
+/** Called exactly once, possibly before `submit` returns. */
 export type Settle = (outcome: RequestOutcome) => void;
 
 interface QueuedRequest {
@@ -70,38 +76,39 @@ interface QueuedRequest {
   readonly settle: Settle;
 }
 
-/** What was sent in one message. */
+/** The requests that were sent in one NATS message. */
 interface SentMessage {
-  /** As it was asked for: any leader's. */
+  /** The subject that the caller gave, which all leaders share. */
   readonly subject: string;
-  /** The node that alone gets it; null: any leader. */
+  /** The node that the message was addressed to, or null for the queue group. */
   readonly to: string | null;
-  /** null: settled. */
+  /** A settled request is replaced by null. */
   readonly all: (QueuedRequest | null)[];
   left: number;
 }
 
-/** What waits to be sent. */
+/** Requests that wait for the discovery of the listener. */
 interface HeldMessage {
   readonly subject: string;
-  /** null: settled. */
+  /** A settled request is replaced by null. */
   readonly all: (QueuedRequest | null)[];
 }
 
 interface Refusal {
   readonly error: GraftError;
-  /** Until then it is not tried again. */
+  /** The subject is not tried again before this time. */
   readonly untilMs: number;
 }
 
-/** How long requests wait to hear who listens. Far more than an answer takes; far less than it costs to ask one that hangs. */
+/**
+ * How long requests are held during discovery. An answer takes far less, and a request to a frozen node costs far more.
+ */
 const DISCOVERY_TIMEOUT_MS = 500;
 
 export interface RequesterOptions {
   readonly link: NatsLink;
-  /** Whose leaders are listened to. */
   readonly clusterName: string;
-  /** Default: the machine's time. */
+  /** The default is the real clock. */
   readonly clock?: Clock;
 }
 
@@ -116,23 +123,23 @@ class LinkRequester implements Requester {
   #answers: LinkSubscription;
   readonly #events: LinkSubscription;
   readonly #leaderWaiters = new Set<() => void>();
-  /** By the token of the inbox that the answers come to. */
+  /** Keyed by the last token of the reply subject. */
   readonly #sent = new Map<string, SentMessage>();
-  /** Of this turn, by subject. */
+  /** The batches of the current event-loop turn, by subject. */
   readonly #batches = new Map<string, RequestBatch<QueuedRequest>>();
-  /** What waits to hear who listens, in its order. null: that is not being asked. */
+  /** The requests that wait for discovery, in order. null while no discovery is running. */
   #held: HeldMessage[] | null = null;
-  /** With the question who listens, while that is open. */
+  /** The number of unsettled requests, including the discovery request. */
   #waiting = 0;
   #leaderAnnouncements = 0;
-  /** The last node that said it listens; null: none, or it may no longer. */
+  /** The node that last announced that it listens. null if there is none, or if that node is in doubt. */
   #listener: string | null = null;
-  /** As far as this connection knows, the server lets us publish to one node alone. */
+  /** False once the server has refused, on this connection, a publication to a single node's subject. */
   #mayRequestDirectly = true;
   #tokens = 0;
   #timer: Timer | null = null;
   #timerAtMs = Number.POSITIVE_INFINITY;
-  /** By subject, that of the answers among them. */
+  /** Keyed by subject, which may be the inbox pattern. */
   readonly #refusals = new Map<string, Refusal>();
   #isClosed = false;
 
@@ -142,7 +149,7 @@ class LinkRequester implements Requester {
     this.#clock = clock;
     this.#inbox = `${link.newInbox()}.`;
     this.#answers = this.#listen();
-    // Who may not hear of leaders waits for its time to run out.
+    // If the server forbids this subscription, requests rely on their timeouts to notice a new leader.
     this.#events = link.subscribe(
       subscriptionToEvents(clusterName),
       (frame) => this.#onEvent(frame),
@@ -160,7 +167,6 @@ class LinkRequester implements Requester {
     this.#discoverListener();
   }
 
-  /** All answers. */
   get #inboxPattern(): string {
     return `${this.#inbox}*`;
   }
@@ -252,7 +258,7 @@ class LinkRequester implements Requester {
     this.#sendTo(null, whoListens(this.#clusterName), [{ bytes: NOTHING, deadlineMs, settle }]);
   }
 
-  /** `node` null: nobody has answered, or one has said meanwhile to all that it listens. */
+  /** `node` is null if discovery got no answer, or was ended by an announcement. */
   #onListener(node: string | null): void {
     this.#listener ??= node;
     const held = this.#held ?? [];
@@ -267,12 +273,14 @@ class LinkRequester implements Requester {
     this.#tokens += 1;
     const token = this.#tokens.toString(36);
     const sent = { subject, to, all: [...all], left: all.length };
-    // Known before it is sent, in the same turn: no answer can come before.
+    // The message is registered before it is published, so no reply can arrive first.
     this.#sent.set(token, sent);
     if (!this.#link.publish(addressOf(sent), bytes, this.#inbox + token)) this.#settleMessage(token, sent, NOT_SENT);
   }
 
-  /** Nobody got it: that node listens no more. Another may have said meanwhile that it does. */
+  /**
+   * Handles a 503 from a direct subject. No node received the message, so it is safe to send it to the next listener.
+   */
   #resend(token: string, { subject, to, all }: SentMessage): void {
     this.#forgetListener(to);
     this.#sent.delete(token);
@@ -286,7 +294,7 @@ class LinkRequester implements Requester {
     if (isNoResponders && sent.to !== null) return this.#resend(token, sent);
     if (isNoResponders) return this.#settleMessage(token, sent, { kind: "noResponders" });
     const answers = sent.all.length === 1 ? null : answersFrom(bytes);
-    // What is no list of answers is said of all of them: so does a node that knows no batches.
+    // Any other reply applies to the whole batch. A node that does not support batches answers this way.
     if (answers === null) return this.#settleMessage(token, sent, { kind: "reply", bytes });
     for (const { position, response } of answers)
       this.#settleOne(token, sent, position, { kind: "reply", bytes: response });
@@ -296,7 +304,7 @@ class LinkRequester implements Requester {
     for (let position = 0; position < sent.all.length; position += 1) this.#settleOne(token, sent, position, outcome);
   }
 
-  /** The message is forgotten with the last of its requests. */
+  /** The message is forgotten when its last request settles. */
   #settleOne(token: string, sent: SentMessage, position: number, outcome: RequestOutcome): void {
     const request = sent.all[position];
     if (request === null || request === undefined) return;
@@ -320,7 +328,10 @@ class LinkRequester implements Requester {
     for (const request of waiting) this.#settle(request, unsent);
   }
 
-  /** What has been sent was heard by who listened before, or by nobody, or is about to be answered. */
+  /**
+   * Handles the announcement of a listener. Each sent request went to the previous listener, was lost, or is about to
+   * be answered.
+   */
   #onEvent({ subject, bytes }: LinkFrame): void {
     if (listenerIn(bytes) === null) return;
     this.#leaderAnnouncements += 1;
@@ -339,7 +350,8 @@ class LinkRequester implements Requester {
     if (atMs >= this.#timerAtMs) return;
     this.#timer?.cancel();
     this.#timerAtMs = atMs;
-    // After a pause the timer fires before the answers that came meanwhile are read: those first.
+    // After a pause of the process, the timer fires before the replies that arrived meanwhile are read. Read those
+    // first.
     this.#timer = this.#clock.at(atMs, () => this.#clock.afterInput(() => this.#expire(atMs)));
   }
 
@@ -356,7 +368,7 @@ class LinkRequester implements Requester {
       for (const [position, request] of sent.all.entries())
         if (request !== null && request.deadlineMs <= untilMs) this.#timeOut(token, sent, position);
     for (const { all } of this.#held ?? []) this.#expireHeld(all, untilMs);
-    // What was asked for since the timer fired may not have been sent yet.
+    // Requests that were submitted since the timer fired may still be in a batch.
     for (const { all } of [...this.#sent.values(), ...(this.#held ?? []), ...this.#batches.values()])
       for (const request of all) if (request !== null) this.#wakeAt(request.deadlineMs);
   }
@@ -369,7 +381,7 @@ class LinkRequester implements Requester {
     }
   }
 
-  /** Perhaps that node hangs, and another leads that was not heard. */
+  /** The addressed node may be frozen, and the announcement of its successor may have been missed. */
   #timeOut(token: string, sent: SentMessage, position: number): void {
     this.#forgetListener(sent.to);
     this.#settleOne(token, sent, position, { kind: "timedOut" });
@@ -386,7 +398,7 @@ class LinkRequester implements Requester {
     this.#settleAll({ kind: "timedOut" });
   }
 
-  /** Others may publish over this connection, too. What was sent before may have been taken. */
+  /** The refusal may concern another user of the connection. Earlier messages on the subject may have been accepted. */
   #onPublicationRefused(subject: string, reason: string): void {
     const refused = [...this.#sent].filter(([, sent]) => addressOf(sent) === subject);
     if (refused.some(([, { to }]) => to === null)) this.#refuse(subject, "a request", reason);
@@ -394,7 +406,7 @@ class LinkRequester implements Requester {
     for (const [token, sent] of refused) this.#settleMessage(token, sent, { kind: "timedOut" });
   }
 
-  /** As long as this connection lasts. Any leader may still be asked. */
+  /** Uses the queue group for the rest of this connection. */
   #disableDirectRequests(): void {
     this.#mayRequestDirectly = false;
     this.#listener = null;
@@ -405,7 +417,10 @@ class LinkRequester implements Requester {
     this.#refusals.set(subject, { error, untilMs: this.#clock.nowMs() + RETRY_WAIT_MS });
   }
 
-  /** @throws GraftError NATS_REFUSED, while it is too early for that */
+  /**
+   * Clears expired refusals of the subject and the inbox.
+   * @throws GraftError NATS_REFUSED if a refusal has not expired
+   */
   #checkRefusals(subject: string): void {
     for (const needed of [subject, this.#inboxPattern]) {
       const refusal = this.#refusals.get(needed);

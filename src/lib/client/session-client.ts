@@ -1,13 +1,17 @@
 /**
- * A client of any replicated machine: commands executed exactly once, reads, both retried until a deadline.
+ * A client for any replicated state machine. It executes commands exactly once (Raft thesis, section 6.3), and retries
+ * commands and reads until their deadline.
  *
- * Laws: what the caller is told is true (DESIGN 3.10). UNCERTAIN, and no other code, says of a command that it may have been
- * executed or may yet be; a single attempt whose end was not seen makes all that follows uncertain, whatever a later attempt
- * is refused for. And a command keeps its sequence through all attempts, and has the session for itself until it is
- * answered or given up: the next sequence then shuts it out, should it still be on its way.
+ * Invariant: errors are truthful (docs/architecture.md, rule 10). Only UNCERTAIN means that a command may have been
+ * executed or may still be. After one attempt with an unknown outcome, the call can fail only with UNCERTAIN, whatever
+ * later attempts are refused for.
  *
- * Commands of one client therefore go one after the other; who needs more at a time takes more sessions (`session-pool`).
- * Reads go at once.
+ * Invariant: a command keeps its sequence number through all attempts, and is the only command in its session until it
+ * is answered or abandoned. If an abandoned command is still in transit, the next sequence number makes the cluster
+ * ignore it.
+ *
+ * The commands of one client therefore run one at a time; `session-pool.ts` uses several sessions for concurrency.
+ * Reads never queue.
  */
 import { type ErrorCode, GraftError, reasonOf } from "../errors.ts";
 import type { ClientRequest, ClientResponse, Consistency } from "../ports/client-listener.ts";
@@ -21,9 +25,9 @@ export interface SessionClientDeps {
   readonly transport: ClientTransport;
   readonly codec: SessionCodec;
   readonly clock: Clock;
-  /** From 0 to 1, exclusive: spreads the retries of many clients. */
+  /** Returns a number in [0, 1). It spreads the retries of many clients over time. */
   readonly random: () => number;
-  /** For each call, from its beginning. Default 5000. */
+  /** The time limit of each call, measured from its start. The default is 5000. */
   readonly timeoutMs?: number;
 }
 
@@ -32,34 +36,46 @@ export interface Outcome {
   readonly result: Uint8Array;
 }
 
-/** Of whatever machine the cluster runs. The bytes that are handed over may be changed as soon as a call has returned. */
+/**
+ * A client for any state machine, as returned by `connectClient`. A method copies its bytes, so the caller may change
+ * them as soon as the call returns.
+ * @example
+ * const { index } = await client.execute(Buffer.from("increment"));
+ * const { result } = await client.query(Buffer.from("count"), "linearizable");
+ */
 export interface CommandClient {
-  /** @throws GraftError UNCERTAIN: it may have been executed; any other code: it surely was not. */
+  /**
+   * Executes a command exactly once, and resolves with its log index and the state machine's result.
+   * @throws GraftError UNCERTAIN if the command may have been executed. Any other code means that it was not executed.
+   */
   execute(command: Uint8Array): Promise<Outcome>;
-  /** @throws GraftError NO_LEADER, OVERLOADED, TIMED_OUT, TOO_LARGE, INVALID_REQUEST, INVALID_OPTION, CLIENT_CLOSED */
+  /**
+   * Runs a read-only query on the state machine.
+   * @throws GraftError NO_LEADER, OVERLOADED, TIMED_OUT, TOO_LARGE, INVALID_REQUEST, INVALID_OPTION, CLIENT_CLOSED
+   */
   query(query: Uint8Array, consistency: Consistency): Promise<Outcome>;
 }
 
-/** Also for who has a command before there is a client to execute it. */
+/** For callers that must copy a command before the client is connected. */
 export interface ProposalClient extends CommandClient {
-  /** As `execute`. */
+  /** Works like `execute`, for a command that is already copied. */
   submit(proposal: ClientProposal): Promise<Outcome>;
 }
 
 const TIMEOUT_MS = 5_000;
-/** An attempt that is not answered is repeated after this, and after twice as long the next time. */
+/** The first attempt times out after this time. The timeout doubles with each attempt, up to `ATTEMPT_MS_MAX`. */
 const ATTEMPT_MS_MIN = 1_000;
 const ATTEMPT_MS_MAX = 4_000;
 const BACKOFF_MS_MIN = 20;
 const BACKOFF_MS_MAX = 500;
 
-/** How one attempt ended, unless it was done. */
+/** Describes an attempt that did not succeed. */
 interface Failure {
   readonly code: ErrorCode;
   readonly reason: string;
-  /** It may have been executed. */
+  /** The command may have been executed. */
   readonly inDoubt: boolean;
-  /** Another attempt cannot help. */
+  /** Another attempt cannot succeed. */
   readonly final: boolean;
 }
 
@@ -68,7 +84,7 @@ interface Session {
   lastSequence: number;
 }
 
-/** One call's way to its deadline. */
+/** The retry state of one call. */
 interface Attempts {
   readonly deadlineMs: number;
   count: number;
@@ -78,7 +94,7 @@ interface Attempts {
 export class SessionClient implements ProposalClient {
   readonly #deps: SessionClientDeps;
   #session: Session | null = null;
-  /** Settles when all commands before have been answered or given up. */
+  /** Settles when all earlier commands have been answered or abandoned. */
   #queueTail: Promise<unknown> = Promise.resolve();
 
   constructor(deps: SessionClientDeps) {
@@ -125,7 +141,7 @@ export class SessionClient implements ProposalClient {
     }
   }
 
-  /** A registration of unknown outcome harms nobody: it is made again, and the forgotten session expires. */
+  /** A registration with an unknown outcome is harmless. It is repeated, and the unused session expires. */
   async #register(deadlineMs: number): Promise<Session> {
     const attempts = { deadlineMs, count: 0, inDoubt: false };
     const { index } = await this.#retry(attempts, "register", this.#deps.codec.encodeRequest({ type: "register" }));
@@ -133,7 +149,7 @@ export class SessionClient implements ProposalClient {
     return this.#session;
   }
 
-  /** Sends a request until it is done, refused for good, or late. */
+  /** Sends a request until it succeeds, fails permanently, or runs out of time. */
   async #retry(attempts: Attempts, type: ClientRequest["type"], bytes: Uint8Array): Promise<Outcome> {
     const { clock, transport } = this.#deps;
     let failure: Failure = NOT_SENT;
@@ -146,7 +162,8 @@ export class SessionClient implements ProposalClient {
       attempts.count += 1;
       attempts.inDoubt ||= failure.inDoubt && type === "propose";
       if (failure.final) break;
-      // Who has begun to listen since then, perhaps in the same turn as the refusal came, need not be waited for.
+      // Skip the backoff if a leader has announced itself since the attempt began, even in the same turn as the
+      // failure.
       if (transport.leaderAnnouncements === leaderAnnouncements) await this.#backOff(attempts);
     }
     throw errorOf(failure, attempts.inDoubt);
@@ -174,7 +191,7 @@ export class SessionClient implements ProposalClient {
     return decoded.response.type === "ok" ? decoded.response : refusal(decoded.response);
   }
 
-  /** Not beyond the deadline, and between half of it and all of it by chance; and no longer than there is no leader. */
+  /** Waits for a random time between half and all of the backoff. The deadline or a new leader ends the wait early. */
   #backOff({ count, deadlineMs }: Attempts): Promise<void> {
     const { clock, random, transport } = this.#deps;
     const fullMs = doubled(BACKOFF_MS_MIN, count - 1, BACKOFF_MS_MAX);
@@ -206,7 +223,7 @@ const GARBLED = failing("TIMED_OUT", "the answer was not understood", true);
 
 const NO_RESPONDERS = failing("NO_LEADER", "nobody leads the cluster", false);
 const NO_ANSWER = failing("TIMED_OUT", "no answer in time", true);
-/** Whoever leads now listens: no reason to wait. */
+/** The new leader already listens, so the retry does not wait. */
 const LEADER_CHANGED = failing("TIMED_OUT", "the leader changed before it answered", true);
 
 function unanswered(reply: Exclude<Reply, { kind: "reply" }>): Failure {
@@ -225,8 +242,8 @@ function unanswered(reply: Exclude<Reply, { kind: "reply" }>): Failure {
 }
 
 /**
- * SESSION_EXPIRED is no doubt about the attempt that it answers: that one was not executed. Its `mayHaveExecuted` speaks of
- * attempts before, and of those we know more than the cluster does.
+ * Converts an error response. SESSION_EXPIRED means that this attempt was not executed. Its `mayHaveExecuted` flag
+ * refers to earlier attempts, and is ignored because the client knows more about those than the cluster does.
  */
 function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure {
   const { code, message, mayHaveExecuted } = response;

@@ -1,7 +1,7 @@
 /**
- * Several sessions over one connection, for callers that want several commands under way at once. Law: each command has a
- * session for itself while it is under way, so each is executed once (`session-client`). Of two commands of which the second
- * is asked for before the first is answered, either may be executed first.
+ * Runs commands concurrently over several sessions on one connection. Each command has a session to itself while it is
+ * in flight, so it is executed exactly once (see `session-client.ts`). Concurrent commands may be executed in any
+ * order.
  */
 import type { Consistency } from "../ports/client-listener.ts";
 import { proposalOf } from "../wire/client-codec.ts";
@@ -10,17 +10,17 @@ import { type Outcome, type ProposalClient, SessionClient, type SessionClientDep
 
 interface Slot {
   readonly client: SessionClient;
-  /** Commands that were given to it and are not settled. */
+  /** The number of unsettled commands in this session. */
   inFlight: number;
 }
 
 export class SessionPool implements ProposalClient {
   readonly #deps: SessionClientDeps;
   readonly #sessionsMax: number;
-  /** One at first: a session costs an entry of the log, and a place among those that the cluster keeps. */
+  /** Sessions are opened on demand, because each costs a log entry and a place in the cluster's session table. */
   readonly #slots: Slot[] = [];
 
-  /** `sessionsMax`: at least 1. */
+  /** `sessionsMax` must be at least 1. */
   constructor(deps: SessionClientDeps, sessionsMax: number) {
     this.#deps = deps;
     this.#sessionsMax = sessionsMax;

@@ -1,7 +1,9 @@
 /**
- * What a client needs below it: bytes to whoever leads, and an answer or the reason why there is none. Law: that nobody got a
- * request is said only where it is sure (the server's 503, or nothing was sent); where there is doubt, it is "timedOut" or
- * was sent.
+ * The transport that a session client needs. It sends bytes to the leader, and returns the reply or the reason why
+ * there is none.
+ *
+ * An outcome says that no node received a request only if that is certain: the server answered 503, or nothing was
+ * sent.
  */
 
 import type { ClientCodec as WholeCodec } from "../wire/client-codec.ts";
@@ -9,15 +11,18 @@ import type { RequestOutcome } from "./requester.ts";
 
 export type Reply = RequestOutcome;
 
-/** A method that rejects has sent nothing, and would not the next time. */
+/** If a method rejects, nothing was sent, and a retry would fail too. */
 export interface ClientTransport {
-  /** To `graft.<cluster>.propose`. */
+  /** Sends a request to `graft.<cluster>.propose`. */
   propose(bytes: Uint8Array, timeoutMs: number): Promise<Reply>;
-  /** To `graft.<cluster>.read`. */
+  /** Sends a request to `graft.<cluster>.read`. */
   read(bytes: Uint8Array, timeoutMs: number): Promise<Reply>;
-  /** Calls `told` once, when a node next says that it listens to clients, or when this is closed. Returns what calls that off. */
+  /**
+   * Calls `callback` once, when a node next announces that it listens or when the transport closes. Returns a cancel
+   * function.
+   */
   onLeader(callback: () => void): () => void;
-  /** How often one has said so. */
+  /** How many such announcements have arrived. */
   readonly leaderAnnouncements: number;
 }
 

@@ -1,13 +1,16 @@
 /**
- * Bytes out and in, for the formats of this folder. Law: reading never throws. A reader that is asked for more than there is
- * gives zeros and empty bytes and remembers it, so that the caller asks once, at the end, whether all of it was true.
+ * Reads and writes the binary formats of the key-value store.
  *
- * Numbers are big-endian and unsigned; u64 must be a safe integer. Keys are texts in UTF-8 and are handled as *byte strings*,
- * one character a byte: two of them compare as their bytes do, which is the same on every machine and in every language.
+ * Reading never throws. A read past the end returns zeros or empty bytes and marks the reader as invalid, so the caller
+ * checks `finished` once at the end.
+ *
+ * Numbers are unsigned and big-endian, and a u64 must be a safe integer. Keys are UTF-8 and are held as byte strings,
+ * with one character per byte. Byte strings compare in byte order, which is the same on every host and in every
+ * language.
  */
 import { isUtf8 } from "node:buffer";
 
-/** A key as a byte string: its UTF-8 bytes, each as one character from U+0000 to U+00FF. */
+/** The UTF-8 bytes of a key, each as one character from U+0000 to U+00FF. */
 export type ByteString = string;
 
 export const byteStringOf = (text: string): ByteString => Buffer.from(text, "utf8").toString("latin1");
@@ -15,14 +18,14 @@ export const textOf = (key: ByteString): string => Buffer.from(key, "latin1").to
 
 const HIGH = 2 ** 32;
 
-/** Room that a writer begins with: enough for all results but pages and values. */
+/** This is enough for every result that holds no value. */
 const INITIAL_CAPACITY_BYTES = 32;
 
 export class ByteWriter {
   #bytes: Buffer;
   #length = 0;
 
-  /** `bytesExpected`: where that is what comes, nothing is moved. */
+  /** If `bytesExpected` is large enough, the buffer is never reallocated. */
   constructor(bytesExpected = INITIAL_CAPACITY_BYTES) {
     this.#bytes = Buffer.allocUnsafe(bytesExpected);
   }
@@ -49,13 +52,13 @@ export class ByteWriter {
     return this;
   }
 
-  /** @throws RangeError where it is no safe integer: a bug must not travel as another number. */
+  /** @throws RangeError if `value` is not a safe unsigned integer, so that a bug is never written as another number. */
   u64(value: number): this {
     if (!Number.isSafeInteger(value) || value < 0) throw new RangeError(`${value} is not a safe unsigned integer`);
     return this.u32(Math.floor(value / HIGH)).u32(value % HIGH);
   }
 
-  /** u16 length, then the bytes. */
+  /** Writes a u16 length, then the bytes. */
   key(key: ByteString): this {
     this.u16(key.length);
     const at = this.#grow(key.length);
@@ -63,7 +66,7 @@ export class ByteWriter {
     return this;
   }
 
-  /** u32 length, then the bytes. */
+  /** Writes a u32 length, then the bytes. */
   value(value: Uint8Array): this {
     return this.u32(value.length).raw(value);
   }
@@ -74,12 +77,12 @@ export class ByteWriter {
     return this;
   }
 
-  /** All that was written; the writer is not used afterwards. */
+  /** Returns everything that was written. The writer must not be used afterwards. */
   bytes(): Uint8Array {
     return this.#length === this.#bytes.length ? this.#bytes : this.#bytes.subarray(0, this.#length);
   }
 
-  /** Gives back where `count` more bytes go. */
+  /** Reserves `count` bytes and returns their offset. */
   #grow(count: number): number {
     const at = this.#length;
     this.#length += count;
@@ -93,15 +96,15 @@ export class ByteWriter {
 }
 
 /**
- * Where small values are kept: each page holds several, and lives as long as one of them. One that stays among many that change
- * would hold a page alone, so whoever keeps values for long has them `moved` now and then.
+ * Small values share pages, and a page stays in memory as long as any of its values. One long-lived value could keep an
+ * otherwise unused page alive, so the owner of long-lived values calls `repacked` on them from time to time.
  */
 const PAGE_BYTES = 8 * 1024;
 const SMALL_BYTES_MAX = 1024;
 let page = new ArrayBuffer(PAGE_BYTES);
 let pageUsed = 0;
 
-/** A copy of its own, of which nothing larger than a page is kept alive: memory for each would cost ten times as much. */
+/** Copies a value. Small values go into a shared page, which is much cheaper than one allocation each. */
 export function pooledCopy(bytes: Uint8Array): Uint8Array {
   if (bytes.length > SMALL_BYTES_MAX) return new Uint8Array(bytes);
   if (bytes.length > PAGE_BYTES - pageUsed) {
@@ -114,10 +117,10 @@ export function pooledCopy(bytes: Uint8Array): Uint8Array {
   return copy;
 }
 
-/** The same value, in a page with those that are moved or kept next. */
+/** Moves a small value to the current page, so that its old page can be freed. */
 export const repacked = (value: Uint8Array): Uint8Array => (value.length > SMALL_BYTES_MAX ? value : pooledCopy(value));
 
-/** Where a key is put together: a view of each command, only to read its key, would cost more than the key. */
+/** A scratch buffer for keys. Creating a view of each command just to decode its key would cost more than the copy. */
 const keyBytes = Buffer.alloc(2 ** 16);
 
 export class ByteReader {
@@ -129,7 +132,7 @@ export class ByteReader {
     this.#bytes = bytes;
   }
 
-  /** All that was read was there, and nothing is left. */
+  /** True if every read was valid and no bytes are left. */
   get finished(): boolean {
     return this.#isValid && this.#at === this.#bytes.length;
   }
@@ -157,14 +160,14 @@ export class ByteReader {
     return 0;
   }
 
-  /** A flag: any other byte than 0 and 1 is unsound, so that one meaning has one spelling. */
+  /** Reads a boolean. Only 0 and 1 are valid, so that each value has one encoding. */
   flag(): boolean {
     const value = this.u8();
     if (value > 1) this.#isValid = false;
     return value === 1;
   }
 
-  /** At most `bytesMax` bytes of UTF-8. */
+  /** Reads a key of at most `bytesMax` bytes of valid UTF-8. */
   key(bytesMax: number): ByteString {
     const length = this.u16();
     if (length > bytesMax) this.#isValid = false;
@@ -180,12 +183,12 @@ export class ByteReader {
     return keyBytes.toString("latin1", 0, length);
   }
 
-  /** A copy with memory of its own, for callers of this library: they may hand it over to another thread. */
+  /** Reads a value into its own ArrayBuffer, which users of the library may transfer to another thread. */
   value(bytesMax: number): Uint8Array {
     return new Uint8Array(this.view(bytesMax));
   }
 
-  /** As `value`, of the bytes themselves: what is kept of it has to be copied. */
+  /** Reads a value as a view of the input. A caller that keeps the value must copy it. */
   view(bytesMax: number): Uint8Array {
     const length = this.u32();
     if (!this.#has(length)) return new Uint8Array();
@@ -194,7 +197,7 @@ export class ByteReader {
     return new Uint8Array(this.#bytes.buffer, this.#bytes.byteOffset + this.#at - length, length);
   }
 
-  /** Whether there are `count` bytes more. */
+  /** Returns whether `count` more bytes are available, and marks the reader as invalid if not. */
   #has(count: number): boolean {
     if (count <= this.#bytes.length - this.#at) return true;
     this.#isValid = false;

@@ -1,10 +1,4 @@
-/**
- * The client of the key-value machine. Law: as that of `session-client`: of a change, UNCERTAIN says that it may have
- * happened or may yet, and any other error that it surely did not; a change is made once, however often it had to be sent.
- *
- * Keys are texts of 1 to 1024 bytes in UTF-8, values are bytes. A revision is the index of the log entry that last wrote the
- * key; it grows with each write, also through a deletion.
- */
+/** The client of the built-in key-value store. It validates arguments and encodes them for a `CommandClient`. */
 
 import { checkedConsistency, invalid } from "../client/arguments.ts";
 import type { CommandClient } from "../client/session-client.ts";
@@ -38,24 +32,37 @@ export interface KvKey {
 
 export type CasOutcome =
   | { readonly done: true; readonly revision: number }
-  /** Nothing was changed; `revision`: of what is there, null: the key is absent. */
+  /** Nothing was changed. `revision` is the current revision of the key, or null if the key is absent. */
   | { readonly done: false; readonly revision: number | null };
 
 export interface ListOptions {
   readonly prefix?: string;
-  /** Only keys behind this one: the last key of the page before. */
+  /** Lists only keys after this one. Pass the `next` of the previous page. */
   readonly after?: string;
-  /** Default and greatest 1000. */
+  /** The most keys in the page. The default and the maximum are 1000. */
   readonly limit?: number;
   readonly consistency?: Consistency;
 }
 
 export interface Page<Item> {
   readonly items: readonly Item[];
-  /** null: this was the last page; otherwise the next one's `after`. */
+  /** The `after` option for the next page, or null if this is the last page. */
   readonly next: string | null;
 }
 
+/**
+ * A client of the built-in key-value store. `connectKv` creates it.
+ *
+ * Keys are strings of 1 to 1024 bytes in UTF-8, and values are bytes. The revision of a key is the index of the log
+ * entry that last wrote it. Revisions grow with every write, even if the key is deleted in between.
+ *
+ * A change is applied at most once, however often it has to be sent. If a change fails with UNCERTAIN, it may have been
+ * applied or may still be. Any other error means that it was not applied.
+ * @example
+ * const revision = await kv.put("mode", Buffer.from("on"));
+ * const { done } = await kv.compareAndSet("mode", { type: "revision", revision }, Buffer.from("off"));
+ * const entry = await kv.get("mode");
+ */
 export class KvClient {
   readonly #client: CommandClient;
 
@@ -69,19 +76,19 @@ export class KvClient {
     this.#client = client;
   }
 
-  /** Gives the new revision. */
+  /** Writes a value and returns the new revision. */
   async put(key: string, value: Uint8Array): Promise<number> {
     const result = await this.#change({ type: "put", key: checkedKey(key), value: checkedValue(value) });
     return result.type === "written" ? result.revision : unexpected(result);
   }
 
-  /** Gives the revision that was deleted, or null: there was no such key. */
+  /** Deletes a key. Returns the deleted revision, or null if the key was absent. */
   async delete(key: string): Promise<number | null> {
     const result = await this.#change({ type: "delete", key: checkedKey(key) });
     return result.type === "written" ? result.revision || null : unexpected(result);
   }
 
-  /** Writes the value if the key is as expected at that moment. */
+  /** Atomically writes the value if the key meets the expectation. */
   async compareAndSet(key: string, expectation: Expectation, value: Uint8Array): Promise<CasOutcome> {
     const expected = checkedExpectation(expectation);
     return this.#compared({
@@ -92,7 +99,7 @@ export class KvClient {
     });
   }
 
-  /** Deletes the key if it is as expected at that moment. `revision` where it is done: the one that was deleted. */
+  /** Atomically deletes the key if it meets the expectation. On success, `revision` is the deleted revision. */
   async compareAndDelete(key: string, expectation: Exclude<Expectation, { type: "absent" }>): Promise<CasOutcome> {
     const expected = checkedExpectation(expectation);
     if (expected.type === "absent") throw invalid("expectation.type", expected.type, "revision, value");
@@ -105,7 +112,7 @@ export class KvClient {
     return result.type === "conflict" ? { done: false, revision: result.revision || null } : unexpected(result);
   }
 
-  /** null: there is no such key. */
+  /** Returns the entry, or null if the key is absent. */
   async get(key: string, consistency: Consistency = "linearizable"): Promise<KvEntry | null> {
     const result = await this.#query({ type: "get", key: checkedKey(key) }, consistency);
     if (result.type === "absent") return null;
@@ -152,7 +159,10 @@ export class KvClient {
   }
 }
 
-/** What an answer means that is none of the key-value machine (the cluster may run another one): of a read, never a doubt. */
+/**
+ * Builds the error for a result in another format, which means that the cluster runs another state machine. A command
+ * then fails with UNCERTAIN, and a read never does.
+ */
 type ErrorFactory = (reason: string) => GraftError;
 
 function checkedResult({ result }: { readonly result: Uint8Array }, toError: ErrorFactory): KvResult {
@@ -185,7 +195,7 @@ function checkedKey(key: string): string {
   return checkedText("key", key);
 }
 
-/** A lone surrogate would silently become another key. */
+/** Rejects lone surrogates too, because UTF-8 encoding would silently turn such a key into another key. */
 function checkedText(option: "key" | "prefix" | "after", text: string): string {
   const bytes = typeof text === "string" ? byteStringOf(text) : null;
   if (bytes === null || bytes.length > KEY_BYTES_MAX || textOf(bytes) !== text)
@@ -193,7 +203,7 @@ function checkedText(option: "key" | "prefix" | "after", text: string): string {
   return bytes;
 }
 
-/** One that is not understood would be sent as "absent", and might be met. */
+/** An unknown expectation would be encoded as "absent" and might be met, so it is rejected. */
 function checkedExpectation(expectation: Expectation): Expectation {
   switch (expectation?.type) {
     case "absent":

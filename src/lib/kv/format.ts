@@ -1,7 +1,8 @@
 /**
- * What is said to the key-value machine and what it answers, as bytes. Law: one meaning has one spelling, decoding is total
- * (null: not understood), and a published number never gets another meaning; what an older node must not overlook needs a
- * new kind, or a new version.
+ * The binary format of the commands, queries and results of the key-value store.
+ *
+ * Each value has exactly one encoding. Decoders never throw, and return null for invalid input. A released number never
+ * changes its meaning. A feature that an older node must not ignore needs a new kind or a new version.
  *
  *     command = version u8 = 1 | kind u8 | body            query = likewise
  *        put      1   key | value
@@ -13,17 +14,18 @@
  *                    | 2, value
  *
  *     result  = version u8 = 1 | status u8 | body
- *        written  1   revision u64          by put and cas: the new one; by delete and cad: the last one, 0 where there was no key
- *        conflict 2   revision u64          cas or cad changed nothing; what is there, 0 where there is no key
+ *        written  1   revision u64          put, cas: the new revision; delete, cad: the deleted one, or 0 if absent
+ *        conflict 2   revision u64          cas or cad changed nothing; the current revision, or 0 if absent
  *        invalid  3                         the command was not understood, and changed nothing
  *        found    4   revision u64 | value
  *        absent   5
- *        page     6   more u8 | count u16 | count x (key | revision u64 | value)     by key bytes; values empty unless asked for
+ *        page     6   more u8 | count u16 | count x (key | revision u64 | value)
  *
  *     key, prefix, after = length u16 | UTF-8; a key has 1 to 1024 bytes, the others 0 to 1024
  *     value              = length u32 | bytes, at most 250 KiB
  *
- * Numbers are big-endian. Nothing may follow the body.
+ * Numbers are big-endian. Nothing may follow the body. A page is sorted by key bytes, and its values are empty unless
+ * requested.
  */
 import { ByteReader, type ByteString, ByteWriter } from "./bytes.ts";
 
@@ -53,16 +55,16 @@ export type KvQuery =
   | {
       readonly type: "list";
       readonly prefix: ByteString;
-      /** Only keys behind this one; "": from the beginning. */
+      /** Only keys after this one are listed. An empty string starts at the first key. */
       readonly after: ByteString;
-      /** From 1 to PAGE_KEYS_MAX. A page may have fewer keys and yet not be the last: `more` says so. */
+      /** From 1 to PAGE_KEYS_MAX. A page with fewer keys is not necessarily the last one; see `more`. */
       readonly limit: number;
       readonly withValues: boolean;
     };
 
 export interface KvItem {
   readonly key: ByteString;
-  /** Index of the entry that last wrote it. */
+  /** The index of the log entry that last wrote the key. */
   readonly revision: number;
   readonly value: Uint8Array;
 }
@@ -93,7 +95,7 @@ function putExpectation(writer: ByteWriter, expectation: Expectation): void {
   if (expectation.type === "value") writer.value(expectation.value);
 }
 
-/** null: no command that this version understands, or one beyond the bounds. Values are views of `bytes`. */
+/** Returns null if the command is unknown to this version or exceeds a limit. Values are views of `bytes`. */
 export function decodeCommand(bytes: Uint8Array): KvCommand | null {
   const reader = new ByteReader(bytes);
   if (reader.u8() !== VERSION) return null;

@@ -1,11 +1,11 @@
 /**
- * A state of the key-value machine as a stream. Law: the same state gives the same bytes, however it came to be.
+ * Encodes and decodes snapshots of the key-value store as streams. Equal states always produce equal bytes.
  *
  *     snapshot = record(version u8 = 1 | count u64) | count x record(key | revision u64 | value), by key bytes
  *     record   = length u32 | bytes
  *
- * The chunks of a stream may be cut anywhere. Whether the bytes are those that were written is for the storage to check; a
- * stream that ends early, or that a newer version wrote, is refused here.
+ * A stream may be split into chunks anywhere. The storage layer verifies checksums. The decoder rejects a stream that
+ * ends early or that a newer version wrote.
  */
 import { GraftError } from "../errors.ts";
 import { ByteReader, ByteWriter } from "./bytes.ts";
@@ -66,7 +66,7 @@ async function* records(chunks: AsyncIterable<Uint8Array>): AsyncIterableIterato
   if (left.length > 0) throw unreadable("it ends within a record");
 }
 
-/** null: not all of it is there yet. */
+/** Returns the end offset of the record at `at`, or null if the record is incomplete. */
 function endOfRecord(bytes: Buffer, at: number): number | null {
   if (bytes.length - at < 4) return null;
   const length = bytes.readUInt32BE(at);

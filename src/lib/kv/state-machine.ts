@@ -1,14 +1,17 @@
 /**
- * The replicated key-value machine. Law: deterministic (ports/state-machine), and a key's revision is the index of the entry
- * that last wrote it, so that revisions only grow, and no two states of a key share one.
+ * The replicated state machine of the key-value store. It is deterministic, as `ports/state-machine.ts` requires.
  *
- * A command that is not understood is answered "invalid" and changes nothing: it came from outside and is in the log, where
- * every node must come to the same result. The state is a tree that can be frozen, so that a snapshot costs nothing when it
- * is taken, and shows nothing of what is applied while it is read.
+ * The revision of a key is the index of the log entry that last wrote it. Revisions therefore only grow, and never
+ * repeat for a key.
  *
- * A value that no snapshot has seen is the tree's alone, and one of the same length is written over it: what keys that change
- * often leave behind for the garbage collector would outweigh what they hold. So a stored value must not leave this file
- * other than as a copy, or in a snapshot.
+ * An invalid command changes nothing and returns "invalid". Such a command is already in the log, so every node must
+ * produce the same result for it.
+ *
+ * The state is a copy-on-write tree. Taking a snapshot is O(1), and later commands do not affect a snapshot that is
+ * being read.
+ *
+ * Invariant: a stored value leaves this file only as a copy or in a snapshot. A value that no snapshot shares is
+ * overwritten in place by a new value of the same length, which saves garbage collection for frequently written keys.
  */
 import { createHash } from "node:crypto";
 import { GraftError } from "../errors.ts";
@@ -30,11 +33,11 @@ import { Tree } from "./tree.ts";
 interface Stored {
   revision: number;
   value: Uint8Array;
-  /** How many snapshots had been taken when it was made: any later one may share it. */
+  /** The number of snapshots taken before this object was created. Any later snapshot may share the object. */
   readonly snapshots: number;
 }
 
-/** A page ends before the key that would carry it beyond this. One key fits always. */
+/** A page ends before the item that would exceed this size, but always holds at least one item. */
 const PAGE_BYTES_MAX = 256 * 1024;
 const ITEM_OVERHEAD_BYTES = 16;
 const NOTHING = new Uint8Array();
@@ -43,7 +46,7 @@ export class KvMachine implements StateMachine {
   #tree = new Tree<Stored>();
   #snapshots = 0;
 
-  /** How many keys there are. */
+  /** The number of keys. */
   get size(): number {
     return this.#tree.size;
   }
@@ -65,7 +68,7 @@ export class KvMachine implements StateMachine {
     return encodeSnapshot(tree.size, itemsOf(tree));
   }
 
-  /** The state is replaced once the whole stream has been read, and kept where it cannot be. */
+  /** Replaces the state after the whole stream has been read. If reading fails, the old state stays. */
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     const tree = new Tree<Stored>();
     const snapshots = this.#snapshots;
@@ -74,7 +77,7 @@ export class KvMachine implements StateMachine {
     this.#tree = tree;
   }
 
-  /** SHA-256 of the state in hex: the same for the same keys, values and revisions, whatever led to them. */
+  /** Returns the SHA-256 of the state in hex. The hash depends only on the keys, values and revisions. */
   hash(): string {
     const hash = createHash("sha256");
     for (const chunk of this.snapshot()) hash.update(chunk);
@@ -125,7 +128,7 @@ export class KvMachine implements StateMachine {
 
 export const createStateMachine = (): KvMachine => new KvMachine();
 
-/** What has stayed until now is moved together on the way, out of pages whose other values are gone. */
+/** Yields all items, and repacks their values on the way so that mostly unused pages can be freed. */
 function* itemsOf(tree: Tree<Stored>): IterableIterator<KvItem> {
   for (const [key, stored] of tree.from("")) {
     stored.value = repacked(stored.value);

@@ -1,16 +1,16 @@
 /**
- * An ordered map whose state can be kept at no cost. Law: what `frozen` gave stays as it was, whatever becomes of the map
- * that it was taken of, so that taking a snapshot is keeping a reference.
+ * An ordered map with O(1) snapshots.
  *
- * An AVL tree (Adelson-Velsky and Landis, 1962): the heights of two siblings differ by at most one, so that a path is at most
- * 1.44 log2(n) nodes long. Keys compare by `<`.
+ * The map is an AVL tree (Adelson-Velsky and Landis, 1962). The heights of siblings differ by at most one, so a path
+ * has at most 1.44 log2(n) nodes. Keys are compared with `<`.
  *
- * Each node names the edition of the map that made it. A map changes the nodes of its own edition in place, and copies the
- * others on its way to them; `frozen` begins a new edition for both. So after a snapshot a path is copied once, and until the
- * next one a change costs no more than in a map that is never frozen. Whatever leads to a node of this edition is of it, too.
+ * Invariant: the map that `frozen` returns is not affected by later changes to the original. Each node records the
+ * generation of the map that created it. A map changes nodes of its own generation in place, and copies other nodes
+ * first. `frozen` starts a new generation for both maps, so each path is copied once after a snapshot. All ancestors of
+ * a node of the current generation belong to that generation too.
  *
- * A path costs a comparison of texts at each node, most of them in no cache. So what `get` has found in this edition is also
- * kept by its hash.
+ * A lookup compares strings at each node and mostly misses the CPU cache, so `get` also keeps its results in a hash
+ * table.
  */
 interface Node<V> {
   readonly generation: number;
@@ -23,24 +23,24 @@ interface Node<V> {
 
 type Subtree<V> = Node<V> | null;
 
-/** Of all maps: no two of them share one. */
+/** The counter is global, so no two maps share a generation. */
 let generations = 0;
 
-/** A hash table grows in one step: one of millions of keys would hold up the heartbeats. */
+/** A hash table grows in one step. With millions of keys, that step would delay heartbeats. */
 const CACHE_SIZE_MAX = 65_536;
 
 export class Tree<V> {
   #root: Subtree<V> = null;
   #size = 0;
   #generation = ++generations;
-  /** Some of the keys, with the values that they have in the tree. */
+  /** Holds a subset of the keys, with their current values. */
   readonly #cache = new Map<string, V>();
 
   get size(): number {
     return this.#size;
   }
 
-  /** Nodes on the longest path. */
+  /** The number of nodes on the longest path. */
   get height(): number {
     return heightOf(this.#root);
   }
@@ -72,7 +72,7 @@ export class Tree<V> {
     this.#root = removed(this.#root, key, this.#generation);
   }
 
-  /** This map as it is now. */
+  /** Returns a snapshot of this map. */
   frozen(): Tree<V> {
     const copy = new Tree<V>();
     copy.#root = this.#root;
@@ -82,7 +82,10 @@ export class Tree<V> {
     return copy;
   }
 
-  /** In the order of the keys, from the first that is not below `from`. Not to be used further once the map has changed. */
+  /**
+   * Iterates in key order, starting at the first key that is at least `from`. A change to the map invalidates the
+   * iterator.
+   */
   *from(from: string): IterableIterator<readonly [string, V]> {
     const open: Node<V>[] = [];
     let node = this.#root;
@@ -105,14 +108,14 @@ function find<V>(root: Subtree<V>, key: string): Subtree<V> {
 
 const heightOf = (subtree: Subtree<unknown>): number => subtree?.height ?? 0;
 
-/** `node`, or where it is of another edition a copy of this one. */
+/** Returns `node` if it belongs to `generation`, and otherwise a copy that does. */
 function owned<V>(node: Node<V>, generation: number): Node<V> {
   if (node.generation === generation) return node;
   const { key, value, left, right, height } = node;
   return { generation, key, value, left, right, height };
 }
 
-/** `node`, which is of this edition, with these children. */
+/** Sets the children of `node`, which must belong to the current generation. */
 function joined<V>(left: Subtree<V>, node: Node<V>, right: Subtree<V>): Node<V> {
   node.left = left;
   node.right = right;
@@ -120,7 +123,7 @@ function joined<V>(left: Subtree<V>, node: Node<V>, right: Subtree<V>): Node<V> 
   return node;
 }
 
-/** As `joined`, where the heights of `left` and `right` differ by two at most. */
+/** Works like `joined`, and rotates if needed. The heights of `left` and `right` may differ by at most two. */
 function balanced<V>(left: Subtree<V>, node: Node<V>, right: Subtree<V>): Node<V> {
   const lean = heightOf(left) - heightOf(right);
   if (lean > 1 && left !== null) return leaningLeft(owned(left, node.generation), node, right);

@@ -8,7 +8,7 @@ import { isInbox } from "./subjects.ts";
 export class BorrowedLink extends ClientLink {
   constructor(client: NatsClientConnection) {
     const prefix = inboxPrefixOf(client);
-    // Nodes do not answer to their own subjects or to system subjects, so such a prefix cannot be used.
+    // Nodes do not reply to the cluster's own subjects or to system subjects, so such a prefix cannot be used.
     super(client, [client.getServer()], prefix && isInbox(`${prefix}.`) ? prefix : undefined);
     void this.#followStatus(client);
     void client.closed().then(() => this.#handleClosed());

@@ -1,9 +1,8 @@
 /**
- * Publishing and subscribing over a NATS client's connection: what a link over our own connections and a link over a borrowed
- * one have in common.
+ * The base class of `OwnLink` and `BorrowedLink`. It publishes and subscribes over the connection of a NATS client.
  *
- * Invariant: nothing is published while the connection is down. A client would buffer such messages during its next handshake,
- * and old frames that arrive together seconds late look like a storm of elections.
+ * Invariant: nothing is published while the connection is down. A client would buffer such messages during its next
+ * handshake, and old frames that arrive together seconds late look like a storm of elections.
  */
 import { randomBytes } from "node:crypto";
 import { within } from "../platform/deadline.ts";
@@ -13,7 +12,7 @@ import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../tran
 import { isConnected, serverErrorOf } from "./clients.ts";
 
 const FLUSH_WAIT_MS = 800;
-/** Longer than `RETRY_WAIT_MS`, after which the owner of an essential subscription replaces it by itself. */
+/** This is longer than `RETRY_WAIT_MS`, after which the owner of an essential subscription replaces it. */
 const RESUBSCRIBE_WAIT_MS = 5000;
 /** An error from the server is given as the reason of a disconnect that follows within this time. */
 const ERROR_EXPLAINS_MS = 2000;
@@ -103,7 +102,7 @@ export abstract class ClientLink implements NatsLink {
     return this.#isClosing;
   }
 
-  /** The servers, for messages. */
+  /** The server addresses, as shown in messages. */
   protected get shown(): string {
     return this.servers.join(", ");
   }
@@ -121,7 +120,7 @@ export abstract class ClientLink implements NatsLink {
     }
     this.#interests.clear();
     await this.flushBriefly();
-    // A borrowed connection keeps this link alive; the node behind the watchers must not stay with it.
+    // A borrowed connection keeps this link alive. Dropping the watchers lets the node be garbage collected.
     this.#watchers.length = 0;
   }
 
@@ -179,7 +178,8 @@ export abstract class ClientLink implements NatsLink {
         if (error === null) interest.onFrame(new NatsFrame(message));
         else this.#refuseSubscription(interest, error.message);
       } catch (thrown) {
-        // The client would print the error and stop reading for good. A broken invariant must stop the node instead.
+        // The NATS client would print the error and stop reading permanently. A broken invariant must stop the node
+        // instead.
         queueMicrotask(() => {
           throw thrown;
         });
@@ -205,7 +205,10 @@ export abstract class ClientLink implements NatsLink {
     interest.onRefused(reason);
   }
 
-  /** A server can lower its limit with a later INFO. The client would throw; watchers are told as of any other refusal. */
+  /**
+   * A server can lower its limit with a later INFO. The client would throw, so the link reports a refusal to its
+   * watchers.
+   */
   #refuseTooLarge(subject: string): false {
     const reason = `it takes no more than ${this.payloadBytesMax} bytes by now`;
     queueMicrotask(() => this.#refusePublication(subject, reason));
@@ -217,7 +220,7 @@ export abstract class ClientLink implements NatsLink {
   }
 }
 
-/** The client decodes the parts of a message on demand, and Raft's frames need only the subject and the bytes. */
+/** The client decodes the fields of a message on demand, and Raft's frames need only the subject and the bytes. */
 class NatsFrame implements LinkFrame {
   readonly #message: NatsMessage;
 

@@ -1,6 +1,6 @@
 /**
- * Reads what the interfaces of the NATS clients leave out, and what differs between `nats` 2.x and `@nats-io/transport-node` 3.x.
- * Every property is optional here, so a client that lacks one gets the default behaviour.
+ * Hides the differences between the NATS clients `nats` 2.x and `@nats-io/transport-node` 3.x, and reads the internals
+ * that their interfaces omit. Every property is optional here, so a client that lacks one gets the default behaviour.
  */
 import { invalidOption } from "../errors.ts";
 import type { NatsClientConnection } from "../ports/nats-connection.ts";
@@ -18,11 +18,11 @@ interface Permission {
 
 interface Status {
   readonly type: string;
-  /** 2.x: the code of the error. */
+  /** The error code, in 2.x. */
   readonly data?: unknown;
-  /** 2.x. */
+  /** Only in 2.x. */
   readonly permissionContext?: Permission;
-  /** 3.x. */
+  /** Only in 3.x. */
   readonly error?: Error & Permission;
 }
 

@@ -1,4 +1,7 @@
-/** The two ways to get a link to NATS: over connections of our own, or over one that the application lends. */
+/**
+ * Creates a link to NATS, either over connections that the library opens or over a connection that the application
+ * owns.
+ */
 
 import { realClock } from "../platform/real-clock.ts";
 import type { NatsClientConnection } from "../ports/nats-connection.ts";

@@ -1,9 +1,9 @@
 /**
- * What a connection needs from files: certificates, an nkey's seed, a creds file.
+ * Reads the files that a NATS connection needs: certificates, an nkey seed, or a creds file.
  *
- * A problem with a file is found before anything is connected. The error names the option and the file, never the content. The files
- * are read again for each connection attempt, so that they can be replaced while a node runs. If a file has become unusable
- * meanwhile, the last usable content is used.
+ * A problem with a file is found before anything is connected. The error names the option and the file, never the
+ * content. The files are read again for each connection attempt, so that they can be replaced while a node runs. If a
+ * file has become unusable meanwhile, the last usable content is used.
  */
 import { X509Certificate } from "node:crypto";
 import { createSecureContext } from "node:tls";
@@ -21,7 +21,7 @@ export interface TlsPem {
 
 /** Each function reads its files synchronously and never throws. */
 export interface NatsSecrets {
-  /** null: none is used. */
+  /** null if the option is not set. */
   readonly nkeySeed: (() => Uint8Array) | null;
   readonly creds: (() => Uint8Array) | null;
   readonly tlsPem: () => TlsPem;
@@ -29,13 +29,14 @@ export interface NatsSecrets {
 
 type SeedCheck = (seed: string) => boolean;
 
-/** Neither is anchored, because nsc writes comments around what is wanted. */
+/** Neither pattern is anchored, because nsc writes comments around the content. */
 const SEED = /\bSU[A-Z2-7]{56}\b/;
 const CREDS =
   /-BEGIN NATS USER JWT-+\s+([\w.=-]+)\s+-+END NATS USER JWT-[\s\S]*-BEGIN USER NKEY SEED-+\s+(SU[A-Z2-7]{56})\s+-+END USER NKEY SEED-/;
 
 /**
- * `isSeed` verifies the checksum of a seed. The client would close the connection for good over a mistyped one.
+ * Reads and checks the files. `isSeed` verifies the checksum of a seed, because the client would close the connection
+ * permanently if the seed were mistyped.
  * @throws GraftError INVALID_OPTION
  */
 export function readSecrets(security: NatsSecurity, isSeed: SeedCheck): NatsSecrets {
@@ -49,7 +50,7 @@ export function readSecrets(security: NatsSecurity, isSeed: SeedCheck): NatsSecr
   };
 }
 
-/** `security` for the node `id`: `{node}` is replaced by it. */
+/** Returns `security` with every `{node}` placeholder replaced by `id`. */
 export function securityFor(id: string, security: NatsSecurity): NatsSecurity {
   const filled = (text: string): string => text.replaceAll("{node}", id);
   const { tls, user, nkeyFile, credsFile, inboxPrefix } = security;
@@ -141,7 +142,9 @@ function readCheckedPem(tls: NatsTls, last: TlsPem | undefined): TlsPem {
   return pem;
 }
 
-/** What OpenSSL says names what it could not make sense of, and repeats none of it. */
+/**
+ * Runs `use` and converts its error. OpenSSL's messages never quote the content of a file, so they are safe to show.
+ */
 function usable(option: string, value: string | undefined, use: () => unknown): void {
   try {
     use();

@@ -1,9 +1,9 @@
-/** Explains why a NATS server that answers does not accept a connection, or why we do not accept the server. */
+/** Explains why a login or a TLS handshake with a reachable NATS server failed. */
 
 /** The server was reached, and the login or the TLS handshake failed. The message is the reason, and holds no secret. */
 export class LoginRefused extends Error {}
 
-/** What OpenSSL says, as a person would. `offered`: we had a certificate of our own to show. */
+/** Converts an OpenSSL error to a readable reason. `offered` is true if the client has a certificate to present. */
 export function tlsReason(code: string, message: string, offered: boolean): string {
   switch (code) {
     case "UNABLE_TO_VERIFY_LEAF_SIGNATURE":
@@ -19,7 +19,7 @@ export function tlsReason(code: string, message: string, offered: boolean): stri
     case "ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED":
       return `it asks for a TLS client certificate (${code})`;
     case "ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE":
-      // Older servers say so also where none was shown.
+      // Older servers also send this alert if the client presented no certificate.
       return offered ? refusedCertificate(code) : `it asks for a TLS client certificate (${code})`;
     case "ERR_SSL_TLSV1_ALERT_UNKNOWN_CA":
     case "ERR_SSL_SSLV3_ALERT_CERTIFICATE_EXPIRED":
@@ -43,7 +43,7 @@ export const WANTS_TLS_FIRST = "it wants TLS before anything else: set tls.hands
 /** Returns the text of the first `-ERR` line that a server has sent, with its quotes, or null. */
 export const serverErrorIn = (text: string): string | null => /(?:^|\r\n)-ERR ([^\r\n]*)\r\n/.exec(text)?.[1] ?? null;
 
-/** Splits nats://host:port. An http URL normalises the host, but does not tell port 80 from no port. */
+/** Splits nats://host:port. An http URL normalises the host, but does not distinguish port 80 from a missing port. */
 export function endpointOf(server: string): { readonly host: string; readonly port: number } {
   const { hostname } = new URL(server.replace(/^(nats|tls):/, "http:"));
   const { port } = new URL(server);

@@ -11,7 +11,7 @@ import { staggeredRace, withTimeout } from "./staggered-race.ts";
 const STAGGER_MS_MAX = 250;
 /** All attempts of a race start within this share of the timeout. */
 const STAGGER_SHARE = 0.25;
-/** Each wait is a random time between half of its value and all of it, so that nodes do not retry in step. */
+/** Each wait is a random time between half of its value and all of it, so that nodes do not retry simultaneously. */
 const RETRY_WAIT_MS = 150;
 const LEAVING_RETRY_WAIT_MS = 1000;
 const REFUSED_WAIT_FIRST_MS = 500;
@@ -30,9 +30,9 @@ export interface DialerOptions<Connection> {
   readonly servers: readonly string[];
   readonly timeoutMs: number;
   readonly clock: Clock;
-  /** Gives the IP addresses of a host. */
+  /** Returns the IP addresses of a host. */
   resolve(host: string): Promise<readonly string[]>;
-  /** Rejects with `LoginRefused` if the server answers and does not accept us. */
+  /** Rejects with `LoginRefused` if the server answers but refuses the login. */
   logIn(address: ServerAddress, signal: AbortSignal): Promise<Connection>;
 }
 

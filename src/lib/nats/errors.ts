@@ -1,4 +1,7 @@
-/** That NATS does not answer, or does not let us: said alike by all that speak over it. Law: `servers` are without credentials. */
+/**
+ * Builds the errors for a NATS server that is unreachable or refuses an operation. `servers` must not contain
+ * credentials.
+ */
 import { GraftError } from "../errors.ts";
 
 export function natsUnreachable(servers: readonly string[], cause?: unknown): GraftError {
@@ -6,7 +9,7 @@ export function natsUnreachable(servers: readonly string[], cause?: unknown): Gr
   return new GraftError("NATS_UNREACHABLE", `no NATS server answered at ${shown}`, { servers: shown }, { cause });
 }
 
-/** `what`: "the connection", "a subscription". */
+/** `what` names the refused operation, such as "the connection" or "a subscription". */
 export function natsRefused(servers: readonly string[], what: string, reason: string): GraftError {
   const shown = servers.join(", ");
   return new GraftError("NATS_REFUSED", `NATS at ${shown} refused ${what}: ${reason}`, { servers: shown, reason });

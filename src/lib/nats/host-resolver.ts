@@ -35,7 +35,8 @@ export class HostResolver {
         return addresses;
       })
       .catch((error: unknown) => {
-        // The addresses of a name that was removed may belong to another service by now. Other errors are the resolver's own.
+        // The old addresses of a removed name may belong to another service by now. Other errors mean that the resolver
+        // failed.
         if (codeOf(error) === "ENOTFOUND") this.#known.delete(host);
         return this.#known.get(host) ?? Promise.reject(error);
       })

@@ -1,11 +1,11 @@
 /**
- * Subjects that one node uses again and again: made once, and taken apart once. Law: what is kept is what `subjects` gave; and
- * however many subjects strangers think of, no more than a few hundred are kept.
+ * Caches the subjects that a node builds and parses for every frame. The caches are bounded, so a sender that invents
+ * subjects cannot exhaust memory.
  */
 import type { NodeId } from "../core/types.ts";
 import { type Addresses, fromAll, fromTo, parseSubject } from "./subjects.ts";
 
-/** Far more than a cluster has members. */
+/** This is far more than the number of members in a cluster. */
 const KNOWN_MAX = 256;
 
 export class KnownSubjects {
@@ -21,13 +21,13 @@ export class KnownSubjects {
     this.#toAll = fromAll(cluster, self);
   }
 
-  /** Where this node speaks to `id`; null: to all. */
+  /** Returns the subject on which this node sends to `id`, or its broadcast subject if `id` is null. */
   to(id: NodeId | null): string {
     if (id === null) return this.#toAll;
     return remembered(this.#toOne, id, () => fromTo(this.#cluster, this.#self, id));
   }
 
-  /** null where `subject` is none of a frame. */
+  /** Returns null if `subject` is not the subject of a frame. */
   addressesOf(subject: string): Addresses | null {
     return remembered(this.#addresses, subject, () => parseSubject(subject));
   }

@@ -15,7 +15,7 @@ const BYTES_PER_INTERVAL_MIN = 16 * 1024;
 export interface LivenessOptions {
   readonly clock: Clock;
   readonly intervalMs: number;
-  /** The total for this connection. */
+  /** Returns the total for this connection. */
   bytesReceived(): number;
   /** Resolves with the pong. */
   ping(): Promise<void>;

@@ -1,14 +1,14 @@
-/** What a transport has to say to an operator. Law: no credentials, and nothing that is not new: each fact once. */
+/** Logs a transport event for the operator. Callers never pass credentials, and log each fact only once. */
 export type TransportLog = (message: string, values: Readonly<Record<string, string | number>>) => void;
 
 export const noLog: TransportLog = () => {};
 
-/** Of each kind. Facts are told by peers, and a peer may invent new ones for ever. */
+/** Keys come from peers, and a peer could invent new keys without end. */
 const KEYS_PER_MESSAGE_MAX = 64;
 
 export type OnceLog = (message: string, key: string, values: Readonly<Record<string, string | number>>) => void;
 
-/** A log that says each (message, key) once. */
+/** Returns a log that writes each combination of message and key only once. */
 export function onceLog(log: TransportLog): OnceLog {
   const keysByMessage = new Map<string, Set<string>>();
   return (message, key, values) => {

@@ -1,6 +1,6 @@
 /**
- * Logs in to one NATS server. This is the only file that uses the `nats` package. The client speaks the protocol over a socket
- * from `nats-socket.ts` and ends with that socket: it does not dial, ping or reconnect.
+ * Logs in to one NATS server. This is the only file that uses the `nats` package. The client speaks the protocol over a
+ * socket from `socket.ts` and ends with that socket: it does not dial, ping or reconnect.
  */
 import {
   type ConnectionOptions,

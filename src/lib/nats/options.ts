@@ -1,8 +1,8 @@
 /**
- * Where NATS is, and who we are there.
+ * Defines and validates the options of a NATS connection: the servers and the credentials.
  *
- * Law: credentials go to the server and nowhere else. A server's URL may carry some (`nats://user:pass@host`); they are
- * taken out of it here, before the URL can reach a message or a log.
+ * Credentials go only to the server. A server URL may contain credentials (`nats://user:pass@host`), so this file
+ * removes them before the URL can reach an error message or a log.
  */
 import { WAIT_MS_MAX } from "../core/types.ts";
 import { GraftError, invalidOption, withoutCredentials } from "../errors.ts";
@@ -12,7 +12,7 @@ import { isInbox } from "./subjects.ts";
 const INBOX_PREFIX_LENGTH_MAX = 128;
 
 export interface NatsOptions extends NatsAccess {
-  /** Shown by the server's monitoring. */
+  /** The connection name that the server's monitoring shows. */
   readonly name: string;
   /** In ms: the limit for the first connection, over all servers, and for each later login. Default 2500. */
   readonly timeoutMs?: number;
@@ -27,10 +27,13 @@ export interface Credentials {
 }
 
 export interface NatsAddress {
-  /** Without credentials: fit to be shown. */
+  /** The URLs without credentials, which are safe to show. */
   readonly servers: string[];
   readonly credentials: Credentials;
-  /** Some URL says `tls://`, or a file for TLS is given: a server that offers no TLS is refused, where the client alone would go on in the clear. */
+  /**
+   * True if a URL starts with `tls://` or the `tls` option is set. A server that offers no TLS is then refused,
+   * although the NATS client itself would continue unencrypted.
+   */
   readonly tls: boolean;
 }
 
@@ -96,7 +99,10 @@ function checkInboxPrefix(prefix: unknown): void {
   if (prefix.includes("{node}")) throw refuse("a prefix without {node}, because a client has no node id");
 }
 
-/** What the client is to be told. Credentials given as options go before those of a URL, of which the first count. */
+/**
+ * Separates the server URLs from the credentials. Credential options take precedence over the first URL that has
+ * credentials.
+ */
 export function natsAddress(options: NatsOptions): NatsAddress {
   const servers = typeof options.servers === "string" ? options.servers.split(",") : options.servers;
   if (servers.length === 0) throw invalid("none");
@@ -116,16 +122,16 @@ export function natsAddress(options: NatsOptions): NatsAddress {
 }
 
 function parseServer(server: string): { shown: string; credentials: Credentials } {
-  // A variable of the environment that is not set, from a program that no compiler has seen.
+  // A JavaScript caller may pass an unset environment variable.
   if (typeof server !== "string") throw invalid(String(printable(server)));
   const match = /^(?:(nats|tls):\/\/)?(?:([^/]*)@)?([^@/\s]+)\/?$/i.exec(server.trim());
   const [, scheme = "nats", secret, host] = match ?? [];
-  // Of what cannot be read, nothing before an @ is repeated: it may be a password.
+  // The error omits everything before an @, because that text may be a password.
   if (host === undefined || !URL.canParse(`http://${host}`)) throw invalid(withoutCredentials(server));
   return { shown: `${scheme.toLowerCase()}://${host}`, credentials: secret === undefined ? {} : parseSecret(secret) };
 }
 
-/** `user:pass`, or a token alone, as every NATS client reads it. */
+/** Parses `user:pass` or a single token, as other NATS clients do. */
 function parseSecret(secret: string): Credentials {
   const colon = secret.indexOf(":");
   if (colon < 0) return { token: decoded(secret) };

@@ -1,8 +1,10 @@
 /**
- * A link over connections of our own. It replaces a connection that is lost or silent, and one whose server is in lame duck mode.
+ * A link over connections that the library opens. It replaces a connection that is lost or silent, or whose server is
+ * in lame duck mode.
  *
- * Invariant: one connection is in use at a time, and watchers are told `onDown` and `onUp` between two. So no message is
- * delivered twice, and a leader steps down before the other nodes can learn that its connection has ended.
+ * Invariant: one connection is in use at a time, and watchers receive `onDown` and `onUp` between two connections. So
+ * no message is delivered twice, and a leader steps down before the other nodes can learn that its connection has
+ * ended.
  */
 
 import { realClock } from "../platform/real-clock.ts";
@@ -12,7 +14,7 @@ import { LivenessMonitor } from "./liveness.ts";
 import type { OwnConnection } from "./login.ts";
 
 export interface OwnLinkOptions {
-  /** Without credentials. */
+  /** URLs without credentials. */
   readonly servers: readonly string[];
   readonly dialer: Dialer<OwnConnection>;
   readonly pingIntervalMs: number;
@@ -27,7 +29,7 @@ interface Current {
 export class OwnLink extends ClientLink {
   readonly #options: OwnLinkOptions;
   #current: Current | null = null;
-  /** Ends the search for the next connection. null: there is no search. */
+  /** Aborts the search for the next connection. null if no search is running. */
   #search: AbortController | null = null;
 
   constructor(connection: OwnConnection, options: OwnLinkOptions) {
@@ -96,7 +98,10 @@ export class OwnLink extends ClientLink {
     current?.connection.close();
   }
 
-  /** `isLeaving`: the current connection still works, and stays in use until another server has accepted the login. */
+  /**
+   * If `isLeaving` is true, the current connection still works, and stays in use until another server has accepted the
+   * login.
+   */
   async #findNext(isLeaving: boolean): Promise<void> {
     if (this.isClosing) return;
     this.#search?.abort();

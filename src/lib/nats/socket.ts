@@ -23,15 +23,15 @@ export interface ServerAddress {
 }
 
 export interface SocketTls {
-  /** A server without TLS is refused. Otherwise TLS is used if the server offers it. */
+  /** If true, a server without TLS is refused. Otherwise TLS is used if the server offers it. */
   readonly isRequired: boolean;
   readonly handshakeFirst: boolean;
-  /** Gives the certificates and the key for one handshake. */
+  /** Returns the certificates and the key for one handshake. */
   options(): ConnectionOptions;
 }
 
 export interface GreetedSocket {
-  /** Paused. */
+  /** The socket is paused. */
   readonly socket: Socket;
   /** What has been read from the socket: the INFO line, and whatever came with it. */
   readonly greeting: Buffer;
@@ -62,7 +62,10 @@ export async function openSocket(address: ServerAddress, tls: SocketTls, signal:
   }
 }
 
-/** Connects and sends nothing, to hear why the server hangs up. Resolves with the error, or with null if none comes in time. */
+/**
+ * Connects and sends nothing, to learn why the server hangs up. Resolves with the error, or with null if none comes in
+ * time.
+ */
 export async function listenForRefusal(address: ServerAddress, tls: SocketTls, signal: AbortSignal): Promise<unknown> {
   let socket: Socket | undefined;
   try {
@@ -78,7 +81,10 @@ export async function listenForRefusal(address: ServerAddress, tls: SocketTls, s
   }
 }
 
-/** Errors are read where the socket is awaited; the listener here keeps one in between from ending the process. */
+/**
+ * Errors are handled where the socket is awaited. This listener keeps an error between two waits from ending the
+ * process.
+ */
 const dial = ({ ip, port }: ServerAddress): Socket => connect({ host: ip, port, noDelay: true }).on("error", () => {});
 
 function startTls(

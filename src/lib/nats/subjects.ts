@@ -1,28 +1,28 @@
 /**
- * The subjects of a cluster (protocol `raft`).
+ * Builds and parses the NATS subjects of a cluster (protocol `raft`).
  *
- *     graft.<cluster>.from.<id>.all          frames of <id> for everybody
- *     graft.<cluster>.from.<id>.to.<id>      frames of <id> for one
- *     graft.<cluster>.from.<id>.applied      what <id> has applied, for whoever compares (`applied-words`)
- *     graft.<cluster>.form.<id>              what <id> says to all while a cluster is being formed of processes
- *     graft-alive.<cluster>.<id>             subscribed to by <id> alone: that it has a subscriber says that <id> lives
- *     graft.<cluster>.propose, .read         requests of clients, subscribed to by who leads or asks for votes, in a queue group
- *     graft.<cluster>.propose.<id>, .read.<id>   the same to <id> alone, by clients that have heard it say that it listens
- *     graft.<cluster>.who                    clients ask who listens; each that does hears it, and says so to them
- *     graft.<cluster>.members                whoever looks after a cluster asks its leader for the members, and changes them
- *     graft.<cluster>.events.<id>            what <id> tells whoever cares: that it listens to clients; roll calls of listeners; why a lead has passed on
- *     graft.disconnect                       which connections have ended, said by the server alone
+ *     graft.<cluster>.from.<id>.all             broadcast frames of <id>
+ *     graft.<cluster>.from.<id>.to.<id>         frames of <id> for one node
+ *     graft.<cluster>.from.<id>.applied         digests of the entries that <id> has applied, for comparison
+ *     graft.<cluster>.form.<id>                 formation messages of <id>
+ *     graft-alive.<cluster>.<id>                only <id> subscribes, so a 503 means that <id> is gone
+ *     graft.<cluster>.propose, .read            client requests; leaders and candidates subscribe in a queue group
+ *     graft.<cluster>.propose.<id>, .read.<id>  client requests for <id>, after it has announced that it listens
+ *     graft.<cluster>.who                       discovery; every node that listens to clients replies
+ *     graft.<cluster>.members                   administration requests to list and change the members
+ *     graft.<cluster>.events.<id>               events of <id>: it listens, roll calls, reasons for leader changes
+ *     graft.disconnect                          disconnect events, which only the server publishes
  *
- * Law: the sender stands in the subject, so that a server's permissions keep one node from speaking as another. Only names
- * that passed `isName` become part of a subject.
+ * The sender is part of the subject, so that server permissions can stop one node from impersonating another. Only
+ * names that pass `isName` become part of a subject.
  */
 import { isName } from "../wire/names.ts";
 
-/** Who speaks to whom, as a subject says it. */
+/** The sender and the receiver that a subject names. */
 export interface Addresses {
   readonly cluster: string;
   readonly from: string;
-  /** null: to all. */
+  /** null for a broadcast. */
   readonly to: string | null;
 }
 
@@ -31,77 +31,85 @@ export const fromAll = (cluster: string, id: string): string => `${fromOf(cluste
 export const fromTo = (cluster: string, from: string, to: string): string =>
   `${fromOf(cluster, from)}.to.${checkedName(to)}`;
 
-/** Where `id` tells what it has applied. */
+/** The subject on which `id` publishes digests of the entries that it has applied. */
 export const appliedBy = (cluster: string, id: string): string => `${fromOf(cluster, id)}.applied`;
 
-/** All that anybody of the cluster says as a node: for those who only listen. */
+/** Matches the frames and digests of all nodes. Observers subscribe to it. */
 export const subscriptionToAllFrom = (cluster: string): string => `graft.${checkedName(cluster)}.from.>`;
 
-/** Who tells what it has applied. null: `subject` is about something else. */
+/** Returns the sender of an `applied` subject, or null for any other subject. */
 export function appliedSender(subject: string): string | null {
   const [graft, , token, id, kind, ...rest] = subject.split(".");
   return graft === "graft" && token === "from" && kind === "applied" && rest.length === 0 && isName(id) ? id : null;
 }
 
-/** Broadcasts of everybody. */
+/** Matches the broadcasts of all nodes. */
 export const subscriptionToAll = (cluster: string): string => `graft.${checkedName(cluster)}.from.*.all`;
 
-/** What anybody sends to `id`. */
+/** Matches the frames that are addressed to `id`. */
 export const subscriptionToOne = (cluster: string, id: string): string =>
   `graft.${checkedName(cluster)}.from.*.to.${checkedName(id)}`;
 
-/** Where `id` says how it stands to a cluster that is being formed. */
+/** The subject on which `id` publishes its formation messages. */
 export const formationSubject = (cluster: string, id: string): string =>
   `graft.${checkedName(cluster)}.form.${checkedName(id)}`;
 
-/** What everybody says while a cluster is being formed. */
+/** Matches the formation messages of all nodes. */
 export const subscriptionToFormation = (cluster: string): string => `graft.${checkedName(cluster)}.form.*`;
 
-/** Who speaks in a word of the formation. null: `subject` is none of it. */
+/** Returns the sender of a formation subject, or null for any other subject. */
 export const formationSender = (subject: string): string | null => senderOf(subject, "form");
 
-/** All that is sent in the name of `id`: with the echo turned off, whatever arrives here was sent by somebody else. */
+/**
+ * Matches everything sent in the name of `id`. With echo turned off, `id` receives here only what another process sent.
+ */
 export const subscriptionToOwnName = (cluster: string, id: string): string => `${fromOf(cluster, id)}.>`;
 
-/** Outside of `graft.>`, so that those who listen to everything are not taken for a living node. */
+/** This subject is outside `graft.>`, so that an observer of `graft.>` is not mistaken for a live node. */
 export const liveness = (cluster: string, id: string): string =>
   `graft-alive.${checkedName(cluster)}.${checkedName(id)}`;
 
-/** Of whichever cluster: a server that imports its own events to here need not know of clusters. */
+/** All clusters share this subject, so a server that maps its disconnect events here needs no cluster names. */
 export const DISCONNECTS = "graft.disconnect";
 
-/** Where clients propose and register. */
+/** The subject on which clients register and propose. */
 export const proposals = (cluster: string): string => `graft.${checkedName(cluster)}.propose`;
 
-/** Where clients read. */
+/** The subject on which clients read. */
 export const reads = (cluster: string): string => `graft.${checkedName(cluster)}.read`;
 
-/** Where clients ask who listens to them. */
+/** The subject on which clients discover the node that listens to them. */
 export const whoListens = (cluster: string): string => `graft.${checkedName(cluster)}.who`;
 
-/** Where a leader is asked for its members, and to change them. */
+/** The subject for requests to list and change the members. */
 export const members = (cluster: string): string => `graft.${checkedName(cluster)}.members`;
 
-/** Where `id` tells what has become of it. */
+/** The subject on which `id` publishes its events. */
 export const events = (cluster: string, id: string): string =>
   `graft.${checkedName(cluster)}.events.${checkedName(id)}`;
 
-/** `subject` (`proposals`, `reads`) at the door of `id` alone. */
+/** Returns the variant of `subject` (`proposals` or `reads`) that only `id` receives. */
 export const directSubject = (id: string, subject: string): string => `${subject}.${checkedName(id)}`;
 
-/** Who tells it. null: `subject` is no event's. */
+/** Returns the sender of an event subject, or null for any other subject. */
 export const eventSender = (subject: string): string | null => senderOf(subject, "events");
 
-/** What all nodes tell. */
+/** Matches the events of all nodes. */
 export const subscriptionToEvents = (cluster: string): string => `graft.${checkedName(cluster)}.events.*`;
 
-/** The queue group on all of these: of an old and a new leader, and of two nodes of one name, NATS asks one. */
+/**
+ * The queue group for client requests. NATS delivers a request to one member, even if two leaders or duplicate nodes
+ * subscribe.
+ */
 export const LEADERS = "leader";
 
-/** A node answers no request whose answer would land among the cluster's own subjects. */
+/**
+ * Returns whether a node may reply to `subject`. A reply must never land on the cluster's own subjects or on system
+ * subjects.
+ */
 export const isInbox = (subject: string): boolean => subject !== "" && !/^(graft|graft-alive|\$[^.]*)\./.test(subject);
 
-/** The addresses of a frame's subject; null where `subject` is none. */
+/** Parses the subject of a frame. Returns null for any other subject. */
 export function parseSubject(subject: string): Addresses | null {
   const [graft, cluster, token, from, kind, to, ...rest] = subject.split(".");
   if (graft !== "graft" || token !== "from" || !isName(cluster) || !isName(from) || rest.length > 0) return null;
@@ -109,7 +117,7 @@ export function parseSubject(subject: string): Addresses | null {
   return kind === "to" && isName(to) ? { cluster, from, to } : null;
 }
 
-/** Of `graft.<cluster>.<word>.<id>`. */
+/** Returns the id in `graft.<cluster>.<token>.<id>`, or null. */
 function senderOf(subject: string, token: string): string | null {
   const [graft, , actual, id, ...rest] = subject.split(".");
   return graft === "graft" && actual === token && rest.length === 0 && isName(id) ? id : null;

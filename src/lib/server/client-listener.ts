@@ -1,23 +1,23 @@
 /**
- * Where clients come in, over a link to NATS.
+ * Receives client requests from NATS, and publishes the responses.
  *
- * Laws: while it is shut it is subscribed to nothing, and NATS tells clients so (503); every request that arrives is answered
- * at most once, and what is not understood is answered here. An answer leaves only while the link is up; one that cannot leave
- * is dropped and counted, and the client's time runs out. Of an attempt that arrives twice, only the first copy is taken (`seen-attempts`).
+ * While the listener is closed, it has no subscriptions, so NATS answers clients with a 503. A request that the server
+ * sent before it processed the unsubscribe still arrives. That request gets NOT_LEADER so that its client need not
+ * wait, or is served if the listener has reopened.
  *
- * The server may have sent a request before it heard that the door was shut. Such a one is still taken (`drain`), and told
- * that nobody leads here, so that its client need not wait; or served, if the door has been opened again.
+ * Invariant: each request is answered at most once. Invalid requests are answered here. While the link is down,
+ * responses are dropped and counted, and the client times out. If an attempt arrives twice, only the first copy is
+ * served (`seen-attempts.ts`).
  *
- * That the door is open is told right behind the subscriptions, on the same connection: whoever hears of it is heard here.
- * Clients that wait for an answer of whoever had listened before ask again, and ask this node alone: one that hangs is still in the
- * queue group, and would get every other request. Clients that did not hear it ask who listens: in no queue group, so that one that
- * hangs keeps no other from answering.
+ * The listener announces itself right after subscribing, on the same connection, so a client that receives the
+ * announcement can reach it. Such a client retries its pending requests on this node's direct subject, because a frozen
+ * former leader stays in the queue group and would receive half of them. Other clients use the discovery subject, which
+ * has no queue group, so that a frozen node cannot swallow the question.
  *
- * Requests are served only through the leaders' queue group. The client of a request that went to a dead member of that group is
- * answered UNCERTAIN, so that it retries at once (see `queue-group.ts`).
+ * Requests are served only through the leaders' queue group. A request that went to a dead member of that group is
+ * answered with UNCERTAIN, so that its client retries at once (`queue-group.ts`).
  *
- * The requests of a batch are served one by one, as if each had come alone; those of their answers that are there at the end of
- * a turn leave together.
+ * The requests of a batch are served individually. The responses that are ready at the end of a turn are sent together.
  */
 
 import { noLog, type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
@@ -43,24 +43,23 @@ import { SeenAttempts } from "./seen-attempts.ts";
 export interface NatsClientListenerOptions {
   readonly link: NatsLink;
   readonly clusterName: string;
-  /** Whose door it is. */
   readonly nodeId: string;
-  /** Default: says nothing. */
+  /** By default nothing is logged. */
   readonly log?: TransportLog;
-  /** Default: the machine's time. */
+  /** The default is the real clock. */
   readonly clock?: Clock;
 }
 
-/** All since the start. */
+/** Totals since the listener was created. */
 export interface ClientListenerCounters {
   requests: number;
-  /** Answered INVALID_REQUEST or TOO_LARGE here. */
+  /** Requests that the listener itself answered with INVALID_REQUEST or TOO_LARGE. */
   refused: number;
-  /** Came to a door that had just been shut. */
+  /** Requests that arrived just after the listener was closed. */
   late: number;
-  /** Named nowhere to answer to, or a subject of the cluster's own. */
+  /** Requests without a reply subject, or with a reserved one. */
   unanswerable: number;
-  /** Answers dropped, because NATS was not connected. */
+  /** Responses that were dropped because NATS was disconnected. */
   droppedDisconnected: number;
 }
 
@@ -74,16 +73,14 @@ export const createNatsClientListener = (options: NatsClientListenerOptions): Na
 type OnRequest = (request: ClientRequest, respond: Respond) => void;
 type RequestType = ClientRequest["type"];
 
-/** Where the answers to the requests of one message go. */
+/** Receives the responses to the requests of one message. */
 interface Answers {
   add(position: number, response: Uint8Array): void;
 }
 
-/** A server may let a client read that may not propose: what comes on one subject is not taken for the other. */
+/** A server may allow a client to read but not to propose, so each subject accepts only its own request types. */
 const PROPOSALS: readonly RequestType[] = ["register", "propose"];
 const READS: readonly RequestType[] = ["read"];
-
-/** Where clients wait for answers, as far as we can tell: a borrowed connection also says what others say. */
 
 const REPEATED = "a command came again with the same reply subject, and is ignored: each attempt needs its own";
 
@@ -149,7 +146,10 @@ class LinkClientListener implements NatsClientListener {
     this.#whoListens = null;
   }
 
-  /** To what is for any leader; and to what is for this node alone, without which clients ask any leader. */
+  /**
+   * Subscribes to the subject that all leaders share, and to this node's direct subject. Clients can work without the
+   * latter.
+   */
   #subscribe(shared: string, allowed: readonly RequestType[]): void {
     const listen = (subject: string, refusal: string): void =>
       this.#group.join(
@@ -216,7 +216,7 @@ class LinkClientListener implements NatsClientListener {
     }
     const changes = request.type !== "read";
     let answered = false;
-    // All that is kept of a request while it waits, of which there may be thousands.
+    // Only this closure is kept for a pending request, and there may be thousands of those.
     this.#onRequest(request, (response) => {
       if (answered) return;
       answered = true;
@@ -234,7 +234,7 @@ class LinkClientListener implements NatsClientListener {
     return Math.min(this.#link.payloadBytesMax, RESPONSE_BYTES_MAX);
   }
 
-  /** `changes`: what is answered may have changed something. */
+  /** `changes` is true if the request may have changed the state. */
   #encoded(response: ClientResponse, changes: boolean): Uint8Array {
     const fits = response.type === "error" || response.result.length + RESPONSE_OVERHEAD_BYTES <= this.#bytesMax;
     return this.#codec.encodeResponse(fits ? response : tooLarge(response.result.length, changes));
@@ -249,7 +249,7 @@ class LinkClientListener implements NatsClientListener {
   }
 }
 
-/** More than tags, lengths and an index take. */
+/** An upper bound for the tags, the lengths and the index in a response. */
 const RESPONSE_OVERHEAD_BYTES = 64;
 
 const failure = (code: ClientErrorCode, message: string, mayHaveExecuted: boolean) =>

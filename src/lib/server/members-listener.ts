@@ -1,9 +1,9 @@
 /**
- * Where whoever looks after a cluster asks its leader for the members, and changes them (`members-words`).
+ * Serves administration requests, which list and change the members (see `wire/members-messages.ts`).
  *
- * Laws: it is open while the clients' door is, which it stands beside. It is in no queue group, so that a leader that hangs keeps
- * no other from answering; one that is none any more says so. A server that does not let a node listen here costs it nothing but
- * a line in its log.
+ * This listener wraps the client listener, and opens and closes with it. It uses no queue group, so a frozen leader
+ * cannot swallow a request. A former leader answers NOT_LEADER. If the server forbids the subscription, the node only
+ * logs that.
  */
 
 import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
@@ -14,7 +14,7 @@ import type { LinkFrame, LinkSubscription, NatsLink } from "../transport/link-tr
 import { encodeMembersMessage, errorAnswer, type MembersAnswer, requestFrom } from "../wire/members-messages.ts";
 
 export interface MembersListenerOptions {
-  /** The clients'. */
+  /** The client listener to wrap. */
   readonly listener: ClientListener;
   readonly link: NatsLink;
   readonly clusterName: string;

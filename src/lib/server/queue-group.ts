@@ -21,7 +21,10 @@ import type { Clock, Timer } from "../ports/clock.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../transport/link-transport.ts";
 import { objectIn } from "../wire/json.ts";
 
-/** How long a live listener has to answer a roll call. If it is later, its clients retry requests that it is serving. */
+/**
+ * How long a live listener has to answer a roll call. If the answer is late, clients retry requests that the listener
+ * is serving.
+ */
 export const ROLL_CALL_MS = 100;
 
 /** With these, one dead member receives a ninth of the requests instead of half. */
@@ -68,10 +71,10 @@ export class QueueGroup {
   #memberships: Membership[] = [];
   #events: LinkSubscription | null = null;
   #rollCall: Timer | null = null;
-  /** No other listener has been heard since the last roll call began. */
+  /** No other listener has published an event since the last roll call began. */
   #isAlone = false;
   #isChecking = false;
-  /** What the server has not refused so far. */
+  /** Each flag becomes false when the server refuses such a subscription. */
   #mayObserve = true;
   #mayAddMembers = true;
 
@@ -195,7 +198,7 @@ export class QueueGroup {
     const settle = (): void => {
       for (const { membership, replies } of suspects) for (const reply of replies) this.#settle(membership, reply);
     };
-    this.#options.link.flush().then(settle, () => undefined); // Without a connection no client can be told.
+    this.#options.link.flush().then(settle, () => undefined); // Without a connection, no client can be notified.
   }
 
   #settle(membership: Membership, reply: string): void {

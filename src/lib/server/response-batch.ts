@@ -1,6 +1,6 @@
 /**
- * The answers to a batch of requests. Law: each leaves once, with all others that were given in the same turn, in as few
- * messages as can carry them; and none waits for the answer to another request.
+ * Collects the responses to a batch of requests. Responses that are added in the same turn are sent together, in as few
+ * messages as possible. Each response is sent once, and never waits for the response to another request.
  */
 import { ANSWER_OVERHEAD_BYTES, type BatchAnswer, encodeAnswers } from "../wire/client-batches.ts";
 
@@ -9,7 +9,7 @@ export class ResponseBatch {
   readonly #send: (answers: Uint8Array) => void;
   #pending: BatchAnswer[] = [];
 
-  /** `bytesMax`: of a message. */
+  /** `bytesMax` is the size limit of one message. */
   constructor(bytesMax: number, send: (answers: Uint8Array) => void) {
     this.#bytesMax = bytesMax;
     this.#send = send;

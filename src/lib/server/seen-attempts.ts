@@ -1,10 +1,12 @@
 /**
- * Tells an attempt that arrives twice from a command that its client sends again: that names another subject for its answer.
+ * Detects an attempt that is delivered twice. A retry by the client is not a duplicate, because a retry has a new reply
+ * subject.
  *
- * A client takes the first answer to an attempt for the only one. Were two copies served, one could be refused as "not executed"
- * and the other executed (DESIGN 3.10). NATS promises to deliver at most once; this is for when it does not.
+ * A client treats the first response to an attempt as the only one. If both copies were served, one could be refused as
+ * "not executed" while the other is executed (docs/architecture.md, rule 10). NATS promises at-most-once delivery, so
+ * this check is a safety net.
  *
- * Law: the last `ATTEMPTS_KEPT` attempts are known, and never more than twice as many.
+ * Invariant: the last `ATTEMPTS_KEPT` attempts are remembered, and never more than twice as many.
  */
 import type { DecodedRequest } from "../wire/client-codec.ts";
 
@@ -14,7 +16,10 @@ export class SeenAttempts {
   #newer = new Set<string>();
   #older = new Set<string>();
 
-  /** Notes a message, and says whether it has come before. One without a command of a session never has: nothing names it. */
+  /**
+   * Records a message and returns whether it was seen before. A message without a session command has no identity, and
+   * never repeats.
+   */
   isRepeated(reply: string, requests: readonly DecodedRequest[]): boolean {
     const name = nameOf(reply, requests);
     if (name === null) return false;
@@ -25,7 +30,7 @@ export class SeenAttempts {
   }
 }
 
-/** A batch arrives whole or not at all, so its first command stands for all. */
+/** A batch arrives whole or not at all, so its first command identifies it. */
 function nameOf(reply: string, requests: readonly DecodedRequest[]): string | null {
   for (const decoded of requests)
     if (decoded.ok && decoded.request.type === "propose" && decoded.request.clientId !== 0)

@@ -1,10 +1,10 @@
 /**
- * The keys of a cluster, from a file: one a line, in hex; blank lines and what follows a `#` are skipped.
+ * Loads the cluster keys from a file. The file has one hex key per line. Blank lines and text after a `#` are ignored.
  *
- * Law: a node starts only with a file that is right; one that changes while it runs is taken over within a second, if it is
- * right, and complained of otherwise, while the keys that were there stay. No key is ever told to anybody.
+ * A node starts only if the file is valid. If the file changes while the node runs, valid content is used within a
+ * second. Invalid content is logged, and the old keys stay in use. Keys never appear in a log or an error.
  *
- * Nothing watches the file: it is looked at when keys are asked for, at most once a second, so nothing has to be closed.
+ * The file is polled when the keys are requested, at most once a second, so there is no watcher to close.
  */
 import { statSync } from "node:fs";
 import { type GraftError, invalidOption, reasonOf } from "../errors.ts";
@@ -14,13 +14,13 @@ import type { Clock } from "../ports/clock.ts";
 import type { KeySource } from "../wire/signature.ts";
 
 const POLL_INTERVAL_MS = 1000;
-/** As many as the digest of SHA-256 has; more are taken. */
+/** This is the size of a SHA-256 digest. Longer keys are accepted. */
 const KEY_BYTES_MIN = 32;
-/** Each that is tried costs every frame that none has signed. */
+/** A frame with a wrong signature costs one HMAC for each key. */
 const KEYS_MAX = 4;
 const ALLOWED = `1 to ${KEYS_MAX} lines of at least ${KEY_BYTES_MIN * 2} hex digits, as openssl rand -hex ${KEY_BYTES_MIN} prints`;
 
-/** @throws GraftError INVALID_OPTION, naming the file and the line. */
+/** @throws GraftError INVALID_OPTION, which names the file and the line. */
 export function openClusterKeys(file: string, clock: Clock, log: TransportLog): KeySource {
   let seen = stampOf(file);
   let keys = readKeys(file);
@@ -42,7 +42,10 @@ export function openClusterKeys(file: string, clock: Clock, log: TransportLog): 
   };
 }
 
-/** Empty if the file cannot be examined, for example while it is being replaced. Reading it then reports the reason. */
+/**
+ * Returns "" if the file cannot be examined, for example while it is being replaced. Reading the file then reports the
+ * reason.
+ */
 function stampOf(file: string): string {
   try {
     const { ino, size, mtimeMs } = statSync(file);

@@ -1,10 +1,11 @@
 /**
- * Finds out, before a node takes part, whether another process runs on its data: on two machines that share one folder, each has the
- * lock to itself, and what one writes to the log the other writes over.
+ * Checks, before a node starts, whether another process runs on the same data. Two hosts that share a folder may each
+ * get the lock, and would overwrite each other's log.
  *
- * Laws: who is alone is held up by one round trip, in which NATS says that nobody listens where this node would (503). That it does not
- * say so proves nothing: it may not have noticed yet that our former life is gone, or somebody listens to all subjects. Then we say
- * that we are here, and have a double only if the answer names us (`double-watch`), which is then told as well.
+ * Normally the check takes one round trip, in which NATS answers 503 for the node's liveness subject. A missing 503
+ * proves nothing: the server may not have noticed yet that the previous run is gone, or an observer may subscribe to
+ * all subjects. The node then announces its presence, and has a duplicate only if a reply names its boot id
+ * (`duplicate-watch.ts`). In that case the duplicate is notified too.
  */
 
 import { noLog } from "../nats/log.ts";
@@ -16,17 +17,17 @@ import type { TransportIdentity } from "../ports/transport.ts";
 import { Endpoint, newEndpointStats } from "./endpoint.ts";
 import type { NatsLink } from "./link-transport.ts";
 
-/** A double answers within some 50 ms. */
+/** A duplicate node answers within about 50 ms. */
 const ANSWER_MS = 250;
 const POLL_INTERVAL_MS = 25;
 const NOTHING = new Uint8Array();
 
 export interface DuplicateCheckDeps {
-  /** Left open. */
+  /** The check leaves the link open. */
   readonly link: NatsLink;
   readonly codec: Codec;
   readonly clock: Clock;
-  /** Random for each run of the process. */
+  /** A random id for each run of the process. */
   readonly boot: string;
 }
 
@@ -47,7 +48,7 @@ export async function hasDuplicate(deps: DuplicateCheckDeps, identity: Transport
   endpoint.announcePresence();
   const timer = clock.at(clock.nowMs() + ANSWER_MS, () => answer(false));
   const isOver = (): void => answer(false);
-  waitForNoResponders(deps, identity, answered).then(isOver, isOver); // the connection may be closed meanwhile
+  waitForNoResponders(deps, identity, answered).then(isOver, isOver); // The connection may close meanwhile.
   const isDuplicate = await answered;
   timer.cancel();
   await endpoint.close();
@@ -57,7 +58,7 @@ export async function hasDuplicate(deps: DuplicateCheckDeps, identity: Transport
 
 const ignore = (): void => undefined;
 
-/** The server answers what nobody listens to before it answers the ping behind it. */
+/** The server sends a 503 before it answers the ping that follows the request. */
 async function hasNoResponders(link: NatsLink, { clusterName, nodeId }: TransportIdentity): Promise<boolean> {
   const inbox = link.newInbox();
   let gotNoResponders = false;
@@ -74,7 +75,10 @@ async function hasNoResponders(link: NatsLink, { clusterName, nodeId }: Transpor
   return gotNoResponders;
 }
 
-/** The server notices within ms that a process has died on its machine. */
+/**
+ * Polls until the 503 arrives or `over` settles. A server notices within milliseconds that a process on its own host
+ * has died.
+ */
 async function waitForNoResponders(
   { link, clock }: DuplicateCheckDeps,
   identity: TransportIdentity,

@@ -1,20 +1,20 @@
 /**
- * Finds out that this node runs twice: a data folder was copied, and both copies were started (DESIGN 3.8).
+ * Detects that this node runs twice, because its data folder was copied and both copies were started
+ * (docs/architecture.md, rule 8).
  *
- * Law: a node that shares its id and incarnation with another running process hears of it, and so does the other; a node
- * that merely hears what its own former life has left on its way does not take that for a double, however late it comes.
+ * Each run of a process has a random `boot` id. A frame with this node's id and incarnation but another boot id comes
+ * from a duplicate node or from a previous run, whose frames a congested network may deliver at any time. Only a live
+ * duplicate can reply, so:
  *
- * Every run of a process has a random `boot`. A frame in our name with another boot was sent by a double, or by our former
- * self before it crashed: a network that was clogged may bring that in any number of pieces, at any time. But the dead do not
- * hear. So
+ * - The node answers a foreign boot id with a presence frame that names that boot id, at most once every 50 ms.
+ * - If a presence frame in this node's name names this node's boot id, its sender was alive after this run started.
+ *   That sender is a duplicate.
+ * - A node that finds a duplicate sends three more presence frames (the farewell), 60 ms apart. Any one of them informs
+ *   the duplicate.
  *
- * - each frame of a foreign boot is answered by our presence, which names that boot, at most one every 50 ms;
- * - who is named by a presence in its own name was heard by somebody after it had started: that one was alive then, and they
- *   are two;
- * - whoever has found out says so in three presences, 60 ms apart, before it falls silent: any one of them tells the other.
- *
- * A stale frame draws one presence and no answer, so the exchange ends by itself. Frames can be lost, and then so is this
- * exchange: the next frame of either side begins it anew.
+ * So both duplicates find out, and a delayed frame of a previous run is never mistaken for a duplicate. Such a frame
+ * causes one presence frame, which gets no reply. If frames are lost, the next frame from either side restarts the
+ * exchange.
  */
 import type { Clock, Timer } from "../ports/clock.ts";
 
@@ -24,9 +24,9 @@ const FAREWELLS = 3;
 
 export interface DuplicateWatchOptions {
   readonly clock: Clock;
-  /** `answers`: the boot of the frame that it answers. */
+  /** `answers` is the boot id of the frame that the presence frame replies to. */
   readonly publishPresence: (answers: string) => void;
-  /** Called once. */
+  /** Called at most once. */
   readonly onDuplicate: () => void;
 }
 
@@ -38,14 +38,17 @@ export class DuplicateWatch {
   #found = false;
   #stopped = false;
   #onSilent: () => void = () => {};
-  /** Who was heard last. */
+  /** The foreign boot id that was received last. */
   #foreignBoot = "";
 
   constructor(options: DuplicateWatchOptions) {
     this.#options = options;
   }
 
-  /** A frame in our name, of our incarnation, with a boot that is not ours. `namesUs`: it is a presence that answers us. */
+  /**
+   * Handles a frame with this node's id and incarnation but another boot id. `namesUs` is true if the frame replies to
+   * this run.
+   */
   handleForeignBoot(boot: string, namesUs: boolean): void {
     if (this.#found || this.#stopped) return;
     this.#foreignBoot = boot;
@@ -53,12 +56,12 @@ export class DuplicateWatch {
     else this.#answer();
   }
 
-  /** The caller published our presence on an occasion of its own. */
+  /** Records a presence frame that the caller published itself. */
   presencePublished(): void {
     this.#presenceAtMs = this.#options.clock.nowMs();
   }
 
-  /** Resolves once the farewell is out; at once where there is none. Nothing is published or called afterwards. */
+  /** Stops the watch after any farewell has been sent. Nothing is published or called once the promise resolves. */
   async silent(): Promise<void> {
     if (this.#farewellsLeft > 0) {
       await new Promise<void>((resolve) => {
@@ -68,7 +71,7 @@ export class DuplicateWatch {
     this.stop();
   }
 
-  /** Falls silent now, farewell or not. */
+  /** Stops immediately, even during a farewell. */
   stop(): void {
     this.#stopped = true;
     this.#farewellsLeft = 0;
@@ -77,7 +80,7 @@ export class DuplicateWatch {
     this.#onSilent();
   }
 
-  /** Whoever was heard last by then: a double is heard again, a former life need not be answered. */
+  /** A delayed reply names the latest boot id only. A duplicate will send again, and a previous run needs no reply. */
   #answer(): void {
     if (this.#timer !== null) return;
     const dueMs = this.#presenceAtMs + PRESENCE_GAP_MS;

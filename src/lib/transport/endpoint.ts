@@ -1,13 +1,13 @@
 /**
- * One node's place on a network, whatever the network is: who it is, what it takes from others, what it counts.
+ * Encodes, validates and counts the frames of one node, independently of the network that carries them.
  *
- * Law: a message reaches the node only if it decodes, belongs to its cluster, is for it, and was sent by whom it names: the
- * subject, which a server's permissions vouch for, and the body must agree. Everything else is counted and dropped. Nothing
- * is sent while the network is away.
+ * Invariant: a message reaches the node only if it decodes, belongs to this cluster, is addressed to this node, and its
+ * body names the same sender as its subject, which server permissions can enforce. Every other frame is counted and
+ * dropped. Nothing is sent while the network is down.
  *
- * A frame in our own name is never a message. With our boot it is our echo; with another, our double or our former life
- * (`double-watch`); with another incarnation, another member that took our id, which the cluster's configuration must sort
- * out and not we.
+ * A frame with this node's own id is never delivered. With the same boot id, the frame is an echo. With another boot
+ * id, it comes from a duplicate node or a previous run (`duplicate-watch.ts`). With another incarnation, it comes from
+ * another member that uses the same id, and the cluster's configuration decides which of the two counts.
  */
 import type { Message } from "../core/message.ts";
 import { KnownSubjects } from "../nats/known-subjects.ts";
@@ -18,10 +18,10 @@ import type { Codec, DecodeProblem, Frame } from "../ports/codec.ts";
 import type { TransportCounters, TransportHandlers, TransportIdentity } from "../ports/transport.ts";
 import { DuplicateWatch } from "./duplicate-watch.ts";
 
-/** Kept apart from the endpoint, since a transport can be asked for them before it is started. */
+/** The counters are separate from the endpoint, because they can be read before a transport is started. */
 export interface EndpointStats {
   readonly counters: TransportCounters;
-  /** `counters.malformed` and `counters.unauthenticated`, taken apart. */
+  /** Breaks down `counters.malformed` and `counters.unauthenticated` by cause. */
   readonly problems: Record<DecodeProblem, number>;
 }
 
@@ -44,15 +44,15 @@ export const newEndpointStats = (): EndpointStats => ({
 export interface EndpointOptions {
   readonly stats: EndpointStats;
   readonly codec: Codec;
-  /** Random for each run of the process. */
+  /** A random id for each run of the process. */
   readonly boot: string;
   readonly clock: Clock;
   readonly log: TransportLog;
-  /** False: the network is away, and nothing was sent. */
+  /** Returns false if the network is down and nothing was sent. */
   readonly publish: (subject: string, bytes: Uint8Array) => boolean;
 }
 
-/** What an endpoint has to tell. */
+/** The events that an endpoint emits. */
 export type EndpointHandlers = Omit<TransportHandlers, "onEnded" | "onPeerGone" | "onConnectionEnded">;
 
 const SILENT: EndpointHandlers = {
@@ -70,9 +70,9 @@ export class Endpoint {
   readonly #logOnce: OnceLog;
   readonly #watch: DuplicateWatch;
   #handlers: EndpointHandlers;
-  /** What is published goes out. */
+  /** Frames can be published. */
   #isUp = false;
-  /** The node knows that. */
+  /** The node has received `onConnected`. */
   #isReportedUp = false;
 
   constructor(options: EndpointOptions, identity: TransportIdentity, handlers: EndpointHandlers) {
@@ -89,7 +89,7 @@ export class Endpoint {
     });
   }
 
-  /** The network is there, and knows what we subscribe to: says that we are here. */
+  /** Publishes a presence frame. Call this once the network is up and the subscriptions are in place. */
   announcePresence(): void {
     if (this.#isUp) return;
     this.#isUp = true;
@@ -97,7 +97,7 @@ export class Endpoint {
     this.#watch.presencePublished();
   }
 
-  /** Tells the node, after others. */
+  /** Announces this node to its peers, and then calls `onConnected`. */
   connected(connection: string): void {
     this.announcePresence();
     if (this.#isReportedUp) return;
@@ -129,7 +129,7 @@ export class Endpoint {
     if (decoded.frame.message !== null) this.#handlers.onMessage(decoded.frame.message);
   }
 
-  /** Tells the node nothing more. Resolves once the other of two doubles had its chance to learn that it is one. */
+  /** Stops calling the handlers. If a duplicate node was found, resolves after the farewell frames have been sent. */
   async close(): Promise<void> {
     this.#handlers = SILENT;
     if (!this.#isUp) this.#watch.stop();
@@ -137,7 +137,10 @@ export class Endpoint {
     this.#isUp = false;
   }
 
-  /** A subject to all carries what is to nobody by name: a broadcast or a presence. */
+  /**
+   * Checks that subject and body name the same cluster, sender and receiver. Broadcasts and presence frames have no
+   * receiver.
+   */
   #agree(addresses: Addresses, frame: Frame): boolean {
     const to = frame.message === null ? null : frame.message.to;
     return addresses.cluster === this.#identity.clusterName && addresses.from === frame.from.id && addresses.to === to;
@@ -180,7 +183,10 @@ export class Endpoint {
     });
   }
 
-  /** `message` null: a presence, that `answers` a frame of that boot or nobody. */
+  /**
+   * If `message` is null, publishes a presence frame. `answers` is the boot id that the presence frame replies to, if
+   * any.
+   */
   #publish(message: Message | null, answers: string | null = null): void {
     const { clusterId, nodeId, incarnation } = this.#identity;
     const { boot } = this.#options;

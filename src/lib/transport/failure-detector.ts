@@ -1,13 +1,15 @@
 /**
- * Learns from NATS that a peer is gone, long before it is missed (DESIGN 4). Two sources, each of which may be absent: the event
- * by which a server says that a connection has ended; and the status 503 (no responders) for a subject that the peer alone
+ * Learns from NATS that the leader is gone, long before an election timeout (docs/architecture.md, Elections). There
+ * are two optional sources: the server's disconnect events, and a 503 (no responders) on a subject that only the leader
  * subscribes to.
  *
- * Laws: what leaves here is a hint, and says no more than what NATS has said. Events speak of connections, so the name of the
- * connection is passed on, and whose it is is for the core to know. A 503 counts only of a peer that was heard on this
- * connection of ours while the same question drew none; where a peer is heard and yet said to be nowhere (it may not subscribe,
- * or its interest has not crossed a route yet), the source is broken until that is seen to be over. Silence proves nothing:
- * somebody may listen to all subjects.
+ * The detector emits only hints. A disconnect event names a connection, and the core decides which node that connection
+ * belongs to.
+ *
+ * A 503 counts only after the source is proven: on the current connection, a probe drew no 503 while the peer's
+ * heartbeats arrived. If a peer sends heartbeats and still draws a 503, the source is broken until a later probe proves
+ * it again. This happens if the peer may not subscribe, or if its subscription has not crossed a route yet. A missing
+ * 503 proves nothing, because an observer may subscribe to all subjects.
  */
 import type { NodeId } from "../core/types.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
@@ -17,11 +19,11 @@ import type { DetectorReport, HintSources } from "../ports/transport.ts";
 import { objectIn } from "../wire/json.ts";
 import type { LinkFrame, NatsLink } from "./link-transport.ts";
 
-/** So often at most is it tried whether a peer that is heard is also found. */
+/** The minimum time between two attempts to prove the 503 source. */
 const PROOF_GAP_MS = 1000;
-/** So often where the server does not let us ask: it writes down each time. */
+/** The minimum time after the server has refused a probe, because the server logs every refusal. */
 const REFUSED_GAP_MS = 60_000;
-/** More than the event of any client takes. */
+/** No disconnect event is this large. */
 const EVENT_BYTES_MAX = 8192;
 const NOTHING = new Uint8Array();
 
@@ -36,15 +38,15 @@ export interface FailureDetectorOptions {
   readonly onConnectionEnded: (connection: string) => void;
 }
 
-/** The peer whose heartbeats are heard. */
+/** The peer whose heartbeats arrive. */
 interface Watched {
   readonly id: NodeId;
   status: DetectorReport["noResponders"];
-  /** When it may be tried again whether it is found. */
+  /** The earliest time for the next attempt to prove the source. */
   nextProofMs: number;
-  /** A 503 came since it was last heard. */
+  /** A 503 has arrived since the last heartbeat. */
   isMissed: boolean;
-  /** The server did not take the latest question. */
+  /** The server refused the latest probe. */
   isRefused: boolean;
 }
 
@@ -54,7 +56,7 @@ export class FailureDetector {
   readonly #logOnce: OnceLog;
   readonly #counters = { connectionsEnded: 0, probes: 0, missed: 0 };
   #watched: Watched | null = null;
-  /** Counts our own connections: what was asked on another one says nothing. */
+  /** Counts this node's connections. The result of a probe on an earlier connection is ignored. */
   #epoch = 0;
 
   constructor(options: FailureDetectorOptions) {
@@ -74,13 +76,12 @@ export class FailureDetector {
     return { ...this.#counters, noResponders: this.#watched?.status ?? "unproven" };
   }
 
-  /** Our connection has ended, or is a new one. */
+  /** Call this when the node's own connection ends or is replaced. */
   reset(): void {
     this.#epoch += 1;
     this.#watched = null;
   }
 
-  /** A heartbeat of `id` has come. */
   handleHeartbeat(id: NodeId): void {
     if (this.#watched?.id !== id)
       this.#watched = {
@@ -95,12 +96,12 @@ export class FailureDetector {
     if (watched.status !== "proven") this.#prove(watched);
   }
 
-  /** Asks whether `id` is there. */
+  /** Probes the liveness subject of `id`, if the source is proven for that peer. */
   probe(id: NodeId): void {
     if (this.#watched?.id === id && this.#watched.status === "proven") this.#sendProbe(id);
   }
 
-  /** The server did not take what was published at `subject`: where that was a question of ours, no 503 will come. */
+  /** Handles a publication that the server refused. If it was a probe, the absence of a 503 proves nothing. */
   refused(subject: string, reason: string): void {
     const watched = this.#watched;
     if (watched === null || subject !== liveness(this.#options.clusterName, watched.id)) return;
@@ -116,7 +117,7 @@ export class FailureDetector {
     this.#logOnce("NATS says of a node that speaks that it is not there", watched.id, { node: watched.id });
   }
 
-  /** The server answers what nobody listens to before it answers the ping behind it. */
+  /** The server sends a 503 before it answers the ping that follows the probe. */
   #prove(watched: Watched): void {
     const { link, clock, sources } = this.#options;
     const nowMs = clock.nowMs();
@@ -130,7 +131,7 @@ export class FailureDetector {
         const isSound = !watched.isMissed && !watched.isRefused;
         if (epoch === this.#epoch && watched === this.#watched && isSound) watched.status = "proven";
       },
-      () => {}, // the connection went
+      () => {}, // The connection was lost.
     );
   }
 
@@ -156,7 +157,7 @@ export class FailureDetector {
   }
 }
 
-/** As links name them. null: it is no such event. */
+/** Returns the name of the connection in a disconnect event, or null if `bytes` are not such an event. */
 function endedConnection(bytes: Uint8Array): string | null {
   const event = objectIn(bytes, EVENT_BYTES_MAX);
   const [server, client] = [idOf(event?.server), idOf(event?.client)];
@@ -166,5 +167,5 @@ function endedConnection(bytes: Uint8Array): string | null {
 const idOf = (value: unknown): unknown =>
   typeof value === "object" && value !== null && "id" in value ? value.id : undefined;
 
-/** By what INFO has told the client: its server's id, and its own on that server. */
+/** Names a connection by the server id and the client id in the server's INFO. */
 export const connectionName = (serverId: string, clientId: number): string => `${serverId}/${clientId}`;

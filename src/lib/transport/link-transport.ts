@@ -1,13 +1,13 @@
 /**
- * A Transport over a link to NATS.
+ * Implements the Transport port over a link to NATS.
  *
- * Law: `onConnected` is called when the server surely knows of every subscription, and takes what this node says, so that it
- * never campaigns deaf or mute; and `onDisconnected` as soon as the link says so, or the server refuses either. Between the two
- * nothing is sent but that we are here. What the server refuses is asked for again every few seconds: nobody tells us when an
- * operator has corrected it.
+ * Invariant: `onConnected` is called only after the server has accepted every subscription and a publication, so a node
+ * never campaigns while it cannot send or receive. `onDisconnected` is called as soon as the link goes down or the
+ * server refuses either operation. While disconnected, the node sends only presence frames. A refused operation is
+ * retried every few seconds, because NATS does not announce that an operator has corrected the permissions.
  *
- * Each rise of the link begins an epoch; a fall, the next rise or closing ends it. What was awaited in an epoch that has ended
- * is of no interest.
+ * An epoch begins whenever the link comes up, and ends when the link goes down, comes up again or closes. A result that
+ * was awaited in an earlier epoch is ignored.
  */
 import type { Message } from "../core/message.ts";
 import type { NodeId } from "../core/types.ts";
@@ -29,51 +29,60 @@ import {
 import { Endpoint, type EndpointStats, newEndpointStats } from "./endpoint.ts";
 import { FailureDetector } from "./failure-detector.ts";
 
-/** How long what the server refused is left alone. */
+/** How long to wait before retrying an operation that the server refused. */
 export const RETRY_WAIT_MS = 3000;
 
-/** Whoever watches a link names what it wants to hear of. */
+/** Receives the status events of a link. Every handler is optional. */
 export interface LinkWatcher {
   onDown?(reason: string): void;
-  /** Comes behind `onDown` where the connection will never come back: it was not ours, and has been closed. */
+  /** Follows `onDown` if the connection will never return, because the application that owns it has closed it. */
   onEnded?(error: GraftError): void;
-  /** Connected again; the server may not have read the subscriptions yet. */
+  /** The link has reconnected. The server may not have processed the subscriptions yet. */
   onUp?(): void;
-  /** The server did not take what was published at `subject`. */
+  /** The server refused a publication on `subject`. */
   onPublicationRefused?(subject: string, reason: string): void;
-  /** Still away: a server answers again, and does not let us in. */
+  /** The link is still down: a server answers again, but refuses the login. */
   onKeptOut?(reason: string): void;
 }
 
-/** What arrives at a subscription. Its bytes are part of the socket's chunk: who keeps them copies them. */
+/**
+ * A message that arrives at a subscription. `bytes` is a view of the socket's buffer, so a caller that keeps the bytes
+ * must copy them.
+ */
 export interface LinkFrame {
   readonly subject: string;
   readonly bytes: Uint8Array;
-  /** Where an answer is wanted; "": nowhere. */
+  /** The reply subject, or "" if there is none. */
   readonly reply: string;
-  /** NATS' own answer to a request that nobody subscribes to (status 503). */
+  /** True for the server's own reply to a request that has no subscriber (status 503). */
   readonly isNoResponders: boolean;
 }
 
 export interface LinkSubscription {
-  /** Ends it. What the server sends until it has heard of that still arrives, so that it can be answered. */
+  /**
+   * Unsubscribes. Messages that the server sends before it processes the unsubscribe still arrive, so they can be
+   * answered.
+   */
   drain(): void;
 }
 
-/** A connection to NATS, whichever client holds it. */
+/** A connection to NATS, independent of the client library behind it. */
 export interface NatsLink {
-  /** Without credentials. */
+  /** The server URLs, without credentials. */
   readonly servers: readonly string[];
   readonly isUp: boolean;
-  /** The server's name for this connection (`failure-detector`); "" while there is none. */
+  /** The server's name for this connection (see `connectionName`), or "" if there is no connection. */
   readonly connection: string;
-  /** The largest publication that the server takes. */
+  /** The size of the largest publication that the server accepts. */
   readonly payloadBytesMax: number;
-  /** False: not connected; nothing was sent, and nothing will be. Keeps `bytes` until they are sent. */
+  /**
+   * Returns false if the link is down; the message is then never sent. The link keeps a reference to `bytes` until they
+   * are sent.
+   */
   publish(subject: string, bytes: Uint8Array, reply?: string): boolean;
   /**
-   * `onRefused`: the server does not let us. It is asked for again after a while, and this called again where that is refused too.
-   * `queue`: of those who name the same one, one gets each message.
+   * Subscribes to `subject`. If the server forbids that, the link calls `onRefused`, retries later, and calls
+   * `onRefused` after each further refusal. `queue` names a queue group, in which one subscriber receives each message.
    */
   subscribe(
     subject: string,
@@ -81,29 +90,38 @@ export interface NatsLink {
     onRefused: (reason: string) => void,
     queue?: string,
   ): LinkSubscription;
-  /** A subject that nobody else has; more tokens may follow it. */
+  /** Returns a unique subject. The caller may append more tokens. */
   newInbox(): string;
-  /** Resolves once the server has read all that was sent; rejects, or never settles, if the connection goes first. */
+  /**
+   * Resolves when the server has read everything that was sent. If the connection ends first, the promise rejects or
+   * never settles.
+   */
   flush(): Promise<void>;
-  /** As `flush`; and watchers have heard of publications that were refused. Absent: none ever is. */
+  /**
+   * Works like `flush`, and also waits until watchers have received all refusals. A link that never refuses omits this
+   * method.
+   */
   taken?(): Promise<void>;
-  /** Ends the connection and makes another, since a server tells its limits to new ones alone. Absent: they never change. */
+  /**
+   * Replaces the connection, because a server reports its limits only to new connections. A link with fixed limits
+   * omits this method.
+   */
   renew?(): void;
   watch(watcher: LinkWatcher): void;
-  /** Sends what is buffered and closes; within two seconds, whatever has become of the server. */
+  /** Sends buffered messages and closes the link. Resolves within two seconds, whatever the state of the server. */
   close(): Promise<void>;
 }
 
 export interface LinkTransportOptions {
   readonly link: NatsLink;
   readonly codec: Codec;
-  /** Random for each run of the process. */
+  /** A random id for each run of the process. */
   readonly boot: string;
   readonly log: TransportLog;
   readonly clock: Clock;
-  /** The largest frame that is ever sent: a server that takes less is as good as none. Default 0. */
+  /** The size of the largest frame that the node sends. A server with a lower limit is unusable. The default is 0. */
   readonly frameBytesMax?: number;
-  /** Default: both. */
+  /** By default both sources are used. */
   readonly hints?: HintSources;
 }
 
@@ -118,10 +136,10 @@ export class LinkTransport implements Transport {
   #endpoint: Endpoint | null = null;
   #detector: FailureDetector | null = null;
   #started: Started | null = null;
-  /** How to subscribe again, by subject. */
+  /** For each refused subject, a function that subscribes again. */
   readonly #refused = new Map<string, () => void>();
   #retry: Timer | null = null;
-  /** Renewed with each connection that is good. */
+  /** Replaced after each successful connection, so that a problem that returns is logged again. */
   #logOnce: OnceLog;
   #epoch = 0;
   #closed: Promise<void> | null = null;
@@ -135,7 +153,7 @@ export class LinkTransport implements Transport {
     return this.#stats.counters;
   }
 
-  /** `counters.malformed`, taken apart. */
+  /** Breaks down `counters.malformed` by cause. */
   get problems(): Readonly<EndpointStats["problems"]> {
     return this.#stats.problems;
   }
@@ -217,8 +235,8 @@ export class LinkTransport implements Transport {
   }
 
   /**
-   * What `from.*` brings in our own name is left to the third subscription, which has all of it: also what we tell others to have
-   * applied, where a borrowed connection brings it back. That is no frame.
+   * Frames in this node's own name are ignored by the first two subscriptions, because the third receives all of them.
+   * A borrowed connection also echoes this node's `applied` messages there, which are not frames.
    */
   #subscribe(endpoint: Endpoint, identity: TransportIdentity): void {
     const { clusterName, nodeId } = identity;
@@ -256,14 +274,14 @@ export class LinkTransport implements Transport {
       for (const subscribe of refused) subscribe();
       await link.flush();
     } catch {
-      return; // it went, or its application is about to end it
+      return; // The connection was lost, or the application is closing it.
     }
     if (epoch !== this.#epoch) return;
     const problem = this.#payloadProblem();
     if (problem !== null) return this.#onTooSmall(problem);
     endpoint.announcePresence();
     if (link.taken !== undefined) {
-      await link.taken().catch(() => {}); // the connection went, which ends the epoch
+      await link.taken().catch(() => {}); // A lost connection ends the epoch.
       if (epoch !== this.#epoch) return;
     }
     endpoint.connected(link.connection);
@@ -286,7 +304,9 @@ export class LinkTransport implements Transport {
     this.#endpoint?.disconnected(reason);
   }
 
-  /** To publish more than the server takes ends the connection; to leave it out would leave a follower behind for ever. */
+  /**
+   * A publication above the server's limit ends the connection, and dropping it would leave a follower behind forever.
+   */
   #payloadProblem(): GraftError | null {
     const { link, frameBytesMax: neededBytes = 0 } = this.#options;
     const { payloadBytesMax: allowedBytes } = link;
@@ -307,7 +327,7 @@ export class LinkTransport implements Transport {
     this.#later(() => this.#options.link.renew?.());
   }
 
-  /** A node that may not hear what it must hear, or not say it, is as good as disconnected. */
+  /** A node that may not subscribe or publish is treated as disconnected. */
   #onRefused(what: string, reason: string): void {
     const error = natsRefused(this.#options.link.servers, what, reason);
     this.#logOnce(`NATS refused ${what}`, reason, error.values);
@@ -318,7 +338,7 @@ export class LinkTransport implements Transport {
     });
   }
 
-  /** Unless the link falls or rises before. */
+  /** Schedules a retry, which is cancelled if the link goes down or comes up first. */
   #later(tryAgain: () => void): void {
     if (this.#closed !== null) return;
     const { clock } = this.#options;
@@ -336,6 +356,6 @@ export class LinkTransport implements Transport {
   }
 }
 
-/** Of what a node says. */
+/** The prefix of the subjects on which a node sends frames. */
 const ownPrefix = ({ clusterName, nodeId }: TransportIdentity): string =>
   subscriptionToOwnName(clusterName, nodeId).slice(0, -1);

@@ -1,12 +1,13 @@
 /**
- * A word about what was applied, on the wire.
+ * Encodes and decodes the message in which a node publishes a digest of the entries that it has applied.
  *
  *     +----------------+-----------------------------------------------------------------------+
- *     | tag, 32 bytes  | {"clusterId","id","incarnation","from","to","digest"} as JSON, UTF-8   |
+ *     | tag, 32 bytes  | {"clusterId","id","incarnation","from","to","digest"} as JSON, UTF-8  |
  *     +----------------+-----------------------------------------------------------------------+
  *
- * Law: the tag is that of a frame (`frame`, `signature`), and `decode` is total: bounded, then verified, then parsed, and
- * believed field by field. It is told once in hundreds of entries and read by tools, so it need not be compact.
+ * The tag works as in a frame (`signature.ts`). Decoding never throws: it checks the size, verifies the tag, parses the
+ * JSON, and validates each field. The message is sent once in hundreds of entries and is read by tools, so it need not
+ * be compact.
  */
 import type { AppliedMessage } from "../ports/applied.ts";
 import type { DecodeProblem } from "../ports/codec.ts";

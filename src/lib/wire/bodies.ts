@@ -1,10 +1,9 @@
 /**
- * Bodies: what a server says, as the core knows it, and as it travels.
+ * Converts the bodies of election and heartbeat messages between the core's types and protobuf. `log-bodies.ts` has the
+ * others.
  *
- * Law: a number that leaves is a safe integer, or this throws, for then we have a bug; a number that arrives is one, or the
- * whole body is refused. An absent field is the zero of its type (proto3), for those who sent it and for us.
- *
- * Those of elections are here, those of the log in `log-bodies`.
+ * Encoding throws if a number is not a safe integer, because that is a bug. Decoding rejects the whole body in that
+ * case. An absent field has the zero value of its type, as in proto3.
  */
 import type {
   Body,
@@ -23,7 +22,7 @@ import { logBodyFromWire, putLogBody } from "./log-bodies.ts";
 import { checkedConnection, checkedName, isConnection, isName } from "./names.ts";
 import type { WireEnvelope } from "./schema.ts";
 
-/** Sets the one field of the envelope that carries `body`. */
+/** Sets the envelope field that carries `body`. */
 export function putBody(wire: WireEnvelope, body: Body): void {
   switch (body.type) {
     case "preVoteRequest":
@@ -76,7 +75,9 @@ export function putBody(wire: WireEnvelope, body: Body): void {
   }
 }
 
-/** The body that is called `name`, as `wire.body` says, or what is wrong with it. `term` is the envelope's, checked already. */
+/**
+ * Returns the body in the field `name`, or its problem. `term` is the envelope's term, which the caller has validated.
+ */
 export function bodyFromWire(wire: WireEnvelope, name: WireEnvelope["body"], term: Term): Body | DecodeProblem {
   switch (name) {
     case "preVoteRequest":
@@ -126,7 +127,7 @@ const voteResponse = (wire: Wire<"voteResponse">): VoteResponse => ({
   early: wire?.onTime !== true,
 });
 
-/** "": absent. */
+/** An empty string stands for an absent field. */
 export function heartbeatOf(round: number, commitIndex: Index, successor: NodeId, connection: string): Heartbeat {
   return {
     type: "heartbeat",

@@ -1,14 +1,14 @@
 /**
- * Bounds, checked on the bytes, before anything is made of them.
+ * Checks the sizes in a protobuf message before protobufjs decodes it.
  *
- * Law: what passes here holds no name longer than a name may be, no list longer than a list may be, and no number that a
- * decoder would have to cut. protobufjs keeps the low 64 bits of a varint that has more, so 2^64 would read as 0; and rounds
- * to a double what lies between 2^53 and 2^64. The rounding is monotone and so seen afterwards (`Number.isSafeInteger`), the
- * cutting is not: it is found here.
+ * Invariant: a message that passes has no name or list above its limit, and no number that a decoder would truncate.
+ * protobufjs keeps only the low 64 bits of a longer varint, so 2^64 would be read as 0. It also rounds values between
+ * 2^53 and 2^64. `Number.isSafeInteger` detects the rounding after decoding, but only this scan can detect the
+ * truncation.
  *
- * The scan walks a message and those inside it that it knows (`shapes`), and steps over the rest. It judges only sizes; what
- * the fields mean is left to the decoder. Groups (wire types 3 and 4) do not occur in proto3 and are refused. Lists are
- * counted over all parts of a message, since a decoder joins the parts of one that comes in several.
+ * The scan descends into the nested messages that `shapes.ts` lists, and skips other fields. It checks only sizes, and
+ * leaves the meaning of fields to the decoder. Groups (wire types 3 and 4) do not occur in proto3 and are rejected. A
+ * list is counted across all occurrences of its parent field, because a decoder merges them.
  */
 import { FEATURE_LEVEL_MAX } from "../core/types.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
@@ -25,16 +25,16 @@ const FIXED64 = 1;
 const LENGTH_DELIMITED = 2;
 const FIXED32 = 5;
 
-/** What a 64-bit varint has at most: nine bytes of 7 bits, and one of 1 bit. */
+/** A 64-bit varint has at most nine bytes of 7 bits and one byte of 1 bit. */
 const VARINT_BYTES_MAX = 10;
 
-/** What the bytes of an envelope, or of its fields from some on, tell before they are decoded. */
+/** What a scan finds out about an envelope before it is decoded. */
 export interface EnvelopeSigns {
-  /** What is wrong with the size of something, or null. Another version outweighs every other complaint. */
+  /** The first problem, or null. An unknown version takes precedence over every other problem. */
   readonly problem: DecodeProblem | null;
-  /** It says who sends it. */
+  /** The envelope names its sender. */
   readonly hasHead: boolean;
-  /** It has bytes that are kept beyond its own time. */
+  /** The envelope holds commands or snapshot data, which the receiver keeps. */
   readonly holdsBytes: boolean;
 }
 
@@ -49,16 +49,16 @@ export function signsOf(envelope: Uint8Array): EnvelopeSigns {
   };
 }
 
-/** The same of a message without a version. */
+/** Scans a message that has no version field. Returns the first problem, or null. */
 export const boundsProblem = (bytes: Uint8Array, shape: Shape): DecodeProblem | null =>
   new Scan(bytes).message(shape, bytes.length);
 
 class Scan {
   readonly #bytes: Uint8Array;
-  /** Made when the first is counted: most messages have no lists. */
+  /** Allocated on first use, because most messages have no lists. */
   #counts: number[] | null = null;
   #position = 0;
-  /** The last one read, as protobuf has it; null while there is none, -1 where it is no uint32. */
+  /** The last version field wins, as in protobuf. The value is null if there is none, and -1 if it is not a uint32. */
   version: number | null = null;
   hasHead = false;
   holdsBytes = false;
@@ -132,7 +132,7 @@ class Scan {
     return null;
   }
 
-  /** Steps over a varint; "outOfRange" where it holds more than 64 bits. */
+  /** Skips a varint. Returns "outOfRange" if the varint has more than 64 bits. */
   #varint(end: number): DecodeProblem | null {
     for (let count = 1; count <= VARINT_BYTES_MAX && this.#position < end; count += 1) {
       const byte = this.#bytes[this.#position] ?? 0;
@@ -143,7 +143,7 @@ class Scan {
     return "malformed";
   }
 
-  /** A varint of at most five bytes and 32 bits, or -1. */
+  /** Reads a varint of at most five bytes and 32 bits. Returns -1 for anything else. */
   #uint32(end: number): number {
     let value = 0;
     for (let shift = 0; shift < 35 && this.#position < end; shift += 7) {

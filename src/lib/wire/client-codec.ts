@@ -1,9 +1,11 @@
 /**
- * What clients say, and are answered, as bytes (ClientRequest and ClientResponse in raft.proto).
+ * Encodes and decodes client requests and responses (ClientRequest and ClientResponse in raft.proto).
  *
- * Law: decoding is total, and bounded before it is believed; what it yields holds no view of the input, but for a command:
- * who keeps that copies it, as the log does. Whatever cannot be read of an answer counts against "surely not executed": a flag
- * that is absent promises nothing, and an answer that cannot be read at all is for the client as if there had been none.
+ * Decoding never throws, and checks the bounds first. A decoded command is a view of the input, because the log makes
+ * its own copy. All other decoded bytes are copies.
+ *
+ * Missing information never means "not executed". An absent flag promises nothing, and a client treats an unreadable
+ * response like a missing one.
  */
 import { types } from "node:util";
 import { GraftError } from "../errors.ts";
@@ -26,9 +28,12 @@ import {
 import { CLIENT_REQUEST, CLIENT_RESPONSE, TEXT_BYTES_MAX } from "./shapes.ts";
 
 export interface ClientCodecOptions {
-  /** The largest command or query. Default 256 KiB. */
+  /** The size limit of a command or query. The default is 256 KiB. */
   readonly commandBytesMax?: number;
-  /** The largest answer, all included. Default 1 MiB less 4 KiB, which every NATS server takes as it comes. */
+  /**
+   * The size limit of an encoded response. The default is 1 MiB minus 4 KiB, which fits the default limit of a NATS
+   * server.
+   */
   readonly responseBytesMax?: number;
 }
 
@@ -41,10 +46,12 @@ export type DecodedResponse =
   | { readonly ok: false; readonly problem: DecodeProblem };
 
 export interface ClientCodec {
-  /** @throws GraftError TOO_LARGE, INVALID_OPTION where no bytes are given, and RangeError where a number is no count. */
+  /**
+   * @throws GraftError TOO_LARGE, or INVALID_OPTION if the content is not bytes; RangeError if a number is not a count.
+   */
   encodeRequest(request: ClientRequest): Uint8Array;
   decodeRequest(bytes: Uint8Array): DecodedRequest;
-  /** @throws RangeError where a number is no count, or the answer too large. */
+  /** @throws RangeError if a number is not a count, or if the response is too large. */
   encodeResponse(response: ClientResponse): Uint8Array;
   decodeResponse(bytes: Uint8Array): DecodedResponse;
 }
@@ -52,7 +59,10 @@ export interface ClientCodec {
 export const COMMAND_BYTES_MAX = 256 * 1024;
 export const RESPONSE_BYTES_MAX = 1024 * 1024 - 4096;
 
-/** More than tags, lengths, client id and sequence take; some room for what later clients add. */
+/**
+ * Covers the tags, the lengths, the client id and the sequence number, and leaves space for fields that later clients
+ * add.
+ */
 const REQUEST_OVERHEAD_BYTES = 256;
 
 export function createClientCodec(options: ClientCodecOptions = {}): ClientCodec {
@@ -76,7 +86,10 @@ function encodeRequest(request: ClientRequest, commandBytesMax: number): Uint8Ar
   return RequestSchema.encode({ read: { stale: request.consistency === "stale", query } }).finish();
 }
 
-/** Of a copy of `command`. @throws GraftError TOO_LARGE, INVALID_OPTION where no bytes are given */
+/**
+ * Copies `command` into a proposal.
+ * @throws GraftError TOO_LARGE, or INVALID_OPTION if `command` is not bytes
+ */
 export const proposalOf = (command: Uint8Array, bytesMax = COMMAND_BYTES_MAX): ClientProposal =>
   new ClientProposal(bounded(checkedBytes("command", command), bytesMax));
 
@@ -89,8 +102,9 @@ export const tooLarge = (bytes: number, allowedBytes: number): GraftError =>
   new GraftError("TOO_LARGE", `${bytes} bytes, but at most ${allowedBytes} can be carried`, { bytes, allowedBytes });
 
 /**
- * Who calls may have no compiler. protobufjs takes a text for base64, and a typed array takes its digits for numbers: other bytes
- * than were meant would be carried, and kept. Bytes of another realm, such as a test runner's, are bytes.
+ * Checks the type at run time, for JavaScript callers. protobufjs would read a string as base64, and a typed array
+ * would read its digits as numbers, so the wrong bytes would be stored. A Uint8Array from another realm, such as a test
+ * runner's, is accepted.
  * @throws GraftError INVALID_OPTION
  */
 export function checkedBytes(option: string, value: unknown): Uint8Array {
@@ -138,7 +152,8 @@ function requestFrom({ body, propose, read }: WireRequest): ClientRequest | Deco
       const clientId = propose?.clientId ?? 0;
       const sequence = propose?.sequence ?? 0;
       if (!isCount(clientId) || !isCount(sequence)) return "outOfRange";
-      // In a session commands are numbered from 1; outside of one, a number would promise what nobody keeps.
+      // Commands in a session are numbered from 1. Without a session, a sequence number would promise deduplication
+      // that never happens.
       if ((clientId === 0) !== (sequence === 0)) return "outOfRange";
       return { type: "propose", clientId, sequence, command: bytesFrom(propose?.command) };
     }
@@ -153,7 +168,7 @@ function requestFrom({ body, propose, read }: WireRequest): ClientRequest | Deco
   }
 }
 
-/** By their numbers in raft.proto, from 1. */
+/** In the order of their numbers in raft.proto, which start at 1. */
 const CODES: readonly ClientErrorCode[] = [
   "NOT_LEADER",
   "OVERLOADED",
@@ -194,7 +209,7 @@ const wireFailure = (response: Extract<ClientResponse, { type: "error" }>): Wire
   },
 });
 
-/** At most TEXT_BYTES_MAX bytes of UTF-8: a character of UTF-16 takes three at most. */
+/** Truncates a text to TEXT_BYTES_MAX bytes of UTF-8. A UTF-16 code unit takes at most three bytes. */
 const cut = (text: string): string => (text.length * 3 <= TEXT_BYTES_MAX ? text : text.slice(0, TEXT_BYTES_MAX / 3));
 
 function decodeResponse(bytes: Uint8Array, responseBytesMax: number): DecodedResponse {
@@ -217,7 +232,7 @@ function responseFrom({ body, done, failure }: WireResponse): ClientResponse | D
   }
   if (body !== "failure") return "unknownBody";
   const mayHaveExecuted = failure?.notExecuted !== true;
-  // A code of a later version: what matters is whether to send again, and that the flag says.
+  // For a code from a later version, only the flag matters: it says whether the request may have been executed.
   const code = CODES[(failure?.code ?? 0) - 1] ?? (mayHaveExecuted ? "UNCERTAIN" : "INVALID_REQUEST");
   const leader = isName(failure?.leader) ? failure.leader : null;
   return { type: "error", code, message: failure?.message ?? "", mayHaveExecuted, leader };

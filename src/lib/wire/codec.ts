@@ -1,18 +1,16 @@
 /**
- * The codec of protocol `raft`.
+ * Encodes and decodes the frames of protocol `raft`.
  *
- * Law: `decode` is total. It asks for the cluster's signature and bounds the bytes first (`signature`, `bounds`), decodes then, and believes a field only after it
- * was checked; what it yields is its own and holds no view of the input: the bytes of commands are views of one copy of the
- * frame, where it has any. `encode` is given values that the core made and throws where one of them cannot be: a bug must not
- * travel as a zero.
+ * `decode` never throws. It verifies the signature, checks the bounds, decodes, and then validates every field. The
+ * result holds no view of the input: commands are views of one copy of the frame. `encode` throws on a value that the
+ * format cannot represent, so that a bug is never sent as a zero.
  *
- * An AppendEntries is the one large body, and goes to each follower with little changed: its entries are encoded once
- * (`entries`) and copied behind the envelope's other fields, as a protobuf encoder would have written them. Who sends is
- * encoded once, and recognized by its bytes (`heads`); and the bodies of which there are many are read and written by hand
- * (`hot-frames`), as protobufjs would, which has the rest.
+ * Replication has a fast path that produces the same bytes as protobufjs with less CPU time. Entries are encoded once
+ * for all followers (`entries.ts`), the sender's identity is encoded once and recognized by its bytes (`heads.ts`), and
+ * the three most frequent bodies are read and written directly (`hot-frames.ts`). protobufjs handles everything else.
  *
- * Fields that we do not know are stepped over, so that a newer node can say more to us than we understand; a body that we
- * do not know is refused by name, for then we missed all that was said.
+ * Unknown fields are skipped, so that a newer node can add fields. An unknown body is rejected, because the body is the
+ * whole meaning of a frame.
  */
 import type { AppendEntries, Message } from "../core/message.ts";
 import { type Member, sameMember } from "../core/types.ts";
@@ -29,9 +27,9 @@ import { Envelope, type WireEnvelope } from "./schema.ts";
 import { type KeySource, noKeys, sign, tagProblem } from "./signature.ts";
 
 export interface CodecOptions {
-  /** Frames above this are refused unread. Default 1 MiB less 4 KiB. */
+  /** Larger frames are rejected without being read. The default is 1 MiB minus 4 KiB. */
   readonly frameBytesMax?: number;
-  /** The cluster's. Default: none, frames are not signed. */
+  /** The keys of the cluster. By default there are none, and frames are not signed. */
   readonly keys?: KeySource;
 }
 
@@ -89,7 +87,10 @@ function entryBytes({ prev, entries }: AppendEntries, runs: EntryRuns): Uint8Arr
   return runs.bytesOf(entries);
 }
 
-/** What follows the head. Built in one order: objects of few shapes are what makes the generated encoder fast. */
+/**
+ * Builds the fields after the head. Properties are added in a fixed order, because few object shapes keep the encoder
+ * fast.
+ */
 function wireOf(frame: Frame): WireEnvelope {
   const { message } = frame;
   const wire: WireEnvelope = { to: "", term: 0 };
@@ -114,7 +115,10 @@ function decode(bytes: Uint8Array, { heads, hot }: Decoder): Decoded {
   return decodeBehind(head, bytes) ?? decodeWhole(bytes, heads);
 }
 
-/** null: it says again who sends it, and must be read as a whole. */
+/**
+ * Decodes the fields after a known head. Returns null if they repeat a field of the head; the frame must then be
+ * decoded whole.
+ */
 function decodeBehind(head: Head, bytes: Uint8Array): Decoded | null {
   const rest = bytes.subarray(head.start.length);
   const { problem, hasHead, holdsBytes } = signsOf(rest);
@@ -148,8 +152,8 @@ function ofVersion(message: Message, featureLevel: number): Message {
 const refused = (problem: DecodeProblem): Decoded => ({ ok: false, problem });
 
 /**
- * null: protobufjs, which throws, could make nothing of it. What holds bytes is copied first: the input is part of a socket's
- * chunk, and commands and snapshots stay.
+ * Returns null if protobufjs throws. A frame with commands or snapshot data is copied first, because those bytes
+ * outlive the socket buffer that `fields` points into.
  */
 function wireFrom(fields: Uint8Array, holdsBytes: boolean): WireEnvelope | null {
   try {
@@ -159,7 +163,7 @@ function wireFrom(fields: Uint8Array, holdsBytes: boolean): WireEnvelope | null 
   }
 }
 
-/** `wire`: what follows the head, or all. */
+/** `wire` holds either the whole envelope or only the fields after the head. */
 function frameFrom(wire: WireEnvelope, { version, clusterId, from, boot }: Omit<Head, "start">): Decoded {
   const decoded = messageFrom(wire, from);
   if (typeof decoded === "string") return refused(decoded);
@@ -174,9 +178,9 @@ function messageFrom(wire: WireEnvelope, from: Member): Message | null | DecodeP
   const term = wire.term ?? 0;
   if (to !== "" && !isName(to)) return "malformed";
   if (!isCount(term)) return "outOfRange";
-  // Asked for once: protobufjs goes through all fields to tell.
+  // This getter searches all fields of the envelope, so it is read only once.
   const name = wire.body;
-  // A presence is for all: one that names a receiver could not be held against its subject.
+  // A presence frame is a broadcast. If it named a receiver, that name could not be checked against the subject.
   if (name === "presence") return to === "" ? null : "malformed";
   if (name === undefined) return "unknownBody";
   const body = bodyFromWire(wire, name, term);

@@ -1,8 +1,8 @@
 /**
- * Configurations: who the members are, as it travels.
+ * Converts cluster configurations between the core's types and protobuf.
  *
- * Law: one that arrives has a voter, at most 128 members in each list, their ids distinct, and no id that is both a voter and
- * a learner; its ids and incarnations are names.
+ * A decoded configuration has at least one voter, at most 128 members with distinct ids in each list, and no id that is
+ * both a voter and a learner. All ids and incarnations are valid names.
  */
 import { type Configuration, FEATURE_LEVEL_MAX, type Member } from "../core/types.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
@@ -47,7 +47,7 @@ export function configurationFrom(wire: WireConfiguration | null | undefined): C
   return { ...configuration, featureLevel, ...(nextLeaseMs === null ? {} : { nextLeaseMs }) };
 }
 
-/** null: one of them has no name, or two have the same. */
+/** Returns null if an id or incarnation is invalid, or if an id occurs twice. */
 export function membersFrom(wire: WireMember[] | null | undefined): Member[] | null {
   const members: Member[] = [];
   const ids = new Set<string>();

@@ -1,10 +1,12 @@
 /**
- * Entries of the log, as they travel: without their indexes, which their places say.
+ * Converts log entries to and from their wire form. An entry travels without its index, which follows from its
+ * position.
  *
- * Laws: entries that leave follow one another without a gap, or this throws; those that arrive do so by the way they are
- * written, and their terms never fall nor exceed their leader's. Bytes are those of raft.proto's `AppendEntries.entries`,
- * written here by hand: the same run goes to every follower, so it is encoded once, and a batch is a few copies rather than
- * thousands of small objects.
+ * The entries of one message have consecutive indexes, and their terms never decrease. Encoding throws otherwise.
+ * Decoding also rejects an entry whose term is above the leader's.
+ *
+ * The bytes of `AppendEntries.entries` (raft.proto) are written here without protobufjs, which avoids an object for
+ * each entry. The same run of entries goes to every follower, so it is encoded once and cached.
  */
 import type { Entry } from "../core/entry.ts";
 import type { LogPosition, Term } from "../core/types.ts";
@@ -14,17 +16,17 @@ import { checkedCount, isCount } from "./counts.ts";
 import { bytesFrom, Configuration, type WireEntry } from "./schema.ts";
 import { ENTRIES_MAX } from "./shapes.ts";
 
-/** Tags: field number * 8 + wire type. */
+/** A tag is the field number * 8 + the wire type. */
 const ENTRIES_TAG = 0x22;
 const TERM_TAG = 0x08;
 const NO_OP_TAG = 0x12;
 const COMMAND_TAG = 0x1a;
 const CONFIGURATION_TAG = 0x22;
 
-/** Tag and length of the entry, tag and value of its term, tag and length of what it holds. */
+/** The tag and length of the entry, the tag and value of its term, and the tag and length of its content. */
 const OVERHEAD_BYTES_MAX = 6 + 9 + 6;
 
-/** Runs kept for the other followers. A batch each, so a few hundred KiB each at most. */
+/** How many runs are cached for the other followers. A run is one batch, and takes a few hundred KiB at most. */
 const RUNS = 8;
 
 interface Run {
@@ -32,12 +34,12 @@ interface Run {
   readonly bytes: Uint8Array;
 }
 
-/** The latest runs of entries that were encoded. Entries never change, so the same entries have the same bytes. */
+/** Caches the most recently encoded runs of entries. Entries are immutable, so the cache compares them by identity. */
 export class EntryRuns {
   readonly #runs: (Run | undefined)[] = new Array<Run | undefined>(RUNS).fill(undefined);
   #next = 0;
 
-  /** The bytes of all `entries`; not to be written to. */
+  /** Returns the encoded entries. The caller must not modify the result. */
   bytesOf(entries: readonly Entry[]): Uint8Array {
     for (const run of this.#runs) if (run !== undefined && sameEntries(run.entries, entries)) return run.bytes;
     const bytes = encodeEntries(entries);
@@ -110,7 +112,7 @@ export function varintBytes(value: number): number {
   return bytes;
 }
 
-/** `value` is a count. Returns the position behind it. */
+/** Writes a count as a varint, and returns the offset after it. */
 export function writeVarint(bytes: Uint8Array, start: number, value: number): number {
   let position = start;
   let rest = value;
@@ -122,17 +124,20 @@ export function writeVarint(bytes: Uint8Array, start: number, value: number): nu
   return position + 1;
 }
 
-/** Of a field's tag and its number, or the length of its bytes: absent where that is 0, as proto3 has it. */
+/** Returns the encoded size of a varint field with its tag. The size is 0 for the value 0, which proto3 omits. */
 export const countBytes = (value: number): number => (value === 0 ? 0 : 1 + varintBytes(value));
 
-/** Returns the position behind it. */
+/** Writes a varint field unless its value is 0, and returns the offset after it. */
 export function writeCount(bytes: Uint8Array, at: number, tag: number, value: number): number {
   if (value === 0) return at;
   bytes[at] = tag;
   return writeVarint(bytes, at + 1, value);
 }
 
-/** The entries behind `prev`; `leaderTerm` is that of the envelope. Commands are views of what was decoded. */
+/**
+ * Returns the entries that follow `prev`. `leaderTerm` is the term of the envelope. Commands are views of the decoded
+ * bytes.
+ */
 export function entriesFrom(
   wire: readonly WireEntry[],
   prev: LogPosition,

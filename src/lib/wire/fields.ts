@@ -1,6 +1,6 @@
 /**
- * The fields of one protobuf message, read by hand, in order. Law: nothing is read beyond the message's end, and no number
- * that is not a safe integer; who is told NOT_UNDERSTOOD or null has the decoder look instead.
+ * Reads the varint fields of a protobuf message in order, for the fast path in `hot-frames.ts`. It never reads past the
+ * end, and accepts only safe integers. On NOT_UNDERSTOOD, the caller falls back to protobufjs.
  */
 export const NOT_UNDERSTOOD = -1;
 
@@ -8,10 +8,9 @@ const NOTHING = new Uint8Array();
 
 export class Fields {
   readonly bytes: Uint8Array;
-  /** The place of the next byte. */
+  /** The offset of the next byte. */
   at: number;
 
-  /** Of `bytes` from `at` on. */
   constructor(bytes: Uint8Array, at = 0) {
     this.bytes = bytes;
     this.at = at;
@@ -21,14 +20,17 @@ export class Fields {
     return this.at === this.bytes.length;
   }
 
-  /** Whether `tag` is next; then it is behind us. */
+  /** Consumes the next byte and returns true if that byte is `tag`. */
   takes(tag: number): boolean {
     if (this.bytes[this.at] !== tag) return false;
     this.at += 1;
     return true;
   }
 
-  /** The field's number, 0 where it is absent; NOT_UNDERSTOOD where it is cut short or no safe integer. */
+  /**
+   * Returns the value of the field, 0 if the field is absent, or NOT_UNDERSTOOD if it is truncated or not a safe
+   * integer.
+   */
   count(tag: number): number {
     return this.takes(tag) ? this.varint() : 0;
   }

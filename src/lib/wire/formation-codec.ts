@@ -1,8 +1,9 @@
 /**
- * What nodes say while a cluster is formed of them, as bytes (FormationWord in raft.proto): a tag, as frames have, and a word.
+ * Encodes and decodes the messages that nodes exchange during formation (FormationMessage in raft.proto), with a tag as
+ * in a frame.
  *
- * Law: as in `codec`: signature and bounds before decoding, a field believed once it was checked, and nothing that is yielded
- * holds a view of the input. A proposal names distinct members, its sender among them; nobody votes and learns at once.
+ * As in `codec.ts`, decoding checks the signature and the bounds first, validates every field, and returns no view of
+ * the input. A proposal must name distinct members, including its sender. No node may be both a voter and a learner.
  */
 import type { Member } from "../core/types.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
@@ -16,7 +17,7 @@ import { FormationWord as Schema, type WireFormationMessage, type WireMember } f
 import { FORMATION_MESSAGE } from "./shapes.ts";
 import { type KeySource, signed, tagProblem } from "./signature.ts";
 
-/** 128 members of the longest names, twice over. */
+/** This is twice the size of 128 members with the longest names. */
 export const FORMATION_BYTES_MAX = 64 * 1024;
 
 export type DecodedFormation =
@@ -24,7 +25,7 @@ export type DecodedFormation =
   | { readonly ok: false; readonly problem: DecodeProblem };
 
 export interface FormationCodec {
-  /** @throws TypeError, RangeError where a name is none or a number no count. */
+  /** @throws TypeError if a name is invalid; RangeError if a number is not a count. */
   encode(message: FormationMessage): Uint8Array;
   decode(bytes: Uint8Array): DecodedFormation;
 }

@@ -1,24 +1,24 @@
 /**
- * A frame on the wire.
+ * The layout of a frame on the wire.
  *
  *     +----------------+----------------------------------+
  *     | tag, 32 bytes  | Envelope (raft.proto)            |
  *     +----------------+----------------------------------+
  *
- * Law: the tag covers all that follows it (`signature`). A cluster without a key leaves it zero, and takes no other: a tag
- * that nobody checked must not pass for one that was.
+ * The tag authenticates everything after it (`signature.ts`). A cluster without a key sends a zero tag and rejects any
+ * other, so that an unverified tag is never mistaken for a verified one.
  */
 
 export const TAG_BYTES = 32;
 
-/** A NATS server takes 1 MiB as it comes, headers included; the rest is left for them. */
+/** By default a NATS server accepts 1 MiB including headers. The 4 KiB are left for the headers. */
 export const FRAME_BYTES_MAX = 1024 * 1024 - 4096;
 
-/** `start`: the tag and what the envelope begins with; `parts` are the rest of it. */
+/** Concatenates `start`, which begins with the tag, and the remaining byte arrays. */
 export function frameOf(start: Uint8Array, ...parts: readonly Uint8Array[]): Uint8Array {
   let length = start.length;
   for (const part of parts) length += part.length;
-  // In Node's pool where it is small: memory of its own costs several times as much, and a frame is soon sent.
+  // Small frames come from Node's buffer pool, which is much cheaper than an allocation. A frame is short-lived.
   const frame = Buffer.allocUnsafe(length);
   frame.set(start);
   let position = start.length;
@@ -29,5 +29,5 @@ export function frameOf(start: Uint8Array, ...parts: readonly Uint8Array[]): Uin
   return frame;
 }
 
-/** What stands behind the tag, a view of `frame`. */
+/** Returns a view of the bytes after the tag. */
 export const envelopeOf = (frame: Uint8Array): Uint8Array => frame.subarray(TAG_BYTES);

@@ -1,12 +1,12 @@
 /**
- * The beginning of an envelope: version, cluster id, id, incarnation and boot (fields 1 to 5), in the order in which protobufjs
- * writes them. While a sender runs, only the version varies.
+ * Caches the head of an envelope: version, cluster id, node id, incarnation and boot id (fields 1 to 5), in the order
+ * in which protobufjs writes them. During one run of a sender, only the version varies.
  *
- * Law: what is read by its head is what would be read without it. A head is known only once a whole envelope that begins with
- * it has been decoded and checked; and who finds a field of the head again behind it must read the envelope as a whole.
+ * The head is most of a small frame. A sender therefore encodes it once, and a receiver recognizes it by its bytes.
  *
- * Most of a small frame is its head. So it is encoded once for all that its sender says, and its four names, recognized by
- * their bytes, are not decoded again: compared from their end, where two senders differ first.
+ * Invariant: a frame decodes to the same value with and without the cache. A head is cached only after a whole envelope
+ * that begins with it has been decoded and validated. If a field of the head occurs again later in a frame, the frame
+ * is decoded whole.
  */
 import type { Member } from "../core/types.ts";
 import type { Frame } from "../ports/codec.ts";
@@ -15,7 +15,7 @@ import { TAG_BYTES } from "./frame.ts";
 import { checkedName } from "./names.ts";
 import { Envelope } from "./schema.ts";
 
-/** More peers than a cluster commonly has; the oldest makes room. */
+/** This is more than the usual number of peers. When the cache is full, the oldest head is dropped. */
 const HEADS_MAX = 32;
 
 export interface Head {
@@ -23,13 +23,13 @@ export interface Head {
   readonly clusterId: string;
   readonly from: Member;
   readonly boot: string;
-  /** As a frame begins: the tag, zero until it is signed, and the fields. */
+  /** The first bytes of a frame: the tag, which is zero until the frame is signed, and the encoded head. */
   readonly start: Uint8Array;
 }
 
 const versionOf = ({ message }: Frame): number => message?.featureLevel ?? PROTOCOL_VERSION;
 
-/** @throws TypeError where a name is none */
+/** @throws TypeError if a name is invalid */
 export function headOf(frame: Frame): Head {
   const { clusterId, from, boot } = frame;
   const version = versionOf(frame);
@@ -45,7 +45,7 @@ export function headOf(frame: Frame): Head {
   return { version, clusterId, from: { id: from.id, incarnation: from.incarnation }, boot, start };
 }
 
-/** Of what leaves: that of the last frame, as a rule. */
+/** Caches the head of the last outgoing frame. */
 export class OwnHead {
   #last: Head | null = null;
 
@@ -64,17 +64,17 @@ const isOf = ({ version, clusterId, from, boot }: Head, frame: Frame): boolean =
   from.id === frame.from.id &&
   from.incarnation === frame.from.incarnation;
 
-/** Of what arrives. */
+/** Caches the heads of incoming frames. */
 export class KnownHeads {
   readonly #heads: Head[] = [];
 
-  /** The head that `frame` begins with, behind its tag; null: none that is known. */
+  /** Returns the cached head that follows the tag of `frame`, or null. */
   find(frame: Uint8Array): Head | null {
     for (const head of this.#heads) if (begins(frame, head.start)) return head;
     return null;
   }
 
-  /** `frame` was decoded to `decoded`, from `bytes`. */
+  /** Caches the head of `decoded`, if `bytes` encode that head in the canonical order. */
   learn(decoded: Frame, bytes: Uint8Array): void {
     const head = headOf(decoded);
     if (!begins(bytes, head.start)) return;
@@ -83,7 +83,7 @@ export class KnownHeads {
   }
 }
 
-/** Whatever the tags are: they are looked at before. */
+/** Skips the tag, which is already verified. Compares from the end, because the heads of two senders differ there. */
 function begins(bytes: Uint8Array, start: Uint8Array): boolean {
   if (bytes.length < start.length) return false;
   for (let at = start.length - 1; at >= TAG_BYTES; at -= 1) if (bytes[at] !== start[at]) return false;

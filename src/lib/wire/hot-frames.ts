@@ -1,9 +1,10 @@
 /**
- * The three most frequent bodies, read and written by hand: heartbeats, entries, and acknowledgements of entries.
+ * The fast path for the three most frequent bodies: Heartbeat, AppendEntries and AppendAck.
  *
- * Law: what is written here is what protobufjs would write, to the byte. What is read here is read as the long way would: only
- * fields in the order in which protobufjs writes them, each at most once, nothing in between or behind, every value in its
- * bounds. To all the rest `hotMessageFrom` says null, and it goes the long way, which also knows what is wrong with it.
+ * Invariant: the writer produces exactly the bytes that protobufjs would, and the reader returns exactly what the
+ * general decoder would. The reader accepts only known fields in canonical order, each at most once and within its
+ * bounds. For anything else it returns null, and `codec.ts` falls back to protobufjs, which also diagnoses invalid
+ * frames.
  */
 import type { Entry } from "../core/entry.ts";
 import type { AppendEntries, Body, Heartbeat, Message } from "../core/message.ts";
@@ -15,7 +16,7 @@ import { Fields } from "./fields.ts";
 import { CONNECTION_BYTES_MAX, checkedConnection, checkedName, isConnection, isName, NAME_BYTES_MAX } from "./names.ts";
 import { ENTRIES_MAX } from "./shapes.ts";
 
-/** Tags: field number * 8 + wire type. */
+/** A tag is the field number * 8 + the wire type. */
 const TO = 0x32;
 const TERM = 0x38;
 const FIRST = 0x08;
@@ -27,20 +28,23 @@ const CONNECTION = 0x22;
 const NO_OP = 0x12;
 const COMMAND = 0x1a;
 
-/** Of two bytes, as a varint gives them. */
+/** These tags take two bytes as varints. */
 const HEARTBEAT = 170;
 const APPEND_ENTRIES = 258;
 const APPEND_ACK = 266;
 
-/** With names, of which most are those that were read last. */
+/** Also reads strings. Most strings repeat from frame to frame, so the previous one is reused where possible. */
 class Reader extends Fields {
-  /** `last` where it is the same: a node hears its own name, and nobody else's, in what is for it. */
+  /** Reads and validates a name. Returns null if the name is invalid. */
   name(last: string): string | null {
     const name = this.text(last, NAME_BYTES_MAX);
     return name !== null && (name === last || isName(name)) ? name : null;
   }
 
-  /** 1 to `bytesMax` bytes, each a character; `last` where it is the same. */
+  /**
+   * Reads 1 to `bytesMax` bytes as one character each. Returns `last` if the text equals it, and null if the length is
+   * invalid.
+   */
   text(last: string, bytesMax: number): string | null {
     const length = this.varint();
     const end = this.at + length;
@@ -59,14 +63,14 @@ class Reader extends Fields {
   }
 }
 
-/** Reads what follows the head of a frame, which `from` has sent. */
+/** Reads the fields after the head of a frame. */
 export class HotReader {
-  /** To whom the last one was, and what the last heartbeat named. */
+  /** The strings of the previous frames, for reuse. */
   #to = "";
   #successor = "";
   #connection = "";
 
-  /** What `bytes` hold from `at` to their end; null: the long way. */
+  /** Reads the message from offset `at` to the end of `bytes`. Returns null if the general decoder is needed. */
   read(bytes: Uint8Array, at: number, from: Member): Message | null {
     const reader = new Reader(bytes, at);
     let to: string | null = null;
@@ -120,7 +124,9 @@ function appendEntriesFrom(reader: Reader, bytes: Uint8Array, leaderTerm: Term):
   return entries === null ? null : { type: "appendEntries", prev: { index, term }, entries, commitIndex };
 }
 
-/** Commands and no-ops to the end, with terms that never fall nor exceed their leader's. Commands are views of one copy. */
+/**
+ * Reads commands and no-ops to the end. Terms must not decrease or exceed `leaderTerm`. Commands are views of one copy.
+ */
 function entriesFrom(
   reader: Reader,
   bytes: Uint8Array,
@@ -156,17 +162,21 @@ function entriesFrom(
   return entries;
 }
 
-/** Of a body without its entries: tags with a name and a term, one with a length, three counts, and the names of a heartbeat. */
+/**
+ * The largest size without entries: the receiver, the term, the body's tag and length, three counts, and a heartbeat's
+ * strings.
+ */
 const BYTES_MAX = 2 + NAME_BYTES_MAX + 9 + 7 + 3 * 9 + 4 + NAME_BYTES_MAX + CONNECTION_BYTES_MAX;
 
-/** Writes what follows the head of a frame. */
+/** Writes the fields after the head of a frame. */
 export class HotWriter {
   readonly #bytes = new Uint8Array(BYTES_MAX);
   #at = 0;
 
   /**
-   * The whole frame that begins with `start`; `entries`: the encoded entries of an AppendEntries. null: the long way.
-   * @throws TypeError, RangeError where a value cannot be
+   * Returns the whole frame, which begins with `start`, or null if the body needs the general encoder. `entries` holds
+   * the encoded entries of an AppendEntries.
+   * @throws TypeError or RangeError if a value is invalid
    */
   frame(start: Uint8Array, { to, term, body }: Message, entries: Uint8Array): Uint8Array | null {
     this.#at = 0;
@@ -202,7 +212,7 @@ export class HotWriter {
     }
   }
 
-  /** A body of counts, and of `moreBytes` that follow. */
+  /** Writes a body of up to three counts. Its length includes `moreBytes`, which the caller appends. */
   #fields(tag: number, moreBytes: number, first: number, second = 0, third = 0): void {
     this.#varint(tag);
     this.#varint(countBytes(first) + countBytes(second) + countBytes(third) + moreBytes);
@@ -219,7 +229,7 @@ export class HotWriter {
     if (connection !== undefined) this.#text(CONNECTION, checkedConnection(connection));
   }
 
-  /** ASCII, of less than 128 characters. */
+  /** `text` must be ASCII and shorter than 128 characters. */
   #text(tag: number, text: string): void {
     this.#bytes[this.#at] = tag;
     this.#bytes[this.#at + 1] = text.length;

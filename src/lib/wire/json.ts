@@ -1,4 +1,4 @@
-/** Words that are said as JSON, so that any tool for NATS understands them. Law: what is none, or too long, is null; nothing throws. */
+/** Parses a JSON message. Returns null if `bytes` are too long or are not a JSON object, and never throws. */
 export function objectIn(
   bytes: Uint8Array,
   bytesMax = Number.POSITIVE_INFINITY,

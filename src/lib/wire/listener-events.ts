@@ -1,17 +1,17 @@
 /**
- * That a node listens to clients: said to all when it begins (`events`), and to whoever asks (`whoListens`). Law: what is no such
- * word, or names nobody, says nothing.
+ * Encodes and decodes the JSON event in which a node announces that it listens to clients. The node publishes the event
+ * on its `events` subject when it starts to listen, and sends it in reply to a request on `whoListens`.
  */
 import { objectIn } from "./json.ts";
 import { isName } from "./names.ts";
 
-/** More than it takes. */
+/** No valid event is this large. */
 const BYTES_MAX = 1024;
 
 export const encodeListensEvent = (node: string): Uint8Array =>
   new TextEncoder().encode(JSON.stringify({ type: "listens", node }));
 
-/** Who listens. null: `bytes` say something else. */
+/** Returns the id of the listening node, or null if `bytes` are not such an event. */
 export function listenerIn(bytes: Uint8Array): string | null {
   const { type, node } = objectIn(bytes, BYTES_MAX) ?? {};
   return type === "listens" && isName(node) ? node : null;

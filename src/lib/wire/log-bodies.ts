@@ -1,6 +1,8 @@
 /**
- * Bodies of the log: entries, snapshots, reads. Law: as in `bodies`; and a piece of a snapshot lies within it, and no entry
- * or snapshot is of a later term than the leader that sends it.
+ * Converts the bodies of replication, snapshot and read messages between the core's types and protobuf.
+ *
+ * The rules of `bodies.ts` apply. In addition, a chunk must lie within its snapshot, and no entry or snapshot may have
+ * a later term than the leader that sends it.
  */
 import type {
   AppendAck,
@@ -37,7 +39,7 @@ type ElectionBody =
 
 export type LogBody = Exclude<Body, ElectionBody>;
 
-/** AppendEntries is not put into the envelope but behind it: see `codec`. */
+/** Sets the envelope field that carries `body`. AppendEntries is encoded in `entries.ts`. */
 export function putLogBody(wire: WireEnvelope, body: LogBody): void {
   switch (body.type) {
     case "appendEntries":

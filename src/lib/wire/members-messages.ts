@@ -1,14 +1,15 @@
 /**
- * What is said on `graft.<cluster>.members`: JSON, so that any tool for NATS will do.
+ * Encodes and decodes the administration messages on `graft.<cluster>.members`. They are JSON, so any NATS tool can
+ * send them.
  *
- *     asked      {"type":"list"}, or nothing at all
+ *     request    {"type":"list"}, or an empty message
  *                {"type":"remove","id":"n1"}
- *                {"type":"lead","id":"n2"}, or without an id
- *     answered   {"type":"members","cluster":...,"term":...,"members":[{"id":...,"role":...,"silentMs":...,"behind":...}]}
+ *                {"type":"lead","id":"n2"}, where the id is optional
+ *     answer     {"type":"members","cluster":...,"term":...,"members":[{"id":...,"role":...,"silentMs":...,"behind":...}]}
  *                {"type":"done"}
  *                {"type":"error","code":...,"message":...,"values":{...}}
  *
- * Law: what is none of these is null, and does nothing.
+ * The decoders return null for anything else.
  */
 import { type ErrorCode, type ErrorValues, GraftError, isGraftError, reasonOf } from "../errors.ts";
 import type { MembersReport, MembersRequest } from "../ports/members.ts";
@@ -20,7 +21,7 @@ export type MembersAnswer =
   | { readonly type: "done" }
   | { readonly type: "error"; readonly code: ErrorCode; readonly message: string; readonly values: ErrorValues };
 
-/** More than a request takes. */
+/** No valid request is this large. */
 const REQUEST_BYTES_MAX = 1024;
 
 const LIST: MembersRequest = { type: "list" };
@@ -38,7 +39,7 @@ export function requestFrom(bytes: Uint8Array): MembersRequest | null {
   return type === "lead" && (id === null || isName(id)) ? { type, id } : null;
 }
 
-/** Of whoever was asked: its form is taken on trust. */
+/** Checks only the `type` field. The other fields come from a node and are trusted. */
 export function answerFrom(bytes: Uint8Array): MembersAnswer | null {
   const message = objectIn(bytes);
   return message !== null && (message.type === "members" || message.type === "done" || message.type === "error")
@@ -46,7 +47,7 @@ export function answerFrom(bytes: Uint8Array): MembersAnswer | null {
     : null;
 }
 
-/** What a request has come to that threw `error`. */
+/** Converts an error that a request threw to an answer. */
 export function errorAnswer(error: unknown): MembersAnswer {
   if (isGraftError(error)) return { type: "error", code: error.code, message: error.message, values: error.values };
   const message = reasonOf(error);

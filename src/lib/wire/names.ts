@@ -1,18 +1,21 @@
 /**
- * Names: cluster names and ids, node ids, incarnations, boots; and what NATS calls a connection.
+ * Validates names: cluster names and ids, node ids, incarnations, boot ids, and the names of NATS connections.
  *
- * Law: whatever stands in a subject or names a sender matches one pattern. It has no dot, space or wildcard, so a name can
- * never be more than one token of a subject.
+ * Every name that appears in a subject or identifies a sender matches one pattern. The pattern allows no dot, space or
+ * wildcard, so a name is always exactly one token of a subject.
  */
 
 export const NAME_BYTES_MAX = 64;
 
-/** By code: whether the character may stand in a name. Looked up rather than matched, since every frame brings names. */
+/**
+ * Says for each character code whether a name may contain it. A table is faster than a regular expression, and every
+ * frame has names.
+ */
 const ALLOWED: readonly boolean[] = Array.from({ length: 128 }, (_, code) =>
   /[A-Za-z0-9_-]/.test(String.fromCharCode(code)),
 );
 
-/** A string of 1 to 64 letters, digits, _ or -. */
+/** A name is a string of 1 to 64 letters, digits, _ or -. */
 export function isName(text: unknown): text is string {
   if (typeof text !== "string" || text.length === 0 || text.length > NAME_BYTES_MAX) return false;
   for (let at = 0; at < text.length; at += 1) if (ALLOWED[text.charCodeAt(at)] !== true) return false;
@@ -22,8 +25,8 @@ export function isName(text: unknown): text is string {
 const GO_CLUSTER_LENGTH_MAX = 255;
 
 /**
- * What nats-io/graft takes for a cluster's name: it becomes part of subjects as it stands, and may so be several tokens. None of
- * them is empty, or has a space or wildcard in it.
+ * Checks a cluster name for nats-io/graft, which puts the name into subjects unchanged. The name may have several
+ * tokens, but no token may be empty or contain a space or a wildcard.
  */
 export const isGoCluster = (text: unknown): text is string =>
   typeof text === "string" &&
@@ -32,7 +35,7 @@ export const isGoCluster = (text: unknown): text is string =>
 
 export const CONNECTION_BYTES_MAX = 96;
 
-/** 1 to 96 printable ASCII characters, without spaces. It never becomes part of a subject. */
+/** A connection name has 1 to 96 printable ASCII characters and no spaces. It never becomes part of a subject. */
 export function isConnection(text: unknown): text is string {
   if (typeof text !== "string" || text.length === 0 || text.length > CONNECTION_BYTES_MAX) return false;
   for (let at = 0; at < text.length; at += 1)

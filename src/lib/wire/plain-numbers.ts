@@ -1,12 +1,12 @@
 /**
  * Makes protobufjs read 64-bit fields as plain numbers.
  *
- * Law: this module runs before the generated one, whose default values are made when it loads. With the package `long`
- * installed (protobufjs depends on it) fields would otherwise be objects, and `===` between two terms would be false
- * without a word.
+ * This module must run before the generated module, which creates its default values when it loads. Otherwise
+ * protobufjs would use the `long` package and return objects, and `===` between two equal terms would silently be
+ * false.
  */
 import protobuf from "protobufjs/minimal.js";
 
-// `Reflect.set`, since the declared type does not know that the class may be absent, while the library does.
+// The declared type does not allow `Long` to be absent, although the library does. `Reflect.set` avoids a cast.
 Reflect.set(protobuf.util, "Long", undefined);
 protobuf.configure();

@@ -1,10 +1,13 @@
-/** The generated messages, safe to use. Law: nothing else imports `generated/`, so that the order below always holds. */
+/**
+ * Exports the generated protobuf messages. No other file imports `generated/`, so `plain-numbers.ts` always loads
+ * first.
+ */
 import "./plain-numbers.ts";
 
 import { graft } from "./generated/messages.js";
 
 export const { Envelope, AppendEntries, Configuration, ClientRequest, ClientResponse, FormationWord } = graft.raft.v1;
-/** Of nats-io/graft, under protocol `graft`. */
+/** The messages of nats-io/graft, for protocol `graft`. */
 export const { VoteRequest: GoVoteRequest, VoteResponse: GoVoteResponse, Heartbeat: GoHeartbeat } = graft.compat.v1;
 export type WireEnvelope = graft.raft.v1.Envelope.$Properties;
 export type WireEntry = graft.raft.v1.Entry.$Properties;
@@ -14,6 +17,9 @@ export type WireFormationMessage = graft.raft.v1.FormationWord.$Properties;
 export type WireRequest = graft.raft.v1.ClientRequest.$Properties;
 export type WireResponse = graft.raft.v1.ClientResponse.$Properties;
 
-/** A bytes field. What protobufjs gives for an absent one is a Buffer that all messages share. */
+/**
+ * Reads a bytes field. For an absent field, protobufjs returns a Buffer that all messages share, so a new array
+ * replaces it.
+ */
 export const bytesFrom = (bytes: Uint8Array | null | undefined): Uint8Array =>
   bytes === null || bytes === undefined || bytes.length === 0 ? new Uint8Array() : bytes;

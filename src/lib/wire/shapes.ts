@@ -1,6 +1,6 @@
 /**
- * What `bounds` must know of raft.proto to judge sizes: which fields hold messages, names or short numbers, and how often
- * they may occur. Law: a message that stands inside another is listed here, or the numbers in it are not looked at.
+ * Describes raft.proto for `bounds.ts`: which fields hold messages, names or 32-bit numbers, and how often they may
+ * occur. Every nested message must be listed here, or its numbers are not checked.
  */
 import { CONNECTION_BYTES_MAX, NAME_BYTES_MAX } from "./names.ts";
 
@@ -8,16 +8,16 @@ export const ENTRIES_MAX = 4096;
 export const MEMBERS_MAX = 128;
 export const TEXT_BYTES_MAX = 1024;
 
-/** What is counted. Members are counted anew in each entry. */
+/** The indexes of the list counters. The member counters restart in each entry. */
 export const ENTRIES = 0;
 export const FIRST_MEMBERS = 1;
 export const COUNTERS = 4;
 
 export type Bound =
   | { readonly kind: "version" }
-  /** A varint of which a decoder would keep 32 bits. */
+  /** A varint that a decoder would truncate to 32 bits. */
   | { readonly kind: "short" }
-  /** `ofHead`: it says who sends (`heads`). */
+  /** `ofHead` is true for a field that names the sender. */
   | { readonly kind: "text"; readonly bytesMax: number; readonly ofHead: boolean }
   | MessageBound;
 
@@ -26,11 +26,11 @@ interface MessageBound {
   readonly shape: Shape;
   readonly counter: number;
   readonly countMax: number;
-  /** It has bytes that are kept: commands, pieces of a snapshot. */
+  /** The message holds commands or snapshot data, which the receiver keeps. */
   readonly holdsBytes: boolean;
 }
 
-/** By field number. What is absent is stepped over. */
+/** The bounds by field number. A field without a bound is skipped. */
 export type Shape = readonly (Bound | undefined)[];
 
 const NO_COUNTER = -1;
@@ -59,7 +59,7 @@ const text = (bytesMax: number): Bound => ({ kind: "text", bytesMax, ofHead: fal
 const NAME = text(NAME_BYTES_MAX);
 const HEAD_NAME: Bound = { kind: "text", bytesMax: NAME_BYTES_MAX, ofHead: true };
 
-/** Numbers and flags only. */
+/** A message that has only numbers, flags and bytes. */
 const PLAIN = message(shapeOf({}));
 
 const MEMBER = shapeOf({ 1: NAME, 2: NAME });
@@ -121,7 +121,7 @@ export const FORMATION_MESSAGE: Shape = shapeOf({
   13: PLAIN,
 });
 
-/** Of graft.proto. */
+/** The shapes of graft.proto. */
 export const GO_VOTE_REQUEST: Shape = shapeOf({ 2: NAME });
 export const GO_VOTE_RESPONSE: Shape = shapeOf({ 3: NAME });
 export const GO_HEARTBEAT: Shape = shapeOf({ 2: NAME });

@@ -1,14 +1,14 @@
 /**
- * The tag of a frame in a cluster with a key: HMAC-SHA256 over all that follows it (`frame`).
+ * Signs and verifies frames in a cluster with a key. The tag is the HMAC-SHA256 of everything after it (`frame.ts`).
  *
- * Law: a tag is looked at before anything behind it is decoded, and compared in a time that does not depend on where it
- * differs. The first key signs; all of them are believed, so that keys can be exchanged one node after the other.
+ * A tag is verified before anything is decoded, and is compared in constant time. The first key signs and all keys are
+ * accepted, so keys can be rotated one node at a time.
  */
 import { createHmac, timingSafeEqual } from "node:crypto";
 import type { DecodeProblem } from "../ports/codec.ts";
 import { frameOf, TAG_BYTES } from "./frame.ts";
 
-/** Asked for each frame, so that keys can change meanwhile. None: frames are not signed. */
+/** Called for each frame, so that the keys can change at run time. With an empty list, frames are not signed. */
 export type KeySource = () => readonly Uint8Array[];
 
 export const noKeys: KeySource = () => [];
@@ -16,20 +16,20 @@ export const noKeys: KeySource = () => [];
 const tagOf = (frame: Uint8Array, key: Uint8Array): Uint8Array =>
   createHmac("sha256", key).update(frame.subarray(TAG_BYTES)).digest();
 
-/** Writes the tag into `frame`; does nothing where there is no key. */
+/** Writes the tag into `frame`, or does nothing if there is no key. */
 export function sign(frame: Uint8Array, keys: readonly Uint8Array[]): void {
   const [key] = keys;
   if (key !== undefined) frame.set(tagOf(frame, key));
 }
 
-/** `content` behind its tag. */
+/** Returns the tag followed by `content`. */
 export function signed(content: Uint8Array, keys: readonly Uint8Array[]): Uint8Array {
   const frame = frameOf(new Uint8Array(TAG_BYTES), content);
   sign(frame, keys);
   return frame;
 }
 
-/** What is wrong with the tag, before anything behind it is believed. */
+/** Verifies the tag. Returns the problem, or null if the tag is valid. */
 export function tagProblem(frame: Uint8Array, keys: readonly Uint8Array[]): DecodeProblem | null {
   if (frame.length <= TAG_BYTES) return "malformed";
   if (keys.length > 0) return isSigned(frame, keys) ? null : "unauthenticated";

@@ -1,6 +1,6 @@
-/** Which subjects a subscription is to (NATS, "Subject-based messaging", wildcards). Law: both are given as their tokens. */
+/** Matches subjects against wildcard patterns (NATS documentation, "Subject-based messaging"). */
 
-/** Whether what is sent to `subject` comes to those subscribed to `pattern`: `*` stands for one token, `>` at the end for one or more. */
+/** Both arguments are lists of tokens. In `pattern`, `*` matches one token, and a final `>` matches one or more. */
 export function matches(pattern: readonly string[], subject: readonly string[]): boolean {
   for (let at = 0; at < pattern.length; at++) {
     if (pattern[at] === ">") return subject.length > at;

@@ -1,4 +1,4 @@
-/** A cluster with a key (DESIGN 7): what was not signed with it, or was altered, is dropped before it is decoded. */
+/** A cluster with a key: what was not signed with it, or was altered, is dropped before it is decoded. */
 import { createHmac, randomBytes } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
