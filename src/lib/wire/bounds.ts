@@ -94,7 +94,7 @@ class Scan {
       if (length > bound.bytesMax) return "malformed";
     }
     this.#position = fieldEnd;
-    return null;
+    return bound.kind === "bytesList" ? this.#counted(bound.counter, bound.countMax) : null;
   }
 
   #counted(counter: number, countMax: number): DecodeProblem | null {

@@ -13,15 +13,14 @@ import type { ClientErrorCode, ClientRequest, ClientResponse } from "../ports/cl
 import type { DecodeProblem } from "../ports/codec.ts";
 import { boundsProblem } from "./bounds.ts";
 import { checkedCount, isCount } from "./counts.ts";
-import { countBytes, varintBytes, writeCount, writeVarint } from "./entries.ts";
-import { copyOf } from "./fields.ts";
-import { doneFrom, proposalFrom, readFrom } from "./hot-messages.ts";
 import { isName } from "./names.ts";
 import { ClientProposal } from "./proposal.ts";
 import {
   bytesFrom,
+  copyOf,
   ClientRequest as RequestSchema,
   ClientResponse as ResponseSchema,
+  tryDecode,
   type WireRequest,
   type WireResponse,
 } from "./schema.ts";
@@ -123,25 +122,16 @@ function contentOf(request: ClientRequest): Uint8Array {
 
 function decodeRequest(bytes: Uint8Array, commandBytesMax: number): DecodedRequest {
   if (bytes.length > commandBytesMax + REQUEST_OVERHEAD_BYTES) return refused("tooLarge");
-  const request = proposalFrom(bytes) ?? readFrom(bytes) ?? decodeAnyRequest(bytes);
+  const request = parseRequest(bytes);
   if (typeof request === "string") return refused(request);
   return contentOf(request).length > commandBytesMax ? refused("tooLarge") : { ok: true, request };
 }
 
-function decodeAnyRequest(bytes: Uint8Array): ClientRequest | DecodeProblem {
+function parseRequest(bytes: Uint8Array): ClientRequest | DecodeProblem {
   const problem = boundsProblem(bytes, CLIENT_REQUEST);
   if (problem !== null) return problem;
-  const wire = decoded(RequestSchema, bytes);
+  const wire = tryDecode(RequestSchema, bytes);
   return wire === null ? "malformed" : requestFrom(wire);
-}
-
-/** Of a copy, since what is decoded has views of it. null: protobufjs, which throws, could make nothing of it. */
-function decoded<T>(schema: { decode(bytes: Uint8Array): T }, bytes: Uint8Array): T | null {
-  try {
-    return schema.decode(copyOf(bytes));
-  } catch {
-    return null;
-  }
 }
 
 function requestFrom({ body, propose, read }: WireRequest): ClientRequest | DecodeProblem {
@@ -161,7 +151,7 @@ function requestFrom({ body, propose, read }: WireRequest): ClientRequest | Deco
       return {
         type: "read",
         consistency: read?.stale === true ? "stale" : "linearizable",
-        query: bytesFrom(read?.query),
+        query: copyOf(bytesFrom(read?.query)),
       };
     default:
       return "unknownBody";
@@ -180,25 +170,14 @@ const CODES: readonly ClientErrorCode[] = [
 ];
 
 function encodeResponse(response: ClientResponse, responseBytesMax: number): Uint8Array {
-  const bytes = response.type === "ok" ? encodeDone(response) : ResponseSchema.encode(wireFailure(response)).finish();
+  const bytes = ResponseSchema.encode(response.type === "ok" ? wireDone(response) : wireFailure(response)).finish();
   if (bytes.length > responseBytesMax) throw new RangeError(`${bytes.length} bytes: allowed are ${responseBytesMax}`);
   return bytes;
 }
 
-/** Tags of ClientResponse.done, and of Done.index and Done.result: field number * 8 + wire type. */
-const DONE_TAG = 0x42;
-const INDEX_TAG = 0x08;
-const RESULT_TAG = 0x12;
-
-/** By hand, as protobufjs would write it, without what is zero or empty: there is one for each commit. */
-function encodeDone({ index, result }: Extract<ClientResponse, { type: "ok" }>): Uint8Array {
-  const length = countBytes(checkedCount(index, "index")) + countBytes(result.length) + result.length;
-  const bytes = Buffer.allocUnsafe(1 + varintBytes(length) + length);
-  bytes[0] = DONE_TAG;
-  const at = writeCount(bytes, writeVarint(bytes, 1, length), INDEX_TAG, index);
-  bytes.set(result, writeCount(bytes, at, RESULT_TAG, result.length));
-  return bytes;
-}
+const wireDone = ({ index, result }: Extract<ClientResponse, { type: "ok" }>): WireResponse => ({
+  done: { index: checkedCount(index, "index"), result },
+});
 
 const wireFailure = (response: Extract<ClientResponse, { type: "error" }>): WireResponse => ({
   failure: {
@@ -214,21 +193,21 @@ const cut = (text: string): string => (text.length * 3 <= TEXT_BYTES_MAX ? text 
 
 function decodeResponse(bytes: Uint8Array, responseBytesMax: number): DecodedResponse {
   if (bytes.length > responseBytesMax) return refused("tooLarge");
-  const response = doneFrom(bytes) ?? decodeAnyResponse(bytes);
+  const response = parseResponse(bytes);
   return typeof response === "string" ? refused(response) : { ok: true, response };
 }
 
-function decodeAnyResponse(bytes: Uint8Array): ClientResponse | DecodeProblem {
+function parseResponse(bytes: Uint8Array): ClientResponse | DecodeProblem {
   const problem = boundsProblem(bytes, CLIENT_RESPONSE);
   if (problem !== null) return problem;
-  const wire = decoded(ResponseSchema, bytes);
+  const wire = tryDecode(ResponseSchema, bytes);
   return wire === null ? "malformed" : responseFrom(wire);
 }
 
 function responseFrom({ body, done, failure }: WireResponse): ClientResponse | DecodeProblem {
   if (body === "done") {
     const index = done?.index ?? 0;
-    return isCount(index) ? { type: "ok", index, result: bytesFrom(done?.result) } : "outOfRange";
+    return isCount(index) ? { type: "ok", index, result: copyOf(bytesFrom(done?.result)) } : "outOfRange";
   }
   if (body !== "failure") return "unknownBody";
   const mayHaveExecuted = failure?.notExecuted !== true;

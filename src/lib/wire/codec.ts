@@ -23,7 +23,7 @@ import { envelopeOf, FRAME_BYTES_MAX, frameOf } from "./frame.ts";
 import { type Head, KnownHeads, OwnHead } from "./heads.ts";
 import { HotReader, HotWriter } from "./hot-frames.ts";
 import { checkedName, isName } from "./names.ts";
-import { Envelope, type WireEnvelope } from "./schema.ts";
+import { Envelope, tryDecode, type WireEnvelope } from "./schema.ts";
 import { type KeySource, noKeys, sign, tagProblem } from "./signature.ts";
 
 export interface CodecOptions {
@@ -156,11 +156,7 @@ const refused = (problem: DecodeProblem): Decoded => ({ ok: false, problem });
  * outlive the socket buffer that `fields` points into.
  */
 function wireFrom(fields: Uint8Array, holdsBytes: boolean): WireEnvelope | null {
-  try {
-    return Envelope.decode(holdsBytes ? new Uint8Array(fields) : fields);
-  } catch {
-    return null;
-  }
+  return tryDecode(Envelope, holdsBytes ? new Uint8Array(fields) : fields);
 }
 
 /** `wire` holds either the whole envelope or only the fields after the head. */

@@ -106,7 +106,7 @@ function writeEntry(bytes: Uint8Array, start: number, entry: Entry, content: Uin
   return position + content.length;
 }
 
-export function varintBytes(value: number): number {
+function varintBytes(value: number): number {
   let bytes = 1;
   for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes += 1;
   return bytes;

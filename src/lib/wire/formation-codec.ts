@@ -13,7 +13,7 @@ import { membersFrom, wireMembers } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { envelopeOf } from "./frame.ts";
 import { checkedName, isName } from "./names.ts";
-import { FormationWord as Schema, type WireFormationMessage, type WireMember } from "./schema.ts";
+import { FormationWord as Schema, tryDecode, type WireFormationMessage, type WireMember } from "./schema.ts";
 import { FORMATION_MESSAGE } from "./shapes.ts";
 import { type KeySource, signed, tagProblem } from "./signature.ts";
 
@@ -83,18 +83,10 @@ function decoded(frame: Uint8Array, cluster: string, keys: readonly Uint8Array[]
   const bytes = envelopeOf(frame);
   const problem = tagProblem(frame, keys) ?? boundsProblem(bytes, FORMATION_MESSAGE);
   if (problem !== null) return problem;
-  const wire = wireFrom(bytes);
+  const wire = tryDecode(Schema, bytes);
   if (wire === null) return "malformed";
   if (wire.version !== PROTOCOL_VERSION) return "unknownVersion";
   return messageFrom(wire, cluster);
-}
-
-function wireFrom(bytes: Uint8Array): InstanceType<typeof Schema> | null {
-  try {
-    return Schema.decode(bytes);
-  } catch {
-    return null;
-  }
 }
 
 function messageFrom(wire: InstanceType<typeof Schema>, cluster: string): FormationMessage | DecodeProblem {

@@ -5,6 +5,7 @@
 import { CONNECTION_BYTES_MAX, NAME_BYTES_MAX } from "./names.ts";
 
 export const ENTRIES_MAX = 4096;
+export const BATCH_REQUESTS_MAX = 1024;
 export const MEMBERS_MAX = 128;
 export const TEXT_BYTES_MAX = 1024;
 
@@ -19,6 +20,8 @@ export type Bound =
   | { readonly kind: "short" }
   /** `ofHead` is true for a field that names the sender. */
   | { readonly kind: "text"; readonly bytesMax: number; readonly ofHead: boolean }
+  /** A repeated bytes field, whose items are counted but not examined. */
+  | { readonly kind: "bytesList"; readonly counter: number; readonly countMax: number }
   | MessageBound;
 
 interface MessageBound {
@@ -103,6 +106,14 @@ export const CLIENT_REQUEST: Shape = shapeOf({ 1: PLAIN, 2: PLAIN, 3: PLAIN });
 export const CLIENT_RESPONSE: Shape = shapeOf({
   8: PLAIN,
   9: message(shapeOf({ 1: { kind: "short" }, 2: text(TEXT_BYTES_MAX), 4: NAME })),
+});
+
+export const CLIENT_BATCH: Shape = shapeOf({
+  4: message(shapeOf({ 1: { kind: "bytesList", counter: ENTRIES, countMax: BATCH_REQUESTS_MAX } })),
+});
+
+export const CLIENT_ANSWERS: Shape = shapeOf({
+  10: message(shapeOf({ 1: repeated(shapeOf({ 1: { kind: "short" } }), ENTRIES, BATCH_REQUESTS_MAX) })),
 });
 
 const MEMBERS = repeated(MEMBER, FIRST_MEMBERS, MEMBERS_MAX);

@@ -11,11 +11,10 @@ import {
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { graft } from "../../../src/lib/wire/generated/messages.js";
 import { request } from "./arbitraries.ts";
-import { bytesField, varintField } from "./bytes.ts";
+import { bytesField, toHex, varintField } from "./bytes.ts";
 
-const { ClientRequest, ClientResponse } = graft.raft.v1;
+const { ClientRequest } = graft.raft.v1;
 const codec = createClientCodec();
-const frame = fc.uint8Array({ maxLength: 300 });
 const plain = (bytes: Uint8Array): number[] => [...bytes];
 const answer = fc.record({
   position: fc.nat(BATCH_REQUESTS_MAX - 1),
@@ -23,15 +22,8 @@ const answer = fc.record({
 });
 
 describe("a batch", () => {
-  test("has the bytes that protobufjs would give it, and is read from those", () => {
-    fc.assert(
-      fc.property(fc.array(frame, { minLength: 1, maxLength: 40 }), (requests) => {
-        const expected = ClientRequest.encode({ batch: { requests } }).finish();
-        expect(plain(encodeBatch(requests))).toEqual(plain(expected));
-        expect(batchFrom(expected)?.map(plain)).toEqual(requests.map(plain));
-      }),
-      { numRuns: 300 },
-    );
+  test("has its released bytes", () => {
+    expect(toHex(encodeBatch([Uint8Array.of(7), new Uint8Array()]))).toBe("22050a01070a00");
   });
 
   test("brings each request as it was, one that cannot be read beside the others", () => {
@@ -79,24 +71,28 @@ describe("a batch", () => {
 });
 
 describe("answers", () => {
-  test("come back as they were, also as protobufjs writes and reads them", () => {
+  test("come back as they were", () => {
     fc.assert(
       fc.property(fc.array(answer, { maxLength: 30 }), (answers) => {
         const asPlain = answers.map(({ position, response }) => ({ position, response: plain(response) }));
         const bytes = encodeAnswers(answers);
         const read = (answersFrom(bytes) ?? []).map((each) => ({ ...each, response: plain(each.response) }));
         expect(read).toEqual(asPlain);
-        const other = ClientResponse.decode(bytes).answers?.answers ?? [];
-        expect(
-          other.map((each) => ({ position: each.position ?? 0, response: plain(each.response ?? new Uint8Array()) })),
-        ).toEqual(asPlain);
-        const theirs = ClientResponse.encode({ answers: { answers } }).finish();
-        expect((answersFrom(theirs) ?? []).map((each) => ({ ...each, response: plain(each.response) }))).toEqual(
-          asPlain,
-        );
       }),
       { numRuns: 300 },
     );
+  });
+
+  test("have their released bytes, in which position 0 is explicit", () => {
+    const answers = [0, 1].map((position) => ({ position, response: Uint8Array.of(7) }));
+    expect(toHex(encodeAnswers(answers))).toBe("520e0a0508001201070a050801120107");
+  });
+
+  test("are refused if there are more than a batch has requests, or if a position would be truncated", () => {
+    const answers = (count: number) => new Array(count).fill({ position: 1, response: Uint8Array.of(7) });
+    expect(answersFrom(encodeAnswers(answers(BATCH_REQUESTS_MAX)))).toHaveLength(BATCH_REQUESTS_MAX);
+    expect(answersFrom(encodeAnswers(answers(BATCH_REQUESTS_MAX + 1)))).toBeNull();
+    expect(answersFrom(new Uint8Array(bytesField(10, bytesField(1, varintField(1, 2n ** 32n)))))).toBeNull();
   });
 
   test("are read with their fields in any order", () => {

@@ -2,9 +2,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { createClientCodec, type DecodedRequest } from "../../../src/lib/wire/client-codec.ts";
 import { ClientProposal } from "../../../src/lib/wire/proposal.ts";
-import { ClientRequest, ClientResponse } from "../../../src/lib/wire/schema.ts";
 import { request, response } from "./arbitraries.ts";
-import { bytesField, textField, varintField } from "./bytes.ts";
+import { bytesField, textField, toHex, varintField } from "./bytes.ts";
 
 const codec = createClientCodec();
 
@@ -18,40 +17,27 @@ const ofResponse = (...bytes: number[]) => {
   return decoded.ok ? decoded.response : decoded.problem;
 };
 
-const counts = fc.oneof(fc.maxSafeNat(), fc.nat(300), fc.constantFrom(0, 127, 128, 2 ** 32, Number.MAX_SAFE_INTEGER));
-
-test("an answer that was executed has the bytes that protobufjs would give it", () => {
-  fc.assert(
-    fc.property(counts, fc.uint8Array({ maxLength: 300 }), (index, result) => {
-      const expected = ClientResponse.encode({ done: { index, result } }).finish();
-      expect(Buffer.from(codec.encodeResponse({ type: "ok", index, result }))).toEqual(Buffer.from(expected));
-    }),
-    { numRuns: 500 },
-  );
+test.each([
+  [{ type: "ok", index: 0, result: new Uint8Array() }, "4200"],
+  [{ type: "ok", index: 300, result: Uint8Array.of(7) }, "420608ac02120107"],
+] as const)("the response %j has its released bytes", (sent, hex) => {
+  expect(toHex(codec.encodeResponse(sent))).toBe(hex);
 });
 
-test("so has a proposal, in each session that it comes to, and another session changes nothing of the first message", () => {
-  const sessions = fc.array(fc.tuple(counts, counts), { minLength: 2, maxLength: 3 });
-  const wire = (clientId: number, sequence: number, command: Uint8Array): Buffer => {
-    const propose = {
-      ...(clientId && { clientId }),
-      ...(sequence && { sequence }),
-      ...(command.length && { command }),
-    };
-    return Buffer.from(ClientRequest.encode({ propose }).finish());
-  };
-  fc.assert(
-    fc.property(sessions, fc.uint8Array({ maxLength: 300 }), (all, command) => {
-      const proposal = new ClientProposal(command);
-      const messages = all.map(([clientId, sequence]) => proposal.inSession(clientId, sequence));
-      const expected = all.map(([clientId, sequence]) => wire(clientId, sequence, command));
-      expect(messages.map((bytes) => Buffer.from(bytes))).toEqual(expected);
-    }),
-    { numRuns: 500 },
-  );
-  const large = new Uint8Array(256 * 1024).fill(7);
-  const most = Number.MAX_SAFE_INTEGER;
-  expect(wire(most, most, large).equals(new ClientProposal(large).inSession(most, most))).toBe(true);
+test("a proposal copies its command at once, and can be sent in several sessions", () => {
+  const command = Uint8Array.of(7);
+  const proposal = new ClientProposal(command);
+  command.fill(0xff);
+  const messages = [proposal.inSession(300, 1), proposal.inSession(0, 0)];
+  expect(messages.map(toHex)).toEqual(["120808ac0210011a0107", "12031a0107"]);
+  expect(toHex(new ClientProposal(new Uint8Array()).inSession(0, 0))).toBe("1200");
+});
+
+test("a decoded result is not a view of the input", () => {
+  const bytes = codec.encodeResponse({ type: "ok", index: 1, result: Uint8Array.of(7) });
+  const decoded = codec.decodeResponse(bytes);
+  bytes.fill(0xff);
+  expect(decoded).toEqual({ ok: true, response: { type: "ok", index: 1, result: Uint8Array.of(7) } });
 });
 
 /** A command is a view of what was decoded: a copy of it as it is now. */
