@@ -7,7 +7,7 @@ import { startBroker } from "../../src/lab/broker/server.ts";
 import { encodeCommand } from "../../src/lib/kv/format.ts";
 import { adoptNats } from "../../src/lib/nats/connection.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
-import type { LinkFrame, LinkWatcher } from "../../src/lib/transport/link-transport.ts";
+import type { LinkFrame, LinkWatcher } from "../../src/lib/ports/nats-link.ts";
 import { WeakLine } from "../lib/transport/weak-line.ts";
 import { QUICK, testFolder } from "../support/live-cluster.ts";
 import { natsServerMissing, skipNote } from "./servers.ts";

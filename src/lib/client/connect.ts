@@ -9,7 +9,7 @@ import { printable } from "../nats/options.ts";
 import { proposals, reads } from "../nats/subjects.ts";
 import { realClock } from "../platform/real-clock.ts";
 import type { Clock } from "../ports/clock.ts";
-import type { NatsLink } from "../transport/link-transport.ts";
+import type { NatsLink } from "../ports/nats-link.ts";
 import { createClientCodec } from "../wire/client-codec.ts";
 import { isName } from "../wire/names.ts";
 import { invalid } from "./arguments.ts";

@@ -11,7 +11,7 @@ import { natsRefused } from "../nats/errors.ts";
 import { members } from "../nats/subjects.ts";
 import { within } from "../platform/deadline.ts";
 import type { MembersReport, MembersRequest } from "../ports/members.ts";
-import type { LinkFrame, NatsLink } from "../transport/link-transport.ts";
+import type { LinkFrame, NatsLink } from "../ports/nats-link.ts";
 import { answerFrom, encodeMembersMessage, errorOf, type MembersAnswer } from "../wire/members-messages.ts";
 import { isName } from "../wire/names.ts";
 import { invalid } from "./arguments.ts";

@@ -7,8 +7,8 @@
 import { randomBytes } from "node:crypto";
 import { within } from "../platform/deadline.ts";
 import type { NatsClientConnection, NatsMessage, NatsSubscription } from "../ports/nats-connection.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../ports/nats-link.ts";
 import { connectionName } from "../transport/failure-detector.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../transport/link-transport.ts";
 import { isConnected, serverErrorOf } from "./clients.ts";
 
 const FLUSH_WAIT_MS = 800;

@@ -32,7 +32,7 @@ import type {
 } from "../ports/client-listener.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../transport/link-transport.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../ports/nats-link.ts";
 import { batchFrom } from "../wire/client-batches.ts";
 import { COMMAND_BYTES_MAX, createClientCodec, type DecodedRequest, RESPONSE_BYTES_MAX } from "../wire/client-codec.ts";
 import { encodeListensEvent } from "../wire/listener-events.ts";

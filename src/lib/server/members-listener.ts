@@ -10,7 +10,7 @@ import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
 import { isInbox, members } from "../nats/subjects.ts";
 import type { ClientListener, ClientRequest, Respond } from "../ports/client-listener.ts";
 import type { MembersHost, MembersRequest } from "../ports/members.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../transport/link-transport.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../ports/nats-link.ts";
 import { encodeMembersMessage, errorAnswer, type MembersAnswer, requestFrom } from "../wire/members-messages.ts";
 
 export interface MembersListenerOptions {

@@ -18,7 +18,7 @@
 
 import { events, isInbox, LEADERS, subscriptionToEvents } from "../nats/subjects.ts";
 import type { Clock, Timer } from "../ports/clock.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../transport/link-transport.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../ports/nats-link.ts";
 import { objectIn } from "../wire/json.ts";
 
 /**

@@ -13,9 +13,9 @@ import { liveness, subscriptionToOwnName } from "../nats/subjects.ts";
 import { within } from "../platform/deadline.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { Codec } from "../ports/codec.ts";
+import type { NatsLink } from "../ports/nats-link.ts";
 import type { TransportIdentity } from "../ports/transport.ts";
 import { Endpoint, newEndpointStats } from "./endpoint.ts";
-import type { NatsLink } from "./link-transport.ts";
 
 /** A duplicate node answers within about 50 ms. */
 const ANSWER_MS = 250;

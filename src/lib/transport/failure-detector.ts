@@ -15,9 +15,9 @@ import type { NodeId } from "../core/types.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
 import { DISCONNECTS, liveness } from "../nats/subjects.ts";
 import type { Clock } from "../ports/clock.ts";
+import type { LinkFrame, NatsLink } from "../ports/nats-link.ts";
 import type { DetectorReport, HintSources } from "../ports/transport.ts";
 import { objectIn } from "../wire/json.ts";
-import type { LinkFrame, NatsLink } from "./link-transport.ts";
 
 /** The minimum time between two attempts to prove the 503 source. */
 const PROOF_GAP_MS = 1000;

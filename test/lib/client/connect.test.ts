@@ -9,7 +9,7 @@ import {
   connectMembers,
   kvOver,
 } from "../../../src/lib/client/connect.ts";
-import type { LinkFrame } from "../../../src/lib/transport/link-transport.ts";
+import type { LinkFrame } from "../../../src/lib/ports/nats-link.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { nobodysAddress } from "../../support/live-cluster.ts";
 import { VirtualClock } from "../driver/virtual-clock.ts";
