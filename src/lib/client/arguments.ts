@@ -2,14 +2,8 @@
  * Checks the arguments of client methods at run time, for JavaScript callers. An invalid argument is rejected before
  * anything is sent.
  */
-import { GraftError, isRecord, shownValue } from "../errors.ts";
+import { invalidOption, isRecord } from "../errors.ts";
 import type { Consistency } from "../ports/client-listener.ts";
-
-export function invalid(option: string, given: unknown, allowed: string): GraftError {
-  const value = shownValue(option, given);
-  const text = `${option} cannot be ${typeof given === "string" ? JSON.stringify(value) : value}; allowed: ${allowed}`;
-  return new GraftError("INVALID_OPTION", text, { option, value, allowed });
-}
 
 /**
  * Returns the consistency that a read asks for, by default "linearizable". `{ consistency }`, the form that `list` takes, is
@@ -20,5 +14,5 @@ export function checkedConsistency(given: unknown): Consistency {
   const isWrapped = isRecord(given) && Object.keys(given).every((name) => name === "consistency");
   const consistency = (isWrapped ? given.consistency : given) ?? "linearizable";
   if (consistency === "linearizable" || consistency === "stale") return consistency;
-  throw invalid("consistency", consistency, "linearizable, stale");
+  throw invalidOption("consistency", consistency, "linearizable, stale");
 }

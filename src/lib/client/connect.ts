@@ -3,16 +3,15 @@
  * Clients use the real clock and `Math.random`, unless the simulator passes its own.
  */
 
+import { invalidOption } from "../errors.ts";
 import { KvClient } from "../kv/client.ts";
 import { connectNats, type NatsOptions } from "../nats/connection.ts";
-import { printable } from "../nats/options.ts";
 import { proposals, reads } from "../nats/subjects.ts";
 import { realClock } from "../platform/real-clock.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { NatsLink } from "../ports/nats-link.ts";
 import { createClientCodec } from "../wire/client-codec.ts";
 import { isName } from "../wire/names.ts";
-import { invalid } from "./arguments.ts";
 import { MembersClient } from "./members-client.ts";
 import { createRequester } from "./requester.ts";
 import { type CommandClient, type ProposalClient, SessionClient } from "./session-client.ts";
@@ -136,17 +135,17 @@ async function openLink(options: ClientConnectionOptions): Promise<ClientDeps> {
 /** Checks types at run time too, for JavaScript callers. `connectNats` checks the options of the connection. */
 function checkOptions(options: ClientConnectionOptions): void {
   if (typeof options !== "object" || options === null || Array.isArray(options))
-    throw invalid(
+    throw invalidOption(
       "options",
       options === null ? "null" : `of type ${typeof options}`,
       "an object with servers and cluster",
     );
   const { cluster, callTimeoutMs = 1, concurrency = 1 } = options;
-  if (!isName(cluster)) throw invalid("cluster", printable(cluster), "1 to 64 letters, digits, _ or -");
+  if (!isName(cluster)) throw invalidOption("cluster", cluster, "1 to 64 letters, digits, _ or -");
   if (typeof callTimeoutMs !== "number" || !(callTimeoutMs > 0))
-    throw invalid("callTimeoutMs", printable(callTimeoutMs), "ms, above 0");
+    throw invalidOption("callTimeoutMs", callTimeoutMs, "ms, above 0");
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
-    throw invalid("concurrency", printable(concurrency), `1 to ${CONCURRENCY_MAX}`);
+    throw invalidOption("concurrency", concurrency, `1 to ${CONCURRENCY_MAX}`);
   // This is a warning instead of an error, because a program may pass a larger configuration object.
   const unknown = Object.keys(options).filter((option) => !Object.hasOwn(OPTIONS, option));
   if (unknown.length > 0)

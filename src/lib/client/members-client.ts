@@ -6,7 +6,7 @@
  * again, and may still commit. An error says that nothing was changed only if that is certain.
  */
 import type { NodeId } from "../core/types.ts";
-import { GraftError } from "../errors.ts";
+import { GraftError, invalidOption } from "../errors.ts";
 import { natsRefused } from "../nats/errors.ts";
 import { members } from "../nats/subjects.ts";
 import { within } from "../platform/deadline.ts";
@@ -14,7 +14,6 @@ import type { MembersReport, MembersRequest } from "../ports/members.ts";
 import type { LinkFrame, NatsLink } from "../ports/nats-link.ts";
 import { answerFrom, encodeMembersMessage, errorOf, type MembersAnswer } from "../wire/members-messages.ts";
 import { isName } from "../wire/names.ts";
-import { invalid } from "./arguments.ts";
 
 /** A frozen leader never answers, so `list` is retried after this time and can reach the next leader. */
 const LIST_WAIT_MS = 1000;
@@ -78,7 +77,7 @@ export class MembersClient {
    * commit
    */
   async remove(id: NodeId): Promise<void> {
-    if (!isName(id)) throw invalid("id", id, "1 to 64 letters, digits, _ or -");
+    if (!isName(id)) throw invalidOption("id", id, "1 to 64 letters, digits, _ or -");
     await this.#request({ type: "remove", id });
   }
 
@@ -90,7 +89,7 @@ export class MembersClient {
    * was changed; TIMED_OUT or UNCERTAIN if leadership may have been transferred
    */
   async lead(id: NodeId | null = null): Promise<void> {
-    if (id !== null && !isName(id)) throw invalid("id", id, "1 to 64 letters, digits, _ or -");
+    if (id !== null && !isName(id)) throw invalidOption("id", id, "1 to 64 letters, digits, _ or -");
     await this.#request({ type: "lead", id });
   }
 

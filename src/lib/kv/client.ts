@@ -1,8 +1,8 @@
 /** The client of the built-in key-value store. It validates arguments and encodes them for a `CommandClient`. */
 
-import { checkedConsistency, invalid } from "../client/arguments.ts";
+import { checkedConsistency } from "../client/arguments.ts";
 import type { CommandClient } from "../client/session-client.ts";
-import { GraftError, isRecord } from "../errors.ts";
+import { GraftError, invalidOption, isRecord } from "../errors.ts";
 import type { Consistency } from "../ports/client-listener.ts";
 import { checkedBytes, tooLarge } from "../wire/client-codec.ts";
 import { byteStringOf, textOf } from "./bytes.ts";
@@ -72,7 +72,7 @@ export class KvClient {
    */
   constructor(client: CommandClient) {
     if (typeof client?.execute !== "function" && typeof client?.query !== "function")
-      throw invalid("client", client, "a CommandClient, such as the client that connectClient returns");
+      throw invalidOption("client", client, "a CommandClient, such as the client that connectClient returns");
     this.#client = client;
   }
 
@@ -102,7 +102,7 @@ export class KvClient {
   /** Atomically deletes the key if it meets the expectation. On success, `revision` is the deleted revision. */
   async compareAndDelete(key: string, expectation: Exclude<Expectation, { type: "absent" }>): Promise<CasOutcome> {
     const expected = checkedExpectation(expectation);
-    if (expected.type === "absent") throw invalid("expectation.type", expected.type, "revision, value");
+    if (expected.type === "absent") throw invalidOption("expectation.type", expected.type, "revision, value");
     return this.#compared({ type: "cad", key: checkedKey(key), expectation: expected });
   }
 
@@ -141,7 +141,7 @@ export class KvClient {
   async #page(options: ListOptions, withValues: boolean): Promise<Page<KvEntry>> {
     const { prefix = "", after = "", limit = PAGE_KEYS_MAX, consistency = "linearizable" } = options;
     if (!Number.isInteger(limit) || limit < 1 || limit > PAGE_KEYS_MAX)
-      throw invalid("limit", limit, `1 to ${PAGE_KEYS_MAX}`);
+      throw invalidOption("limit", limit, `1 to ${PAGE_KEYS_MAX}`);
     const range = { prefix: checkedText("prefix", prefix), after: checkedText("after", after) };
     const query = { type: "list", ...range, limit, withValues } as const;
     const result = await this.#query(query, consistency);
@@ -183,15 +183,15 @@ const refused: ErrorFactory = (reason) => new GraftError("INVALID_REQUEST", reas
 function listOptions(first: string | ListOptions = {}, second: ListOptions = {}): ListOptions {
   const options = typeof first === "string" ? second : first;
   if (!isRecord(options) || options instanceof RegExp)
-    throw invalid("options", options, "a prefix, or an object with prefix, after, limit and consistency");
+    throw invalidOption("options", options, "a prefix, or an object with prefix, after, limit and consistency");
   if (typeof first !== "string") return options;
   if (options.prefix !== undefined)
-    throw invalid("prefix", options.prefix, "one prefix, as an argument or as an option");
+    throw invalidOption("prefix", options.prefix, "one prefix, as an argument or as an option");
   return { ...options, prefix: first };
 }
 
 function checkedKey(key: string): string {
-  if (key === "") throw invalid("key", key, `1 to ${KEY_BYTES_MAX} bytes`);
+  if (key === "") throw invalidOption("key", key, `1 to ${KEY_BYTES_MAX} bytes`);
   return checkedText("key", key);
 }
 
@@ -199,7 +199,7 @@ function checkedKey(key: string): string {
 function checkedText(option: "key" | "prefix" | "after", text: string): string {
   const bytes = typeof text === "string" ? byteStringOf(text) : null;
   if (bytes === null || bytes.length > KEY_BYTES_MAX || textOf(bytes) !== text)
-    throw invalid(option, text, `a text of ${option === "key" ? 1 : 0} to ${KEY_BYTES_MAX} bytes in UTF-8`);
+    throw invalidOption(option, text, `a text of ${option === "key" ? 1 : 0} to ${KEY_BYTES_MAX} bytes in UTF-8`);
   return bytes;
 }
 
@@ -210,12 +210,12 @@ function checkedExpectation(expectation: Expectation): Expectation {
       return expectation;
     case "revision":
       if (Number.isSafeInteger(expectation.revision) && expectation.revision >= 0) return expectation;
-      throw invalid("expectation.revision", expectation.revision, "a revision");
+      throw invalidOption("expectation.revision", expectation.revision, "a revision");
     case "value":
       checkedValue(expectation.value);
       return expectation;
     default:
-      throw invalid("expectation.type", Object(expectation).type, "absent, revision, value");
+      throw invalidOption("expectation.type", Object(expectation).type, "absent, revision, value");
   }
 }
 

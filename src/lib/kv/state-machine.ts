@@ -14,7 +14,7 @@
  * overwritten in place by a new value of the same length, which saves garbage collection for frequently written keys.
  */
 import { createHash } from "node:crypto";
-import { GraftError } from "../errors.ts";
+import { invalidOption } from "../errors.ts";
 import type { StateMachine } from "../ports/state-machine.ts";
 import { type ByteString, pooledCopy, repacked } from "./bytes.ts";
 import {
@@ -58,7 +58,7 @@ export class KvMachine implements StateMachine {
 
   query(query: Uint8Array): Uint8Array {
     const decoded = decodeQuery(query);
-    if (decoded === null) throw badQuery();
+    if (decoded === null) throw invalidOption("query", "?", "a query of the key-value format");
     return encodeResult(decoded.type === "get" ? this.#get(decoded.key) : this.#list(decoded));
   }
 
@@ -145,9 +145,4 @@ function isMet(expectation: Expectation, stored: Stored | null): boolean {
     case "value":
       return stored !== null && Buffer.compare(stored.value, expectation.value) === 0;
   }
-}
-
-function badQuery(): GraftError {
-  const values = { option: "query", value: "?", allowed: "a query of the key-value format" };
-  return new GraftError("INVALID_OPTION", "not a query of the key-value machine", values);
 }

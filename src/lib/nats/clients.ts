@@ -4,7 +4,6 @@
  */
 import { invalidOption } from "../errors.ts";
 import type { NatsClientConnection } from "../ports/nats-connection.ts";
-import { printable } from "./options.ts";
 
 interface Internals extends NatsClientConnection {
   readonly options?: { readonly noEcho?: boolean; readonly inboxPrefix?: string };
@@ -62,8 +61,8 @@ export function hasEcho(connection: NatsClientConnection): boolean {
 const METHODS = ["publish", "subscribe", "flush", "status", "closed", "isClosed", "isDraining", "getServer"] as const;
 
 /** @throws GraftError INVALID_OPTION, for example if a JavaScript caller did not await `connect()` */
-export function checkConnection(connection: NatsClientConnection): void {
-  if (METHODS.every((method) => typeof connection?.[method] === "function")) return;
+export function checkConnection(connection: unknown): void {
+  if (METHODS.every((method) => typeof Object(connection)[method] === "function")) return;
   const allowed = "the awaited result of connect() from nats 2.x or @nats-io/transport-node 3.x";
-  throw invalidOption("nats.connection", printable(connection), allowed);
+  throw invalidOption("nats.connection", connection, allowed);
 }

@@ -13,7 +13,8 @@ import { Dialer } from "./dialer.ts";
 import { natsRefused, natsUnreachable } from "./errors.ts";
 import { HostResolver } from "./host-resolver.ts";
 import { prepareLogin } from "./login.ts";
-import { checkNatsOptions, type NatsOptions, natsAddress } from "./options.ts";
+import { checkNatsOptions } from "./option-checks.ts";
+import { type NatsOptions, natsAddress } from "./options.ts";
 import { OwnLink } from "./own-link.ts";
 
 export type { NatsLink, NatsOptions };

@@ -1,48 +1,85 @@
-/** Checks the types of the `nats` option at run time, for JavaScript callers. The files that it names are checked when they are read. */
+/**
+ * Checks the options of a NATS connection at run time, for JavaScript callers. The files that the options name are
+ * checked when they are read.
+ */
 import { WAIT_MS_MAX } from "../core/types.ts";
-import { invalidOption, isRecord, numberIfNumeric } from "../errors.ts";
+import { type GraftError, invalidOption, isRecord, numberIfNumeric } from "../errors.ts";
+import type { NatsTls } from "../ports/nats.ts";
+import { checkConnection } from "./clients.ts";
+import { type NatsOptions, natsAddress } from "./options.ts";
+import { isInbox } from "./subjects.ts";
 
-type Fields = Readonly<Record<string, unknown>>;
+const INBOX_PREFIX_LENGTH_MAX = 128;
 
 /**
- * Accepts `{ connection }`, or `{ servers }` with credentials and timeouts.
+ * Checks the `nats` option of a node before its `{node}` placeholders are filled in. The option is `{ connection }`, or
+ * `{ servers }` with credentials and timeouts.
  * @throws GraftError INVALID_OPTION
  */
 export function checkNatsOption(nats: unknown): void {
   if (isRecord(nats) && "connection" in nats) return checkConnection(nats.connection);
   if (!isRecord(nats) || (typeof nats.servers !== "string" && !Array.isArray(nats.servers)))
     throw invalidOption("nats", nats, "an object with servers, or with a connection");
-  for (const server of [nats.servers].flat())
-    if (typeof server !== "string") throw invalidOption("servers", server, "nats://host:port");
-  checkStrings("nats", nats, ["user", "nkeyFile", "credsFile"]);
-  // An unset password or token may be null.
-  checkStrings("nats", { pass: nats.pass ?? "", token: nats.token ?? "" }, ["pass", "token"]);
-  for (const name of ["timeoutMs", "pingIntervalMs"]) {
-    const ms = numberIfNumeric(nats[name] ?? 1);
+  // Only a string can hold a placeholder. The inbox prefix is checked after its placeholder has been filled in.
+  for (const option of ["user", "nkeyFile", "credsFile"])
+    if (nats[option] !== undefined && typeof nats[option] !== "string")
+      throw invalidOption(`nats.${option}`, nats[option], "a string");
+  const { inboxPrefix: _, timeoutMs, pingIntervalMs, ...others } = nats;
+  const times = { timeoutMs: numberIfNumeric(timeoutMs ?? 1), pingIntervalMs: numberIfNumeric(pingIntervalMs ?? 1) };
+  natsAddress(checkNatsOptions({ ...others, ...times, name: "" } as NatsOptions, "nats."));
+}
+
+/**
+ * Returns the options without a name, credential or `tls` that was null. In errors, `path` precedes an option's name.
+ * @throws GraftError INVALID_OPTION
+ */
+export function checkNatsOptions(given: NatsOptions, path = ""): NatsOptions {
+  const { servers, timeoutMs = 1, pingIntervalMs = 1, nkeyFile, credsFile, inboxPrefix } = given;
+  if (typeof servers !== "string" && !Array.isArray(servers))
+    throw invalidOption("servers", servers, "URLs, in a list or with commas between them");
+  // A timer fires at once if its delay is negative or too large.
+  for (const [option, ms] of Object.entries({ timeoutMs, pingIntervalMs }))
     if (typeof ms !== "number" || !(ms > 0 && ms <= WAIT_MS_MAX))
-      throw invalidOption(`nats.${name}`, ms, `ms, above 0, at most ${WAIT_MS_MAX}`);
+      throw invalidOption(path + option, ms, `ms, above 0, at most ${WAIT_MS_MAX}`);
+  const { tls: givenTls, ...options } = given;
+  for (const option of ["name", "user", "pass", "token"] as const) {
+    const value: unknown = given[option];
+    // The client calls a credential that is a function at each login.
+    const isUsable = typeof value === "string" || (typeof value === "function" && option !== "name");
+    if (value === undefined || value === null) Reflect.deleteProperty(options, option);
+    else if (!isUsable) throw invalidOption(path + option, `of type ${typeof value}`, "a string");
   }
-  checkTls(nats.tls);
+  const tls = checkTls(givenTls, path);
+  const files = { "tls.caFile": tls?.caFile, "tls.certFile": tls?.certFile, "tls.keyFile": tls?.keyFile };
+  for (const [option, file] of Object.entries<unknown>({ nkeyFile, credsFile, ...files }))
+    if (file !== undefined && typeof file !== "string" && !(file instanceof URL))
+      throw invalidOption(path + option, file, "the path of a file");
+  if (inboxPrefix !== undefined) checkInboxPrefix(inboxPrefix);
+  return tls === undefined ? options : { ...options, tls };
 }
 
-function checkConnection(connection: unknown): void {
-  const methods = ["getServer", "publish", "subscribe"];
-  if (!isRecord(connection) || methods.some((name) => typeof connection[name] !== "function"))
-    throw invalidOption("nats.connection", connection, "an open connection of a NATS client");
+/** `true` requires TLS, as `{}` does; `false` is the same as no option. */
+function checkTls(tls: NatsTls | boolean | null | undefined, path: string): NatsTls | undefined {
+  if (tls === undefined || tls === null || tls === false) return undefined;
+  if (tls === true) return {};
+  if (typeof tls !== "object" || Array.isArray(tls))
+    throw invalidOption(
+      `${path}tls`,
+      `of type ${Array.isArray(tls) ? "array" : typeof tls}`,
+      "{ caFile, certFile, keyFile, handshakeFirst }",
+    );
+  const { handshakeFirst = false } = tls;
+  if (typeof handshakeFirst !== "boolean") throw invalidOption("tls.handshakeFirst", handshakeFirst, "true or false");
+  return tls;
 }
 
-/** `true` requires TLS with the default certificate authorities, as `{}` does. */
-function checkTls(tls: unknown): void {
-  if (tls === undefined || typeof tls === "boolean") return;
-  if (!isRecord(tls))
-    throw invalidOption("nats.tls", tls, "an object with caFile, certFile, keyFile and handshakeFirst");
-  checkStrings("nats.tls", tls, ["caFile", "certFile", "keyFile"]);
-  if (tls.handshakeFirst !== undefined && typeof tls.handshakeFirst !== "boolean")
-    throw invalidOption("tls.handshakeFirst", tls.handshakeFirst, "true or false");
-}
-
-function checkStrings(parent: string, fields: Fields, names: readonly string[]): void {
-  for (const name of names)
-    if (fields[name] !== undefined && typeof fields[name] !== "string")
-      throw invalidOption(`${parent}.${name}`, fields[name], "a string");
+function checkInboxPrefix(prefix: unknown): void {
+  const refuse = (allowed: string): GraftError => invalidOption("inboxPrefix", prefix, allowed);
+  const isSubject = typeof prefix === "string" && prefix.split(".").every((token) => /^[^\s\p{C}*>]+$/u.test(token));
+  if (!isSubject || prefix.length > INBOX_PREFIX_LENGTH_MAX)
+    throw refuse(
+      `a subject such as _INBOX_app, without spaces, wildcards or a final dot, of at most ${INBOX_PREFIX_LENGTH_MAX} characters`,
+    );
+  if (!isInbox(`${prefix}.`)) throw refuse("a subject outside graft.>, graft-alive.> and those that start with $");
+  if (prefix.includes("{node}")) throw refuse("a prefix without {node}, because a client has no node id");
 }

@@ -8,7 +8,7 @@
  * response like a missing one.
  */
 import { types } from "node:util";
-import { GraftError } from "../errors.ts";
+import { GraftError, invalidOption } from "../errors.ts";
 import type { ClientErrorCode, ClientRequest, ClientResponse } from "../ports/client-listener.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
 import { boundsProblem } from "./bounds.ts";
@@ -109,8 +109,7 @@ export const tooLarge = (bytes: number, allowedBytes: number): GraftError =>
 export function checkedBytes(option: string, value: unknown): Uint8Array {
   if (types.isUint8Array(value)) return value;
   const kind = Object.prototype.toString.call(value).slice("[object ".length, -1);
-  const values = { option, value: kind, allowed: "Uint8Array, Buffer" };
-  throw new GraftError("INVALID_OPTION", `${option} is of type ${kind}: allowed is ${values.allowed}`, values);
+  throw invalidOption(option, kind, "Uint8Array, Buffer");
 }
 
 const NOTHING = new Uint8Array();
