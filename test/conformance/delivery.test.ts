@@ -1,7 +1,7 @@
 /** Who gets what, in which order: random conversations of several clients, against a naive account of what NATS promises. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { randomOf } from "./dice.ts";
 import { CONNECT, RawClient } from "./raw-client.ts";
+import { randomOf } from "./rng.ts";
 import { SERVER_KINDS, type TestServer } from "./servers.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);

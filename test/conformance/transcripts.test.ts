@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { randomOf } from "./dice.ts";
 import { CONNECT, RawClient, withoutSubjectOf503 } from "./raw-client.ts";
+import { randomOf } from "./rng.ts";
 import { SERVER_KINDS, type TestServer } from "./servers.ts";
 import { TRANSCRIPTS, type Transcript } from "./transcripts.ts";
 

@@ -200,7 +200,7 @@ for (const kind of REAL_SERVERS) {
         }
         expect(complaints.length).toBeGreaterThan(0);
         for (const line of complaints)
-          expect(line).toMatch(/NATS does not let clients ask this node (alone|whether it leads)/);
+          expect(line).toMatch(/NATS does not let this node subscribe to (its direct|the discovery) subject/);
       });
 
       test("lets a cluster and its clients do all that they do, and nobody speak as another", async () => {

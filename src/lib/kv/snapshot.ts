@@ -75,4 +75,4 @@ function endOfRecord(bytes: Buffer, at: number): number | null {
 }
 
 const unreadable = (reason: string): GraftError =>
-  new GraftError("SNAPSHOT_UNREADABLE", `the snapshot of the key-value machine: ${reason}`, { reason });
+  new GraftError("SNAPSHOT_UNREADABLE", `the snapshot of the key-value store is unreadable: ${reason}`, { reason });

@@ -85,7 +85,7 @@ const READS: readonly RequestType[] = ["read"];
 const REPEATED = "a command came again with the same reply subject, and is ignored: each attempt needs its own";
 
 const DEAD_MEMBER =
-  "NATS gives some requests to a subscriber that does not answer; their clients are told to retry until NATS drops it";
+  "NATS gives some requests to a subscriber that does not answer; their clients are instructed to retry until NATS drops it";
 
 const UNPROTECTED = "NATS does not let this node watch for requests that go to a dead subscriber";
 
@@ -158,7 +158,7 @@ class LinkClientListener implements NatsClientListener {
         (reason) => this.#logOnce(refusal, subject, { subject, reason }),
       );
     listen(shared, "NATS does not let this node serve clients");
-    listen(directSubject(this.#nodeId, shared), "NATS does not let clients ask this node alone");
+    listen(directSubject(this.#nodeId, shared), "NATS does not let this node subscribe to its direct subject");
   }
 
   #answerWhoListens(): LinkSubscription {
@@ -169,7 +169,7 @@ class LinkClientListener implements NatsClientListener {
         if (this.#onRequest !== null && isInbox(reply)) this.#link.publish(reply, encodeListensEvent(this.#nodeId));
       },
       (reason) =>
-        this.#logOnce("NATS does not let clients ask this node whether it leads", subject, { subject, reason }),
+        this.#logOnce("NATS does not let this node subscribe to the discovery subject", subject, { subject, reason }),
     );
   }
 
@@ -267,4 +267,4 @@ const decodeFailure = (problem: DecodeProblem): ClientResponse =>
     : invalid(`not a ClientRequest that this node understands (${problem})`);
 
 const tooLarge = (bytes: number, changes: boolean): ClientResponse =>
-  failure("TOO_LARGE", `the result has ${bytes} bytes, more than can be carried`, changes);
+  failure("TOO_LARGE", `the result has ${bytes} bytes, more than are allowed`, changes);

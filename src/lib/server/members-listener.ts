@@ -61,7 +61,8 @@ export class MembersListener implements ClientListener {
     return link.subscribe(
       subject,
       (frame) => void this.#answer(frame),
-      (reason) => this.#logOnce("NATS does not let this node be asked for its members", subject, { subject, reason }),
+      (reason) =>
+        this.#logOnce("NATS does not let this node receive administration requests", subject, { subject, reason }),
     );
   }
 

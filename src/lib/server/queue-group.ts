@@ -9,7 +9,7 @@
  *
  * To notice requests that go elsewhere, the node also subscribes outside the group and compares what arrives. When it misses a request,
  * it asks whether another node is listening. If none answers, the node
- * - reports each missed request, so that the client can be told to retry without waiting for its timeout, and
+ * - reports each missed request, so that the client can retry without waiting for its timeout, and
  * - joins the group several more times, so that few requests go to the dead member.
  *
  * The comparison doubles the incoming traffic, so it ends after `CLEAN_REQUESTS` requests in a row without a miss. It starts again

@@ -36,7 +36,10 @@ export function openClusterKeys(file: string, clock: Clock, log: TransportLog): 
       keys = readKeys(file);
       log("the cluster's keys were read anew", { file, keys: keys.length });
     } catch (error) {
-      log("the cluster's keys stay as they were", { file, reason: reasonOf(error) });
+      log("the cluster's keys could not be reloaded, so the previous keys stay in use", {
+        file,
+        reason: reasonOf(error),
+      });
     }
     return keys;
   };

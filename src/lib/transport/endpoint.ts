@@ -172,7 +172,7 @@ export class Endpoint {
 
   #misaddressed(subject: string): void {
     this.#counters.misaddressed += 1;
-    this.#logOnce("a frame's subject and body disagree, or it is for another", subject, { subject });
+    this.#logOnce("a frame's subject and body disagree, or the frame is for another node", subject, { subject });
   }
 
   #otherCluster(frame: Frame): void {
@@ -194,7 +194,7 @@ export class Endpoint {
     if (!this.#isUp) return this.#dropped();
     const from = message === null ? { id: nodeId, incarnation } : message.from;
     if (from.id !== nodeId || from.incarnation !== incarnation)
-      throw new TypeError(`${nodeId} cannot speak as ${from.id}`);
+      throw new TypeError(`${nodeId} cannot send as ${from.id}`);
     const bytes = this.#options.codec.encode({
       clusterId,
       boot,

@@ -114,7 +114,7 @@ export class FailureDetector {
   #contradicted(watched: Watched): void {
     watched.isMissed = false;
     watched.status = "broken";
-    this.#logOnce("NATS says of a node that speaks that it is not there", watched.id, { node: watched.id });
+    this.#logOnce("NATS reports no responders for a node that sends heartbeats", watched.id, { node: watched.id });
   }
 
   /** The server sends a 503 before it answers the ping that follows the probe. */

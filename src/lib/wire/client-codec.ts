@@ -98,7 +98,7 @@ function bounded(bytes: Uint8Array, bytesMax: number): Uint8Array {
 }
 
 export const tooLarge = (bytes: number, allowedBytes: number): GraftError =>
-  new GraftError("TOO_LARGE", `${bytes} bytes, but at most ${allowedBytes} can be carried`, { bytes, allowedBytes });
+  new GraftError("TOO_LARGE", `${bytes} bytes, but at most ${allowedBytes} are allowed`, { bytes, allowedBytes });
 
 /**
  * Checks the type at run time, for JavaScript callers. protobufjs would read a string as base64, and a typed array

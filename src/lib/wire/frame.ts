@@ -15,16 +15,16 @@ export const TAG_BYTES = 32;
 export const FRAME_BYTES_MAX = 1024 * 1024 - 4096;
 
 /** Concatenates `start`, which begins with the tag, and the remaining byte arrays. */
-export function frameOf(start: Uint8Array, ...parts: readonly Uint8Array[]): Uint8Array {
+export function frameOf(start: Uint8Array, ...chunks: readonly Uint8Array[]): Uint8Array {
   let length = start.length;
-  for (const part of parts) length += part.length;
+  for (const chunk of chunks) length += chunk.length;
   // Small frames come from Node's buffer pool, which is much cheaper than an allocation. A frame is short-lived.
   const frame = Buffer.allocUnsafe(length);
   frame.set(start);
   let position = start.length;
-  for (const part of parts) {
-    frame.set(part, position);
-    position += part.length;
+  for (const chunk of chunks) {
+    frame.set(chunk, position);
+    position += chunk.length;
   }
   return frame;
 }

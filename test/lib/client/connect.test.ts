@@ -69,8 +69,8 @@ test("clients ask for their answers under inboxPrefix", async () => {
   onTestFinished(() => broker.close());
   const leader = await connect({ servers: broker.url });
   onTestFinished(() => leader.close());
-  const requests = ["read", "members"].map((word) =>
-    leader.subscribe(`graft.zy.${word}`)[Symbol.asyncIterator]().next(),
+  const requests = ["read", "members"].map((sample) =>
+    leader.subscribe(`graft.zy.${sample}`)[Symbol.asyncIterator]().next(),
   );
   await leader.flush();
   const own = { ...options, servers: broker.url, inboxPrefix: "replies.app" };

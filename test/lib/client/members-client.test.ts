@@ -47,10 +47,16 @@ async function node(name: string, host: Partial<MembersHost> = {}) {
     ...host,
   };
   const clients = new FakeDoor();
-  const door = new MembersListener({ listener: clients, link, clusterName: "zy", host: all, log: () => undefined });
-  door.open(() => undefined);
+  const clientListener = new MembersListener({
+    listener: clients,
+    link,
+    clusterName: "zy",
+    host: all,
+    log: () => undefined,
+  });
+  clientListener.open(() => undefined);
   await link.flush();
-  return { link, door, clients, asked };
+  return { link, door: clientListener, clients, asked };
 }
 
 const client = async (timeoutMs = 5000): Promise<MembersClient> =>
@@ -63,14 +69,14 @@ const codeOf = (promise: Promise<unknown>): Promise<unknown> =>
   );
 
 test("is answered while the clients' door is open, and told that nobody leads before and afterwards", async () => {
-  const { door, clients, link, asked } = await node("n1");
+  const { door: clientListener, clients, link, asked } = await node("n1");
   const admin = await client(300);
   expect(await admin.list()).toEqual(REPORT);
   await admin.remove("n3");
   await admin.lead("n2");
   await admin.lead();
   expect(asked).toEqual(["remove n3", "lead n2", "lead null"]);
-  door.close();
+  clientListener.close();
   await link.flush();
   expect(clients.journal).toEqual(["open", "shut"]);
   expect(await codeOf(admin.list())).toBe("NO_LEADER");

@@ -33,7 +33,7 @@ class Cluster {
   sessions = new Sessions(this.machine);
   fates: Fate[] = [];
   sent: string[] = [];
-  leadersHeard = 0;
+  leaderAnnouncements = 0;
   /** Told when a leader next says that it serves. */
   readonly awaitLeader = new Set<() => void>();
   #index = 0;
@@ -43,11 +43,11 @@ class Cluster {
   }
 
   commands(timeoutMs = 5_000): SessionClient {
-    return new SessionClient(this.#parts(timeoutMs));
+    return new SessionClient(this.#deps(timeoutMs));
   }
 
-  tellLeader(): void {
-    this.leadersHeard += 1;
+  announceLeader(): void {
+    this.leaderAnnouncements += 1;
     const waiting = [...this.awaitLeader];
     this.awaitLeader.clear();
     for (const told of waiting) told();
@@ -55,12 +55,12 @@ class Cluster {
 
   /** With so many sessions at most. */
   pool(sessionsMax: number): KvClient {
-    return new KvClient(new SessionPool(this.#parts(5_000), sessionsMax));
+    return new KvClient(new SessionPool(this.#deps(5_000), sessionsMax));
   }
 
-  #parts(timeoutMs: number): SessionClientDeps {
+  #deps(timeoutMs: number): SessionClientDeps {
     const send = (frame: Uint8Array, waitMs: number) => this.#send(frame, waitMs);
-    const leadersHeard = () => this.leadersHeard;
+    const leaderAnnouncements = () => this.leaderAnnouncements;
     const onLeader = (told: () => void) => {
       this.awaitLeader.add(told);
       return () => this.awaitLeader.delete(told);
@@ -71,7 +71,7 @@ class Cluster {
         read: send,
         onLeader,
         get leaderAnnouncements() {
-          return leadersHeard();
+          return leaderAnnouncements();
         },
       },
       codec,
@@ -106,7 +106,7 @@ class Cluster {
     if (fate === "cut") return Promise.resolve({ kind: "disconnected", wasSent: true });
     if (fate === "closed") return Promise.resolve({ kind: "closed", wasSent: true });
     if (fate === "leaderChanged") {
-      this.leadersHeard += 1;
+      this.leaderAnnouncements += 1;
       return Promise.resolve({ kind: "leaderChanged" });
     }
     if (fate === "lost") return this.#silence(waitMs);
@@ -229,7 +229,7 @@ describe("the client", () => {
     cluster.fates = ["noResponders", "noResponders"];
     const put = cluster.client().put("a", bytes("1"));
     while (cluster.awaitLeader.size === 0) await Promise.resolve();
-    cluster.tellLeader();
+    cluster.announceLeader();
     await cluster.settled(put);
     expect([cluster.sent.length, cluster.awaitLeader.size]).toEqual([4, 0]);
   });

@@ -66,7 +66,7 @@ async function weakLine(): Promise<WeakLine> {
   return line;
 }
 
-const stranger = async () => {
+const nonMember = async () => {
   const connection = await connect({ servers: broker.url });
   cleanups.push(() => connection.close());
   return connection;
@@ -74,7 +74,7 @@ const stranger = async () => {
 
 /** `ended` resolves when the broker next says that a client has gone. In an object, since `await` would wait for it. */
 async function nextDisconnect(): Promise<{ ended: Promise<void> }> {
-  const watcher = await stranger();
+  const watcher = await nonMember();
   const ended = new Promise<void>((resolve) => {
     watcher.subscribe("graft.disconnect", { callback: () => resolve() });
   });
@@ -142,7 +142,7 @@ describe("messages", () => {
 
   test("a frame sent under another node's subject, noise, and a frame of another cluster are counted and dropped", async () => {
     const n1 = await join("n1");
-    const connection = await stranger();
+    const connection = await nonMember();
     const from = { id: "n2", incarnation: "n2-inc" };
     const frame = { clusterId: "c1", boot: "b", from, message: heartbeat("n2", 1) };
     connection.publish("graft.zy.from.n3.all", codec.encode(frame));
@@ -428,7 +428,7 @@ describe("when the connection goes", () => {
   });
 
   test("the node says that it is here when it is back", async () => {
-    const connection = await stranger();
+    const connection = await nonMember();
     const heard: string[] = [];
     connection.subscribe("graft.zy.>", { callback: (_, message) => heard.push(message.subject) });
     await connection.flush();
@@ -459,7 +459,7 @@ describe("one id, two machines (SCENARIO 22)", () => {
 
   test("our own boot in our own name is an echo, and no double", async () => {
     const n1 = await join("n1");
-    const connection = await stranger();
+    const connection = await nonMember();
     const message = heartbeat("n1", 1);
     const echo = codec.encode({ clusterId: "c1", boot: "n1-boot", from: message.from, message });
     const heardOf = n1.transport.counters.framesReceived;
@@ -535,7 +535,7 @@ describe("closing", () => {
 });
 
 test("an adopted connection is left open, without our subscriptions", async () => {
-  const connection = await stranger();
+  const connection = await nonMember();
   const transport = transportOver({ link: adoptNats(connection), codec, boot: "b" });
   const told = new Recorder();
   await transport.start(identityOf("n1"), told);
@@ -553,7 +553,7 @@ test("an adopted connection is left open, without our subscriptions", async () =
 
 test("an adopted connection brings back what we have told to be applied, which is no malformed frame", async () => {
   const logged: string[] = [];
-  const link = adoptNats(await stranger());
+  const link = adoptNats(await nonMember());
   const transport = transportOver({ link, codec, boot: "b", log: (message) => logged.push(message) });
   cleanups.push(() => transport.close());
   const { clusterName, clusterId, nodeId: id, incarnation } = identityOf("n1");
@@ -579,7 +579,7 @@ test("an adopted connection that is away is down until it is back", async () => 
 });
 
 test("an adopted connection does not remember who has used it", async () => {
-  const connection = await stranger();
+  const connection = await nonMember();
   async function use(): Promise<WeakRef<Recorder>> {
     const transport = transportOver({ link: adoptNats(connection), codec, boot: "b" });
     const told = new Recorder();
@@ -598,7 +598,7 @@ test("an adopted connection does not remember who has used it", async () => {
 });
 
 test.each(["close", "drain"] as const)("an adopted connection that the application ends by %s is lost", async (how) => {
-  const connection = await stranger();
+  const connection = await nonMember();
   const transport = transportOver({ link: adoptNats(connection), codec, boot: "b" });
   cleanups.push(() => transport.close());
   const told = new Recorder();

@@ -18,6 +18,6 @@ test("what is taken apart is kept, until there are more than a cluster can have"
   const known = new KnownSubjects("c", "n1");
   const first = known.addressesOf(fromAll("c", "n2"));
   expect(known.addressesOf(fromAll("c", "n2"))).toBe(first);
-  for (let stranger = 0; stranger < 256; stranger++) known.addressesOf(fromAll("c", `s${stranger}`));
+  for (let nonMember = 0; nonMember < 256; nonMember++) known.addressesOf(fromAll("c", `s${nonMember}`));
   expect(known.addressesOf(fromAll("c", "n2"))).not.toBe(first);
 });

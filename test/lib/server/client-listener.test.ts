@@ -30,13 +30,13 @@ async function linkTo(name: string, url = broker.url): Promise<NatsLink> {
 
 async function node(name: string) {
   const link = await linkTo(name);
-  const door = createNatsClientListener({ link, clusterName: "zy", nodeId: name });
+  const clientListener = createNatsClientListener({ link, clusterName: "zy", nodeId: name });
   const requests: ClientRequest[] = [];
   const serve = (request: ClientRequest, respond: Respond): void => {
     requests.push(request.type === "propose" ? { ...request, command: new Uint8Array(request.command) } : request);
     respond({ type: "ok", index: requests.length, result: new TextEncoder().encode(name) });
   };
-  return { link, door, requests, serve };
+  return { link, door: clientListener, requests, serve };
 }
 
 /** All that was said until now, and what that led to, has been heard. */
@@ -73,16 +73,16 @@ describe("an attempt that arrives twice", () => {
     ["alone", command],
     ["in a batch", encodeBatch([codec.encodeRequest({ type: "register" }), command])],
   ])("is not executed once it was refused, though the next attempt is: %s", async (_, bytes) => {
-    const { link, door, requests, serve } = await node("n1");
+    const { link, door: clientListener, requests, serve } = await node("n1");
     const asking = await linkTo("client");
     const send = async (reply: string): Promise<void> => {
       await link.flush();
       asking.publish(PROPOSE, bytes, reply);
       await settled(asking, link);
     };
-    door.open((_request, respond) => respond(refusal));
+    clientListener.open((_request, respond) => respond(refusal));
     await send("_INBOX.first");
-    door.open(serve);
+    clientListener.open(serve);
     await send("_INBOX.first");
     expect(requests).toEqual([]);
     await send("_INBOX.second");
@@ -90,35 +90,35 @@ describe("an attempt that arrives twice", () => {
   });
 
   test("is not refused once it was taken, though the door was shut between the copies", async () => {
-    const { link, door } = await node("n1");
+    const { link, door: clientListener } = await node("n1");
     const asking = await linkTo("client");
-    door.open(() => door.close());
+    clientListener.open(() => clientListener.close());
     await link.flush();
     for (let copy = 0; copy < 2; copy++) asking.publish(PROPOSE, command, "_INBOX.first");
     await settled(asking, link);
-    expect(door.counters).toMatchObject({ requests: 2, late: 0 });
+    expect(clientListener.counters).toMatchObject({ requests: 2, late: 0 });
   });
 });
 
 describe("the door", () => {
   test("serves requests while it is open, and NATS says that nobody is there before and afterwards", async () => {
-    const { link, door, requests, serve } = await node("n1");
+    const { link, door: clientListener, requests, serve } = await node("n1");
     const { link: asking, requester } = await client();
     const ask = (subject: string, request: ClientRequest) =>
       requester.request(subject, codec.encodeRequest(request), WAIT_MS);
     expect(await ask(PROPOSE, propose)).toEqual({ kind: "noResponders" });
-    door.open(serve);
+    clientListener.open(serve);
     await settled(link, asking);
     expect(responseOf(await ask(PROPOSE, propose))).toMatchObject({ type: "ok", index: 1 });
     expect(responseOf(await ask(READ, read))).toMatchObject({ type: "ok", index: 2 });
     expect(requests).toEqual([propose, read]);
-    door.close();
+    clientListener.close();
     await link.flush();
     expect([await ask(PROPOSE, propose), await ask(READ, read)]).toEqual([
       { kind: "noResponders" },
       { kind: "noResponders" },
     ]);
-    door.open(serve);
+    clientListener.open(serve);
     await settled(link, asking);
     expect(responseOf(await ask(PROPOSE, { type: "register" }))).toMatchObject({ type: "ok", index: 3 });
   });
@@ -129,8 +129,8 @@ describe("the door", () => {
     ["two nodes of one name", "n1", "graft.zy.propose.n1"],
   ])("of %s answers once", async (_, name, subject) => {
     const [older, newer] = [await node("n1"), await node(name)];
-    for (const { link, door, serve } of [older, newer]) {
-      door.open(serve);
+    for (const { link, door: clientListener, serve } of [older, newer]) {
+      clientListener.open(serve);
       await link.flush();
     }
     const { link } = await client();
@@ -148,8 +148,8 @@ describe("the door", () => {
   });
 
   test("answers what it cannot read, what is too large, and what came on the other subject", async () => {
-    const { link, door, requests, serve } = await node("n1");
-    door.open(serve);
+    const { link, door: clientListener, requests, serve } = await node("n1");
+    clientListener.open(serve);
     await settled(link);
     const { requester } = await client();
     const wide = createClientCodec({ commandBytesMax: 300 * 1024 });
@@ -165,40 +165,40 @@ describe("the door", () => {
       const response = responseOf(await requester.request(subject, bytes, WAIT_MS));
       expect(response).toMatchObject({ type: "error", code, mayHaveExecuted: false });
     }
-    expect([requests, door.counters.refused]).toEqual([[], 5]);
+    expect([requests, clientListener.counters.refused]).toEqual([[], 5]);
   });
 
   test("takes no request that names nowhere to answer to, or a subject of the cluster's own", async () => {
-    const { link, door, requests, serve } = await node("n1");
-    door.open(serve);
+    const { link, door: clientListener, requests, serve } = await node("n1");
+    clientListener.open(serve);
     await link.flush();
     const { link: other } = await client();
     for (const reply of [undefined, "graft.zy.from.n1.all", PROPOSE, "graft-alive.zy.n2", "$SYS.x"])
       other.publish(PROPOSE, codec.encodeRequest(propose), reply);
     await other.flush();
     await link.flush();
-    expect([requests, door.counters.unanswerable]).toEqual([[], 5]);
+    expect([requests, clientListener.counters.unanswerable]).toEqual([[], 5]);
   });
 
   test("tells one who came just as it was shut that nobody leads here", async () => {
-    const { link, door, requests, serve } = await node("n1");
+    const { link, door: clientListener, requests, serve } = await node("n1");
     const { link: asking, requester } = await client();
     // Answers in the order in which they are asked: the first shuts the door before the second is read.
-    door.open((request, respond) => {
+    clientListener.open((request, respond) => {
       serve(request, respond);
-      door.close();
+      clientListener.close();
     });
     await settled(link, asking);
     const bytes = codec.encodeRequest(propose);
     const [first, second] = [requester.request(PROPOSE, bytes, WAIT_MS), requester.request(PROPOSE, bytes, WAIT_MS)];
     expect(responseOf(await first)).toMatchObject({ type: "ok" });
     expect(responseOf(await second)).toMatchObject({ code: "NOT_LEADER", mayHaveExecuted: false });
-    expect([requests.length, door.counters.late]).toEqual([1, 1]);
+    expect([requests.length, clientListener.counters.late]).toEqual([1, 1]);
   });
 
   test("answers once, however often it is told to", async () => {
-    const { link, door } = await node("n1");
-    door.open((_, respond) => {
+    const { link, door: clientListener } = await node("n1");
+    clientListener.open((_, respond) => {
       for (const index of [1, 2]) respond({ type: "ok", index, result: new Uint8Array() });
     });
     await link.flush();
@@ -215,8 +215,8 @@ describe("the door", () => {
   });
 
   test("says so where the result cannot be carried", async () => {
-    const { link, door } = await node("n1");
-    door.open((_, respond) => respond({ type: "ok", index: 1, result: new Uint8Array(1024 * 1024) }));
+    const { link, door: clientListener } = await node("n1");
+    clientListener.open((_, respond) => respond({ type: "ok", index: 1, result: new Uint8Array(1024 * 1024) }));
     await settled(link);
     const { requester } = await client();
     const ask = async (subject: string, request: ClientRequest) =>
@@ -240,8 +240,8 @@ describe("the door", () => {
     const line = await WeakLine.start(broker.port);
     cleanups.push(() => line.close());
     const link = await linkTo("n1", line.url);
-    const door = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
-    const asked = new Promise<Respond>((resolve) => door.open((_, respond) => resolve(respond)));
+    const clientListener = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
+    const asked = new Promise<Respond>((resolve) => clientListener.open((_, respond) => resolve(respond)));
     await settled(link);
     const { requester } = await client();
     void requester.request(PROPOSE, codec.encodeRequest(propose), WAIT_MS);
@@ -251,15 +251,15 @@ describe("the door", () => {
     line.cut();
     await down;
     respond({ type: "ok", index: 1, result: new Uint8Array() });
-    expect([door.counters.droppedDisconnected, requester.waiting]).toEqual([1, 1]);
+    expect([clientListener.counters.droppedDisconnected, requester.waiting]).toEqual([1, 1]);
     requester.close();
   });
 });
 
 describe("a requester", () => {
   test("gives each request its own answer, through one subscription", async () => {
-    const { link, door } = await node("n1");
-    door.open((request, respond) => {
+    const { link, door: clientListener } = await node("n1");
+    clientListener.open((request, respond) => {
       if (request.type === "propose") respond({ type: "ok", index: 1, result: request.command });
     });
     await link.flush();

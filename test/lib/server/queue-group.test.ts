@@ -46,10 +46,19 @@ async function settle(): Promise<void> {
 }
 
 async function leader(nodeId: string, link?: NatsLink) {
-  const door = createNatsClientListener({ link: link ?? (await connect()), clusterName: "zy", nodeId, clock });
-  const node = { door, executed: 0, open: () => door.open((_, respond) => respond(done(++node.executed))) };
+  const clientListener = createNatsClientListener({
+    link: link ?? (await connect()),
+    clusterName: "zy",
+    nodeId,
+    clock,
+  });
+  const node = {
+    door: clientListener,
+    executed: 0,
+    open: () => clientListener.open((_, respond) => respond(done(++node.executed))),
+  };
   node.open();
-  onTestFinished(() => door.close());
+  onTestFinished(() => clientListener.close());
   await settle();
   return node;
 }

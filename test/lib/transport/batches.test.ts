@@ -43,13 +43,13 @@ function responseOf(outcome: RequestOutcome): ClientResponse {
 }
 
 /** A node that leaves the answers to the test. */
-async function door() {
+async function clientListener() {
   const link = await linkTo();
-  const door = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
+  const clientListener = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
   const asked: { request: ClientRequest; respond: Respond }[] = [];
-  door.open((request, respond) => asked.push({ request, respond }));
+  clientListener.open((request, respond) => asked.push({ request, respond }));
   await link.flush();
-  return { link, door, asked };
+  return { link, door: clientListener, asked };
 }
 
 /** Whoever leads, as seen on the wire: messages as they come, answered by the test. */
@@ -112,7 +112,7 @@ describe("the requests of a turn", () => {
   });
 
   test("are each given their own answer, as they come, whichever comes first", async () => {
-    const { link, asked } = await door();
+    const { link, asked } = await clientListener();
     const client = await asker();
     for (const command of [0, 1, 2, 3]) client.ask(proposal(command));
     await settled(client.link, link);
@@ -263,7 +263,7 @@ describe("a new leader", () => {
 
 describe("a batch at the door", () => {
   test("is served request by request: those that cannot be read, or belong elsewhere, are refused alone", async () => {
-    const { link, door: opened, asked } = await door();
+    const { link, door: opened, asked } = await clientListener();
     const read = codec.encodeRequest({ type: "read", consistency: "stale", query: new Uint8Array() });
     const other = await linkTo();
     const answers: [number, ClientResponse][] = [];
@@ -294,7 +294,7 @@ describe("a batch at the door", () => {
   });
 
   test("is answered in as many messages as its results take", async () => {
-    const { link, asked } = await door();
+    const { link, asked } = await clientListener();
     const client = await asker();
     for (let count = 0; count < 4; count += 1) client.ask(proposal(count));
     await settled(client.link, link);
@@ -307,7 +307,7 @@ describe("a batch at the door", () => {
   });
 
   test("that comes to a door just shut is told for each that nobody leads here", async () => {
-    const { link, door: opened } = await door();
+    const { link, door: opened } = await clientListener();
     opened.open((_, respond) => {
       respond(done(1));
       opened.close();

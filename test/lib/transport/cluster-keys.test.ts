@@ -82,7 +82,7 @@ describe("the file of a cluster's keys", () => {
     spoil("spoilt");
     clock.advance(1000);
     expect(hex(keys())).toEqual([A]);
-    expect(told).toEqual(["the cluster's keys stay as they were"]);
+    expect(told).toEqual(["the cluster's keys could not be reloaded, so the previous keys stay in use"]);
     put("spoilt", C);
     clock.advance(1000);
     expect(hex(keys())).toEqual([C]);

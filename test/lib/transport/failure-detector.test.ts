@@ -123,7 +123,7 @@ describe("that nobody listens where the leader would", () => {
       clock.advance(100);
     }
     expect([gone, detector.report.noResponders]).toEqual([[], "broken"]);
-    expect(logged).toEqual(["NATS says of a node that speaks that it is not there"]);
+    expect(logged).toEqual(["NATS reports no responders for a node that sends heartbeats"]);
     expect(link.published.length).toBeLessThan(10);
   });
 

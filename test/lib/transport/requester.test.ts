@@ -115,7 +115,7 @@ describe("a node that has said that it listens", () => {
       );
     listen(nats.connect(), "n1", PROPOSE, LEADERS);
     const [leader, link] = [nats.connect(), new GuardedLink(nats)];
-    const door = listen(leader, "n2", directSubject("n2", PROPOSE));
+    const clientListener = listen(leader, "n2", directSubject("n2", PROPOSE));
     const requester = createRequester({ link, clusterName: "zy", clock });
     const ask = async (): Promise<string> => {
       const outcome = requester.request(PROPOSE, new Uint8Array([1]), 100);
@@ -127,7 +127,7 @@ describe("a node that has said that it listens", () => {
       leader.publish(events("zy", "n2"), new TextEncoder().encode('{"type":"listens","node":"n2"}'));
       clock.settle();
     };
-    return { heard, hanging, link, door, ask, tells };
+    return { heard, hanging, link, door: clientListener, ask, tells };
   }
 
   test("is asked, rather than an old leader that hangs", async () => {
@@ -138,9 +138,9 @@ describe("a node that has said that it listens", () => {
   });
 
   test("and does so no more, is not waited for: the same request goes to any leader", async () => {
-    const { heard, door, ask, tells } = scene();
+    const { heard, door: clientListener, ask, tells } = scene();
     tells();
-    door.drain();
+    clientListener.drain();
     expect([await ask(), heard]).toEqual(["timedOut", ["n1"]]);
   });
 
@@ -180,10 +180,10 @@ describe("a client that has not heard who listens", () => {
         () => undefined,
         queue,
       );
-    const door = createNatsClientListener({ link: nats.connect(), clusterName: "zy", nodeId: "n2" });
+    const clientListener = createNatsClientListener({ link: nats.connect(), clusterName: "zy", nodeId: "n2" });
     let isSlow = false;
     const open = (): void => {
-      door.open((_, respond) => {
+      clientListener.open((_, respond) => {
         heard.push("n2");
         if (!isSlow) respond({ type: "ok", index: 1, result: new Uint8Array() });
       });

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { AppliedMessage } from "../../../src/lib/ports/applied.ts";
 import { decodeAppliedMessage, encodeAppliedMessage } from "../../../src/lib/wire/applied-message.ts";
 
-const WORD: AppliedMessage = {
+const MESSAGE: AppliedMessage = {
   clusterId: "c1",
   member: { id: "n1", incarnation: "a1" },
   block: { from: 1, to: 256, digest: "0123456789abcdef" },
@@ -13,12 +13,12 @@ const [KEY, OTHER] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];
 describe("a word about what was applied", () => {
   test("comes back as it was, with and without a key", () => {
     for (const keys of [[], [KEY]])
-      expect(decodeAppliedMessage(encodeAppliedMessage(WORD, keys), keys)).toEqual({ ok: true, word: WORD });
+      expect(decodeAppliedMessage(encodeAppliedMessage(MESSAGE, keys), keys)).toEqual({ ok: true, message: MESSAGE });
   });
 
   test("is refused unsigned in a cluster with a key, signed with another, or altered", () => {
-    const signed = encodeAppliedMessage(WORD, [KEY]);
-    expect(decodeAppliedMessage(encodeAppliedMessage(WORD, []), [KEY])).toEqual({
+    const signed = encodeAppliedMessage(MESSAGE, [KEY]);
+    expect(decodeAppliedMessage(encodeAppliedMessage(MESSAGE, []), [KEY])).toEqual({
       ok: false,
       problem: "unauthenticated",
     });
@@ -28,13 +28,16 @@ describe("a word about what was applied", () => {
   });
 
   test("is refused with a tag that nobody can check", () => {
-    expect(decodeAppliedMessage(encodeAppliedMessage(WORD, [KEY]), [])).toEqual({ ok: false, problem: "malformed" });
+    expect(decodeAppliedMessage(encodeAppliedMessage(MESSAGE, [KEY]), [])).toEqual({ ok: false, problem: "malformed" });
   });
 
-  test.each(["", "{", "null", "[]", '{"clusterId":"c1"}', JSON.stringify({ ...WORD, x: 1 })])("is not %j", (text) => {
-    const bytes = Buffer.concat([Buffer.alloc(32), Buffer.from(text)]);
-    expect(decodeAppliedMessage(bytes, [])).toEqual({ ok: false, problem: "malformed" });
-  });
+  test.each(["", "{", "null", "[]", '{"clusterId":"c1"}', JSON.stringify({ ...MESSAGE, x: 1 })])(
+    "is not %j",
+    (text) => {
+      const bytes = Buffer.concat([Buffer.alloc(32), Buffer.from(text)]);
+      expect(decodeAppliedMessage(bytes, [])).toEqual({ ok: false, problem: "malformed" });
+    },
+  );
 
   test("is not longer than it can be", () => {
     expect(decodeAppliedMessage(Buffer.alloc(2000), [])).toEqual({ ok: false, problem: "tooLarge" });

@@ -61,7 +61,7 @@ const batch = fc
     return { term: term + above, body: { type: "appendEntries" as const, prev, entries, commitIndex } };
   });
 
-const piece = fc
+const chunk = fc
   .record({ data: bytes, before: fc.nat({ max: 2 ** 40 }), after: fc.nat({ max: 9 }), index: count, configuration })
   .map(({ data, before, after, index, configuration }) => {
     const empty = data.length === 0;
@@ -107,7 +107,7 @@ const freeBody: fc.Arbitrary<Body> = fc.oneof(
   fc.record({ type: fc.constant("timeoutNow" as const) }),
   fc.record({ type: fc.constant("appendAck" as const), matchIndex: count }),
   fc.record({ type: fc.constant("appendRefusal" as const), prevIndex: count, hint: last }),
-  piece,
+  chunk,
   fc.record({
     type: fc.constant("snapshotAck" as const),
     lastIndex: count,

@@ -183,16 +183,18 @@ describe("decode", () => {
   });
 
   test("skips fields that it does not know, in the envelope and in every body", () => {
-    const stranger = [
+    const nonMember = [
       ...varintField(900, 2n ** 64n - 1n),
       ...textField(901, "a later field"),
       ...[...varint(BigInt((902 << 3) | 1)), 1, 2, 3, 4, 5, 6, 7, 8],
       ...[...varint(BigInt((903 << 3) | 5)), 1, 2, 3, 4],
     ];
-    expect(bodyOf(frameBytes(...stranger, ...head(), ...stranger, ...bytesField(FIELD.timeoutNow, stranger)))).toEqual({
+    expect(
+      bodyOf(frameBytes(...nonMember, ...head(), ...nonMember, ...bytesField(FIELD.timeoutNow, nonMember))),
+    ).toEqual({
       type: "timeoutNow",
     });
-    const round = [...stranger, ...varintField(1, 5n), ...stranger];
+    const round = [...nonMember, ...varintField(1, 5n), ...nonMember];
     expect(bodyOf(frameBytes(...head(), ...bytesField(FIELD.heartbeat, round)))).toEqual({
       type: "heartbeat",
       round: 5,

@@ -223,7 +223,7 @@ describe("decode", () => {
   });
 
   test("refuses a piece that does not lie in its snapshot, an empty one, and one of a later term", () => {
-    const piece = (total: bigint, offset: bigint, data: number[], lastTerm = 3n) =>
+    const chunk = (total: bigint, offset: bigint, data: number[], lastTerm = 3n) =>
       frameBytes(
         ...head(),
         ...varintField(FIELD.term, 3n),
@@ -235,8 +235,8 @@ describe("decode", () => {
           ...bytesField(6, data),
         ]),
       );
-    expect([outcome(piece(9n, 7n, [1, 2])), outcome(piece(0n, 0n, []))]).toEqual(["accepted", "accepted"]);
-    const bad = [piece(9n, 8n, [1, 2]), piece(9n, 10n, []), piece(9n, 3n, []), piece(9n, 0n, [1], 4n)];
+    expect([outcome(chunk(9n, 7n, [1, 2])), outcome(chunk(0n, 0n, []))]).toEqual(["accepted", "accepted"]);
+    const bad = [chunk(9n, 8n, [1, 2]), chunk(9n, 10n, []), chunk(9n, 3n, []), chunk(9n, 0n, [1], 4n)];
     for (const bytes of bad) expect(outcome(bytes)).toBe("outOfRange");
   });
 });

@@ -9,7 +9,7 @@ import { count, name } from "./arbitraries.ts";
 const member = fc.record({ id: name, incarnation: name });
 const members = fc.uniqueArray(member, { minLength: 1, maxLength: 6, selector: ({ id }) => id });
 
-const word: fc.Arbitrary<FormationMessage> = fc
+const sample: fc.Arbitrary<FormationMessage> = fc
   .record({ members, clusterId: name, proposer: member, size: fc.integer({ min: 0, max: 99 }), leaseMs: count })
   .chain(({ members: list, clusterId, proposer, size, leaseMs }) => {
     const from = list[0] ?? proposer;
@@ -36,11 +36,11 @@ const key = (byte: number) => () => [new Uint8Array(32).fill(byte)];
 const N1 = { id: "n1", incarnation: "i1" };
 const FREE: FormationMessage = { from: N1, size: 3, leaseMs: 300, body: { type: "free" } };
 
-describe("a word of the formation", () => {
+describe("a formation message", () => {
   test("reads back as it was said", () => {
     fc.assert(
-      fc.property(word, (said) => {
-        expect(codec.decode(codec.encode(said))).toEqual({ ok: true, word: said });
+      fc.property(sample, (said) => {
+        expect(codec.decode(codec.encode(said))).toEqual({ ok: true, message: said });
       }),
     );
   });
@@ -48,7 +48,7 @@ describe("a word of the formation", () => {
   test("whatever arrives, decoding it does not throw, and yields only what could be said", () => {
     const bytes = fc.oneof(
       fc.uint8Array({ maxLength: 200 }),
-      fc.record({ word, at: fc.nat(), byte: fc.nat(255) }).map((given) => {
+      fc.record({ word: sample, at: fc.nat(), byte: fc.nat(255) }).map((given) => {
         const encoded = new Uint8Array(codec.encode(given.word));
         encoded[given.at % encoded.length] = given.byte;
         return encoded;
@@ -65,7 +65,7 @@ describe("a word of the formation", () => {
   test("is believed only under the cluster's key, and by its name", () => {
     const signed = createFormationCodec("zy", key(1));
     const bytes = signed.encode(FREE);
-    expect(signed.decode(bytes)).toEqual({ ok: true, word: FREE });
+    expect(signed.decode(bytes)).toEqual({ ok: true, message: FREE });
     expect(createFormationCodec("zy", key(2)).decode(bytes)).toEqual({ ok: false, problem: "unauthenticated" });
     expect(codec.decode(bytes)).toEqual({ ok: false, problem: "malformed" });
     expect(signed.decode(codec.encode(FREE))).toEqual({ ok: false, problem: "unauthenticated" });

@@ -98,10 +98,10 @@ function hostile(random: (bound: number) => number, valid: readonly Uint8Array[]
         break;
       case 3: {
         const other = valid[random(valid.length)] ?? base;
-        const piece = other.subarray(kept + random(other.length - kept));
-        if (at + piece.length > scratch.length) break;
-        scratch.set(piece, at);
-        length = at + piece.length;
+        const chunk = other.subarray(kept + random(other.length - kept));
+        if (at + chunk.length > scratch.length) break;
+        scratch.set(chunk, at);
+        length = at + chunk.length;
         break;
       }
       case 4: {
@@ -158,7 +158,7 @@ function entriesAreValid({ prev, entries }: AppendEntries, leaderTerm: number): 
   });
 }
 
-function pieceIsValid({ last, configuration, totalBytes, offset, data }: InstallSnapshot, leaderTerm: number): boolean {
+function chunkIsValid({ last, configuration, totalBytes, offset, data }: InstallSnapshot, leaderTerm: number): boolean {
   if (!positionIsValid(last) || last.term > leaderTerm || !safe(totalBytes) || !safe(offset)) return false;
   const within = offset + data.length <= totalBytes && (data.length > 0 || totalBytes === 0);
   return within && ownBytes(data) && configurationIsValid(configuration);
@@ -186,7 +186,7 @@ function bodyIsValid(body: Body, term: number): boolean {
     case "appendRefusal":
       return safe(body.prevIndex) && positionIsValid(body.hint);
     case "installSnapshot":
-      return pieceIsValid(body, term);
+      return chunkIsValid(body, term);
     case "snapshotAck":
       return safe(body.lastIndex) && safe(body.offset) && typeof body.installed === "boolean";
     case "readIndexRequest":
