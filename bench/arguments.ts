@@ -1,6 +1,6 @@
 /**
- * The command line of the benchmarks. Law: everything is checked before anything is measured; an option that the chosen
- * benchmark does not know is refused, and not passed over; a problem names the option, its value and what is allowed.
+ * Parses the command line of the benchmarks. All options are checked before anything is measured. An option that does
+ * not apply to the chosen benchmark is refused, and each error names the option, its value and what is allowed.
  */
 import { parseArgs } from "node:util";
 import { normalizeArguments, type OptionKind } from "../src/cli/args/command-line.ts";
@@ -15,17 +15,17 @@ export const PEERS = ["graft", "etcd", "jetstream"] as const;
 export type BenchBroker = (typeof BENCH_BROKERS)[number];
 export type PeerName = (typeof PEERS)[number];
 
-/** What the benchmarks are told; each looks at what concerns it. */
+/** The options of all benchmarks. Each benchmark reads the ones that apply to it. */
 export interface BenchOptions {
   readonly trials: number;
-  /** Sizes of clusters; a case each, or one only (`oneOf`). */
+  /** Cluster sizes. There are several only if the benchmark sets `acceptsManySizes`. */
   readonly nodes: readonly number[];
   readonly broker: BenchBroker;
-  /** Of the benchmark's cases, those to be run. */
+  /** The cases to run. */
   readonly cases: readonly string[];
-  /** Writes under way at once. */
+  /** The numbers of concurrent requests. */
   readonly outstanding: readonly number[];
-  /** On how many connections; more than one only where each has enough to do. */
+  /** The numbers of client connections. Several connections are used only if each has enough requests. */
   readonly connections: readonly number[];
   readonly valueBytes: readonly number[];
   readonly peers: readonly PeerName[];
@@ -36,12 +36,12 @@ export interface BenchOptions {
 export interface BenchRequest {
   readonly name: string;
   readonly options: BenchOptions;
-  /** Folder of JSON, SVG and PNG. null: none are written. */
+  /** The folder for the JSON, SVG and PNG files, or null to write none. */
   readonly out: string | null;
-  /** An earlier JSON. */
+  /** The JSON file of an earlier run to compare with. */
   readonly against: string | null;
   readonly json: boolean;
-  /** Folder of profiles. */
+  /** The folder for CPU profiles. */
   readonly cpuProf: string | null;
   readonly language: Language;
 }
@@ -50,7 +50,7 @@ export type Parsed = { readonly help: true; readonly language: Language } | ({ r
 
 type Values = Readonly<Record<string, string | number>>;
 
-/** What is wrong with the command line; exit code 2. */
+/** An invalid command line. The command exits with code 2. */
 export class BenchUsageError extends Error {
   readonly key: BenchMessageKey;
   readonly values: Values;
@@ -84,7 +84,7 @@ const FLAGS = {
 
 type FlagName = keyof typeof FLAGS;
 
-/** Who knows an option; those that are not here, every benchmark does. */
+/** The benchmarks that accept each option. An option that is not listed applies to all. */
 export const OWNERS: Readonly<Partial<Record<FlagName, readonly string[]>>> = {
   trials: ["election", "failover", "transfer", "heartbeat", "commit", "figure16", "scale"],
   broker: ["election", "failover", "transfer", "heartbeat", "commit"],
@@ -103,7 +103,7 @@ const SNAPSHOT_EVERY_MIN = 100;
 const badValue = (option: FlagName, value: string, allowed: string): BenchUsageError =>
   new BenchUsageError("usage.badValue", { option: `--${option}`, value: JSON.stringify(value), allowed });
 
-/** @param benches by name; @throws UsageProblem */
+/** @throws BenchUsageError */
 export function parse(
   args: readonly string[],
   benches: Readonly<Record<string, Bench>>,
@@ -142,7 +142,7 @@ export function parse(
   return { help: false, name, options, out, against, json, cpuProf, language };
 }
 
-/** Of the one cluster that a benchmark has which is not of many sizes. */
+/** Returns the cluster size for a benchmark that accepts only one. */
 export const sizeOf = ({ nodes }: BenchOptions): number => nodes[0] ?? 3;
 
 interface Tokens {
@@ -165,7 +165,7 @@ export function normalizeBenchArguments(args: readonly string[], commands: reado
   return normalizeArguments(args, { options: new Map(options), commands });
 }
 
-/** An unknown option is named by us, since Node's own message is in English. */
+/** Reports unknown options itself, because Node's messages exist only in English. */
 function tokens(args: readonly string[]): Tokens {
   const known = Object.keys(FLAGS);
   const { tokens: found } = parseArgs({ args: [...args], options: FLAGS, strict: false, tokens: true });
@@ -186,7 +186,7 @@ function tokens(args: readonly string[]): Tokens {
       throw new BenchUsageError("usage.noValueWanted", { option: token.rawName });
     given.push(typed);
   }
-  // Each value tied to its option: of `--trials -5` Node would say, in English, that it is ambiguous.
+  // Each value is joined to its option. Otherwise Node would reject `--trials -5` as ambiguous, in English.
   const tied = found.flatMap((token) =>
     token.kind === "option" ? [token.value === undefined ? token.rawName : `${token.rawName}=${token.value}`] : [],
   );
@@ -214,7 +214,7 @@ function refuseForeign(flag: FlagName, bench: string): void {
   throw new BenchUsageError("usage.foreign", { option: `--${flag}`, bench, owners: owners.join(", ") });
 }
 
-/** All are measured alike: one size of cluster, one of value, and all that can be compared. */
+/** A comparison with peers uses one cluster size and one value size, and runs all comparable cases. */
 function refuseBesidePeers(
   given: readonly FlagName[],
   sizes: Readonly<Record<"nodes" | "value-bytes", readonly number[]>>,
@@ -256,7 +256,7 @@ function among<T extends string>(option: FlagName, text: string, allowed: readon
   throw badValue(option, text, allowed.join(", "));
 }
 
-/** null: the option was not given. */
+/** Returns null if the option was not given. */
 function choices<T extends string>(
   option: FlagName,
   text: string | undefined,

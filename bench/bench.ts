@@ -1,6 +1,6 @@
 /**
- * What a benchmark is. Law: it measures and records; the command does all the rest (`main`): options, progress, the summary, the
- * files and the picture, the comparison. Between trials it looks whether it is to stop, and then leaves nothing behind.
+ * The interface of a benchmark. A benchmark only measures and records; `command.ts` handles options, progress, output
+ * and comparison. Between trials a benchmark checks `signal`, and cleans up if it is aborted.
  */
 import type { BenchOptions } from "./arguments.ts";
 import type { Picture } from "./picture.ts";
@@ -9,28 +9,28 @@ import type { Recorded, Recorder } from "./record.ts";
 export interface BenchRun {
   readonly options: BenchOptions;
   readonly record: Recorder;
-  /** Aborted by Ctrl-C: no further trial begins. */
+  /** Ctrl-C aborts this signal. No further trial starts afterwards. */
   readonly signal: AbortSignal;
-  /** `done` of `of` trials, of all cases together. */
+  /** Reports that `done` out of `of` trials have finished, over all cases. */
   progress(done: number, of: number): void;
-  /** A line for people, on stderr: what was left out, and why. */
+  /** Prints a line on stderr, for example to explain why a case was skipped. */
   note(line: string): void;
 }
 
 export interface Bench {
-  /** Where `--trials` is not given; for about a minute. */
+  /** The default of `--trials`, chosen for a run of about a minute. */
   readonly trials: number;
-  /** Where `--nodes` is not given. */
+  /** The default of `--nodes`. */
   readonly nodes: readonly number[];
-  /** With fewer there would be nobody to take over. */
+  /** The smallest cluster that the benchmark can use. */
   readonly nodesMin: number;
-  /** `--nodes` may name several sizes. */
+  /** True if `--nodes` may list several sizes. */
   readonly acceptsManySizes: boolean;
-  /** What `--case` may name; none: it has no such parts. */
+  /** The values that `--case` accepts. The list is empty if the benchmark has no cases to select. */
   readonly cases: readonly string[];
-  /** What is on disk when something counts as done. */
+  /** Describes what has been synced to disk when an operation counts as done. */
   readonly sync: string;
   run(run: BenchRun): Promise<void>;
-  /** One, of what was recorded; null: there is nothing to draw. */
+  /** Returns a chart of the results, or null if there is nothing to draw. */
   picture(recorded: readonly Recorded[]): Picture | null;
 }

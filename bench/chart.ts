@@ -1,6 +1,6 @@
 /**
- * Pictures as SVG and PNG. Law: what draws them is loaded only here and only when a picture is wanted, since users of the package
- * do not have it; and a chart is disposed of, or the process would never end.
+ * Renders charts as SVG and PNG. The renderers are development dependencies, so they are loaded only when a chart is
+ * needed. Each chart must be disposed of, or the process would never exit.
  */
 import { createRequire } from "node:module";
 import type { EChartsOption, LineSeriesOption, ScatterSeriesOption } from "echarts";
@@ -18,7 +18,7 @@ const BOTTOM = 48;
 const LEGEND_ROW = 20;
 const PUBLISHED = "printed in the Raft paper";
 const FONT = "DejaVu Sans";
-/** Told apart also by those who see few colours (Okabe and Ito). */
+/** The first seven are the palette of Okabe and Ito, which colour-blind readers can tell apart. */
 const COLORS = [
   "#0072b2",
   "#d55e00",
@@ -31,7 +31,7 @@ const COLORS = [
   "#7a5195",
   "#8c6d31",
 ];
-/** From there on a linear axis shows no more than its right half. */
+/** If the largest value exceeds the smallest by this factor, the axis is logarithmic. */
 const LOG_FROM = 20;
 
 export async function draw(picture: Picture): Promise<DrawnPicture> {
@@ -55,14 +55,16 @@ async function drawSvg(picture: Picture): Promise<string> {
   }
 }
 
-/** What a picture in a document has no use for, and what is numbered anew in each. */
+/**
+ * Removes the hover styles, which a static image does not need, and the class names, which differ in each rendering.
+ */
 const withoutHover = (svg: string): string =>
   svg.replace(/<style[^>]*>[\s\S]*?<\/style>/g, "").replace(/ class="[^"]*"/g, "");
 
 const legendRows = (curves: readonly Curve[], marks: readonly Mark[]): number =>
   Math.ceil((curves.length + (marks.length > 0 ? 1 : 0)) / 2);
 
-/** Two a row, at fixed places: without a screen the width of a text can only be guessed. */
+/** Places two legend items in each row, at fixed positions, because text width cannot be measured without a screen. */
 const legendAt = (top: number) => (name: string, place: number) => ({
   data: [name],
   left: 40 + (place % 2) * (WIDTH / 2 - 20),
@@ -165,7 +167,7 @@ function axis(name: string, isLog: boolean, values: readonly number[]) {
   };
 }
 
-/** A whole power below the least. */
+/** Returns the largest power of ten that does not exceed the smallest value. */
 const leastOf = (values: readonly number[], floor: number): number =>
   Math.max(floor, 10 ** Math.floor(Math.log10(Math.min(...values))));
 

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- NAME [options]`. Law: exit code 0 where it ran, also where it was told to stop; 2 for a command line that was
- * not understood; 1 for any other failure. What was measured is told in every case but the second.
+ * Runs `npm run bench -- NAME [options]`. The exit code is 0 after a complete or interrupted run, 2 for an invalid
+ * command line, and 1 for any other failure. The results so far are printed even after a failure.
  */
 import { loadavg } from "node:os";
 import type { Language } from "../src/i18n/language.ts";
@@ -19,11 +19,11 @@ export interface BenchEnvironment {
   readonly stderr: ProgressStream;
   readonly language: Language;
   readonly benches: Readonly<Record<string, Bench>>;
-  /** Aborted by the first Ctrl-C. */
+  /** The first Ctrl-C aborts this signal. */
   readonly signal: AbortSignal;
-  /** Runs the same once more, in a process that profiles its threads; resolves to its exit code. */
+  /** Runs the same command in a process that profiles its threads, and returns its exit code. */
   readonly profile: (wanted: BenchRequest) => number;
-  /** Before anything is spawned. */
+  /** Called before any thread or process is started. */
   readonly prepare: (wanted: BenchRequest) => void;
 }
 
@@ -45,10 +45,10 @@ export async function runBenchCommand(environment: BenchEnvironment): Promise<nu
   const { result, error } = await measure(environment, parsed, bench);
   if (parsed.json) environment.stdout.write(`${JSON.stringify(benchSummaryOf(result))}\n`);
   else print(output, result);
-  // Beside the one line of JSON it is for people.
+  // With `--json`, stdout holds only the JSON line, so the comparison goes to stderr.
   const comparing = parsed.json ? { ...output, out: environment.stderr } : output;
   if (parsed.against !== null && earlier !== null) printComparison(comparing, parsed.against, result, earlier);
-  // Nothing takes the place of an earlier run's samples.
+  // An empty result must not overwrite the files of an earlier run.
   const isWritten =
     parsed.out === null || result.cases.length === 0 || (await writeFiles(output, parsed.out, result, bench));
   if (error !== null) throw error;
@@ -65,13 +65,13 @@ function parseOrReport({ args, benches, language, stderr }: BenchEnvironment): P
   }
 }
 
-/** Also of a command line that is wrong elsewhere. */
+/** Finds `--lang` even in a command line that cannot be parsed. */
 function requestedLanguage(args: readonly string[], language: Language): Language {
   const text = args.join(" ");
   return /--lang[= ]zh\b/.test(text) ? "zh" : /--lang[= ]en\b/.test(text) ? "en" : language;
 }
 
-/** An error ends the run, and does not take what was measured before it. */
+/** An error ends the run, but the results measured before it are kept. */
 async function measure(
   { signal, stderr }: BenchEnvironment,
   { name, options }: BenchRequest,
@@ -88,7 +88,7 @@ async function measure(
   try {
     await bench.run({ options, record, signal, note, progress: (done, of) => progress.show(done, of) });
   } catch (caught) {
-    // What was under way when it was told to stop is given up.
+    // An error after an interruption comes from the abandoned trial, and is ignored.
     if (!signal.aborted) error = caught;
   } finally {
     progress.clear();

@@ -1,10 +1,10 @@
 /**
- * Commits and reads: latency and rate, by how many are under way, how large the values and the cluster are.
+ * Measures the latency and throughput of commits and reads, by concurrency, value size and cluster size.
  *
- * Law: a commit counts when the answer to it has reached a client of NATS, by the way that every client's answer takes: it is then
- * synced by a majority and applied. The client shares the machine with what it measures, so it is lean: requests are encoded
- * beforehand, an answer is checked, its time noted, and the next request sent. The first ones, by which code and caches get
- * warm, are not counted. With `--peers`, others are measured in the same run, in turns (`peers/contest.ts`).
+ * A commit counts when its response has reached a NATS client. By then a majority has synced it and the leader has
+ * applied it. The client shares the host with the cluster, so it does little: it sends pre-encoded requests, checks
+ * each response and notes its time. Warm-up requests are not counted. With `--peers`, other systems are measured in
+ * turns (`peers/contest.ts`).
  */
 import type { Consistency } from "../src/lib/ports/client-listener.ts";
 import type { Bench, BenchRun } from "./bench.ts";
@@ -15,9 +15,9 @@ import type { Peer } from "./peers/peer.ts";
 import { linesOf } from "./picture.ts";
 import { syncAlone } from "./sync-alone.ts";
 
-/** More than this under way is refused by the nodes, as it should be (OVERLOADED). */
+/** The nodes refuse more outstanding bytes than this with OVERLOADED. */
 const OUTSTANDING_BYTES_MAX = 16 * 1024 * 1024;
-/** Written in one cell. */
+/** The most bytes that one measurement writes. */
 const CELL_BYTES_MAX = 256 * 1024 * 1024;
 
 interface Workload {
@@ -67,11 +67,13 @@ async function benchCommit(run: BenchRun): Promise<void> {
   if (withFloor && !run.signal.aborted) await compareWithFloor(run);
 }
 
-/** What is asked of a cluster of this consistency: a client's reads are of one kind. */
+/** Returns the selected workloads with this consistency. A client uses one consistency for all its reads. */
 const workloadsOf = ({ options }: BenchRun, consistency: Consistency): Workload[] =>
   options.cases.flatMap((name) => WORKLOADS[name] ?? []).filter((workload) => workload.consistency === consistency);
 
-/** The most under way, where it is the work that bounds the rate, and one, where it is the wait. */
+/**
+ * Compares with the floor at the highest concurrency, where CPU limits the rate, and at the lowest, where latency does.
+ */
 async function compareWithFloor(run: BenchRun): Promise<void> {
   await syncAlone(run.record);
   const extremes = new Set([Math.min(...run.options.outstanding), Math.max(...run.options.outstanding)]);
@@ -124,6 +126,6 @@ async function measure(run: BenchRun, peer: Peer, cell: Cell, workload: Workload
     better: "more",
     place,
   });
-  // Of broker, nodes and client together: what bounds the rate where all of them share few cores.
+  // This is the CPU of broker, nodes and client together, which limits the rate when they share few cores.
   run.record.rate(`CPU of a ${workload.title}, ${which}`, "us", cpuUs / tookMs.length, { better: "less" });
 }

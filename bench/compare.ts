@@ -1,12 +1,12 @@
 /**
- * Two runs, case by case. Law: a difference is called one only where chance does not explain it, by a rule that anybody can check:
+ * Compares two runs case by case, and reports a difference only if chance does not explain it.
  *
- * - of a percentile, each run's samples give an interval that holds the true one in 95 of 100 cases (order statistics: the
- *   ranks n q ± 1.96 sqrt(n q (1 - q)), beyond the last rank lies infinity); where the two intervals do not touch, and the
- *   percentiles are more than 5% apart, it is better or worse; otherwise it is within noise;
- * - a rate is one number of which no spread is known: a difference of up to 10% is within noise.
+ * - For a percentile, each run's samples give a 95% confidence interval (order statistics: the ranks n q ± 1.96 sqrt(n
+ *   q (1 - q)), where a rank beyond the samples means infinity). The difference counts if the intervals do not overlap
+ *   and the percentiles differ by more than 5%.
+ * - A rate is a single number with an unknown spread. A difference of up to 10% counts as noise.
  *
- * It knows the chance within a run, not that two runs met different machines: a load that differs makes it all idle.
+ * These rules cover only the variation within a run. They mean nothing if the host's load differed between the runs.
  */
 import type { Recorded } from "./record.ts";
 import type { Better } from "./summary.ts";
@@ -14,7 +14,7 @@ import type { Better } from "./summary.ts";
 export type ComparisonVerdict = "better" | "worse" | "noise";
 
 export interface FigureChange {
-  /** Now, by before. */
+  /** The current figure divided by the earlier one. */
   readonly ratio: number;
   readonly verdict: ComparisonVerdict;
 }
@@ -61,7 +61,7 @@ interface Interval {
   readonly high: number;
 }
 
-/** Of ascending samples. */
+/** Returns the percentile `share` of the ascending samples, with its confidence interval. */
 export function interval(sorted: ArrayLike<number>, share: number): Interval {
   const count = sorted.length;
   const middle = count * share;
@@ -76,7 +76,7 @@ export function interval(sorted: ArrayLike<number>, share: number): Interval {
 }
 
 function changeOf(now: number, before: number, better: Better, isDifferent: boolean): FigureChange {
-  const ratio = now === before ? 1 : now / before; // nothing, as before
+  const ratio = now === before ? 1 : now / before; // This also covers 0 / 0.
   if (!isDifferent) return { ratio, verdict: "noise" };
   return { ratio, verdict: ratio < 1 === (better === "less") ? "better" : "worse" };
 }

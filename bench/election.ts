@@ -1,8 +1,8 @@
 /**
- * Cold start, a fresh process and folder each time: from the start of the process to its first leader, as whoever starts
- * `cluster.js` sees it; and of that, from the moment when all workers hear each other to the leader.
+ * Measures a cold start, with a fresh process and folder for each trial: the time from starting `cluster.js` to its
+ * first leader, and the part of that time after all workers are connected.
  *
- * Law: what is timed is seen from outside, by the lines that the command prints, each taken when it arrives here.
+ * Times are taken in this process, when the command's output lines arrive.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -46,7 +46,7 @@ async function benchElection({ options, record, signal, progress }: BenchRun): P
 
 interface ColdStart {
   readonly leaderMs: number;
-  /** All members hear each other. A quick one may lead before the last is told of. */
+  /** The time at which all nodes had started. A fast node may lead before the last start is reported. */
   readonly readyMs: number;
 }
 
@@ -54,7 +54,7 @@ async function coldStart(nodes: number, broker: BenchBroker): Promise<ColdStart>
   const startedMs = performance.now();
   const child = spawn(process.execPath, [CLUSTER, "--size", String(nodes), "--broker", broker, "--json"], {
     stdio: ["ignore", "pipe", "inherit"],
-    // A Ctrl-C is for the benchmark: the trial under way is finished.
+    // Ctrl-C must reach only the benchmark, which finishes the current trial.
     detached: true,
   });
   const exited = once(child, "exit");

@@ -1,6 +1,6 @@
 /**
- * The cluster of the endurance benchmark, in a process of its own, so that its memory is nobody else's. Led by messages. Law: it ends,
- * and its data with it, when nobody leads it any more.
+ * The cluster of the endurance benchmark. It runs in its own process, so that its memory can be measured separately,
+ * and takes commands over IPC. When the parent disconnects, the cluster stops and its data is removed.
  */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -17,14 +17,14 @@ export type EnduranceCommand = "lose a follower" | "replace it" | "reports" | "c
 
 export type EnduranceMessage =
   | { readonly type: "started"; readonly nats: string }
-  /** It hears the others: what it lacks is about to be sent to it. */
+  /** The node is connected, and is about to be caught up. */
   | { readonly type: "nodeStarted" }
   | { readonly type: "lost"; readonly node: string }
   | { readonly type: "replaced"; readonly node: string; readonly tookMs: number; readonly lastIndex: number }
   | { readonly type: "reports"; readonly logBytes: readonly number[]; readonly snapshotIndexes: readonly number[] }
   | { readonly type: "failed"; readonly message: string };
 
-/** A follower crashes, and its folder is emptied, as on a new disk. */
+/** Crashes a follower and removes its folder, as if its disk had been replaced. */
 async function loseFollower(cluster: Cluster, dataDir: string): Promise<EnduranceMessage> {
   const leader = await cluster.waitForLeader();
   const node = cluster.nodeIds.find((id) => id !== leader) ?? leader;
@@ -51,7 +51,7 @@ async function reports(cluster: Cluster): Promise<EnduranceMessage> {
   };
 }
 
-/** Runs until told to close, or until whoever could tell has gone. */
+/** Runs until the parent sends "close" or disconnects. */
 export async function serve({ nodes, snapshotEvery, dataDir }: ServeOptions): Promise<void> {
   tuneGarbageCollection(nodes);
   const send = (message: EnduranceMessage): void => void process.send?.(message);

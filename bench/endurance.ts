@@ -1,6 +1,6 @@
 /**
- * Endurance: many commits with a snapshot every so often; memory and disk must not grow with them. Then a follower loses its
- * disk and is caught up while writers go on, who must hardly notice.
+ * Checks that memory and disk use stay bounded over many commits with periodic snapshots. Then wipes a follower's disk,
+ * and measures how much its catch-up slows down the writers.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
@@ -26,23 +26,26 @@ const LESS = { better: "less" } as const;
 const VALUE = new Uint8Array(256).fill(7);
 const KEYS = 20_000;
 const OUTSTANDING = 1024;
-/** Of the writers whose latency is looked at. */
+/** The number of writers while the latency of a catch-up is measured. */
 const QUIET_OUTSTANDING = 64;
 const QUIET_MS = 3_000;
 const SAMPLE_MS = 250;
 const SAMPLES_MAX = 4_000_000;
-/** A follower is replaced so often, and the samples pooled: one catch-up is over before a p99 means something. */
+/**
+ * A follower is replaced this many times and the samples are pooled, because one catch-up is too short for a meaningful
+ * p99.
+ */
 const REPLACEMENTS = 5;
-/** What may be held beyond what was there at the beginning, a node: 120 MB. */
+/** The memory of a node may grow by 120 MB. */
 const GROWTH_MIB_MAX = 120e6 / 2 ** 20;
-/** How much slower the writers' p99 may become while a follower is caught up. */
+/** The factor by which the writers' p99 may grow while a follower is caught up. */
 const SLOWER_MAX = 2;
-/** Key, headers and its share of a batch. */
+/** This covers an entry's key, its headers and its share of the batch header. */
 const ENTRY_OVERHEAD_BYTES = 64;
-/** One may not be full yet, one is kept ready. */
+/** The disk bound allows for two such segments: a partly filled one and a spare. */
 const SEGMENT_MIB_MAX = 8;
 
-/** What comes with a change of leader, or too much load: nobody listens, or the outcome is not known. */
+/** A write is retried after these failures, which a leader change or overload can cause. */
 const TRANSIENT_FAILURES = ["noResponders", "leaderChanged", "NOT_LEADER", "UNCERTAIN", "OVERLOADED"];
 
 export const endurance: Bench = {
@@ -66,7 +69,7 @@ async function benchEndurance(bench: BenchRun): Promise<void> {
   const { snapshotEvery } = bench.options;
   const served: ServeOptions = { nodes: sizeOf(bench.options), snapshotEvery, dataDir };
   const child = fork(BENCH_PROGRAM, ["endurance-cluster", JSON.stringify(served)], { detached: true });
-  // From now on: it may be killed, for its memory or by hand.
+  // Listen for the exit from the start, because the child may be killed at any time.
   const exited = once(child, "exit");
   try {
     await run(bench, child, dataDir);
@@ -98,8 +101,8 @@ const isOf = <T extends EnduranceMessage["type"]>(
 ): message is Extract<EnduranceMessage, { type: T }> => message.type === type;
 
 /**
- * The next word of this type. Listens without a pause: of two messages that arrive together none may be missed.
- * @throws Error where the cluster has failed, or ended, and where `signal` says that nobody waits any more
+ * Resolves to the next message of this type. The listener stays attached until then, so it misses no message.
+ * @throws Error if the cluster fails or exits, or `signal` is aborted.
  */
 function nextMessage<T extends EnduranceMessage["type"]>(
   child: ChildProcess,
@@ -125,7 +128,7 @@ function nextMessage<T extends EnduranceMessage["type"]>(
   });
 }
 
-/** Resident memory of the cluster's process, in MiB, divided by its nodes. */
+/** Tracks the resident memory of the cluster's process, in MiB per node. */
 class Memory {
   readonly #pid: number;
   readonly #nodes: number;
@@ -146,10 +149,10 @@ class Memory {
 
 const mibOf = (path: string): number => (statSync(path, { throwIfNoEntry: false })?.size ?? 0) / 2 ** 20;
 
-/** Of the largest of the nodes' folders. */
+/** Tracks the size of the largest data folder. */
 class Disk {
   readonly #dataDir: string;
-  /** In MiB. */
+  /** The largest size seen, in MiB. */
   max = 0;
   filesMax = 0;
 
@@ -194,7 +197,7 @@ async function commitAll(requester: Requester, bench: BenchRun, memory: Memory, 
   record.rate(`growth of a node at most (bound ${GROWTH_MIB_MAX.toFixed(1)})`, "MiB", memory.max - begin, LESS);
 }
 
-/** What each node's folder takes, against the size of its snapshot and of the log that the snapshot does not hold. */
+/** Records the size of a data folder, and the bound that follows from the sizes of the snapshot and the log. */
 function diskCases({ record, options: { snapshotEvery } }: BenchRun, dataDir: string, disk: Disk): void {
   disk.now();
   const snapshotMiB = Math.max(...readdirSync(dataDir).map((node) => mibOf(join(dataDir, node, SNAPSHOT_NAME))));
@@ -207,13 +210,18 @@ function diskCases({ record, options: { snapshotEvery } }: BenchRun, dataDir: st
   record.rate("files in a folder at most", "files", disk.filesMax, LESS);
 }
 
-/** Latency in quiet times, and while a follower with an empty disk is caught up: in turns, so that both see the same machine. */
+/**
+ * Measures latency with and without a follower being caught up. The phases alternate, so that both see the same host
+ * load.
+ */
 export async function catchUp(requester: Requester, { record, signal }: BenchRun, child: ChildProcess): Promise<void> {
   const tookMs = record.spread("a follower wiped, until it votes again", "ms");
   const whole = record.spread(`commit latency, ${QUIET_OUTSTANDING} outstanding, all nodes up`, "ms");
-  // The node that is caught up does not vote yet, so the rest must all agree, as while it is down: that is what it is compared with.
+  // A learner does not vote, so the quorum during a catch-up is the same as while the follower is down. That phase is
+  // the baseline.
   const without = record.spread(`commit latency, ${QUIET_OUTSTANDING} outstanding, the follower down`, "ms");
-  // On a machine of its own this costs the writers nothing; here a thread more is compiled and started beside them.
+  // This phase is recorded separately: starting the thread takes CPU from the writers only because all nodes share one
+  // host.
   const starting = record.spread("commit latency while the wiped node's thread starts", "ms");
   const during = record.spread("commit latency while the follower is caught up", "ms");
   const measured = (begin: (writers: Writers) => void) => latencies(requester, signal, begin);
@@ -233,7 +241,7 @@ export async function catchUp(requester: Requester, { record, signal }: BenchRun
         () => {},
       );
       const stop = (): void => writers.stop();
-      replaced.then(stop, stop); // a rejection is for whoever awaits it below
+      replaced.then(stop, stop); // A rejection is handled by the `await` below.
     });
     during.addAll(busy);
     tookMs.add((await replaced).tookMs);
@@ -254,7 +262,7 @@ async function latencies(
   return writers.samples;
 }
 
-/** So many that write one after the other, each waiting for its answer. */
+/** A group of writers. Each waits for its response before it sends the next write. */
 class Writers {
   readonly #codec = createClientCodec();
   readonly #requester: Requester;
@@ -263,9 +271,9 @@ class Writers {
   #left = 0;
   #stopped = false;
   count = 0;
-  /** Attempts beyond the first of a write. */
+  /** The number of retries. */
   again = 0;
-  /** Latencies. */
+  /** The latencies in ms. */
   readonly samples: number[] = [];
 
   constructor(requester: Requester, outstanding: number, signal: AbortSignal) {
@@ -283,7 +291,7 @@ class Writers {
     this.#stopped = true;
   }
 
-  /** Again until it is done: a lead that changes on the way is counted, and is no reason to give up. */
+  /** Retries until the write succeeds. A leader change is counted as a retry, not as a failure. */
   async #write(bytes: Uint8Array): Promise<void> {
     for (;;) {
       const outcome = await this.#requester.request(proposals("bench"), bytes, 30_000);

@@ -1,8 +1,9 @@
 /**
- * Failover: how long after some harm another leads, holds its lease, and a client that was writing has its next answer.
+ * Measures the time from a fault until another node leads, until it holds its lease, and until a writing client gets
+ * its next response.
  *
- * Law: those of `harness.ts`. Each case has a cluster of its own, and a warm-up trial that does not count, as a cluster that has
- * run for a while is what is asked after. A trial that fails ends the benchmark: what was left out would be the worst.
+ * `harness.ts` defines a trial. Each case has its own cluster and one uncounted warm-up trial. A failed trial ends the
+ * benchmark, because skipping it would hide the worst result.
  */
 import { findNatsServer } from "../src/lab/broker/nats-server.ts";
 import { type BenchBroker, sizeOf } from "./arguments.ts";
@@ -14,10 +15,10 @@ import { ProcessCluster } from "./process-electorate.ts";
 import { WorkerCluster, type WorkerClusterOptions } from "./worker-electorate.ts";
 import { WritingClient } from "./writer.ts";
 
-/** Longer than any of the timeouts below, so that none of it ends by itself. */
+/** This exceeds all the timeouts below, so no fault ends by itself during a trial. */
 const LASTING_MS = 30_000;
 const BROKER_DOWN_MS = 100;
-/** After a restart. Where timeouts alone are measured, the few ms that it spares are lost in them. */
+/** The pause after a restart. The cases without hints skip it, because their timeouts dwarf its effect. */
 const SETTLING_MS = 1_500;
 const NO_HINTS = { connectionEnds: false, noResponders: false };
 
@@ -46,7 +47,7 @@ const crashAtOnce: FaultOf = ({ cluster }) => ({
 
 const crash: FaultOf = (trialCluster) => settling(crashAtOnce(trialCluster));
 
-/** A thread that was just started compiles and rehearses beside the others, and is no calm cluster for a while. */
+/** Pauses after the repair, because a restarted thread takes CPU from the others while V8 compiles its code. */
 const settling = (fault: TrialFault): TrialFault => ({
   ...fault,
   async heal(leader) {
@@ -87,7 +88,7 @@ const byTimeout = (min: number, max: number, heartbeatMs: number): FailoverCase 
     hints: NO_HINTS,
   });
 
-/** Default timeouts, where the title names none. */
+/** A case uses the default timeouts unless its title names others. */
 const CASES: Readonly<Record<string, FailoverCase>> = {
   crash: workers("crash of the leader's worker", crash),
   kill: {

@@ -1,15 +1,22 @@
 /**
- * The Raft paper's Figure 16 (§9.3): how long a cluster of five is without a leader, by timeouts alone, in the worst case.
+ * Reproduces Figure 16 of the Raft paper (§9.3): how long a cluster of five is without a leader in the worst case, with
+ * timeouts as the only failure detector.
  *
- * As there: five servers; a broadcast and its answers take about 15 ms (here each message between nodes is delayed by half of
- * it); the servers' logs differ in length, so that some may not lead (two of the four that are left lack what the leader has
- * committed last); the followers' timers were set by one heartbeat, which ours is: one publication to all; the leader crashes
- * at a random moment of the heartbeat interval. Differences: our heartbeat interval is a third of the least timeout, the largest
- * that we allow, and not half of it; a candidate asks first (PreVote), which is a round more; a refused one asks anew soon.
- * At 12-24, where the answers of a broadcast would take most of a timeout, they take about 4 ms. `150-150` is 150 to 150.001, since
- * a timeout is drawn here from what is not empty.
+ * These conditions match the paper:
  *
- * What the paper prints is drawn beside the curves (`PRINTED`).
+ * - A broadcast and its responses take about 15 ms. Each message between nodes is delayed by half of that.
+ * - The logs differ in length: two of the four remaining nodes lack the latest committed entries, and cannot win.
+ * - One heartbeat, a single publication, has reset the timers of all followers.
+ * - The leader crashes at a random moment of the heartbeat interval.
+ *
+ * These differ:
+ *
+ * - The heartbeat interval is a third of the minimum timeout, the most that we allow, instead of half.
+ * - PreVote adds a round, and a refused candidate retries soon.
+ * - At 12-24 ms a broadcast takes about 4 ms, because 15 ms would be most of a timeout.
+ * - `150-150` is 150 to 150.001 ms, because the range of timeouts must not be empty.
+ *
+ * The figures that the paper states (`PRINTED`) are drawn beside the curves.
  */
 
 import type { Cluster } from "../src/lab/cluster/cluster.ts";
@@ -21,18 +28,21 @@ import { distributionOf, type Mark } from "./picture.ts";
 import type { Samples } from "./samples.ts";
 import { WorkerCluster } from "./worker-electorate.ts";
 
-/** Of a message; there and back it is what the paper calls the broadcast time. */
+/** The one-way delay of a message. A round trip is the paper's broadcast time. */
 const DELAY_MS = [7, 8] as const;
-/** Where that comes near the longest timeout: a leader of ours steps down that has heard of no majority for so long. */
+/**
+ * The delay for very short timeouts. A leader steps down if no majority responds within the maximum timeout
+ * (CheckQuorum).
+ */
 const SHORT_DELAY_MS = [1.5, 2.5] as const;
 const SHORT_BELOW_MS = 15;
 const ALONE_MS = 0.001;
 const LASTING = { forMs: null, force: true };
 const NO_HINTS = { connectionEnds: false, noResponders: false };
-/** What those who may not lead lack. */
+/** The number of entries that the lagging followers lack. */
 const ENTRIES_MISSED = 2;
 
-/** Least and greatest timeout, as the paper names its curves. */
+/** The minimum and maximum election timeout of each curve in the paper. */
 const CURVES: Readonly<Record<string, readonly [number, number]>> = {
   "150-150": [150, 150 + ALONE_MS],
   "150-151": [150, 151],
@@ -46,7 +56,7 @@ const CURVES: Readonly<Record<string, readonly [number, number]>> = {
   "12-24": [12, 24],
 };
 
-/** In the words of §9.3, and nothing that was read off the figure. */
+/** These figures come from the text of §9.3. None was read off the graph. */
 const PRINTED: readonly Mark[] = [
   { name: "150-155 median 287", x: 287, y: 50 },
   { name: "150-200 worst 513", x: 513, y: 100 },
@@ -97,7 +107,7 @@ async function runCurve(
   onTrial: (lostTerms: number) => void,
 ): Promise<void> {
   const timing = { electionTimeoutMinMs: min, electionTimeoutMaxMs: max, heartbeatMs: min / 3 };
-  // No lease is asked after, and the shortest would be over before its first answer.
+  // Leases are off: they are not measured, and the shortest would expire before its first acknowledgement.
   const trialCluster = await WorkerCluster.open({
     nodes: sizeOf(options),
     broker: "embedded",
@@ -125,7 +135,7 @@ interface Downtime {
   readonly lostTerms: number;
 }
 
-/** Until the leader has not changed by itself before it was crashed. */
+/** Repeats the trial if the leader changes by itself before the crash. */
 async function trialOf(
   trialCluster: WorkerCluster,
   write: () => Promise<void>,
@@ -138,7 +148,7 @@ async function trialOf(
     const leader = await withDeadline("the cluster to be whole", trialCluster.healthy(), signal);
     try {
       await leaveBehind(cluster, leader.node, write);
-      // So long that a heartbeat has set everybody's timer anew, and at a random moment of the interval.
+      // Wait until a heartbeat has reset all timers, and then for a random part of the interval.
       await pause((1 + Math.random()) * trialCluster.heartbeatMs + delayMs[1]);
       if (trialCluster.isStillLeader(leader)) return await crash(trialCluster, leader, signal);
     } finally {
@@ -148,7 +158,7 @@ async function trialOf(
   }
 }
 
-/** Two followers get no more entries. That a write fails means that the lead has passed on, which is looked at afterwards. */
+/** Keeps new entries from two followers. A failed write means that the leader has changed, which the caller checks. */
 async function leaveBehind(cluster: Cluster, leader: string, write: () => Promise<void>): Promise<void> {
   const behind = cluster.nodeIds.filter((id) => id !== leader).slice(0, 2);
   for (const id of behind) await cluster.link(leader, id).block("AppendEntries", LASTING);

@@ -1,10 +1,10 @@
 /**
- * A cluster to be measured, and the moments of a trial: when another leads, when it holds its lease, when a client that writes all
- * the time has its next answer.
+ * Runs one trial: injects a fault, and times the next leader, its lease, and the next response to a client that writes
+ * continuously.
  *
- * Laws: a trial begins on a whole, healthy cluster (all run and hear the leader, all have what is committed, the leader holds its
- * lease), at a random moment of the heartbeat interval; its time runs from right before the harm. All moments are of one clock,
- * this process' `performance.now`, and none is taken before this process could know of it.
+ * A trial starts on a healthy cluster, at a random moment of the heartbeat interval. Healthy means that all nodes
+ * follow the leader and have the committed entries, and that the leader holds its lease. Timing starts just before the
+ * fault. All times are `performance.now` of this process.
  */
 import type { WritingClient } from "./writer.ts";
 
@@ -21,58 +21,58 @@ export interface Moment extends KnownLeader {
 
 export interface NextLeader {
   readonly led: Promise<Moment>;
-  /** Of the lease; rejects where there are none. */
+  /** Resolves when the new leader holds its lease. Rejects if leases are off. */
   readonly leased: Promise<Moment>;
-  /** Listens no more. */
+  /** Stops listening. */
   close(): void;
 }
 
-/** Nodes that elect a leader, wherever they run. */
+/** The cluster under test, whose nodes are threads or processes. */
 export interface TrialCluster {
-  /** Addresses of NATS. */
+  /** The NATS addresses. */
   readonly servers: readonly string[];
   readonly heartbeatMs: number;
-  /** Resolves to the leader, once all is whole. */
+  /** Resolves to the leader once the cluster is healthy. */
   healthy(): Promise<KnownLeader>;
-  /** As far as is known here, nobody has led since. */
+  /** Returns true if no later leader has been observed. */
   isStillLeader(leader: KnownLeader): boolean;
-  /** Who leads next in a later term than `leader`'s. Listens from now on. */
+  /** Starts listening for the next leader with a term above that of `leader`. */
   next(leader: KnownLeader): NextLeader;
   close(): Promise<void>;
 }
 
-/** In ms from right before the harm. */
+/** All times are in ms since just before the fault. */
 export interface Trial {
   readonly ledMs: number;
   readonly leasedMs: number;
-  /** null: nobody wrote. */
+  /** Null if no client was writing. */
   readonly writes: TrialWrites | null;
-  /** Terms that passed without a leader: votes were split, or a candidate failed. */
+  /** The number of terms that had no leader, because votes were split or a candidate failed. */
   readonly lostTerms: number;
 }
 
 export interface TrialWrites {
   readonly wroteMs: number;
-  /** The longest time in which the client had no answer, across the harm; and the usual one, before it. */
+  /** The client's longest wait across the fault. `usualGapMs` is its median wait before the fault. */
   readonly gapMs: number;
   readonly usualGapMs: number;
 }
 
 export interface TrialFault {
-  /** Nobody writes when it is done: the last that was heard of the leader was a heartbeat. */
+  /** True if the client pauses before the fault, so that the leader's last message is a heartbeat. */
   readonly isIdle?: boolean;
-  /** Does it; the new leader is not waited for here. A trial whose harm fails before there is one fails with it. */
+  /** Injects the fault without waiting for a new leader. A rejection before the election fails the trial. */
   do(leader: string): Promise<unknown>;
-  /** Makes the cluster whole again. */
+  /** Makes the cluster healthy again. */
   heal(leader: string): Promise<unknown>;
 }
 
-/** Nothing of what was waited for has come for so long: the trial has failed. */
+/** A trial fails if one of its steps takes this long. */
 const DEADLINE_MS = 60_000;
-/** In which the client is seen to write as usual. */
+/** The client's usual wait is measured during this time before the fault. */
 const WRITES_BEFORE_MS = 30;
 
-/** `signal` gives it up. */
+/** Aborting `signal` abandons the trial. */
 export async function runTrial(
   trialCluster: TrialCluster,
   writer: WritingClient,
@@ -84,7 +84,7 @@ export async function runTrial(
   try {
     const startedMs = performance.now();
     const done = fault.do(leader.node);
-    // Where it is not done, nobody need ever lead next.
+    // If the injection fails, a new leader may never come.
     const failed = done.then(() => new Promise<never>(() => undefined));
     const led = await withDeadline("a new leader", Promise.race([next.led, failed]), signal);
     const leased = await withDeadline("its lease", next.leased, signal);
@@ -113,7 +113,7 @@ export async function runTrial(
   }
 }
 
-/** Timeouts that are shorter than what a busy machine takes change the leader by themselves: then it is waited for anew. */
+/** With very short timeouts on a busy host, the leader can change by itself. The wait then starts again. */
 async function healthyAtRandomMoment(
   trialCluster: TrialCluster,
   writer: WritingClient,
@@ -132,7 +132,7 @@ async function healthyAtRandomMoment(
 
 export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** @throws Error where it takes too long, or where `signal` says that nobody waits any more */
+/** @throws Error if `promise` takes longer than DEADLINE_MS, or `signal` is aborted. */
 export async function withDeadline<T>(what: string, promise: Promise<T>, signal: AbortSignal): Promise<T> {
   let forget = (): void => undefined;
   const givenUp = new Promise<never>((_, reject) => {

@@ -1,10 +1,10 @@
 /**
- * How regularly heartbeats come to the followers, on an idle machine and with every core taken by others; and what a cluster costs
- * that has nothing to do.
+ * Measures how regularly followers receive heartbeats, on an idle host and with all cores busy, and the CPU use of an
+ * idle cluster.
  *
- * Laws: a heartbeat has come when the follower's core was told of it, by the recording that each node keeps of its own events;
- * gaps are between two of one leader's. CPU is that of the whole process: nodes, broker and this command; with nats-server the
- * server is another process, and is not in it.
+ * Arrival times come from each follower's recording of its core's events. A gap lies between two heartbeats of one
+ * leader. CPU time is that of this whole process, including the embedded broker. A nats-server is a separate process
+ * and is not included.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -19,7 +19,7 @@ import { CLUSTER, pause } from "./harness.ts";
 import { distributions } from "./picture.ts";
 
 const SETTLE_SECONDS = 2;
-/** So long V8 goes on compiling what a cluster at rest runs. */
+/** V8 keeps compiling the code of an idle cluster for about this long. */
 const COMPILING_SECONDS = 60;
 const SECOND_MS = 1_000;
 const RECORD_BYTES = 64 * 1024 * 1024;
@@ -28,7 +28,7 @@ const CASES = ["idle", "busy", "cpu", "rest"] as const;
 type CaseName = (typeof CASES)[number];
 
 export const heartbeat: Bench = {
-  /** Seconds of each case; "rest" waits a minute before. */
+  /** A trial is one second. The case "rest" waits for a minute first. */
   trials: 15,
   nodes: [3],
   nodesMin: 1,
@@ -60,7 +60,7 @@ async function benchHeartbeat(run: BenchRun): Promise<void> {
   }
 }
 
-/** `when` of its life, which is `settleSeconds` after it has a leader. */
+/** Measures from `settleSeconds` after the first election. `when` describes that moment in the name of the case. */
 async function cpu(run: BenchRun, when: string, settleSeconds: number, second: () => void): Promise<void> {
   const { options, record, signal } = run;
   const cluster = await startCluster({ size: sizeOf(options), name: CLUSTER, broker: options.broker });
@@ -122,7 +122,7 @@ async function recordings(cluster: Cluster, nodes: readonly string[], prefix: st
   return files.map((file) => decodeRecording(readFileSync(file)).chunks.flatMap(({ steps }) => steps));
 }
 
-/** Between heartbeats of one leader that came after `sinceMs`. */
+/** Returns the gaps between consecutive heartbeats of one leader after `sinceMs`. */
 export function gapsOf(steps: readonly RecordedStep[], sinceMs: number): number[] {
   const found: number[] = [];
   let last: { readonly from: string; readonly atMs: number } | null = null;
@@ -135,7 +135,7 @@ export function gapsOf(steps: readonly RecordedStep[], sinceMs: number): number[
   return found;
 }
 
-/** Processes that compute and nothing else; they end by themselves, should nobody end them. */
+/** Starts one busy process for each core. Each exits by itself in case the benchmark fails to kill it. */
 function takeCores(seconds: number): ChildProcess[] {
   const untilMs = Date.now() + 60_000 + 2 * SECOND_MS * seconds;
   const program = `while (Date.now() < ${untilMs}) for (let i = 0; i < 1e6; i += 1);`;

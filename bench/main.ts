@@ -1,8 +1,8 @@
 /**
- * `npm run bench -- NAME [options]`: runs one benchmark of the built code. Law: this file only connects `command` to the process.
+ * The entry point of `npm run bench`. It connects `command.ts` to the process.
  *
- * `--cpu-prof DIR` leaves a profile of each thread there, and prints what took the most time; it costs a tenth or so of the
- * speed. Some benchmarks start this file again as one of their processes (`BENCH_PROCESSES`).
+ * `--cpu-prof DIR` writes a profile of each thread and prints the most expensive functions. Profiling costs about a
+ * tenth of the speed. Some benchmarks start this file again as a subprocess (`BENCH_PROCESSES`).
  */
 import { spawnSync } from "node:child_process";
 import { isShortVersionOption } from "../src/cli/args/command-line.ts";
@@ -18,7 +18,7 @@ import { BENCH_PROCESSES, BENCHES } from "./registry.ts";
 
 const TOP = 15;
 
-/** The same once more, in a process that profiles its threads. */
+/** Runs the same command in a process that profiles its threads. */
 function profile({ cpuProf }: BenchRequest): number {
   const folder = cpuProf ?? "";
   const argv = normalizeBenchArguments(process.argv.slice(2), Object.keys(BENCHES));
@@ -33,7 +33,7 @@ function profile({ cpuProf }: BenchRequest): number {
   return status ?? 1;
 }
 
-process.stdout.on("error", () => process.exit(1)); // whoever read it has seen enough
+process.stdout.on("error", () => process.exit(1)); // The reader has closed the pipe.
 
 const [first = "", ...rest] = process.argv.slice(2);
 const subprocess = Object.hasOwn(BENCH_PROCESSES, first) ? BENCH_PROCESSES[first] : undefined;
@@ -53,6 +53,6 @@ else {
     process.stderr.write(`${reasonOf(error)}\n`);
     return 1;
   });
-  // After a failure something may be left that would keep the process alive.
+  // After a failure, leftover handles could keep the process alive.
   await exitWith(exitCode);
 }

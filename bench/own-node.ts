@@ -1,6 +1,6 @@
 /**
- * One node as a process of its own, started as any program does it; for the benchmark that kills it. Law: it says when it leads
- * and when it holds its lease, by the clock that all processes of a machine share; and it ends with whoever started it.
+ * Runs one node in its own process, for the benchmark that kills it. The node reports when it leads and when it holds
+ * its lease, with times from a clock that all processes share. It exits when its parent disconnects.
  */
 import { startNode } from "../src/lib/node/start-node.ts";
 import { CLUSTER } from "./harness.ts";
@@ -27,13 +27,13 @@ export type OwnNodeMessage =
   | { readonly type: "leads" | "leased"; readonly term: number; readonly sharedMs: number }
   | { readonly type: "report"; readonly report: OwnNodeReport };
 
-/** By the monotonic clock of the machine. */
+/** Reads the host's monotonic clock. */
 export const sharedMs = (): number => Number(process.hrtime.bigint()) / 1e6;
 
 export async function runOwnNode({ id, dataDir, servers, nodes }: OwnNodeOptions): Promise<void> {
   const send = (message: OwnNodeMessage): void => void process.send?.(message, () => undefined);
   process.on("disconnect", () => process.exit(0));
-  for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(name, () => undefined); // the parent decides
+  for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(name, () => undefined); // Only the parent ends this process.
   const cluster = { name: CLUSTER, size: nodes };
   const node = await startNode({ cluster, nats: { servers }, dataDir, id, logLevel: "silent" });
   const leads = (term: number): void => send({ type: "leads", term, sharedMs: sharedMs() });

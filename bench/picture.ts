@@ -1,4 +1,4 @@
-/** What can be drawn, as plain values; how is for `chart.ts`. Law: a picture holds no more points than an eye can tell apart. */
+/** Describes charts as plain values, which `chart.ts` renders. Curves are thinned to about a hundred points. */
 import type { Recorded } from "./record.ts";
 
 export interface Curve {
@@ -6,7 +6,7 @@ export interface Curve {
   readonly points: readonly (readonly [x: number, y: number])[];
 }
 
-/** Numbers that somebody else has published, drawn beside ours. */
+/** A figure published elsewhere, which is drawn beside our curves. */
 export interface Mark {
   readonly name: string;
   readonly x: number;
@@ -14,7 +14,7 @@ export interface Mark {
 }
 
 export type Picture =
-  /** How large a share of the samples is not above x. */
+  /** The share of samples at or below x. */
   | {
       readonly type: "distribution";
       readonly title: string;
@@ -22,7 +22,7 @@ export type Picture =
       readonly curves: readonly Curve[];
       readonly marks?: readonly Mark[];
     }
-  /** Something by something else: both axes from their least to their greatest. */
+  /** Curves of y against x. */
   | {
       readonly type: "lines";
       readonly title: string;
@@ -33,7 +33,7 @@ export type Picture =
       readonly curves: readonly Curve[];
       readonly marks?: readonly Mark[];
     }
-  /** One value a name. */
+  /** One bar for each name. */
   | {
       readonly type: "bars";
       readonly title: string;
@@ -43,7 +43,7 @@ export type Picture =
 
 const POINTS_MAX = 100;
 
-/** The cumulative distribution, in percent, thinned to ranks that are evenly spread, and the last few, where the tail is. */
+/** Returns the cumulative distribution in percent. It keeps evenly spaced ranks, and more of them in the tail. */
 export function distributionOf(name: string, samples: readonly number[]): Curve {
   const sorted = [...samples].sort((a, b) => a - b);
   const count = sorted.length;
@@ -59,13 +59,13 @@ export function distributionOf(name: string, samples: readonly number[]): Curve 
   return { name, points };
 }
 
-/** The distributions of all spreads of a unit. */
+/** Returns the distributions of all sampled cases with this unit. */
 export const distributions = (recorded: readonly Recorded[], unit: string): Curve[] =>
   recorded.flatMap((one) =>
     one.samples !== undefined && one.unit === unit ? [distributionOf(one.name, one.samples)] : [],
   );
 
-/** The cases that have a place, by line; `y` of each: null leaves it out. */
+/** Groups the cases that have a `place` into curves. A case is left out if `y` returns null for it. */
 export function linesOf(recorded: readonly Recorded[], y: (one: Recorded) => number | null): Curve[] {
   const lines = new Map<string, [number, number][]>();
   for (const one of recorded) {

@@ -1,6 +1,6 @@
 /**
- * A cluster of processes, a node each, over a broker in this one. Law: what it started it ends; a node that ends and was not
- * killed is an error.
+ * A trial cluster with one process for each node, and a broker started by this process. `close` ends all of them. A
+ * node that exits without being killed is an error.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
@@ -14,7 +14,7 @@ import { type OwnNodeMessage, type OwnNodeOptions, type OwnNodeReport, sharedMs 
 import { BENCH_PROGRAM } from "./program.ts";
 
 const POLL_MS = 20;
-/** The client writes on while the nodes are asked, one after the other. */
+/** The client keeps writing while the reports are collected, so a healthy follower may seem this far behind. */
 const SLACK_ENTRIES = 50;
 
 type NodeMessage = { readonly node: string; readonly message: OwnNodeMessage };
@@ -27,7 +27,7 @@ export class ProcessCluster implements TrialCluster {
   readonly #ids: readonly string[];
   readonly #children = new Map<string, ChildProcess>();
   readonly #listeners = new Set<(received: NodeMessage) => void>();
-  /** Of those in which somebody has led. */
+  /** The highest term in which a leader was observed. */
   #newestTerm = 0;
   #failure: Error | null = null;
   #isClosed = false;
@@ -58,7 +58,7 @@ export class ProcessCluster implements TrialCluster {
     });
   }
 
-  /** SIGKILL; resolves once it is gone, at once where it had ended by itself. */
+  /** Sends SIGKILL, and resolves once the process has exited. */
   async kill(id: string): Promise<void> {
     const child = this.#children.get(id);
     if (child === undefined) return;
@@ -115,7 +115,7 @@ export class ProcessCluster implements TrialCluster {
     return { moment, close: () => this.#listeners.delete(listener) };
   }
 
-  /** null: it is not up. */
+  /** Resolves to null if the node is not running. */
   #report(id: string): Promise<OwnNodeReport | null> {
     const child = this.#children.get(id);
     if (child?.connected !== true) return Promise.resolve(null);
@@ -135,7 +135,7 @@ export class ProcessCluster implements TrialCluster {
   }
 }
 
-/** null: it is not whole yet. */
+/** Returns the leader, or null if the cluster is not healthy yet. */
 function healthyUnder(ids: readonly string[], reports: readonly (OwnNodeReport | null)[]): KnownLeader | null {
   const place = reports.findIndex((report) => report?.role === "leader");
   const [node, leader] = [ids[place], reports[place]];

@@ -1,4 +1,4 @@
-/** Profiles of all threads of a process, as `node --cpu-prof` leaves them in a folder: where the time went, by function. */
+/** Summarizes, by function, the profiles that `node --cpu-prof` writes for the threads of a process. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -8,17 +8,17 @@ interface Profile {
     readonly callFrame: { readonly functionName: string; readonly url: string; readonly lineNumber: number };
   }[];
   readonly samples: readonly number[];
-  /** In us. */
+  /** The unit is microseconds. */
   readonly timeDeltas: readonly number[];
 }
 
-/** Names of the profiles in a folder; none where it is yet to be. */
+/** Returns the names of the profiles in `folder`, which need not exist. */
 export const profilesIn = (folder: string): string[] =>
   existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith(".cpuprofile")) : [];
 
 /**
- * The `count` functions that took the most time themselves, over all threads, a line of text each; idling is none.
- * `before`: the profiles of earlier runs.
+ * Returns one line for each of the `count` functions with the most self time over all threads, excluding idle time. The
+ * profiles in `before` come from earlier runs and are ignored.
  */
 export function topOfProfiles(folder: string, before: readonly string[], count: number): string[] {
   const selfUs = new Map<string, number>();

@@ -1,4 +1,4 @@
-/** How far a benchmark is: one line on a terminal, written over; in a pipe, nothing. Law: not more often than an eye can follow. */
+/** Shows a benchmark's progress on one line of a terminal, at most ten times a second. Nothing is written to a pipe. */
 
 export interface ProgressStream {
   readonly isTTY?: boolean;
@@ -26,7 +26,7 @@ export class ProgressLine {
     this.#stream.write(`\r${done}/${of}\u001b[K`);
   }
 
-  /** Takes the line away, so that others can be written. */
+  /** Erases the line, so that other output can be written. */
   clear(): void {
     if (this.#isShown) this.#stream.write("\r\u001b[K");
     this.#isShown = false;

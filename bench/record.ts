@@ -1,20 +1,20 @@
 /**
- * What a benchmark has measured so far. Law: it is whole at any moment, so that a run that is broken off tells what it has; and a
- * case of which nothing was measured is none.
+ * Collects the results of a benchmark. They can be read at any moment, so an interrupted run still reports what it has
+ * measured. A case without samples is omitted.
  */
 import { Samples } from "./samples.ts";
 import { type Better, type Case, type LinePosition, rateOf, summarise } from "./summary.ts";
 
-/** A case with what is behind it, as it is written to a file. */
+/** A case with its samples, as it is written to a file. */
 export type Recorded = Case & {
   readonly better: Better;
-  /** Of a spread: all samples, or the reservoir of them (`samples.ts`). */
+  /** The samples of a spread, or a random subset of them (see `samples.ts`). */
   readonly samples?: readonly number[];
   readonly place?: LinePosition;
 };
 
 export interface SpreadOptions {
-  /** Default "less". */
+  /** The default is "less". */
   readonly better?: Better;
   readonly place?: LinePosition;
 }
@@ -35,10 +35,12 @@ interface OpenRate extends RateOptions {
 }
 
 export class Recorder {
-  /** In the order in which they were first spoken of. */
+  /** The cases, in the order of their first use. */
   readonly #cases = new Map<string, OpenSpread | OpenRate>();
 
-  /** The samples of the case `name`, to be added to: the same ones at every call. */
+  /**
+   * Returns the samples of the case `name`, to which the caller adds. Each call with that name returns the same object.
+   */
   spread(name: string, unit: string, options: SpreadOptions = {}): Samples {
     const known = this.#cases.get(name);
     if (known !== undefined && "samples" in known) return known.samples;
@@ -47,7 +49,7 @@ export class Recorder {
     return samples;
   }
 
-  /** A second one of that name takes the place of the first. */
+  /** Replaces any earlier rate with the same name. */
   rate(name: string, unit: string, rate: number, options: RateOptions): void {
     this.#cases.set(name, { ...options, unit, rate });
   }
@@ -63,7 +65,7 @@ export class Recorder {
   }
 }
 
-/** As it is printed. */
+/** Returns only the fields that are printed. */
 export function plainCase({ better: _better, samples: _samples, place: _place, ...plain }: Recorded): Case {
   return plain;
 }

@@ -1,4 +1,4 @@
-/** The benchmarks by name. Law: one that is not here is none; a new one stands here and in the help. */
+/** Lists the benchmarks by name. Add a new benchmark here and to the help text in `src/i18n`. */
 import type { Bench } from "./bench.ts";
 import { commit } from "./commit.ts";
 import { election } from "./election.ts";
@@ -24,7 +24,7 @@ export const BENCHES: Readonly<Record<string, Bench>> = {
   endurance,
 };
 
-/** What a benchmark starts as a process of its own: `bench.js NAME JSON`. */
+/** The subprocesses that benchmarks start with `bench.js NAME JSON`. */
 export const BENCH_PROCESSES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = {
   "own-node": ([json = "{}"]) => runOwnNode(JSON.parse(json)),
   "endurance-cluster": ([json = "{}"]) => serve(JSON.parse(json)),

@@ -1,4 +1,6 @@
-/** What a run is told as: to people, to programs, to files. Law: whoever reads a figure reads what it was measured under. */
+/**
+ * Outputs the results of a run as text, as JSON and as files. Every form includes the conditions of the measurement.
+ */
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { codeOf, reasonOf } from "../src/lib/errors.ts";
@@ -36,7 +38,10 @@ export function print({ out, translate }: BenchOutput, result: ResultFile): void
   out.write(`${translate("circumstances", values)}\n`);
 }
 
-/** null: it cannot be read, or is of another benchmark; the reason was told. Read before the run, so that a slip costs none. */
+/**
+ * Reads the file of `--against` before the run, so that a typo wastes no run. If the file is unreadable or belongs to
+ * another benchmark, prints the reason and returns null.
+ */
 export function readEarlier({ err, translate }: BenchOutput, file: string, bench: string): EarlierResult | null {
   try {
     const earlier = parseResult(readTextFile("--against", file, RESULT_FILE_BYTES_MAX));
@@ -61,7 +66,7 @@ export function printComparison(output: BenchOutput, file: string, result: Resul
   for (const one of compare(result.cases, earlier.cases)) out.write(`${comparisonLine(translate, one)}\n`);
 }
 
-/** Figures depend on them, and not every case names them. */
+/** These options affect the figures, but do not appear in the name of every case. */
 const SIGNIFICANT_OPTIONS = ["nodes", "broker", "valueBytes", "commits", "snapshotEvery"] as const;
 
 const machine = ({ cpu, node }: Pick<BenchSummary, "cpu" | "node">): string => `${cpu}, node ${node}`;
@@ -78,7 +83,7 @@ function comparisonLine(translate: BenchTranslate, one: Comparison): string {
   return translate("against.spread", { name, p50: ratio(p50), p99: ratio(p99), ...verdicts });
 }
 
-/** The JSON first: it is what took so long. */
+/** Writes the JSON first, so that a failure to draw does not lose the measurements. */
 export async function writeFiles(
   output: BenchOutput,
   folder: string,

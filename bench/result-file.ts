@@ -1,12 +1,12 @@
 /**
- * A run of a benchmark as it is kept: `NAME.json`, format 1.
+ * The result file of a benchmark, `NAME.json`, in format 1.
  *
  *     { "format": 1, "bench", "date" (ISO 8601), "options", "loadBefore", "load", "cores", "cpu", "node", "sync", "interrupted",
  *       "cases": [{ "name", "unit", "better", "n", "p50", "p90", "p99", "max", "mean", "samples": [...] }
- *                 | { "name", "unit", "better", "rate" }], each with "place": { "line", "x" } where it is a point on a line }
+ *                 | { "name", "unit", "better", "rate" }], each with "place": { "line", "x" } if it is a point on a curve }
  *
- * `samples` are all of them up to 50,000, and beyond that a sample of these (`samples.ts`), in `unit`, rounded to thousandths.
- * Law: what is read is checked as any bytes from outside are, and a format that is not known is refused.
+ * `samples` holds up to 50,000 values (see `samples.ts`), in `unit`, rounded to thousandths. A file is validated when
+ * it is read, and an unknown format is refused.
  */
 import type { BenchOptions } from "./arguments.ts";
 import type { Recorded } from "./record.ts";
@@ -31,7 +31,7 @@ const rounded = (value: number): number => Math.round(value * 1000) / 1000;
 export const resultText = (result: ResultFile): string =>
   `${JSON.stringify(result, (key, value: unknown) => (key === "samples" && Array.isArray(value) ? value.map(rounded) : value))}\n`;
 
-/** @throws Error which says what is wrong with the text */
+/** @throws Error that describes what is wrong with the text. */
 export function parseResult(text: string): EarlierResult {
   const value = plainObject(JSON.parse(text), "the file");
   if (value.format !== FORMAT) throw new TypeError(`format ${JSON.stringify(value.format)}: known is ${FORMAT}`);

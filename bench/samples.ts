@@ -1,9 +1,9 @@
 /**
- * Samples of one measure. Law: n, the mean and the maximum are of all that was added; the percentiles are of what is kept, which
- * is everything up to `KEPT_MAX`, and beyond that a sample of it in which each had the same chance (Vitter's algorithm R).
+ * Collects the samples of one measurement. The count, mean and maximum cover all samples. Percentiles come from the
+ * kept samples: all of them up to `KEPT_MAX`, and beyond that a uniform random subset (Vitter's algorithm R).
  */
 
-/** A p99 of so many is off by a thousandth of the ranks. */
+/** With this many samples, a p99 is accurate to about a thousandth of the ranks. */
 export const KEPT_MAX = 50_000;
 
 export class Samples {

@@ -1,6 +1,6 @@
 /**
- * A cluster of the scale benchmark, in a process of its own, so that its memory and CPU are nobody else's. Law: it does one job,
- * says what it has measured, and ends; or it ends when the one who asked does.
+ * A cluster of the scale benchmark. It runs in its own process, so that its memory and CPU can be measured separately.
+ * The process runs one job, sends the result and exits. It also exits when its parent disconnects.
  */
 import { readFileSync } from "node:fs";
 import { performance } from "node:perf_hooks";
@@ -14,9 +14,9 @@ import { LONG_WAIT, type Ours, startOurs } from "./peers/ours.ts";
 export const SCALE_CLUSTER = "scale-cluster";
 
 export type ScaleJob =
-  /** What an idle cluster of so many costs; `commits` 0: they are not measured. */
+  /** Measures the cost of a cluster of `nodes`. If `commits` is 0, throughput is not measured. */
   | { readonly type: "nodes"; readonly nodes: number; readonly elections: number; readonly commits: number }
-  /** What a log of so many entries costs; `snapshotEvery` null: no snapshot shortens it. */
+  /** Measures the cost of a log of `entries`. If `snapshotEvery` is null, the log is never compacted. */
   | {
       readonly type: "log";
       readonly entries: number;
@@ -26,22 +26,22 @@ export type ScaleJob =
 
 export interface NodesResult {
   readonly type: "nodes";
-  /** From the call to a cluster whose nodes all hear each other, and have a leader. */
+  /** The time until all nodes are connected and have a leader. */
   readonly startMs: number;
   readonly idlePercent: number;
   readonly residentMib: number;
-  /** From a crash of the leader to the next. */
+  /** The times from a crash of the leader to the next leader. */
   readonly failoverMs: readonly number[];
-  /** 0: not measured. */
+  /** This is 0 if throughput was not measured. */
   readonly commitsPerSecond: number;
   readonly commitCpuUs: number;
 }
 
 export interface LogResult {
   readonly type: "log";
-  /** From the order to restart a follower to its having applied what the leader had. */
+  /** The times from restarting a follower until it has caught up with the leader. */
   readonly restartMs: readonly number[];
-  /** Before the log was written, and with it. */
+  /** The memory before the log was written. `residentMib` is the memory afterwards. */
   readonly residentMibBefore: number;
   readonly residentMib: number;
 }
@@ -56,7 +56,7 @@ const NEVER = 1_000_000_000;
 const POLL_MS = 2;
 const NO_SIGNAL = new AbortController().signal;
 
-/** Runs the job, tells its result, and closes. */
+/** Runs the job, sends its result to the parent, and exits. */
 export async function serveScale(job: ScaleJob): Promise<void> {
   process.on("disconnect", () => process.exit(1));
   tuneGarbageCollection(job.type === "nodes" ? job.nodes : 3);
@@ -81,7 +81,7 @@ async function nodesJob({ nodes, elections, commits }: Extract<ScaleJob, { type:
   }
 }
 
-/** In percent of a core. */
+/** Returns the idle CPU use in percent of a core. */
 async function idle(): Promise<number> {
   const before = process.cpuUsage();
   const startedMs = performance.now();
@@ -105,7 +105,10 @@ async function failOver(cluster: Cluster): Promise<number> {
   return tookMs;
 }
 
-/** When another leads. It is waited for: who looks again and again takes a core from those who elect. */
+/**
+ * Resolves to the time at which another node leads. It uses events, because polling would take a core from the
+ * election.
+ */
 const momentOfNext = (cluster: Cluster, leader: string): Promise<number> =>
   new Promise((resolve) => {
     const stop = cluster.observe((event) => {
@@ -115,7 +118,7 @@ const momentOfNext = (cluster: Cluster, leader: string): Promise<number> =>
     });
   });
 
-/** The node has applied what the leader had committed when it was asked. */
+/** Waits until the node has applied everything that the leader had committed at the time of the call. */
 async function waitUntilCaughtUp(cluster: Cluster, node: string): Promise<void> {
   const { commitIndex } = await cluster.node(await cluster.waitForLeader(LONG_WAIT)).report();
   while ((await cluster.node(node).report()).appliedIndex < commitIndex) await pause(POLL_MS);

@@ -1,9 +1,9 @@
 /**
- * What grows: with the nodes of a cluster in one process (start, idle CPU, memory, election, rate of commits), and with the length
- * of the log (memory, and how long a follower takes to come back).
+ * Measures how costs grow with the number of nodes in one process (start, idle CPU, memory, election, throughput) and
+ * with the length of the log (memory, restart of a follower).
  *
- * Law: each figure is of a fresh process, since memory that was once taken is seldom given back. All nodes share the machine:
- * what many of them cost is the cost of so many threads on its cores, and no measure of so many machines.
+ * Each job runs in a fresh process, because a process seldom returns memory. All nodes share the host, so the figures
+ * describe that many threads, not that many hosts.
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";
@@ -12,7 +12,7 @@ import { linesOf } from "./picture.ts";
 import { BENCH_PROGRAM } from "./program.ts";
 import { type LogResult, type NodesResult, SCALE_CLUSTER, type ScaleJob, type ScaleResult } from "./scale-cluster.ts";
 
-/** Larger clusters are for reads and for show: a commit there waits for too many on too few cores. */
+/** Throughput is not measured in larger clusters, where it would only show the lack of cores. */
 const COMMITS_UP_TO_NODES = 9;
 const COMMITS = 40_000;
 const LOG_LENGTHS = [1_000, 10_000, 100_000, 300_000];
@@ -58,9 +58,9 @@ async function benchScale(run: BenchRun): Promise<void> {
   }
 }
 
-/** null: it was broken off. */
+/** Returns null if the run was interrupted. */
 async function resultOf(job: ScaleJob, signal: AbortSignal): Promise<ScaleResult | null> {
-  // A Ctrl-C is for the benchmark. Whatever becomes of it, the child ends when its channel does.
+  // Ctrl-C must reach only the benchmark. The child exits when its IPC channel closes.
   const child = fork(BENCH_PROGRAM, [SCALE_CLUSTER, JSON.stringify(job)], { detached: true });
   const exited = once(child, "exit");
   const stop = (): void => child.disconnect();

@@ -1,11 +1,11 @@
-/** What a benchmark says at its end: each case with its spread, and the circumstances without which a number is none. */
+/** The summary of a benchmark: the statistics of each case, and the conditions under which they were measured. */
 import { availableParallelism, cpus } from "node:os";
 import { Samples } from "./samples.ts";
 
-/** Which way a figure is good. */
+/** Says whether a lower or a higher figure is better. */
 export type Better = "less" | "more";
 
-/** How long something took, over many times. */
+/** The distribution of a repeated measurement. */
 export interface Spread {
   readonly name: string;
   readonly n: number;
@@ -17,7 +17,7 @@ export interface Spread {
   readonly unit: string;
 }
 
-/** How much there was of something: per second, or per commit. */
+/** A single figure, such as operations per second or CPU per commit. */
 export interface Rate {
   readonly name: string;
   readonly rate: number;
@@ -26,7 +26,7 @@ export interface Rate {
 
 export type Case = Spread | Rate;
 
-/** Where a case stands in a picture of lines: on which line, and how far to the right. */
+/** The position of a case in a line chart: its curve and its x value. */
 export interface LinePosition {
   readonly line: string;
   readonly x: number;
@@ -35,24 +35,24 @@ export interface LinePosition {
 export interface BenchSummary {
   readonly bench: string;
   readonly cases: readonly Case[];
-  /** One-minute load averages of the machine, before and at the end. */
+  /** The host's one-minute load average before the run. `load` is the same at the end. */
   readonly loadBefore: number;
   readonly load: number;
   readonly sync: string;
   readonly node: string;
   readonly cpu: string;
   readonly cores: number;
-  /** It was told to stop before it was done. */
+  /** True if the run stopped before it was complete. */
   readonly interrupted: boolean;
 }
 
 const rounded = (value: number): number => Math.round(value * 1000) / 1000;
 
-/** Of ascending numbers, the one that `share` of them are not above: by nearest rank. */
+/** Returns the percentile `share` of ascending numbers, by nearest rank. */
 export const atShare = (sorted: ArrayLike<number>, share: number): number =>
   sorted[Math.min(sorted.length - 1, Math.max(0, Math.ceil(sorted.length * share) - 1))] ?? Number.NaN;
 
-/** @param samples at least one, in `unit` */
+/** `samples` must hold at least one value, in `unit`. */
 export function summarise(name: string, unit: string, samples: Samples | ArrayLike<number>): Spread {
   const all = samples instanceof Samples ? samples : samplesOf(samples);
   const sorted = Float64Array.from(all.kept).sort();
@@ -76,14 +76,14 @@ function samplesOf(values: ArrayLike<number>): Samples {
 
 export const rateOf = (name: string, unit: string, rate: number): Rate => ({ name, rate: rounded(rate), unit });
 
-/** Of this process and machine. */
+/** Describes the Node.js version and the host's processors. */
 export const machineInfo = (): Pick<BenchSummary, "node" | "cpu" | "cores"> => ({
   node: process.version,
   cpu: `${cpus().length} x ${cpus()[0]?.model ?? "unknown"}`,
   cores: availableParallelism(),
 });
 
-/** A case as a line of text. */
+/** Formats a case as a line of text. */
 export function lineOf(one: Case): string {
   if ("rate" in one) return `${one.name}: ${one.rate} ${one.unit}`;
   const { name, n, p50, p90, p99, max, mean, unit } = one;

@@ -1,4 +1,4 @@
-/** What the disk alone takes: a write of one entry's size behind the last and its fdatasync, one after the other, as a node asks for it. */
+/** Measures the disk alone: sequential writes of one entry's size, each followed by fdatasync. */
 import { closeSync, fdatasync, openSync, write, writeSync } from "node:fs";
 import { join } from "node:path";
 import { performance } from "node:perf_hooks";
@@ -12,7 +12,7 @@ export async function syncAlone(record: Recorder): Promise<void> {
   const scratch = new Scratch();
   const descriptor = openSync(join(scratch.path, "file"), "w");
   try {
-    // Written beforehand, as the nodes' segments are: a sync then has no blocks to find.
+    // The file is preallocated like a segment, so that a sync does not have to allocate blocks.
     writeSync(descriptor, Buffer.alloc(COUNT * BYTES));
     await synced(descriptor, Buffer.alloc(1), 0);
     const samples = record.spread(`fdatasync of ${BYTES} B alone`, "ms");

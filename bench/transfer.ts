@@ -1,8 +1,6 @@
 /**
- * Planned hand-over: how long it takes, and what a client that writes one value after the other sees of it: the longest time
- * without an answer, which holds one whole write beside the hand-over itself; the usual time between two answers stands beside it.
- *
- * Law: those of `harness.ts`.
+ * Measures a leadership transfer: its duration, and the longest wait of a client that writes continuously. That wait
+ * includes one ordinary write, so the client's usual wait is recorded too. `harness.ts` defines a trial.
  */
 import { isGraftError } from "../src/lib/errors.ts";
 import { sizeOf } from "./arguments.ts";
@@ -60,8 +58,8 @@ async function benchTransfer({ options, record, signal, progress }: BenchRun): P
 }
 
 /**
- * On a busy machine an heir may be late, and its leader goes on leading. It is asked again then, and the time runs on: left out, the
- * slowest hand-overs would be missing.
+ * On a busy host the successor may be late, and the transfer times out. The transfer is then requested again within the
+ * same trial, because skipping the trial would hide the slowest results.
  */
 export async function untilTaken(handOver: () => Promise<void>, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
@@ -69,7 +67,7 @@ export async function untilTaken(handOver: () => Promise<void>, signal: AbortSig
       return await handOver();
     } catch (error) {
       if (!isGraftError(error)) throw error;
-      if (error.code === "NOT_LEADER") return; // the late heir has won after all
+      if (error.code === "NOT_LEADER") return; // The late successor has won after all.
       if (error.code !== "TIMED_OUT") throw error;
     }
   }

@@ -1,6 +1,6 @@
 /**
- * A cluster of workers in this process, as `startCluster` makes it, over a broker of its own or one that was started without the
- * events by which connections are said to have ended. Law: what it started it ends.
+ * A trial cluster of worker threads in this process, as `startCluster` creates it. It uses its own broker, or a
+ * nats-server without disconnect events. `close` ends both.
  */
 import { type NatsServer, startNatsServer } from "../src/lab/broker/nats-server.ts";
 import { type Cluster, startChecked } from "../src/lab/cluster/cluster.ts";
@@ -12,7 +12,7 @@ import { CLUSTER, type KnownLeader, type Moment, type NextLeader, pause, type Tr
 
 const POLL_MS = 20;
 
-/** Of several moments that it is told, the first counts. */
+/** Returns a promise and its resolver. Only the first call of `settle` counts. */
 function newMoment(): { readonly promise: Promise<Moment>; readonly settle: (moment: Moment) => void } {
   let settle: (moment: Moment) => void = () => undefined;
   const promise = new Promise<Moment>((resolve) => {
@@ -23,11 +23,11 @@ function newMoment(): { readonly promise: Promise<Moment>; readonly settle: (mom
 
 export interface WorkerClusterOptions {
   readonly nodes: number;
-  /** "plain": a nats-server that tells of no connection that ends. */
+  /** "plain" is a nats-server that does not publish disconnect events. */
   readonly broker: "embedded" | "nats-server" | "plain";
   readonly timing?: Partial<Timing>;
   readonly hints?: HintSources;
-  /** Default: that of the cluster. */
+  /** The default is that of `startCluster`. */
   readonly leaseMs?: number;
 }
 
@@ -37,7 +37,7 @@ export class WorkerCluster implements TrialCluster {
   readonly heartbeatMs: number;
   readonly leaseMs: number;
   readonly #server: NatsServer | null;
-  /** Of those in which somebody has led. */
+  /** The highest term in which a leader was observed. */
   #newestTerm = 0;
   #isClosed = false;
 
@@ -49,7 +49,7 @@ export class WorkerCluster implements TrialCluster {
       name: CLUSTER,
       timing,
       logLevel: "silent",
-      // Who is down is brought back by the trial.
+      // The trial restarts crashed nodes itself.
       restart: false,
       onEvent: (event) => {
         if (event.type === "clusterStarted") nats = event.nats;
@@ -94,7 +94,9 @@ export class WorkerCluster implements TrialCluster {
     throw new Error("closed before all was whole");
   }
 
-  /** One that has lost the lead and won it again does not: its terms would count as lost ones. */
+  /**
+   * Returns false for a node that has lost and regained leadership, because the terms in between would count as lost.
+   */
   isStillLeader({ node, term }: KnownLeader): boolean {
     return this.cluster.leader === node && this.#newestTerm <= term;
   }
@@ -103,7 +105,7 @@ export class WorkerCluster implements TrialCluster {
     const led = newMoment();
     const leased = newMoment();
     const controller = new AbortController();
-    // Who leads first may be replaced before it holds its lease.
+    // The first new leader may be replaced before it holds its lease.
     const stop = this.cluster.observe((event: ClusterEvent) => {
       if (event.type !== "leaderChange" || event.term <= term) return;
       led.settle({ node: event.node, term: event.term, atMs: performance.now() });
@@ -150,7 +152,7 @@ export class WorkerCluster implements TrialCluster {
       const holdsLease = this.leaseMs === 0 || cluster.node(node).isLeader();
       return isHealthy && holdsLease ? { node, term: leader.term } : null;
     } catch {
-      return null; // somebody is down, or not up yet
+      return null; // A node is down or still starting.
     }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A client that writes one value after the other, through whatever happens. Law: only a write that was acknowledged counts; one
- * whose outcome is not known is given up, and the next is begun at once.
+ * A client that writes one value after another, across any fault. Only acknowledged writes count. After a write with an
+ * unknown outcome, the client moves on to the next one.
  */
 
 import { connectKv } from "../src/lib/client/connect.ts";
@@ -12,7 +12,7 @@ import { atShare } from "./summary.ts";
 const VALUE = new Uint8Array(256).fill(7);
 const KEYS = 64;
 const AGAIN_AFTER_MS = 1;
-/** Answers under the new leader, among which the longest wait has ended. */
+/** After this many responses under the new leader, the longest wait is known to have ended. */
 const ANSWERS_AFTER = 3;
 
 export interface Gap {
@@ -21,8 +21,8 @@ export interface Gap {
 }
 
 /**
- * Ascending moments of answers. The longest time between two of them that ends behind `fromMs` and begins before `untilMs`; null: there
- * is none. What begins later, a sync that takes its time, has nothing to do with what happened between these moments.
+ * Returns the longest gap in the ascending times `answersMs` that ends after `fromMs` and begins before `untilMs`, or
+ * null. A later gap, such as a slow sync, is unrelated to the fault.
  */
 export function longestGap(answersMs: readonly number[], fromMs: number, untilMs: number): Gap | null {
   let longest: Gap | null = null;
@@ -41,7 +41,7 @@ export class WritingClient {
   #waits: (() => void)[] = [];
   #answersMs: number[] = [];
   #isStopped = false;
-  /** Between two writes; null: it writes. */
+  /** Set while the client is paused, and null while it writes. */
   #rest: { readonly begun: () => void; readonly over: Promise<void>; readonly end: () => void } | null = null;
 
   static async open(servers: readonly string[]): Promise<WritingClient> {
@@ -55,13 +55,16 @@ export class WritingClient {
     this.#running = this.#run();
   }
 
-  /** Resolves at the next answer. What was answered before is forgotten, but for the last. */
+  /** Resolves at the next response, and discards the times of all earlier responses but the last. */
   next(): Promise<void> {
     this.#answersMs = this.#answersMs.slice(-1);
     return this.#answered();
   }
 
-  /** The longest wait of the client that ended behind `harmedMs` and began before `ledMs`, once it has had some answers behind that. */
+  /**
+   * Waits for a few responses after `ledMs`. Then returns the longest gap that ended after `faultAtMs` and began before
+   * `ledMs`.
+   */
   async gapAfter(faultAtMs: number, ledMs: number): Promise<Gap> {
     for (;;) {
       const under = this.#answersMs.filter((atMs) => atMs >= ledMs).length;
@@ -71,7 +74,7 @@ export class WritingClient {
     }
   }
 
-  /** Resolves once the write that is under way is done; none is begun until `goOn`. */
+  /** Pauses the client until `resume`. Resolves once the current write has finished. */
   rest(): Promise<void> {
     return new Promise((begun) => {
       let end = (): void => undefined;
@@ -87,7 +90,7 @@ export class WritingClient {
     this.#rest = null;
   }
 
-  /** The median time between two answers before `untilMs`. */
+  /** Returns the median gap between responses before `untilMs`. */
   usualGap(untilMs: number): number {
     const before = this.#answersMs.filter((atMs) => atMs < untilMs);
     const gaps = before.slice(1).map((atMs, place) => atMs - (before[place] ?? atMs));
@@ -100,7 +103,7 @@ export class WritingClient {
   async close(): Promise<void> {
     this.#isStopped = true;
     this.resume();
-    // One that waits for a leader gets no answer any more.
+    // Close the connection first, to end a write that is waiting for a leader.
     await this.#close();
     await this.#running;
   }

@@ -1,9 +1,8 @@
 /**
- * Commits and reads of ours beside others', in one run: etcd, JetStream, and the floor.
+ * Compares commits and reads with etcd, JetStream and the floor (`model.ts`) in one run.
  *
- * Law: a figure of one is never set against a figure of another that was taken at another time. They run in blocks, one after
- * the other, and again (A B A B), each block with a fresh cluster of its own and nobody else's beside it; what is compared
- * is pooled over the blocks. Who is not here is skipped, with a line that says so.
+ * Only figures from the same run are compared. The systems take turns (A B A B), each block runs alone on a fresh
+ * cluster, and the samples of a system's blocks are pooled. A system that is not installed is skipped with a note.
  */
 import { performance } from "node:perf_hooks";
 import { type BenchOptions, sizeOf } from "../arguments.ts";
@@ -18,18 +17,18 @@ import { ours } from "./ours.ts";
 import { KEYS, type Peer, type PeerKind, READ_NOTHING } from "./peer.ts";
 
 const ROUNDS = 2;
-/** More than there are keys. */
+/** This exceeds the number of keys, so the warm-up writes every key. */
 const WARM_UP = 8192;
 const WARM_UP_OUTSTANDING = 128;
 const WARM_UP_ALONE = 300;
 const WARM_UP_MS = 25_000;
-/** Of these, fewer at a time will do. */
+/** Values above this size are warmed up with fewer concurrent writes. */
 const LARGE_BYTES = 16 * 1024;
 const PER_OUTSTANDING = 20;
-/** A connection of its own is worth it from so many on. */
+/** Several connections are used only if each gets this many outstanding requests. */
 const PER_CONNECTION_MIN = 16;
 
-/** So many operations under way on so many connections. */
+/** The number of concurrent operations, and of the connections that carry them. */
 export interface Pressure {
   readonly outstanding: number;
   readonly connections: number;
@@ -46,20 +45,23 @@ export const pressures = ({ outstanding, connections }: BenchOptions): Pressure[
       .map((count) => ({ outstanding: each, connections: count })),
   );
 
-/** Puts and reads under each pressure. */
+/** Returns puts and reads under each pressure. */
 export const allMeasures = (options: BenchOptions): Measure[] =>
   (["put", "get"] as const).flatMap((operation) => pressures(options).map((pressure) => ({ operation, ...pressure })));
 
 export const titleOf = ({ outstanding, connections }: Pressure): string =>
   `${outstanding} outstanding on ${connections} connection${connections === 1 ? "" : "s"}`;
 
-/** How many are measured at least: of one at a time the trials, of many so many rounds of them. */
+/**
+ * Returns the minimum number of operations to measure: `trials`, or PER_OUTSTANDING for each concurrent operation if
+ * that is more.
+ */
 export const countOf = ({ outstanding }: Pressure, trials: number): number =>
   Math.max(trials, outstanding * PER_OUTSTANDING);
 
 /**
- * Writes every key, so that it can be read, then goes on, by many at a time and one by one, until a cluster in JavaScript is at its best:
- * in its first seconds a third of its CPU goes into compiling, and its rate grows for some 25 s.
+ * Writes every key, so that it can be read, and continues with concurrent and single writes until V8 has optimized the
+ * code. In its first seconds a cluster spends a third of its CPU on compiling, and its rate grows for about 25 s.
  */
 export async function warmUp(peer: Peer, connections: number, valueBytes: number, signal: AbortSignal): Promise<void> {
   const isLarge = valueBytes > LARGE_BYTES;
@@ -71,7 +73,7 @@ export async function warmUp(peer: Peer, connections: number, valueBytes: number
   } while (performance.now() < untilMs && !signal.aborted);
 }
 
-/** What one did in one measure, over all blocks. */
+/** The results of one system for one measurement, pooled over all blocks. */
 interface Pool {
   readonly tookMs: number[];
   elapsedMs: number;
@@ -84,7 +86,7 @@ interface Contender {
   readonly pools: ReadonlyMap<Measure, Pool>;
 }
 
-/** Ours first; then the floor, and the peers that were asked for. */
+/** Measures graft-ts, then the floor, then the requested peers. */
 export async function contest(run: BenchRun, measures: readonly Measure[]): Promise<void> {
   const { signal } = run;
   const contenders = await present(run, measures);
@@ -102,7 +104,7 @@ export async function contest(run: BenchRun, measures: readonly Measure[]): Prom
   }
 }
 
-/** All of them are alike. */
+/** All systems use the same cluster size and value size. */
 const clusterOf = (options: BenchOptions) => ({ nodes: sizeOf(options), valueBytes: options.valueBytes[0] ?? 256 });
 
 async function present({ options, note }: BenchRun, measures: readonly Measure[]): Promise<Contender[]> {
@@ -174,13 +176,13 @@ function recordPool(record: Recorder, { kind }: Contender, title: string, measur
   record.rate(`${kind.name}: rate of ${title}`, "/s", perSecond(pool), { better: "more", place });
   const each = (us: number): number => us / pool.tookMs.length;
   record.rate(`${kind.name}: CPU of ${title}`, "us each", each(pool.cpuUs), { better: "less" });
-  // Of a peer that runs in processes of its own, this is the client alone.
+  // If a peer runs in its own processes, this is the CPU of the client alone.
   record.rate(`${kind.name}: CPU in this process of ${title}`, "us each", each(pool.ownCpuUs), { better: "less" });
 }
 
 type Named = readonly [name: string, pool: Pool];
 
-/** Above 1: ours is faster. */
+/** A ratio above 1 means that graft-ts is faster. */
 function recordRatios(record: Recorder, [own, ownPool]: Named, [other, pool]: Named, title: string): void {
   const [ownTook, took] = [summarise("", "ms", ownPool.tookMs), summarise("", "ms", pool.tookMs)];
   const ratio = (name: string, value: number): void => record.rate(name, "times", value, { better: "more" });

@@ -1,7 +1,7 @@
 /**
- * Failover and idle CPU of ours beside the Go library graft: processes of both kinds, each over a nats-server, and ours as the
- * threads that `cluster.js` starts, over `--broker`. In alternating blocks, at the same timeouts, which are once the library's
- * constants and our defaults, and once short ones.
+ * Compares failover and idle CPU with the Go library graft. Both implementations run as processes over a nats-server.
+ * Ours also runs as threads, as in `cluster.js`, over `--broker`. They take turns, first with the default timeouts that
+ * both share, then with short ones.
  */
 import { type BenchBroker, type BenchOptions, sizeOf } from "../arguments.ts";
 import type { BenchRun } from "../bench.ts";
@@ -22,14 +22,14 @@ const IDLE_MS = 5_000;
 
 interface Contender {
   readonly name: string;
-  /** What is done to the leader. */
+  /** Describes the fault that hits the leader. */
   readonly fault: string;
   start(timeouts: Timeouts, nodes: number, broker: BenchBroker): Promise<ContestedCluster>;
 }
 
 interface ContestedCluster {
   failOver(): Promise<number>;
-  /** Not where the nodes share a process with others. */
+  /** This is absent if the nodes share a process with the benchmark. */
   idlePercent?(forMs: number): Promise<number>;
   close(): Promise<void>;
 }
@@ -55,7 +55,7 @@ interface Side {
   readonly idlePercents: number[];
 }
 
-/** `--trials` failovers of each, at each of the timeouts. */
+/** Runs `--trials` failovers for each implementation and each set of timeouts. */
 export async function contestElections(run: BenchRun): Promise<void> {
   const { options, signal } = run;
   for (const peer of options.peers)

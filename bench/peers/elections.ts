@@ -1,8 +1,9 @@
 /**
- * Nodes as processes of their own that tell of their elections in lines of JSON: those of the Go library graft, and ours.
+ * Runs nodes of the Go library graft, or ours, as processes that report their elections in JSON lines.
  *
- * Law: both are measured alike. The leader's process is killed (kill -9), and the time runs until another's line says that it
- * leads; then the killed one comes back on its state, and all settle before the next is killed.
+ * Both kinds are measured the same way. The leader's process is killed with SIGKILL, and the time runs until another
+ * node reports that it leads. The killed node then restarts from its saved state, and the cluster settles before the
+ * next trial.
  */
 import { execFile } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -19,7 +20,7 @@ export interface Timeouts {
   readonly heartbeatMs: number;
 }
 
-/** The constants of the Go library, and our defaults. */
+/** These are the constants of the Go library, and also our defaults. */
 export const DEFAULT_TIMEOUTS: Timeouts = { minMs: 500, maxMs: 1000, heartbeatMs: 100 };
 export const SHORT_TIMEOUTS: Timeouts = { minMs: 12, maxMs: 24, heartbeatMs: 3 };
 
@@ -27,11 +28,11 @@ const LIBRARY = "github.com/nats-io/graft";
 const START_MS_MAX = 30_000;
 const SETTLE_MS = 1_500;
 
-/** How one kind of node is started: the program, and its words. */
+/** Describes how to start one kind of node. */
 export interface ElectionKind {
   readonly name: string;
   absent(): string | null;
-  /** What has to be made before: a program. Gives how to start the node of this number. */
+  /** Builds the program if necessary, and returns a function that gives each node's command line. */
   prepare(timeouts: Timeouts, folder: string): Promise<NodeStarter>;
 }
 
@@ -49,10 +50,10 @@ export type NodeStarter = (place: {
 const root = (path: string): string =>
   fileURLToPath(new URL(import.meta.url.endsWith(".ts") ? `../../${path}` : `../${path}`, import.meta.url));
 
-/** Where Go installs itself, which it does not put on PATH. */
+/** Also searches Go's default install location, which is often not on PATH. */
 const findGo = (): string | null => findProgram("go", ["/usr/local/go/bin"]);
 
-/** Both kinds are set on one. */
+/** Both kinds of node need a nats-server. */
 const withoutServer = (): string | null =>
   findProgram("nats-server") === null ? "there is no nats-server on PATH" : null;
 
@@ -84,13 +85,13 @@ export const graftTs: ElectionKind = {
   },
 };
 
-/** The library's timeouts are constants: it is built from a copy in which they are others. */
+/** The library's timeouts are constants, so the node is built from a copy with edited constants. */
 async function buildGoNode(program: string, timeouts: Timeouts, folder: string): Promise<void> {
   const go = findGo();
   if (go === null) throw new Error("there is no Go on PATH");
   const cwd = root("test/interop/gonode");
   const run = promisify(execFile);
-  // Until somebody asks for it, it lies nowhere.
+  // `go list` returns the module's folder only after a download.
   await run(go, ["mod", "download", LIBRARY], { cwd });
   const { stdout } = await run(go, ["list", "-m", "-f", "{{.Dir}}", LIBRARY], { cwd });
   const copy = join(folder, "graft");
@@ -103,7 +104,7 @@ async function buildGoNode(program: string, timeouts: Timeouts, folder: string):
   await run(go, ["build", `-modfile=${modules}`, "-o", program, "."], { cwd });
 }
 
-/** Contents alone: what the module cache holds may not be written to, and a plain copy of it neither. */
+/** Copies contents without permissions, because the files in Go's module cache are read-only. */
 function copySources(from: string, to: string): void {
   mkdirSync(to);
   for (const entry of readdirSync(from, { withFileTypes: true })) {
@@ -113,7 +114,7 @@ function copySources(from: string, to: string): void {
   }
 }
 
-/** @throws Error where the library has other constants than are known here. */
+/** @throws Error if the source lacks one of the expected constants. */
 export function withTimeouts(source: string, { minMs, maxMs, heartbeatMs }: Timeouts): string {
   const values = { MIN_ELECTION_TIMEOUT: minMs, MAX_ELECTION_TIMEOUT: maxMs, HEARTBEAT_INTERVAL: heartbeatMs };
   return Object.entries(values).reduce((text, [name, ms]) => {
@@ -123,7 +124,7 @@ export function withTimeouts(source: string, { minMs, maxMs, heartbeatMs }: Time
   }, source);
 }
 
-/** Whoever has just started warms up beside the others; no cluster is measured meanwhile. */
+/** Waits for a restarted node to warm up, because it takes CPU from the others meanwhile. */
 export const settled = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
 
 interface Line {
@@ -137,7 +138,7 @@ interface RunningNode {
   readonly started: Promise<void>;
 }
 
-/** A cluster of processes of one kind, over a nats-server of its own. */
+/** A cluster of processes of one kind, with its own nats-server. */
 export class ElectionCluster {
   readonly #scratch: Scratch;
   readonly #server: NatsServer;
@@ -168,7 +169,7 @@ export class ElectionCluster {
     }
   }
 
-  /** From the kill of the leader to another's word that it leads, in ms. */
+  /** Returns the ms from killing the leader until another node reports that it leads. */
   async failOver(): Promise<number> {
     const number = await this.#ledBy();
     const leader = this.#nodes[number];
@@ -184,7 +185,7 @@ export class ElectionCluster {
     return tookMs;
   }
 
-  /** CPU that the nodes use while nothing happens, in percent of a core. */
+  /** Returns the CPU use of the idle nodes, in percent of a core. */
   async idlePercent(forMs: number): Promise<number> {
     const used = (): number => this.#nodes.reduce((sum, { process }) => sum + cpuUsOfOther(process.pid), 0);
     const beforeUs = used();
@@ -210,7 +211,7 @@ export class ElectionCluster {
         resolve();
       };
     });
-    started.catch(() => undefined); // whoever waits for it hears of it
+    started.catch(() => undefined); // The code that awaits `started` handles the rejection.
     const node: RunningNode = {
       process: new ServerProcess(program, args, (text) => {
         const line = JSON.parse(text) as Line;
@@ -225,7 +226,7 @@ export class ElectionCluster {
     return node;
   }
 
-  /** Another than `than`, whose last words may yet be on their way. */
+  /** Waits for a leader other than `than`, whose last output may still arrive. */
   #nextLeader(than: RunningNode | null = null): Promise<number> {
     return new Promise((resolve, reject) => {
       const late = setTimeout(() => reject(new Error("no leader was elected")), START_MS_MAX);

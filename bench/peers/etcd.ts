@@ -1,8 +1,8 @@
 /**
- * etcd: a cluster of its own members, each a process, spoken to by gRPC as its own clients do.
+ * Runs an etcd cluster, one process for each member, and accesses it over gRPC.
  *
- * Its settings are its defaults, so every write is synced by a majority before it is answered. All connections go to the
- * leader, which spares it the way from a follower (`--target-leader` of its own benchmark).
+ * etcd has its default settings, so a majority syncs every write before the response. All connections go to the leader,
+ * which saves a hop (like `--target-leader` in etcd's own benchmark).
  */
 import protobuf from "protobufjs/minimal.js";
 import { framed, GrpcConnection } from "./grpc.ts";
@@ -115,7 +115,7 @@ function putRequest(key: string, value: Uint8Array): Uint8Array {
   return protobuf.Writer.create().uint32(0x0a).string(key).uint32(0x12).bytes(value).finish();
 }
 
-/** RangeRequest: key = 1. Without `serializable`, it is linearizable. */
+/** RangeRequest: key = 1. The read is linearizable because `serializable` is not set. */
 function rangeRequest(key: string): Uint8Array {
   return protobuf.Writer.create().uint32(0x0a).string(key).finish();
 }
@@ -132,7 +132,7 @@ function keysFound(reply: Uint8Array): number {
   return found;
 }
 
-/** Of the member that says of itself that it leads; null: none does yet. */
+/** Returns the URL of the member that reports itself as leader, or null if there is none yet. */
 async function leaderAmong(urls: readonly string[]): Promise<string | null> {
   for (const url of urls) if (await leads(url)) return url;
   return null;
@@ -149,7 +149,7 @@ async function leads(url: string): Promise<boolean> {
     const { member, leader } = statusFrom(reply);
     return leader !== "0" && member === leader;
   } catch {
-    return false; // it does not listen yet
+    return false; // The member is not listening yet.
   } finally {
     link.close();
   }

@@ -1,16 +1,16 @@
 /**
- * As much of gRPC as etcd's key-value calls need: unary calls over HTTP/2, many at a time on one connection, by hand. Node's
- * own HTTP/2 took a third of all CPU in a run of puts and half in one of reads: what was measured was that client.
+ * A minimal gRPC client for etcd's key-value API: concurrent unary calls over one HTTP/2 connection. `node:http2` is
+ * not used because it takes a third to a half of all CPU, so the benchmark would measure the client.
  *
- * Law: a call is done when its stream has ended with one whole message on it, since a unary call that fails carries none. A reset
- * stream, a connection that goes or is told to go, is an error of each call that waits. No more is sent than the other side has
- * said that it takes (flow control of the connection; a request that is larger than a stream's first window is refused here).
+ * A call succeeds when its stream ends with one complete message; a failed unary call carries none. A reset stream
+ * fails its call, and a closed connection or a GOAWAY fails all pending calls. The client respects the connection's
+ * flow control, and refuses a request that exceeds a stream's initial window.
  *
  *     a frame   = length u24 | type u8 | flags u8 | stream u32 | payload                    (RFC 9113)
  *     a message = compressed u8 = 0 | length u32 | protobuf                                  (in DATA frames)
  *
- * Header fields are sent as literals that nobody has to remember, so those of a path are the same bytes each time; of those
- * that come, none is read, and a table of no size keeps the other side from having one (RFC 7541).
+ * Header fields are sent as literals without indexing, so each path always has the same header bytes. Received headers
+ * are ignored, and a table size of 0 keeps the server from indexing them (RFC 7541).
  */
 import { connect, type Socket } from "node:net";
 
@@ -22,7 +22,7 @@ const END_STREAM = 1;
 const ACK = 1;
 const END_HEADERS = 4;
 const FIRST_WINDOW_BYTES = 65_535;
-/** Of what we take, before we say that we take more. */
+/** Our receive window. */
 const WINDOW_BYTES = 64 * 1024 * 1024;
 const NOTHING: Buffer = Buffer.alloc(0);
 
@@ -47,7 +47,7 @@ export class GrpcConnection {
   #lastStream = -1;
   #unread: Buffer = NOTHING;
   #outgoing: Buffer[] = [];
-  /** Requests that the other side has no window for yet. */
+  /** The requests that wait for the server's window to open. */
   readonly #held: Held[] = [];
   #window = FIRST_WINDOW_BYTES;
   #taken = 0;
@@ -71,7 +71,7 @@ export class GrpcConnection {
     this.#write(windowUpdate(WINDOW_BYTES));
   }
 
-  /** `framed`: as `framed` makes it. */
+  /** The message must have been wrapped by the function `framed`. */
   call(path: string, framed: Buffer, reply: GrpcReply): void {
     if (this.#socket.destroyed) return reply(new Error("gRPC: the connection has ended"), NOTHING);
     if (framed.length > FIRST_WINDOW_BYTES)
@@ -99,7 +99,7 @@ export class GrpcConnection {
   #headersOf(path: string): Buffer {
     const known = this.#headers.get(path);
     if (known !== undefined) return known;
-    // 3 and 6 of the static table: ":method: POST", ":scheme: http". 4, 1, 31: names alone.
+    // Static table entries 3 and 6 are ":method: POST" and ":scheme: http". Entries 4, 1 and 31 supply only names.
     const block = Buffer.concat([
       Buffer.of(0x83, 0x86),
       literal(4, path),
@@ -111,7 +111,7 @@ export class GrpcConnection {
     return block;
   }
 
-  /** What is said in one turn leaves in one write. */
+  /** All frames of one turn go out in one socket write. */
   #write(bytes: Buffer): void {
     if (this.#outgoing.length === 0)
       queueMicrotask(() => {
@@ -180,7 +180,7 @@ export class GrpcConnection {
   }
 }
 
-/** A message with what gRPC puts before it; may be sent again and again. */
+/** Adds gRPC's length prefix to a message. The result can be sent repeatedly. */
 export function framed(message: Uint8Array): Buffer {
   const bytes = Buffer.alloc(PREFIX_BYTES + message.length);
   bytes.writeUInt32BE(message.length, 1);
@@ -204,11 +204,14 @@ function windowUpdate(bytes: number): Buffer {
   return frame(TYPE.windowUpdate, 0, 0, increment);
 }
 
-/** A field that is not to be remembered; texts of less than 127 bytes, not compressed. `name`: its place in the static table. */
+/**
+ * Encodes a header field without indexing or Huffman coding. Texts must be shorter than 127 bytes. A numeric `name` is
+ * an index into the static table.
+ */
 function literal(name: number | string, value: string): Buffer {
   const text = (each: string): Buffer => Buffer.concat([Buffer.of(each.length), Buffer.from(each, "latin1")]);
   if (typeof name === "string") return Buffer.concat([Buffer.of(0), text(name), text(value)]);
-  // An index of more than 15 does not fit into four bits: the rest follows.
+  // An index of 15 or more does not fit into the four-bit prefix, so the remainder follows in a second byte.
   const place = name < 15 ? Buffer.of(name) : Buffer.of(15, name - 15);
   return Buffer.concat([place, text(value)]);
 }

@@ -1,10 +1,10 @@
 /**
- * A key-value bucket of JetStream: nats-servers in a cluster of their own, one stream with a replica on each.
+ * Runs a JetStream key-value bucket: a cluster of nats-servers, and one stream with a replica on each.
  *
- * A put is a message on the bucket's subject, which is what every client's `put` sends; its answer comes once the stream's
- * leader has stored what a majority has. By default a server syncs its files every two minutes, so an answer survives the
- * death of processes and not a loss of power; `always` syncs each write, from nats-server 2.10 on. All connections go to
- * the stream's leader, which spares them a hop.
+ * A put is a message on the bucket's subject, as in any JetStream client. The response comes once a majority has stored
+ * it. By default a server syncs its files every two minutes, so an acknowledged put survives a process crash but not a
+ * power failure. From nats-server 2.10 on, `sync_interval: always` syncs each write. All connections go to the stream's
+ * leader, which saves a hop.
  */
 import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { connectNats } from "../../src/lib/nats/connection.ts";
@@ -26,7 +26,7 @@ const BUCKET = "bench";
 const STREAM = `KV_${BUCKET}`;
 const START_MS_MAX = 90_000;
 const API_MS_MAX = 5_000;
-/** Of the build that `.ci/run` makes, where there is one: newer than most systems have. */
+/** `.ci/run` builds a nats-server here. It is preferred because it is newer than that of most systems. */
 const BUILT = [".ci/cache"];
 const MINOR_WITH_SYNC = 10;
 
@@ -87,7 +87,7 @@ jetstream { store_dir: ${JSON.stringify(`${folder}/s${own}`)}, max_file_store: 8
 `;
 }
 
-/** Makes the bucket once the servers agree on who leads them; gives the server that leads its stream. */
+/** Creates the bucket once the servers have a leader, and returns the server that leads its stream. */
 async function bucketOn(servers: readonly NatsServer[], replicas: number): Promise<NatsServer> {
   const link = await connectNats({ servers: servers.map(({ url }) => url), name: "bench" });
   const stream = {
@@ -104,7 +104,7 @@ async function bucketOn(servers: readonly NatsServer[], replicas: number): Promi
   try {
     const leader = await until("JetStream's election", START_MS_MAX, async () => {
       const answer = await requestApi(link, `$JS.API.STREAM.CREATE.${STREAM}`, stream);
-      if (answer?.error !== undefined) return null; // no leader yet, or fewer servers than replicas
+      if (answer?.error !== undefined) return null; // There is no leader yet, or there are fewer servers than replicas.
       return answer?.cluster?.leader ?? null;
     });
     const server = servers[Number(leader.slice(1))];
@@ -120,7 +120,7 @@ interface ApiAnswer {
   readonly cluster?: { readonly leader?: string };
 }
 
-/** null: nobody has answered. */
+/** Resolves to null if there is no response. */
 function requestApi(link: NatsLink, subject: string, request: object): Promise<ApiAnswer | null> {
   return new Promise((resolve) => {
     const inbox = link.newInbox();
@@ -180,7 +180,7 @@ class JetStream implements Peer {
   }
 }
 
-/** One subscription for all answers: the package's own requests cost the client nearly twice as much. */
+/** Receives all responses on one subscription. The `request` of the nats package costs nearly twice the CPU. */
 class Inbox {
   readonly #link: NatsLink;
   readonly #prefix: string;
@@ -197,7 +197,7 @@ class Inbox {
     );
   }
 
-  /** `sign`: stands in a good answer, and in no other. */
+  /** `sign` is a text that occurs only in a successful response. */
   request(subject: string, bytes: Uint8Array, sign: string, done: Done): void {
     this.#tokens += 1;
     const token = this.#tokens.toString(36);

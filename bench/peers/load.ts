@@ -1,8 +1,8 @@
 /**
- * Keeps so many operations under way at a peer, spread evenly over its connections, and notes how long each took.
+ * Keeps a fixed number of operations outstanding at a peer, spread evenly over its connections, and times each one.
  *
- * Law: an operation's time runs from the call to its answer, and the next one starts in the call that brings the answer; no
- * promise and no timer lies in between. One that fails ends the run: what it counted would not be comparable.
+ * An operation's time runs from the call to its response. The next operation starts in the response's callback, with no
+ * promise or timer in between. A failed operation ends the run, because the figures would no longer be comparable.
  */
 import { performance } from "node:perf_hooks";
 import { type Done, KEYS, type Peer, type PeerConnection } from "./peer.ts";
@@ -12,25 +12,25 @@ export type BenchOperation = "put" | "get";
 export interface BenchLoad {
   readonly operation: BenchOperation;
   readonly outstanding: number;
-  /** Of the peer's, how many are used. */
+  /** How many of the peer's connections are used. */
   readonly connections: number;
   readonly count: number;
 }
 
 export interface Driven {
-  /** One for each operation that was answered. */
+  /** The latency of each completed operation. */
   readonly tookMs: Float64Array;
   readonly elapsedMs: number;
-  /** Of servers and clients together. */
+  /** The CPU time of servers and clients together. */
   readonly cpuUs: number;
-  /** Of that, in this process: the clients, and whoever serves in it. */
+  /** The part of `cpuUs` spent in this process, by the clients and by any servers that run in it. */
   readonly ownCpuUs: number;
 }
 
-/** Nothing is answered for this long: the peer has failed. */
+/** The run fails if the peer sends no response for this long. */
 const SILENCE_MS_MAX = 15_000;
 
-/** Until all is done, or `signal` is aborted. */
+/** Runs until all operations have completed or `signal` is aborted. */
 export async function drive(peer: Peer, load: BenchLoad, signal: AbortSignal): Promise<Driven> {
   const cpuBeforeUs = peer.cpuUs();
   const ownBefore = process.cpuUsage();
@@ -45,8 +45,8 @@ const RUN_UP_MS = 1_000;
 const STEADY_MS = 3_000;
 
 /**
- * After a run-up, `load.count` operations or as many as take some seconds, up to `countMax`. What is over in a fraction of a second
- * meets a collection of the whole heap, a new segment or a snapshot by luck alone.
+ * After a run-up, measures `load.count` operations or STEADY_MS worth of them, whichever is more, up to `countMax`. A
+ * shorter run would include a full garbage collection, a new segment or a snapshot only by chance.
  */
 export async function driveSteadily(
   peer: Peer,

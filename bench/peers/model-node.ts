@@ -1,8 +1,8 @@
 /**
- * A node of the floor, in a thread of its own. The first is the leader.
+ * One node of the floor (see `model.ts`), in its own thread. The first node is the leader.
  *
- * Law: nothing is acknowledged before the fdatasync that covers it; one write is under way at a time, and what gathers behind it
- * goes with the next. That is all that is kept: acknowledgements are counts, and nothing is ever read back.
+ * Invariant: nothing is acknowledged before the fdatasync that covers it. One write runs at a time, and data that
+ * arrives meanwhile joins the next write. Acknowledgements are plain counts, and nothing is ever read back.
  */
 import { fdatasync, openSync, write, writeSync } from "node:fs";
 import { join } from "node:path";
@@ -17,9 +17,9 @@ export const MODEL_NODE = "model-node";
 export const PROPOSE = "graft.model.propose";
 const APPEND = "graft.model.append";
 const ACK = "graft.model.ack";
-/** Written beforehand, so that a sync has no blocks to find; then round and round, as segments are used again. */
+/** The file is preallocated, so that a sync allocates no blocks. Writes wrap around, like reused segments. */
 const FILE_BYTES = 16 * 1024 * 1024;
-/** Of one message to the followers. */
+/** The limits of one message to the followers. */
 const BATCH_REQUESTS = 1024;
 const BATCH_BYTES = 512 * 1024;
 const ANSWERS_BYTES_MAX = 1024 * 1024 - 4096;
@@ -41,10 +41,10 @@ export async function runModelNode(): Promise<void> {
   else follow(link, disk, place);
   await link.flush();
   parentPort?.postMessage("ready");
-  parentPort?.on("message", () => {}); // lives until it is terminated
+  parentPort?.on("message", () => {}); // This keeps the thread alive until it is terminated.
 }
 
-/** Group commit: tells the number up to which all is durable. */
+/** Implements group commit. `onDurable` receives the number of additions that are durable. */
 class Disk {
   readonly #descriptor: number;
   #position = 0;
@@ -84,10 +84,10 @@ class Disk {
   }
 }
 
-/** Entries arrive in order on one subject: how many are durable says which. */
+/** Batches arrive in order on one subject, so a count identifies the durable ones. */
 function follow(link: NatsLink, disk: Disk, place: number): void {
   disk.onDurable = (upTo) => void link.publish(`${ACK}.${place}`, numberBytes(upTo));
-  // Copied: the frame is a view of the socket's chunk, and the write outlives the call.
+  // The bytes are copied because they are a view of the socket's buffer, and the write outlives this call.
   link.subscribe(APPEND, ({ bytes }) => disk.add(Buffer.from(bytes)), refused);
 }
 
@@ -105,10 +105,10 @@ class Leader {
   #gathered: Uint8Array[] = [];
   #waiting: Waiting[] = [];
   #isScheduled = false;
-  /** Whose batches are under way, from the number of the first. */
+  /** The waiting clients of each uncommitted batch, oldest first. */
   #underWay: (readonly Waiting[])[] = [];
   #answered = 0;
-  /** How many batches are durable, by the node that says so. */
+  /** The number of durable batches on each node. */
   readonly #durable = new Map<string, number>();
 
   constructor(link: NatsLink, disk: Disk, nodes: number) {

@@ -1,7 +1,9 @@
 /**
- * The floor: what it costs to do no more than a replicated log must, by the same means. Over the same broker, with a thread a
- * node and the same client, a leader fans out what came together, all sync it to disk, a majority acknowledges, and the
- * leader replies. No terms, no checks, no machine, no recovery: it is of no use but to compare with.
+ * The floor: a model that does only the work that any replicated log must do, as a baseline for comparison.
+ *
+ * It uses the same broker and client as graft-ts, and one thread for each node. The leader broadcasts a batch, all
+ * nodes sync it, a majority acknowledges it, and the leader responds. There are no terms, checks, state machine or
+ * recovery.
  */
 import { Worker } from "node:worker_threads";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
@@ -27,7 +29,7 @@ export const model = (broker: BenchBroker): PeerKind => ({
 
 interface CountedBroker {
   readonly servers: readonly string[];
-  /** Whose CPU time counts beside that of this process. */
+  /** The processes whose CPU time is added to that of this process. */
   readonly pids: readonly number[];
   close(): Promise<void>;
 }

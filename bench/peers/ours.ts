@@ -1,7 +1,8 @@
 /**
- * graft-ts: a cluster in this process, spoken to over NATS by the protocol that every client speaks.
+ * Runs a graft-ts cluster in this process, and accesses it over NATS with the ordinary client protocol.
  *
- * Puts are outside of a session, so that one client may have many under way, as the others' may; a put may be repeated.
+ * Puts use no session, so one client can have many outstanding, as with the other systems. A retried put may be applied
+ * twice.
  */
 import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
@@ -27,7 +28,7 @@ const CLUSTER = "bench";
 const REQUEST_MS_MAX = 10_000;
 const OVERLOADED_WAIT_MS = 10;
 
-/** Dozens of nodes on a few cores take seconds over an election. */
+/** An election takes seconds when dozens of nodes share a few cores. */
 export const LONG_WAIT = { timeoutMs: 60_000 };
 
 export interface OursOptions {
@@ -47,7 +48,7 @@ export interface StartOptions extends PeerOptions, Partial<OursOptions> {
 
 export async function startOurs(options: StartOptions): Promise<Ours> {
   const scratch = new Scratch();
-  // Ours to start, so that its CPU time can be counted.
+  // The benchmark starts the server itself, so that it can count the server's CPU time.
   const server = options.broker === "nats-server" ? await startNatsServer() : null;
   const { cluster, nats } = await startedCluster(options, scratch.path, server);
   const links = await openLinks([nats], options.connections);
@@ -126,20 +127,22 @@ export class Ours implements Peer {
   }
 }
 
-/** The second byte of a result of the key-value machine. */
+/** The second byte of a result of the key-value state machine gives its kind. */
 const WRITTEN = 1;
 const FOUND = 4;
 
-/** Sends a request until there is an answer to it, and looks whether that is of the expected kind. */
+/**
+ * Returns a function that retries a request until it gets a response, and checks that the result has the expected kind.
+ */
 function senderFor(requester: Requester): (subject: string, request: Uint8Array, expected: number, done: Done) => void {
   const codec = createClientCodec();
   const send = (subject: string, request: Uint8Array, expected: number, done: Done): void =>
     requester.submit(subject, request, REQUEST_MS_MAX, (outcome) => {
-      // The first leader may tell of itself after the first was sent.
+      // The first leader's announcement may arrive after the first request was sent.
       if (outcome.kind === "leaderChanged") return send(subject, request, expected, done);
       if (outcome.kind !== "reply") return done(new Error(`graft-ts: ${outcome.kind}`));
       const decoded = codec.decodeResponse(outcome.bytes);
-      // As any client does; the wait is part of the operation's time.
+      // Back off like any client. The wait counts towards the operation's latency.
       if (decoded.ok && decoded.response.type === "error" && decoded.response.code === "OVERLOADED")
         return void setTimeout(send, OVERLOADED_WAIT_MS, subject, request, expected, done);
       const isExpected = decoded.ok && decoded.response.type === "ok" && decoded.response.result[1] === expected;

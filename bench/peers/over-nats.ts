@@ -1,4 +1,4 @@
-/** What the peers that are spoken to over NATS share. Law: each client's puts are encoded before anything is timed. */
+/** Helpers for the peers that are accessed over NATS. */
 import { encodeCommand } from "../../src/lib/kv/format.ts";
 import { connectNats } from "../../src/lib/nats/connection.ts";
 import type { NatsLink } from "../../src/lib/transport/link-transport.ts";
@@ -8,7 +8,7 @@ import { filledValue, keyName, prepared } from "./peer.ts";
 export const openLinks = (servers: readonly string[], connections: number): Promise<NatsLink[]> =>
   Promise.all(Array.from({ length: connections }, () => connectNats({ servers: [...servers], name: "bench" })));
 
-/** Our own requests: a put outside of a session. */
+/** Encodes a graft-ts put without a session for each key, before anything is timed. */
 export function preparedPuts(valueBytes: number): (key: number) => Uint8Array {
   const codec = createClientCodec();
   const value = filledValue(valueBytes);

@@ -1,31 +1,31 @@
 /**
- * A replicated key-value store that is measured, ours or another's: what a benchmark may ask of each.
+ * The interface of a replicated key-value store under test, whether graft-ts or another system.
  *
- * Law: all are asked the same way, for the same values, by clients that are as lean: what a protocol lets a client prepare is
- * prepared before, and what comes back is checked to be a success and no more. A put counts when it is answered, and each
- * peer says what an answer promises (`sync`, `reads`).
+ * All systems get the same operations and values from equally lean clients: requests are prepared in advance, and a
+ * response is only checked for success. A put counts when its response arrives. Each peer states what a response
+ * guarantees (`sync`, `reads`).
  */
 
-/** Called once. null: done. */
+/** Called once, with null on success. */
 export type Done = (error: Error | null) => void;
 
 export interface PeerConnection {
-  /** Writes the prepared value to the key of this number. */
+  /** Writes the prepared value to the key with this number. */
   put(key: number, done: Done): void;
-  /** Reads it. Of a key that was never written: an error. */
+  /** Reads the key. Reading a key that was never written is an error. */
   get(key: number, done: Done): void;
 }
 
 export interface Peer {
   readonly name: string;
-  /** What an acknowledged write survives. */
+  /** Describes the durability of an acknowledged write. */
   readonly sync: string;
-  /** What a read promises. */
+  /** Describes the consistency of a read. */
   readonly reads: string;
   readonly connections: readonly PeerConnection[];
-  /** CPU used so far by everything that serves, and by the clients, in us. */
+  /** Returns the CPU time that the servers and clients have used so far, in microseconds. */
   cpuUs(): number;
-  /** Ends all that was started, and removes its data. */
+  /** Stops the servers and removes their data. */
   close(): Promise<void>;
 }
 
@@ -37,22 +37,22 @@ export interface PeerOptions {
 
 export interface PeerKind {
   readonly name: string;
-  /** Why it cannot run here, as half a sentence; null: it can. */
+  /** Resolves to the reason why this peer cannot run here, or to null if it can. */
   absent(): Promise<string | null>;
   start(options: PeerOptions): Promise<Peer>;
 }
 
-/** `reads` of one that only writes. */
+/** The value of `reads` for a peer that supports only writes. */
 export const READ_NOTHING = "nothing";
 
-/** Keys are numbers below this. */
+/** Keys are numbered from 0 to KEYS - 1. */
 export const KEYS = 4096;
 
 export const keyName = (key: number): string => `key-${key}`;
 
 export const filledValue = (bytes: number): Uint8Array => new Uint8Array(bytes).fill(7);
 
-/** By key number; `key` is below KEYS, so there is one. */
+/** Calls `make` for every key in advance, and returns a lookup function. */
 export function prepared<T>(make: (key: number) => T): (key: number) => T {
   const all = Array.from({ length: KEYS }, (_, key) => make(key));
   return (key) => {

@@ -1,8 +1,8 @@
 /**
- * What a benchmark starts and leaves lying about: folders and processes of others.
+ * Temporary folders and server processes for the benchmarks.
  *
- * Law: all of it is gone when the benchmark has ended, in whatever way: by itself, by an error, or by Ctrl-C. Only what was
- * started here is ended. All folders lie on one file system, that of the temporary folder, as the nodes' own do.
+ * Invariant: all of them are gone when the benchmark ends, whether normally, by an error or by Ctrl-C. Only processes
+ * started here are killed. All folders are in the system's temporary folder, so every peer uses the same file system.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -14,10 +14,10 @@ import { delimiter, join } from "node:path";
 const REMOVAL = { recursive: true, force: true, maxRetries: 10, retryDelay: 20 } as const;
 const OUTPUT_KEPT = 4_000;
 const END_WAIT_MS = 3_000;
-/** Of a process' times in /proc: USER_HZ is 100 on every Linux. */
+/** The unit of CPU times in /proc. USER_HZ is 100 on Linux. */
 const TICK_US = 10_000;
 
-/** A new folder of our own; gone with `remove`, or at the end. */
+/** A temporary folder, which is deleted by `remove` or when the process exits. */
 export class Scratch {
   readonly path = mkdtempSync(join(tmpdir(), "graft-bench-"));
   readonly #removeNow = (): void => rmSync(this.path, REMOVAL);
@@ -32,7 +32,7 @@ export class Scratch {
   }
 }
 
-/** A program of another's that runs until it is ended. */
+/** An external server that runs until it is closed or killed. */
 export class ServerProcess {
   readonly #child: ChildProcess;
   readonly #exited: Promise<unknown>;
@@ -40,7 +40,7 @@ export class ServerProcess {
   #output = "";
 
   constructor(program: string, args: readonly string[], onLine: (line: string) => void = () => {}) {
-    // A Ctrl-C is for the benchmark, which ends it in order.
+    // Ctrl-C must reach only the benchmark, which then stops the server cleanly.
     this.#child = spawn(program, args, { stdio: ["pipe", "pipe", "pipe"], detached: true });
     this.#exited = Promise.race([
       once(this.#child, "exit"),
@@ -67,7 +67,7 @@ export class ServerProcess {
     return this.#child.exitCode === null && this.#child.signalCode === null && this.#child.pid !== undefined;
   }
 
-  /** The end of what it said, for whoever wonders why it did not start. */
+  /** The end of the server's output, for diagnosing a failed start. */
   get output(): string {
     return this.#output;
   }
@@ -87,7 +87,7 @@ export class ServerProcess {
   }
 }
 
-/** The full path of a program on PATH, or in `more`; null: there is none. */
+/** Returns the path of a program in `more` or on PATH, or null. */
 export function findProgram(name: string, more: readonly string[] = []): string | null {
   for (const folder of [...more, ...(process.env.PATH ?? "").split(delimiter)]) {
     const path = join(folder, name);
@@ -95,13 +95,13 @@ export function findProgram(name: string, more: readonly string[] = []): string 
       accessSync(path, constants.X_OK);
       if (folder !== "") return path;
     } catch {
-      // not here
+      // The program is not in this folder.
     }
   }
   return null;
 }
 
-/** Free at this moment, on loopback, and all different. */
+/** Returns distinct loopback ports that are free at this moment. */
 export async function freePorts(count: number): Promise<number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, "127.0.0.1"));
   const ports: number[] = [];
@@ -114,7 +114,9 @@ export async function freePorts(count: number): Promise<number[]> {
   return ports;
 }
 
-/** User and system time of this process and of others, in us; of one that has gone: 0. */
+/**
+ * Returns the user and system time of this process plus `pids`, in microseconds. A process that has exited counts as 0.
+ */
 export function cpuUsOf(pids: readonly number[]): number {
   const { user, system } = process.cpuUsage();
   return pids.reduce((sum, pid) => sum + cpuUsOfOther(pid), user + system);
@@ -122,7 +124,7 @@ export function cpuUsOf(pids: readonly number[]): number {
 
 export function cpuUsOfOther(pid: number): number {
   try {
-    // The name, which may hold blanks, stands in brackets; times are the 12th and 13th word behind it.
+    // The process name is in parentheses and may contain spaces. The times are the 12th and 13th fields after it.
     const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ").at(-1)?.split(" ") ?? [];
     return (Number(fields[11]) + Number(fields[12])) * TICK_US;
   } catch {
@@ -130,7 +132,7 @@ export function cpuUsOfOther(pid: number): number {
   }
 }
 
-/** Calls until it gives something else than null; how long it may take in all. */
+/** Calls `poll` until it returns a value other than null. Throws after `timeoutMs`. */
 export async function until<T>(what: string, timeoutMs: number, poll: () => Promise<T | null>): Promise<T> {
   const deadlineMs = performance.now() + timeoutMs;
   for (;;) {

@@ -1,7 +1,8 @@
 /**
- * Our nodes as threads of this process, beside the processes of `elections.ts`: the leader's thread crashes.
+ * Runs our nodes as threads of this process, for comparison with the processes of `elections.ts`.
  *
- * Law: measured as those are: from the harm to the word that another leads, then the crashed one comes back, and all settle.
+ * The method is the same: the time runs from the crash of the leader's thread until another node reports that it leads.
+ * The crashed node then restarts, and the cluster settles.
  */
 import type { BenchBroker } from "../arguments.ts";
 import { withDeadline } from "../harness.ts";
@@ -27,7 +28,7 @@ export class ThreadCluster {
     return cluster;
   }
 
-  /** From the crash of the leader to another's word that it leads, in ms. */
+  /** Returns the ms from the crash of the leader until another node reports that it leads. */
   async failOver(): Promise<number> {
     const { signal } = this.#closed;
     const leader = await withDeadline("the cluster to be whole", this.#trialCluster.healthy(), signal);

@@ -1,12 +1,16 @@
 /**
- * The data folder of a node of protocol `graft`: who it is (`graft-node.json`), and what it voted (`graft-state.json`).
+ * The data folder of a node of protocol `graft`. It holds the node's identity (`graft-node.json`) and its term and vote
+ * (`graft-state.json`).
  *
- * Laws: the folder belongs to one node of one cluster and is locked while in use; a state is written aside, synced, renamed,
- * and its name synced, so that a crash leaves the old one or the new one; nothing is deleted by closing. A node that has a
- * name but no state has lost its vote, and is refused. A state without a name was put there by hand, from a Go node: it is taken.
+ * Invariant: the folder belongs to one node of one cluster and is locked while in use. Closing deletes nothing. A crash
+ * leaves either the old state or the new one, because a state is written to a temporary file, synced and renamed, and
+ * then the folder is synced.
  *
- * What fails before the new file takes the place of the old has changed nothing (STATE_NOT_SAVED). A sync that fails, or what
- * fails behind the renaming, leaves nothing known (STORAGE_FAILED), and nothing more is written.
+ * A folder with an identity but no state has lost its vote and is refused. A state without an identity was copied from
+ * a Go node and is accepted.
+ *
+ * A failure before the rename changes nothing (STATE_NOT_SAVED). After a failed sync, the state on disk is unknown
+ * (STORAGE_FAILED), and nothing more is written.
  */
 import { join } from "node:path";
 import type { NodeId } from "../core/types.ts";
@@ -18,7 +22,7 @@ import { decodeBallot, encodeBallot } from "./state-file.ts";
 export const STATE_FILE = "graft-state.json";
 const IDENTITY_FILE = "graft-node.json";
 const TEMPORARY_SUFFIX = ".next";
-/** Of the log of a node of protocol raft. */
+/** Matches the log files of protocol `raft`. */
 const SEGMENT_NAME = /^segment-\d+\.log$/;
 const FILE_BYTES_MAX = 64 * 1024;
 
@@ -26,20 +30,21 @@ export interface ElectionFolderOptions {
   readonly fileSystem: FileSystem;
   readonly folder: string;
   readonly clusterName: string;
-  /** null: as the folder says; a new folder gets one from `makeId`. */
+  /** If null, the id stored in the folder is used. A new folder then gets its id from `makeId`. */
   readonly id: NodeId | null;
   readonly makeId: () => NodeId;
 }
 
 export interface ElectionFolder extends BallotStore {
   readonly id: NodeId;
-  /** As it was found, or the first one. */
+  /** The ballot found in the folder, or the initial ballot for a new folder. */
   readonly ballot: Ballot;
 }
 
 /**
- * @throws GraftError DATA_FOLDER_IN_USE, DATA_FOLDER_OF_ANOTHER, DATA_FOLDER_UNREADABLE, STATE_MISSING, STATE_EMPTY,
- * STATE_CORRUPT: then nothing in the folder was changed; STATE_NOT_SAVED, STORAGE_FAILED.
+ * Opens the folder, creating it if necessary.
+ * @throws GraftError DATA_FOLDER_IN_USE, DATA_FOLDER_OF_ANOTHER, DATA_FOLDER_UNREADABLE, STATE_MISSING, STATE_EMPTY or
+ * STATE_CORRUPT, which leave the folder unchanged; STATE_NOT_SAVED or STORAGE_FAILED if a write fails.
  */
 export async function openElectionFolder(options: ElectionFolderOptions): Promise<ElectionFolder> {
   const { fileSystem, folder } = options;
@@ -70,7 +75,7 @@ async function openLocked(
   const id = known?.id ?? options.id ?? options.makeId();
   const ballot = found ?? { term: 0, votedFor: null };
   const files = new SavedFiles(fileSystem, folder);
-  // What was read may never have been synced by whoever wrote it: it is made durable before anybody acts on it.
+  // The previous writer may have died before its sync, so the state is made durable before it is used.
   await files.replace(STATE_FILE, encodeBallot(ballot));
   if (known === null) await files.replace(IDENTITY_FILE, encodeIdentity({ cluster: clusterName, id }));
   return {
@@ -142,7 +147,7 @@ async function opened<T>(file: File, use: (file: File) => Promise<T>): Promise<T
   }
 }
 
-/** Replaces files whole, one at a time. */
+/** Replaces files atomically, one at a time. */
 class SavedFiles {
   readonly #fileSystem: FileSystem;
   readonly #folder: string;
@@ -163,7 +168,7 @@ class SavedFiles {
   }
 
   async #writeTemporary(path: string, bytes: Uint8Array): Promise<void> {
-    // Left by one that failed, or was killed.
+    // A failed or killed write may have left this file.
     await this.#fileSystem.remove(path).catch((error: unknown) => ignoreCode("ENOENT", error));
     await opened(await this.#fileSystem.open(path, "create"), async (file) => {
       await file.write(bytes, 0);

@@ -1,12 +1,12 @@
 /**
- * The codec of protocol `graft`: the three messages of graft.proto, each on a subject of its own, without an envelope.
+ * The codec of protocol `graft`. Each of the three messages of graft.proto has its own subject and no envelope.
  *
- * Law: `decode` is total: it bounds the bytes, then decodes, and believes a field only after it was checked; what it yields
- * holds no view of the input. A name is one token of a subject, since answers go to a subject that carries it.
+ * Invariant: `decodeElection` never throws. It bounds the bytes before decoding, validates every field, and returns no
+ * view of its input. A name must be a single subject token, because responses go to a subject that contains it.
  *
- * Terms have no owner: whoever may publish can name the highest that there is, and after that one there would be no election
- * more. So nobody follows into a term past `lastTermAt`, which goes on faster than elections do: behind every term that can
- * be taken there is soon another. Go nodes follow anywhere, up to 2^64 - 1; those who were led too far are left alone there.
+ * Any publisher could send the highest possible term, after which no election could be held. A node therefore ignores
+ * terms above `lastTermAt`. That limit rises faster than elections use up terms, so a higher term soon becomes
+ * available. Go nodes accept any term up to 2^64 - 1, and our nodes do not follow them beyond the limit.
  */
 import type { Term } from "../core/types.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
@@ -18,13 +18,18 @@ import { bytesFrom, GoHeartbeat, GoVoteRequest, GoVoteResponse } from "../wire/s
 import { GO_HEARTBEAT, GO_VOTE_REQUEST, GO_VOTE_RESPONSE, type Shape } from "../wire/shapes.ts";
 import type { ElectionMessage } from "./ports.ts";
 
-/** What every NATS server takes as it comes. */
+/** A NATS server with default settings accepts messages of this size. */
 export const ELECTION_BYTES_MAX = 1024 * 1024 - 4096;
 export const TERM_MAX = 2 ** 52;
-/** 130 years of elections, one a second. Below it no calendar is asked: a machine may not know the date yet. */
+/**
+ * This allows one election a second for 130 years. Lower terms are valid at any wall time, because a host's clock may
+ * not be set yet.
+ */
 const TERMS_UNDATED = 2 ** 32;
 
-/** `wallMs`: since 1970. No cluster has had a term in each ms of that time. */
+/**
+ * Returns the highest valid term at `wallMs`, the ms since 1970. No cluster has held an election in each of those ms.
+ */
 export const lastTermAt = (wallMs: number): Term => Math.min(Math.max(wallMs, TERMS_UNDATED), TERM_MAX);
 
 type Kind = ElectionMessage["type"];
@@ -33,7 +38,7 @@ export type DecodedElection =
   | { readonly ok: true; readonly message: ElectionMessage }
   | { readonly ok: false; readonly problem: DecodeProblem };
 
-/** @throws TypeError, RangeError where a name is none, a number no count, or the position too large. */
+/** @throws TypeError or RangeError if a name or term is invalid, or the position is too large. */
 export function encodeElection(message: ElectionMessage): Uint8Array {
   const bytes = encoded(message);
   if (bytes.length > ELECTION_BYTES_MAX)
@@ -57,7 +62,10 @@ function encoded(message: ElectionMessage): Uint8Array {
   }
 }
 
-/** `subjectOf`: whom a vote's subject names, since the vote itself does not. A term past `lastTerm` is out of range. */
+/**
+ * `subjectCandidate` is the candidate named in a vote's subject; the vote itself does not name one. A term above
+ * `lastTerm` is out of range.
+ */
 export function decodeElection(
   kind: Kind,
   bytes: Uint8Array,

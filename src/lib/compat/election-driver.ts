@@ -1,12 +1,15 @@
 /**
- * Performs what an election asks, and tells it what happened: inbox, drain, step, save, send.
+ * The driver of protocol `graft`. It feeds events from its inbox to `stepElection` and performs the effects.
  *
- * Laws, as in `driver.ts`: the time is sampled after the inbox is taken; a deadline is looked at last, once all that had arrived
- * has been heard, so that a pause starts no election; what was held leaves after the save that covers it; an exception of the
- * core is a broken invariant, and the node stops.
+ * It follows the rules of `driver/driver.ts`:
  *
- * The application's hooks are asked here, not in the core: `grantVote` when a request is heard, `currentState` when one leaves.
- * A hook that throws costs a vote, never the node.
+ * - The time is sampled after the inbox is drained.
+ * - The deadline is checked after all queued events, so that a pause does not start an election.
+ * - A held message is sent only after the save that it depends on.
+ * - An exception in the election logic is a broken invariant, and stops the node.
+ *
+ * The application's hooks are called here, which keeps the election logic pure: `grantVote` when a vote request
+ * arrives, and `currentState` when one is sent. A hook that throws loses one vote but does not stop the node.
  */
 import type { Cause, RoleStatus } from "../core/effect.ts";
 import type { NodeId } from "../core/types.ts";
@@ -22,19 +25,32 @@ import type { Ballot, BallotStore, ElectionMessage, ElectionTransport } from "./
 import type { ElectionEffect, ElectionEvent } from "./protocol.ts";
 import type { ElectionState } from "./state.ts";
 
-/** Where the application's own state machine stands, so that the one who knows most is elected. Both synchronous. */
+/**
+ * Lets the application report the progress of its own state, so that the most up-to-date node is elected. Both hooks
+ * must be synchronous.
+ *
+ * @example
+ * ```ts
+ * let version = 0; // the application's own progress
+ * const hooks: PositionHooks = {
+ *   currentState: () => Buffer.from(String(version)),
+ *   grantVote: (position) => Number(Buffer.from(position).toString()) >= version,
+ * };
+ * const node = await startNode({ protocol: "graft", cluster, nats, dataDir, hooks });
+ * ```
+ */
 export interface PositionHooks {
-  /** This node's position, opaque to everybody but `grantVote`. */
+  /** Returns this node's position. Only the `grantVote` hooks of the other nodes interpret the bytes. */
   currentState(): Uint8Array;
-  /** Whether a candidate at `position` is as far as this node, and may have its vote. */
+  /** Returns true if a candidate at `position` is at least as up to date as this node and may have its vote. */
   grantVote(position: Uint8Array): boolean;
 }
 
 export interface ElectionObserver {
   onStatusChange(from: RoleStatus, to: RoleStatus, cause: Cause): void;
-  /** The node goes on. */
+  /** Reports an error after which the node keeps running. */
   onError(error: GraftError): void;
-  /** The node has stopped, and let go of its folder and connection. `error` null: it was closed. Called once. */
+  /** Called once, after the node has released its folder and connection. `error` is null after `close`. */
   onStopped(error: GraftError | null): void;
 }
 
@@ -57,7 +73,7 @@ export class ElectionDriver {
   #announced: RoleStatus;
   #lastCause: Cause | null = null;
   readonly #inbox: Inbox<ElectionEvent>;
-  /** Known at once, before the core hears of it. */
+  /** Updated immediately, before the election logic receives the event. */
   #connected = false;
   #stopping: Promise<void> | null = null;
 
@@ -74,7 +90,7 @@ export class ElectionDriver {
     });
   }
 
-  /** Resolves once the node hears others. */
+  /** Resolves once the node is subscribed. */
   async start(): Promise<void> {
     await this.#deps.transport.start({
       onMessage: (message) => this.#receive(message),
@@ -92,14 +108,15 @@ export class ElectionDriver {
     this.#deps.store.onLost?.((error) => this.#fail(withErrorCode(error, "STORAGE_FAILED")));
   }
 
-  /** As it was last told: never a term that is not on disk. */
+  /** The status that was last announced. Its term is always durable. */
   get status(): RoleStatus {
     return this.#announced;
   }
 
   /**
-   * It leads, by all that it knows now; false as soon as it knows better, also where that has not been told yet, and where it
-   * has sent no heartbeat for the shortest election timeout: the others may have elected another meanwhile.
+   * Returns false as soon as the node knows that it has lost leadership, even before that is announced. Also returns
+   * false if no heartbeat was sent for the minimum election timeout, because the others may have elected a new leader
+   * by then.
    */
   isLeader(): boolean {
     const { role, timing } = this.#deps.state;
@@ -134,7 +151,7 @@ export class ElectionDriver {
     };
   }
 
-  /** Takes part no more, and lets go of connection and folder. What it voted stays on disk. */
+  /** Stops the node and releases its connection and folder. The term and vote stay on disk. */
   close(): Promise<void> {
     return this.#stop(null);
   }
@@ -160,7 +177,10 @@ export class ElectionDriver {
     }
   }
 
-  /** Only where it can matter: of an old term, or in our own name, a request is refused whatever its position. */
+  /**
+   * Calls `grantVote` for a vote request. A request with an old term or our own id is refused regardless, so the hook
+   * is skipped.
+   */
   #withVoteDecision(event: ElectionEvent): ElectionEvent {
     if (event.type !== "receive" || event.message.type !== "voteRequest") return event;
     const { term, candidate, position } = event.message;
@@ -169,7 +189,7 @@ export class ElectionDriver {
     return { ...event, acceptable: this.#callHook(() => hooks.grantVote(position)) === true };
   }
 
-  /** null: it threw, which was told. */
+  /** If the hook throws, reports HOOK_FAILED and returns null. */
   #callHook<T>(hook: () => T): T | null {
     try {
       return hook();
@@ -210,7 +230,7 @@ export class ElectionDriver {
     this.#deps.observer.onError(new GraftError("TWO_LEADERS", message, { term, leader, other }));
   }
 
-  /** After a save that failed the core is ahead of the disk: of a term that is not there nobody is told. */
+  /** After a failed save, the term in memory is ahead of the disk. Only the durable term is announced. */
   #announce(now: RoleStatus, cause: Cause): void {
     const { term } = this.#writer.durable;
     const to = now.term <= term ? now : { role: now.role, term, leader: null };
@@ -227,11 +247,11 @@ export class ElectionDriver {
     if (message.type === "heartbeat") this.#tally.sent += 1;
     if (message.type !== "voteRequest") return transport.send(message);
     const position = this.#callHook(() => bytesOnly(hooks.currentState()));
-    // Without a position a request could win the vote of somebody who is further: this election is let go by.
+    // A request without a position could win the vote of a more up-to-date node, so this election is skipped.
     if (position !== null) this.#callHook(() => transport.send({ ...message, position }));
   }
 
-  /** It may have been a leader that had to give way: that is told, with the term that the disk knows. */
+  /** The node may have been a leader that stepped down. That change is announced with the durable term. */
   #notSaved(error: unknown): void {
     this.#deps.observer.onError(withErrorCode(error, "STATE_NOT_SAVED"));
     this.#push({ type: "persistFailed" });
@@ -252,7 +272,7 @@ export class ElectionDriver {
     return this.#stopping;
   }
 
-  /** A write under way is waited for: the folder is not given to another before that. */
+  /** Waits for a write in progress before the folder is unlocked. */
   async #releaseResources(error: GraftError | null): Promise<void> {
     const { transport, store, observer } = this.#deps;
     const ends = [transport.close(), this.#writer.stop().then(() => store.close())];
@@ -262,7 +282,7 @@ export class ElectionDriver {
   }
 }
 
-/** The encoder would take a string for base64. */
+/** The protobuf encoder would interpret a string as base64. */
 function bytesOnly(position: unknown): Uint8Array {
   if (position instanceof Uint8Array) return position;
   throw new TypeError("currentState() gave no Uint8Array");

@@ -1,15 +1,20 @@
-/**
- * What a node of protocol `graft` says of itself. Law: a plain value, made anew for each who asks; term and vote are the durable
- * ones.
- */
+/** The status report of a node of protocol `graft`. */
 import type { Cause, RoleName } from "../core/effect.ts";
 import type { NodeId, Term } from "../core/types.ts";
 import type { ElectionCounters } from "./ports.ts";
 
 /**
- * Guards of protocol `raft` that protocol `graft` cannot have. `preVote`: a node that was away deposes a leader by its higher
- * term. `checkQuorum`: a leader that is cut off behind a living connection goes on leading. `lease`: nobody leads exclusively in
- * real time. `namedVotes`: Go nodes vote without their names, and can vote twice in a term.
+ * A safeguard of protocol `raft` that protocol `graft` lacks.
+ *
+ * - `preVote`: without it, a node that rejoins deposes the leader with its higher term.
+ * - `checkQuorum`: without it, a partitioned leader whose NATS connection is still up keeps leading.
+ * - `lease`: without it, leadership is not exclusive in real time.
+ * - `namedVotes`: Go nodes vote anonymously, and can vote twice in a term.
+ *
+ * @example
+ * ```ts
+ * if (node.report().guardsOff.includes("lease")) console.warn("two nodes may lead at the same time");
+ * ```
  */
 export type Guard = "preVote" | "checkQuorum" | "lease" | "namedVotes";
 
@@ -21,29 +26,31 @@ export interface GraftReport {
   readonly role: RoleName;
   readonly term: Term;
   readonly votedFor: NodeId | null;
-  /** null: it knows none. */
+  /** The id of the leader, or null if this node knows none. */
   readonly leader: NodeId | null;
   readonly connected: boolean;
   readonly guardsOff: readonly Guard[];
   /**
-   * What `isLeader()` says when it says true. "onePerTerm": no other node leads this term, since a majority of `size` named voters,
-   * each of which votes once a term, elected this one; there may be an older leader that does not know it yet. "nothing": anonymous
-   * votes were needed, and who gave them may have given them to another too. null: this node does not lead.
+   * The guarantee that holds while `isLeader()` is true, or null if this node does not lead.
+   *
+   * - "onePerTerm": no other node leads in this term, because a majority of named voters, each of which votes once a
+   *   term, elected this node. A leader of an older term may still believe that it leads.
+   * - "nothing": the election needed anonymous votes, and those voters may also have voted for another node.
    */
   readonly promise: "onePerTerm" | "nothing" | null;
-  /** Of the election that made it leader; null: it does not lead. */
+  /** The votes that elected this node, or null if it does not lead. */
   readonly votes: { readonly named: readonly NodeId[]; readonly anonymous: number } | null;
-  /** Anonymous votes heard since the start: so many were given by nodes of the old kind. */
+  /** The number of anonymous votes received since the start. Only Go nodes vote anonymously. */
   readonly anonymousVotes: number;
-  /** Terms in which two nodes claimed to lead, since the start. */
+  /** The number of terms since the start in which two nodes claimed to lead. */
   readonly rivalries: number;
   readonly heartbeats: { readonly sent: number; readonly heard: number };
-  /** Since a leader was heard; null: never, or it leads itself. */
+  /** The time since the last heartbeat from a leader. Null if this node leads or has never received one. */
   readonly lastContactMs: number | null;
   readonly electionsWon: number;
   readonly lastCause: Cause | null;
   readonly saves: number;
-  /** Events that listeners missed because they were too slow. */
+  /** The number of events that slow listeners missed. */
   readonly eventsDropped: number;
   readonly traffic: Readonly<ElectionCounters>;
   readonly uptimeMs: number;

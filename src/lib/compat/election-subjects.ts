@@ -1,12 +1,13 @@
 /**
- * The subjects of protocol `graft`, as nats-io/graft has them.
+ * The NATS subjects of protocol `graft`, as nats-io/graft defines them.
  *
- *     graft.<cluster>.heartbeat            of the leader, for everybody
- *     graft.<cluster>.vote_request         of a candidate, for everybody
- *     graft.<candidate>.vote_response      votes, for the candidate alone
+ *     graft.<cluster>.heartbeat            from the leader to all nodes
+ *     graft.<cluster>.vote_request         from a candidate to all nodes
+ *     graft.<candidate>.vote_response      from a voter to the candidate
  *
- * Law: only names become part of a subject; that of a cluster may have dots, as in Go. Votes do not carry the cluster's name: two nodes of one id on one server hear
- * each other's votes even where their clusters differ, so ids are random unless they are given.
+ * Only validated names become part of a subject. A cluster name may contain dots, as in Go. The subject of a vote does
+ * not include the cluster name, so two nodes with the same id on one server receive each other's votes even if their
+ * clusters differ. Ids are therefore random by default.
  */
 import { checkedName, isGoCluster } from "../wire/names.ts";
 
@@ -17,7 +18,7 @@ export const voteRequests = (cluster: string): string => `graft.${checkedCluster
 export const voteResponses = (candidate: string): string =>
   `graft.${checkedName(candidate, "candidate")}.vote_response`;
 
-/** Of whichever candidate. */
+/** Reports whether `subject` is the vote subject of any candidate. */
 export const isVoteResponses = (subject: string): boolean => /^graft\.[^.]+\.vote_response$/.test(subject);
 
 function checkedCluster(name: string): string {

@@ -1,12 +1,14 @@
 /**
- * Protocol `graft` over a link to NATS.
+ * Sends and receives the messages of protocol `graft` over a NATS link.
  *
- * Law: `onConnected` is called when the server surely knows of every subscription, so that a node never campaigns deaf; and
- * `onDisconnected` as soon as the link says so, or the server refuses what it must hear or say. Between the two nothing is sent,
- * and nothing is kept for later. What was refused is asked for again every few seconds, as in `link-transport.ts`.
+ * Invariant: `onConnected` is called only after the server has confirmed every subscription, so a node never campaigns
+ * while it cannot receive votes. `onDisconnected` is called as soon as the link goes down or the server refuses a
+ * required subscription or publication. While disconnected, messages are dropped, not queued. After a refusal, the
+ * transport tries again every few seconds, like the transport of protocol `raft`.
  *
- * A vote request carries the candidate's response subject as its reply, as the original's does; the voters of both kinds
- * answer by the candidate's id. Where Go subscribes to votes anew for each election, we stay subscribed.
+ * As in Go, a vote request has the candidate's response subject as its reply subject, although voters of both kinds
+ * derive that subject from the candidate's id. Go subscribes to votes for each election; this transport stays
+ * subscribed.
  */
 import type { NodeId } from "../core/types.ts";
 import type { GraftError } from "../errors.ts";
@@ -20,17 +22,17 @@ import { heartbeats, isVoteResponses, voteRequests, voteResponses } from "./elec
 import type { ElectionCounters, ElectionHandlers, ElectionMessage, ElectionTransport } from "./ports.ts";
 
 export interface ElectionTransportOptions {
-  /** Closed with the transport; a link over a borrowed connection leaves that open. */
+  /** The transport closes this link. A connection that the application provided stays open. */
   readonly link: NatsLink;
   readonly clusterName: string;
   readonly nodeId: NodeId;
-  /** The connection brings our own messages back. */
+  /** True if the connection delivers our own messages back to us. */
   readonly echoes: boolean;
-  /** For the server's word on the subscriptions. Default 2500. */
+  /** How long to wait for the server to confirm the subscriptions. The default is 2500. */
   readonly timeoutMs?: number;
-  /** Default: the machine's time. */
+  /** The default is the host's monotonic clock. */
   readonly clock?: Clock;
-  /** Default: the machine's. */
+  /** The default is the host's wall clock. */
   readonly wallClock?: WallClock;
 }
 
@@ -44,11 +46,11 @@ class LinkElectionTransport implements ElectionTransport {
   readonly counters: ElectionCounters = { sent: 0, received: 0, droppedDisconnected: 0, malformed: 0, reconnects: 0 };
   #handlers: ElectionHandlers | null = null;
   #isUp = false;
-  /** Each rise of the link begins one; its fall, and closing, ends it. */
+  /** Increases with each connect, disconnect and close, so that a late confirmation is ignored. */
   #epoch = 0;
-  /** How to subscribe again, by subject. */
+  /** Maps each refused subject to a function that subscribes again. */
   readonly #refused = new Map<string, () => void>();
-  /** Why the node is not heard, or does not hear; null: it is as good as connected. */
+  /** The server's latest refusal of a subscription or publication, or null. */
   #refusal: GraftError | null = null;
   #retry: Timer | null = null;
 
@@ -66,7 +68,7 @@ class LinkElectionTransport implements ElectionTransport {
     try {
       this.#subscribe();
     } catch (cause) {
-      throw natsUnreachable(link.servers, cause); // a borrowed connection has been closed
+      throw natsUnreachable(link.servers, cause); // The application has closed its connection.
     }
     link.watch({
       onDown: (reason) => this.#down(reason),
@@ -116,7 +118,7 @@ class LinkElectionTransport implements ElectionTransport {
     });
   }
 
-  /** A borrowed connection also says what others say. */
+  /** A connection shared with the application also reports refusals of the application's own publications. */
   #publishesTo(subject: string): boolean {
     const { clusterName } = this.#options;
     return [heartbeats(clusterName), voteRequests(clusterName)].includes(subject) || isVoteResponses(subject);
@@ -161,7 +163,7 @@ class LinkElectionTransport implements ElectionTransport {
     this.#handlers?.onDisconnected(reason);
   }
 
-  /** A node that may not hear what it must hear, or not say it, is as good as disconnected. */
+  /** A node that may not subscribe or publish is treated as disconnected. */
   #onRefused(what: string, reason: string): void {
     if (this.#handlers === null) return;
     const { link, clock = realClock } = this.#options;
@@ -171,7 +173,7 @@ class LinkElectionTransport implements ElectionTransport {
   }
 }
 
-/** Subject and reply. */
+/** Returns the subject and the reply subject. */
 function addressOf(message: ElectionMessage, cluster: string): readonly [string, string | undefined] {
   switch (message.type) {
     case "heartbeat":

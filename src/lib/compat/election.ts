@@ -1,23 +1,25 @@
 /**
- * The elections of nats-io/graft: its messages, without its faults.
+ * The election logic of protocol `graft`: the messages of nats-io/graft, without its bugs. This file does no I/O.
  *
- * A follower that hears no leader for a random time becomes a candidate of the next term, votes for itself and asks the
- * others. A majority of `size` elects; the leader then sends heartbeats. There is no log: an application may give its position
- * along with the request, and refuse its vote to whoever is behind.
+ * A follower that receives no heartbeat for a random time becomes a candidate in the next term, votes for itself and
+ * requests votes. A majority of `size` elects it, and it then sends heartbeats. There is no log. Instead, an
+ * application may attach its position to a vote request, and refuse to vote for a candidate that is behind.
  *
- * Laws, each where the original errs:
- * - a vote is never taken back within its term, neither by a heartbeat of that term nor by a write that failed;
- * - a vote, and the candidate's own, is on disk before anybody hears of it; so is the term of whatever is said;
- * - a voter grants once a term, in one message: two copies of a request get no two votes from us, and so a candidate that
- *   cannot tell voters apart counts ours once. For the same reason a candidate asks once a term;
- * - a vote that names its voter is counted once. Those of Go nodes do not; they are counted as they come, and `Votes` keeps
- *   them apart, so that it is known what the lead rests on;
- * - the first heartbeat leaves with the election, not an interval later;
- * - who loses NATS stops leading, and campaigns only when it is back; who hears another leader of its own term gives way;
- * - a higher term is taken from whatever message brings it, also from a candidate whose position is refused (5.1).
+ * Invariants, each of which the Go library breaks:
  *
- * Not here, since the messages of the protocol cannot carry them: PreVote, CheckQuorum, leases. A leader that is cut off by
- * the network behind a living connection does not find out.
+ * - A vote is never withdrawn within its term, neither by a heartbeat of that term nor by a failed write.
+ * - A vote, including the candidate's own, is durable before it is sent or counted. So is the term of every message.
+ * - A voter sends one granted vote a term, even for a duplicated request, because a Go candidate cannot tell voters
+ *   apart and would count each copy. For the same reason, a candidate sends one request a term.
+ * - A vote that names its voter is counted once. Anonymous votes from Go nodes are counted as they arrive. `Votes`
+ *   keeps the two apart, so that the report can state which guarantee holds.
+ * - A new leader sends its first heartbeat immediately, not one interval later.
+ * - A node that loses NATS steps down, and campaigns only after it reconnects. A leader that receives a heartbeat from
+ *   another leader of its term steps down.
+ * - A higher term is adopted from any message, even from a candidate whose position is refused (Raft paper, §5.1).
+ *
+ * The protocol's messages cannot carry PreVote, CheckQuorum or leases. A partitioned leader whose NATS connection is
+ * still up therefore does not notice the partition.
  */
 import type { Cause, RoleStatus } from "../core/effect.ts";
 import type { NodeId, Term } from "../core/types.ts";
@@ -37,13 +39,13 @@ interface Turn {
   readonly state: ElectionState;
   readonly nowMs: number;
   readonly effects: ElectionEffect[];
-  /** Said in this turn; whether at once or behind a write is decided at its end. */
+  /** The messages of this turn. `flushOutbox` decides whether they are sent now or after a write. */
   readonly outbox: ElectionMessage[];
   ballotChanged: boolean;
   cause: Cause;
 }
 
-/** Changes `state`, and says what is to be done. */
+/** Applies `event` to `state` in place, and returns the effects that the driver must perform. */
 export function stepElection(state: ElectionState, event: ElectionEvent, nowMs: number): readonly ElectionEffect[] {
   if (state.role.name === "stopped") return [];
   const before = electionStatusOf(state);
@@ -132,7 +134,7 @@ function setBallot(turn: Turn, term: Term, votedFor: NodeId | null): void {
   turn.ballotChanged = true;
 }
 
-/** Of this or a higher term. A vote of this term stays. */
+/** `term` is the current term or a higher one. A vote in the current term is kept. */
 function becomeFollower(turn: Turn, term: Term, leader: NodeId | null, cause: Cause): void {
   const { state } = turn;
   if (term > state.term) setBallot(turn, term, null);
@@ -161,9 +163,9 @@ const senderOf = (message: Exclude<ElectionMessage, { type: "voteResponse" }>): 
   message.type === "heartbeat" ? message.leader : message.candidate;
 
 /**
- * A term above ours was never ours, since a term is on disk before it is spoken of. One that we campaigned in comes back to us
- * only where the connection echoes. Anything else may be late word of our former life, or of our former connection: a server that
- * stood still, or was cut off from the others, passes it on when it can.
+ * Decides whether a message with our own id comes from a duplicate node. A term above ours proves it, because we save a
+ * term before we send it. So does the term of our latest campaign, unless the connection echoes. Any other message may
+ * be a late one from our previous run or connection, delivered by a server that was paused or partitioned.
  */
 function handleOwnId({ state, effects }: Turn, term: Term): void {
   if (term > state.term || (!state.echoes && term === state.ownTerm)) effects.push({ type: "duplicateId" });
@@ -171,7 +173,7 @@ function handleOwnId({ state, effects }: Turn, term: Term): void {
 
 function decideVote(turn: Turn, term: Term, candidate: NodeId, acceptable: boolean): void {
   const { state, outbox } = turn;
-  // The vote was sent when it was given. The candidate may be one that counts each copy.
+  // The vote has been sent already, and a Go candidate would count a second copy.
   if (term === state.term && state.votedFor === candidate) return;
   const { role } = state;
   if (term < state.term || role.name !== "follower" || state.votedFor !== null || !acceptable) {
@@ -201,7 +203,7 @@ function countVote(turn: Turn, { term, granted, voter }: Extract<ElectionMessage
   becomeLeaderIfElected(turn, role);
 }
 
-/** A majority without our own vote waits for it. */
+/** A candidate waits until its own vote is durable, even if the other votes are a majority. */
 function becomeLeaderIfElected(turn: Turn, candidate: ElectionCandidate): void {
   const { state, nowMs } = turn;
   const { named, anonymous } = candidate;
@@ -224,11 +226,12 @@ function handleHeartbeat(turn: Turn, term: Term, leader: NodeId): void {
   role.leader = leader;
   role.electionAtMs = electionAtMs(turn);
   state.leaderContactAtMs = nowMs;
-  // A follower has nothing to say that would bring the ballot to the disk, and of a term that is not there nobody is told.
+  // Retry a failed save. A follower sends no message that would trigger the write, and its term is not announced until
+  // it is durable.
   if (state.unsaved && state.saveAgainAtMs !== null && nowMs >= state.saveAgainAtMs) turn.ballotChanged = true;
 }
 
-/** Once a term. Whom we follow stays the one that we heard first. */
+/** Reports two leaders at most once a term. A follower keeps following the first of them. */
 function reportTwoLeaders({ state, effects }: Turn, leader: NodeId, other: NodeId): void {
   if (state.twoLeadersTerm === state.term) return;
   state.twoLeadersTerm = state.term;
@@ -248,7 +251,7 @@ function persisted(turn: Turn, writeId: number, ballot: Ballot): void {
   becomeLeaderIfElected(turn, state.role);
 }
 
-/** What was to be told behind a save that failed was dropped with it. */
+/** Repeats the announcement that was dropped when a save failed. */
 function announceAgain({ state, effects }: Turn): void {
   state.saveAgainAtMs = null;
   if (state.role.name !== "follower") return;
@@ -261,7 +264,10 @@ function announceAgain({ state, effects }: Turn): void {
   });
 }
 
-/** What was promised in that write was not said. The vote stays given in memory: to take it back would be to vote twice. */
+/**
+ * The messages that waited for the failed write were not sent. The vote is kept in memory, because withdrawing it could
+ * lead to a second vote in the term.
+ */
 function persistFailed(turn: Turn): void {
   const { state, effects, nowMs } = turn;
   state.unsaved = true;
@@ -273,7 +279,7 @@ function persistFailed(turn: Turn): void {
   if (state.role.name !== "follower") becomeFollower(turn, state.term, null, "diskFailed");
 }
 
-/** What was said leaves at once where all that it may rest on is on disk, else behind a write. */
+/** Sends the turn's messages immediately if the ballot is durable. Otherwise they wait for the write. */
 function flushOutbox(turn: Turn): void {
   const { state, outbox, effects } = turn;
   const writes = turn.ballotChanged || (state.unsaved && outbox.length > 0);
@@ -288,5 +294,7 @@ function flushOutbox(turn: Turn): void {
   effects.push({ type: "persist", writeId: state.writeId, ballot, release: outbox });
 }
 
-/** Whether a leader's votes suffice without those that name nobody: then no second leader of its term can exist among `size`. */
+/**
+ * Reports whether the named votes alone are a majority. If so, the term cannot have a second leader among `size` nodes.
+ */
 export const restsOnNamedVotes = (size: number, { named }: Votes): boolean => named.size >= quorumOf(size);

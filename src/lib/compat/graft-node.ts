@@ -1,6 +1,8 @@
 /**
- * Puts a node of protocol `graft` together from its parts: elections among nodes of ours and of nats-io/graft, and nothing
- * beside them. Law: all is checked before anything is opened; a part that fails to open takes down those opened before it.
+ * Assembles a node of protocol `graft`, which holds elections together with Go nodes of nats-io/graft and has no log.
+ *
+ * All options are checked before anything is opened. If a step of the start fails, the resources opened before it are
+ * closed.
  */
 import { randomBytes, randomInt } from "node:crypto";
 import { resolve } from "node:path";
@@ -26,25 +28,35 @@ import { createElectionTransport } from "./election-transport.ts";
 import type { ElectionTransport } from "./ports.ts";
 import { initialElection } from "./state.ts";
 
-/** Servers to connect to, or a connection that is there. */
+/**
+ * The servers to connect to, or an existing connection. The node leaves an existing connection open when it closes.
+ *
+ * @example
+ * ```ts
+ * const own: NatsSource = { servers: "nats://localhost:4222" };
+ * const shared: NatsSource = { connection: await connect() }; // `connect` of the nats package
+ * ```
+ */
 export type NatsSource = Omit<NatsOptions, "name"> | { readonly connection: NatsConnection };
 
 export interface GraftNodeOptions {
-  /** The protocol of nats-io/graft: elections only, in clusters that nodes of ours and Go nodes share. */
+  /** Selects the protocol of nats-io/graft: elections only, in a cluster that may include Go nodes. */
   readonly protocol: "graft";
-  /** `size`: of all nodes, ours and Go's. More than that must never run. */
+  /** `size` counts all nodes, including Go nodes. Never run more nodes than that. */
   readonly cluster: { readonly name: string; readonly size: number };
   readonly nats: NatsSource;
-  /** Made where it is not there; one node each. Holds `graft-state.json`, which Go reads too. */
+  /**
+   * The node's own data folder, which is created if missing. It holds `graft-state.json`, in the format that Go reads.
+   */
   readonly dataDir: string;
   /**
-   * `[A-Za-z0-9_-]{1,64}`, unique over all clusters on the same NATS servers, since votes go to `graft.<id>.vote_response`.
-   * Default: random, made with the folder and kept.
+   * The node's id, matching `[A-Za-z0-9_-]{1,64}`. It must be unique across all clusters on the same NATS servers,
+   * because votes go to `graft.<id>.vote_response`. By default a random id is created and stored in the folder.
    */
   readonly id?: NodeId;
-  /** Default 500, 1000 and 100 ms, as in Go. */
+  /** The defaults are those of Go: an election timeout of 500 to 1000 ms, and a heartbeat every 100 ms. */
   readonly timing?: Partial<Omit<Timing, "earlyStartStepMs">>;
-  /** Default: no position, and every candidate's is good enough. */
+  /** By default the node sends an empty position and accepts every candidate's position. */
   readonly hooks?: PositionHooks;
 }
 
@@ -56,7 +68,7 @@ export interface StateChange {
 }
 
 export interface LeaderChange {
-  /** null: none is known any more. */
+  /** The new leader, or null if no leader is known any more. */
   readonly leader: NodeId | null;
   readonly term: Term;
   readonly cause: Cause;
@@ -66,17 +78,17 @@ export interface GraftNodeEvents {
   readonly stateChange: StateChange;
   readonly leaderChange: LeaderChange;
   readonly error: GraftError;
-  /** The last event. `error` null: it was closed. */
+  /** The last event. `error` is null after `close`. */
   readonly stopped: { readonly error: GraftError | null };
 }
 
-/** What a node has of the outside: the machine's own, unless a test hands in another. */
+/** The node's dependencies on its host. Tests replace them. */
 export interface GraftEnvironment {
   readonly fileSystem: FileSystem;
   readonly clock: Clock;
   transport(options: GraftNodeOptions, id: NodeId): Promise<ElectionTransport>;
   makeId(): NodeId;
-  /** 32 random bits. */
+  /** Returns 32 random bits. */
   randomSeed(): number;
 }
 
@@ -90,7 +102,21 @@ const realEnvironment: GraftEnvironment = {
 
 const NO_HOOKS: PositionHooks = { currentState: () => new Uint8Array(), grantVote: () => true };
 
-/** A running node of protocol `graft`. */
+/**
+ * A running node of protocol `graft`. Create one with `startNode`.
+ *
+ * @example
+ * ```ts
+ * const node = await startNode({
+ *   protocol: "graft",
+ *   cluster: { name: "jobs", size: 3 },
+ *   nats: { servers: "nats://localhost:4222" },
+ *   dataDir: "./data/n1",
+ * });
+ * node.on("stateChange", ({ from, to }) => console.log(`${node.id}: ${from} -> ${to}`));
+ * node.on("error", (error) => console.error(error.code, error.message));
+ * ```
+ */
 export class GraftNode {
   readonly protocol = "graft";
   readonly id: NodeId;
@@ -103,7 +129,7 @@ export class GraftNode {
     stopped: new Listeners(),
   };
 
-  /** Use `startNode`. */
+  /** @internal */
   constructor(
     options: GraftNodeOptions,
     environment: GraftEnvironment,
@@ -142,24 +168,31 @@ export class GraftNode {
     });
   }
 
-  /** "follower", "candidate", "leader" or "stopped", as it was last told. */
+  /** The node's current role: "follower", "candidate", "leader" or "stopped". */
   get state(): RoleName {
     return this.#driver.status.role;
   }
 
-  /** null: it knows none. */
+  /** The id of the leader, or null if this node knows none. */
   get leader(): NodeId | null {
     return this.#driver.status.leader;
   }
 
-  /** Durable. */
+  /** The current term. It is always durable. */
   get term(): Term {
     return this.#driver.status.term;
   }
 
   /**
-   * Whether this node leads, by all that it knows now. It is a role, not a lease: another node may lead at the same moment, in
-   * another term, or, where Go nodes vote, in this one. `report().promise` says which.
+   * Reports whether this node believes that it leads. This is a role, not a lease: another node may lead at the same
+   * moment in another term or, if Go nodes vote, in the same term. `report().promise` states which guarantee holds.
+   *
+   * @example
+   * ```ts
+   * setInterval(() => {
+   *   if (node.isLeader()) refreshCache(); // work that is harmless if two nodes do it
+   * }, 1000);
+   * ```
    */
   isLeader(): boolean {
     return this.#driver.isLeader();
@@ -171,9 +204,15 @@ export class GraftNode {
   }
 
   /**
-   * Listeners are called after the fact, each in order, and the next time only when the promise they gave is done; none holds up
-   * the node or another listener. An `error` that nobody listens for is a warning of the process.
+   * Adds a listener. Listeners are called asynchronously and receive events in order. If a listener returns a promise,
+   * its next call waits for that promise. A slow listener delays neither the node nor other listeners. An `error` event
+   * without a listener becomes a process warning.
+   *
    * @throws GraftError INVALID_OPTION if there is no such event, or `listener` is not a function.
+   * @example
+   * ```ts
+   * node.on("leaderChange", ({ leader, term }) => console.log(`term ${term}: ${leader ?? "no leader"}`));
+   * ```
    */
   on<Type extends keyof GraftNodeEvents>(type: Type, listener: Listener<GraftNodeEvents[Type]>): this {
     listenersFor(this.#listeners, type).add(listener);
@@ -185,13 +224,24 @@ export class GraftNode {
     return this;
   }
 
-  /** `startNode` has done it; again it has no effect. */
+  /**
+   * `startNode` has already called this method. Further calls have no effect.
+   * @internal
+   */
   start(): Promise<void> {
     this.#starting ??= this.#driver.start();
     return this.#starting;
   }
 
-  /** Takes part no more; a borrowed connection stays open, and the state on disk. May be called more than once. */
+  /**
+   * Stops the node. The state stays on disk, and a connection that the application provided stays open. It is safe to
+   * call this more than once.
+   *
+   * @example
+   * ```ts
+   * process.once("SIGTERM", () => void node.close());
+   * ```
+   */
   close(): Promise<void> {
     return this.#driver.close();
   }
@@ -209,8 +259,9 @@ export class GraftNode {
 }
 
 /**
- * Starts a node; resolves once it hears others.
- * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, STATE_*, STORAGE_FAILED: then nothing is left open.
+ * Starts a node, and resolves once it is subscribed.
+ * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, STATE_* or STORAGE_FAILED. Nothing is left open in that
+ * case.
  */
 export async function startGraftNode(
   options: GraftNodeOptions,
@@ -254,7 +305,7 @@ async function connectTransport({ cluster, nats }: GraftNodeOptions, nodeId: Nod
   return createElectionTransport({ link, clusterName, nodeId, echoes: false });
 }
 
-/** With its files by paths that mean the same wherever the process works when they are read again. */
+/** Resolves the paths of credential files, which are read again later, when the working directory may have changed. */
 function withAbsolutePaths({ tls, ...security }: NatsSecurity): NatsSecurity {
   return { ...absolute(security), ...(tls === undefined ? {} : { tls: absolute(tls) }) };
 }
@@ -288,7 +339,7 @@ function timingOf({ timing }: GraftNodeOptions): Timing {
 const CLUSTER_ALLOWED = "what may stand in a subject of NATS, without wildcards";
 const NAME_ALLOWED = "1 to 64 letters, digits, _ or -";
 
-/** Also what the compiler would refuse: who calls may have none. */
+/** Types are checked at run time too, for JavaScript callers. */
 function checkGraftOptions(options: GraftNodeOptions): void {
   const { cluster, nats, dataDir, id, hooks } = options;
   const { name, size } = cluster ?? {};

@@ -1,8 +1,8 @@
 /**
- * Brings ballots to the disk, and lets go what waits for them.
+ * Writes ballots (term and vote) to disk, and holds messages and callbacks until their ballot is durable.
  *
- * Laws: what is released, or told, waits for every ballot that was handed over before it; one write at a time, and what came
- * together is one write. Where a write fails, what waited for it is dropped, never released.
+ * Invariant: a message or callback waits for every ballot that was added before it. One write runs at a time, and
+ * ballots that queue up meanwhile become one write. If a write fails, everything that waited for it is dropped.
  */
 import { isGraftError } from "../errors.ts";
 import type { Ballot, BallotStore, ElectionMessage } from "./ports.ts";
@@ -10,9 +10,9 @@ import type { Ballot, BallotStore, ElectionMessage } from "./ports.ts";
 export interface BallotHandlers {
   release(message: ElectionMessage): void;
   saved(writeId: number, ballot: Ballot): void;
-  /** Nothing was saved, and another may be tried. */
+  /** The ballot was not saved, and another write may be tried. */
   notSaved(error: unknown): void;
-  /** Nothing is known of the disk: no other will be tried. */
+  /** The state on disk is unknown, and no further write is tried. */
   failed(error: unknown): void;
 }
 
@@ -29,7 +29,7 @@ export class BallotWriter {
   #writing: Promise<void> | null = null;
   #isStopped = false;
   durable: Ballot;
-  /** Since the start. */
+  /** The number of saves since the start. */
   saves = 0;
 
   constructor(store: BallotStore, durable: Ballot, handlers: BallotHandlers) {
@@ -45,13 +45,13 @@ export class BallotWriter {
     this.#waiting.push({ writeId, ballot, onDurable });
   }
 
-  /** At once where nothing waits for the disk. */
+  /** Calls `callback` immediately if no write is pending. */
   runWhenDurable(callback: () => void): void {
     if (this.#writing === null && this.#waiting.length === 0) callback();
     else this.#waiting.push({ writeId: 0, ballot: null, onDurable: callback });
   }
 
-  /** Starts on what waits, unless a write is under way: then that one's end does. */
+  /** Starts the next write. If a write is in progress, the next one starts when it ends. */
   flush(): void {
     if (this.#writing !== null || this.#isStopped || this.#waiting.length === 0) return;
     const batch = this.#waiting;
@@ -62,7 +62,7 @@ export class BallotWriter {
     });
   }
 
-  /** For good; resolves when no write is under way any more. */
+  /** Stops permanently, and resolves when no write is in progress. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     await this.#writing;
@@ -83,7 +83,7 @@ export class BallotWriter {
     if (ballot !== null) this.#handlers.saved(Math.max(...batch.map(({ writeId }) => writeId)), ballot);
   }
 
-  /** A later ballot holds all of an earlier one, so what waits for a later write may go on waiting. */
+  /** A later ballot supersedes an earlier one, so the items that wait for a later write are kept. */
   #dropDependents(): void {
     const next = this.#waiting.findIndex(({ ballot }) => ballot !== null);
     this.#waiting = next < 0 ? [] : this.#waiting.slice(next);

@@ -1,10 +1,8 @@
-/**
- * What must hold of an election, whatever happens. Law: a server that finds one broken stops, loudly; it does not guess.
- */
+/** The invariants of protocol `graft`. The driver checks them after every step, and stops the node if one is broken. */
 import type { NodeId, Term } from "../core/types.ts";
 import { type ElectionState, quorumOf, votesOf } from "./state.ts";
 
-/** What one step is compared with: taken before it. */
+/** The state before a step, to be compared with the state after it. */
 export interface ElectionSnapshot {
   readonly term: Term;
   readonly votedFor: NodeId | null;
@@ -17,7 +15,7 @@ export const electionSnapshot = ({ term, votedFor, role }: ElectionState): Elect
   role: role.name,
 });
 
-/** Names the first one that is broken, or null. */
+/** Returns the name of the first broken invariant, or null. */
 export function brokenInvariant(before: ElectionSnapshot, state: ElectionState): string | null {
   const { role, term, votedFor, self } = state;
   if (!Number.isSafeInteger(term) || term < 0) return "numbersAreSafe";

@@ -1,21 +1,23 @@
 /**
- * What protocol `graft` needs of the world, as interfaces. Law: what a transport hands over has passed the codec's checks;
- * nothing is promised of delivery. A state that was saved survives a loss of power.
+ * The transport and the storage that protocol `graft` needs, as interfaces.
+ *
+ * A transport delivers only messages that have passed the codec's checks, and may lose any message. A saved ballot
+ * survives a power failure.
  */
 import type { NodeId, Term } from "../core/types.ts";
 
-/** What a node must not forget. */
+/** The term and vote, which a node must not forget. */
 export interface Ballot {
   readonly term: Term;
-  /** Once set, never changed within the term. */
+  /** Once set, the vote never changes within the term. */
   readonly votedFor: NodeId | null;
 }
 
-/** The three messages of nats-io/graft. Who speaks stands in each, save in a vote of a Go node, which is anonymous. */
+/** The three messages of nats-io/graft. Each names its sender, except the vote of a Go node. */
 export type ElectionMessage =
-  /** `position`: where the candidate's state machine stands, opaque here. */
+  /** `position` describes the progress of the candidate's application, and is opaque here. */
   | { readonly type: "voteRequest"; readonly term: Term; readonly candidate: NodeId; readonly position: Uint8Array }
-  /** `candidate`: whom it answers. `voter` null: it does not say. */
+  /** `candidate` is the recipient. `voter` is null in an anonymous vote. */
   | {
       readonly type: "voteResponse";
       readonly term: Term;
@@ -29,43 +31,44 @@ export interface ElectionHandlers {
   onMessage(message: ElectionMessage): void;
   onConnected(): void;
   onDisconnected(reason: string): void;
-  /** The connection will not come back; nothing follows. `error` says why. */
+  /** The connection is permanently lost, and no further handler is called. */
   onEnded(error: Error): void;
 }
 
-/** All since the node's start. */
+/** Totals since the node started. */
 export interface ElectionCounters {
   sent: number;
   received: number;
-  /** Not sent, because NATS was not connected. */
+  /** Messages that were not sent because NATS was disconnected. */
   droppedDisconnected: number;
-  /** Not decodable, too large, or with a number or a name out of range. */
+  /** Messages that were undecodable, too large, or had an invalid number or name. */
   malformed: number;
-  /** Times that the connection came back. */
+  /** The number of times that the connection was restored. */
   reconnects: number;
 }
 
 export interface ElectionTransport {
-  /** Subscribes; resolves once the server knows of it, and then calls `onConnected`. Called once. */
+  /** Subscribes, waits for the server's confirmation, and calls `onConnected`. Call this once. */
   start(handlers: ElectionHandlers): Promise<void>;
-  /** Dropped, and counted, while disconnected. */
+  /** While disconnected, the message is dropped and counted. */
   send(message: ElectionMessage): void;
   readonly counters: Readonly<ElectionCounters>;
-  /** What brings our own messages back to us: a connection that is not ours may. */
+  /** True if our own messages may come back to us, as they can on a connection that the application provided. */
   readonly echoes: boolean;
-  /** Sends what is buffered, then lets go. No handler is called afterwards. */
+  /** Flushes buffered messages and closes the link. No handler is called afterwards. */
   close(): Promise<void>;
 }
 
-/** Where a node keeps its ballot. */
+/** The durable storage of a node's ballot. */
 export interface BallotStore {
   /**
-   * Resolves once it is durable. One at a time. Rejects with GraftError STATE_NOT_SAVED where it surely was not saved, and
-   * another may be tried; STORAGE_FAILED where nothing is known, and nothing more may be tried.
+   * Resolves once the ballot is durable. Calls must not overlap. Rejects with STATE_NOT_SAVED if the ballot was
+   * certainly not saved and another save may be tried. Rejects with STORAGE_FAILED if the outcome is unknown and no
+   * further save is allowed.
    */
   save(ballot: Ballot): Promise<void>;
   /** Calls `listener` once, with DATA_FOLDER_LOST, if a restart would no longer find the ballot. Takes one listener. */
   onLost?(listener: (error: Error) => void): void;
-  /** Gives up the lock; deletes nothing. */
+  /** Releases the lock. Nothing is deleted. */
   close(): Promise<void>;
 }

@@ -1,31 +1,31 @@
 /**
- * What can happen to a server of protocol `graft`, and what it asks of the world: two unions.
+ * The events that the election logic of protocol `graft` receives, and the effects that it returns.
  *
- * The driver's duties, in this order: `send` at once; `persist`, and its `release` never before that is on disk; then the
- * event `persisted`, or `persistFailed`, after which what was to be released is dropped. A `voteRequest` leaves with the
- * position that the application gives when it leaves: the one it carries here is empty. `announce` is told once the term that
- * it names is durable.
+ * The driver performs `send` immediately. For `persist`, the driver saves the ballot, sends the messages in `release`,
+ * and then delivers `persisted`. If the save fails, it drops those messages and delivers `persistFailed`. `announce` is
+ * delivered once its term is durable. The position in a `voteRequest` is empty here; the driver fills it in when it
+ * sends the request.
  */
 import type { Cause, RoleStatus } from "../core/effect.ts";
 import type { NodeId, Term } from "../core/types.ts";
 import type { Ballot, ElectionMessage } from "./ports.ts";
 
 export type ElectionEvent =
-  /** The deadline `wakeAtMs` has come. The driver drains its inbox first. */
+  /** The deadline `wakeAtMs` has passed. The driver drains its inbox first. */
   | { readonly type: "wake" }
-  /** `acceptable`: of a vote request, whether the application finds the candidate's position good enough; else true. */
+  /** For a vote request, `acceptable` is the result of the application's `grantVote`. For other messages it is true. */
   | { readonly type: "receive"; readonly message: ElectionMessage; readonly acceptable: boolean }
   | { readonly type: "connected" }
   | { readonly type: "disconnected" }
-  /** Every write up to this id is on disk. */
+  /** Every write up to `writeId` is durable. */
   | { readonly type: "persisted"; readonly writeId: number; readonly ballot: Ballot }
-  /** The last write did not happen; others may. */
+  /** The latest write was not saved. Later writes may succeed. */
   | { readonly type: "persistFailed" }
   | { readonly type: "stop" };
 
 export type ElectionEffect =
   | { readonly type: "send"; readonly message: ElectionMessage }
-  /** `ballot` null: nothing to write, but `release` waits for all earlier writes. */
+  /** If `ballot` is null, nothing is written, but `release` still waits for all earlier writes. */
   | {
       readonly type: "persist";
       readonly writeId: number;
@@ -33,7 +33,7 @@ export type ElectionEffect =
       readonly release: readonly ElectionMessage[];
     }
   | { readonly type: "announce"; readonly from: RoleStatus; readonly to: RoleStatus; readonly cause: Cause }
-  /** Two servers claim to lead one term: somebody has voted twice, or there are more servers than the size says. */
+  /** Two nodes claim to lead in one term. Either a node has voted twice, or more than `size` nodes are running. */
   | { readonly type: "twoLeaders"; readonly term: Term; readonly leader: NodeId; readonly other: NodeId }
-  /** Somebody else speaks as this server: it must stop. */
+  /** Another node uses this node's id, so this node must stop. */
   | { readonly type: "duplicateId" };

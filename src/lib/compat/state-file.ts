@@ -1,18 +1,20 @@
 /**
- * The state file of nats-io/graft: who was voted for, in which term. Law: what is written here, Go reads, and the other way
- * round; what cannot be read in full is refused, never taken for a new node, since its vote may be lost.
+ * Encodes and decodes the state file of nats-io/graft, which holds the term and vote. Each implementation reads the
+ * other's files. A file that cannot be read completely is refused rather than treated as new, because it may have held
+ * a vote.
  *
  *     {"SHA": base64, "Data": base64 of {"CurrentTerm": 8, "VotedFor": "..."}}
  *
- * Go calls `sha1.New().Sum(data)`, which appends the digest of nothing to the data: its SHA is a second copy of Data and 20
- * constant bytes. That finds damage as well as a digest would, and every version of Go reads it, so it is what we write. On
- * reading, a digest of Data itself is taken too, SHA-1 or SHA-256, bare or behind the data.
+ * Go calls `sha1.New().Sum(data)`, which appends the digest of the empty string to the data. Its SHA field is therefore
+ * a second copy of Data plus 20 constant bytes. That detects damage as well as a digest would, and every version of the
+ * Go library reads it, so we write the same. The decoder accepts this form and a real digest of Data, each with SHA-1
+ * or SHA-256.
  */
 import { createHash } from "node:crypto";
 import { GraftError } from "../errors.ts";
 import type { Ballot } from "./ports.ts";
 
-/** Votes of Go nodes are 26 characters; nothing that a vote can be is longer than this. */
+/** The longest id that is accepted as a vote. The ids of Go nodes have 26 characters. */
 const NAME_LENGTH_MAX = 255;
 
 export function encodeBallot({ term, votedFor }: Ballot): Uint8Array {
@@ -48,7 +50,7 @@ function fieldsOf(bytes: Uint8Array, file: string): Readonly<Record<string, unkn
     const value: unknown = JSON.parse(Buffer.from(bytes).toString("utf8"));
     if (typeof value === "object" && value !== null) return Object.fromEntries(Object.entries(value));
   } catch {
-    // As below.
+    // Invalid JSON is reported below.
   }
   throw stateCorrupt(file);
 }

@@ -1,20 +1,20 @@
 /**
- * A server of protocol `graft`: what it knows, and what roles it can be in. Law: plain values only, so that a state can be
- * cloned and compared; each role owns the fields that only it needs.
+ * The state and roles of a node of protocol `graft`. The state holds only plain values, so it can be cloned and
+ * compared. Each role holds the fields that only that role needs.
  */
 import { DEFAULT_TIMING, type NodeId, type Term, type Timing, timingProblem } from "../core/types.ts";
 import type { Ballot } from "./ports.ts";
 
 export interface ElectionFollower {
   readonly name: "follower";
-  /** null: none has been heard in this term. */
+  /** Null until a heartbeat of this term arrives. */
   leader: NodeId | null;
   electionAtMs: number;
 }
 
-/** The votes of one term. Those that name their voter are counted once; the others cannot be told apart. */
+/** The votes of one term. Named votes are counted once per voter. Anonymous votes cannot be told apart. */
 export interface Votes {
-  /** This server's own vote is among them once it is durable. */
+  /** This includes the node's own vote once that is durable. */
   readonly named: Set<NodeId>;
   anonymous: number;
 }
@@ -22,7 +22,7 @@ export interface Votes {
 export interface ElectionCandidate extends Votes {
   readonly name: "candidate";
   readonly electionAtMs: number;
-  /** The write that makes its own vote durable. */
+  /** The id of the write that makes the candidate's own vote durable. */
   ownVoteWriteId: number;
 }
 
@@ -40,33 +40,35 @@ export type ElectionRole = ElectionFollower | ElectionCandidate | ElectionLeader
 
 export interface ElectionState {
   readonly self: NodeId;
-  /** How many servers there are: a majority of them elects. The protocol knows no list of members. */
+  /** The number of nodes, of which a majority elects the leader. The protocol has no member list. */
   readonly size: number;
   readonly timing: Timing;
-  /** Whether its own messages may come back to it. */
+  /** True if the node's own messages may come back to it. */
   readonly echoes: boolean;
   term: Term;
   votedFor: NodeId | null;
   role: ElectionRole;
   connected: boolean;
-  /** Of the latest write that was asked for, and of the latest that is on disk. */
+  /** The id of the latest requested write. `durableWriteId` is the id of the latest durable one. */
   writeId: number;
   durableWriteId: number;
   durableTerm: Term;
-  /** The latest write failed: what is in memory is ahead of the disk, until something has to be said. */
+  /** True if the latest write failed. Memory is then ahead of the disk until the next write. */
   unsaved: boolean;
-  /** Since a save failed: when the ballot is saved again though there is nothing to say. null: the latest save was well. */
+  /**
+   * After a failed save, the time from which a follower saves again without having a message to send. Otherwise null.
+   */
   saveAgainAtMs: number | null;
-  /** Who waits for a vote that is not durable yet. */
+  /** The candidate that waits for our vote to become durable. */
   awaitsVote: NodeId | null;
-  /** The newest term that it has campaigned in over its present connection; 0: none. */
+  /** The latest term in which this node campaigned over its current connection, or 0. */
   ownTerm: Term;
-  /** The newest term in which it has seen two leaders; 0: none. */
+  /** The latest term in which this node has seen two leaders, or 0. */
   twoLeadersTerm: Term;
   leaderContactAtMs: number;
-  /** Never 0. */
+  /** The state of the random number generator. It is never 0. */
   random: number;
-  /** When it next wants to be woken; Infinity: not at all. */
+  /** The time of the next `wake` event, or Infinity if none is needed. */
   wakeAtMs: number;
 }
 
@@ -74,14 +76,14 @@ export interface ElectionOptions {
   readonly self: NodeId;
   readonly size: number;
   readonly ballot: Ballot;
-  /** 32 bits. */
+  /** 32 random bits. */
   readonly seed: number;
   readonly timing?: Timing;
-  /** Default false. */
+  /** The default is false. */
   readonly echoes?: boolean;
 }
 
-/** Disconnected, and so at rest until it is told otherwise. */
+/** Returns the state of a disconnected follower, which stays idle until it receives `connected`. */
 export function initialElection({
   self,
   size,
@@ -116,12 +118,11 @@ export function initialElection({
   return state;
 }
 
-/** More than half. */
 export const quorumOf = (size: number): number => Math.floor(size / 2) + 1;
 
 export const votesOf = ({ named, anonymous }: Votes): number => named.size + anonymous;
 
-/** Uniform in [min, max) (xorshift, 32 bits). */
+/** Draws an election timeout uniformly from [min, max), with a 32-bit xorshift generator. */
 export function drawTimeoutMs(state: ElectionState): number {
   let bits = state.random;
   bits ^= bits << 13;

@@ -1,8 +1,8 @@
 /**
- * The memory in which batches are put together, one at a time.
+ * The buffer in which the log's batches are encoded, one at a time.
  *
- * Law: what `batch` or `segment` gives is good until the next `encode`: an append is over before the next one begins, so one
- * buffer does for all of them and nothing is copied.
+ * The bytes that `batch` and `segment` return are valid until the next call of `encode`. An append finishes before the
+ * next one starts, so one buffer serves all appends and nothing is copied. The buffer holds:
  *
  *   segment header | batch header | records | end mark
  */
@@ -18,14 +18,14 @@ import {
   SEGMENT_HEADER_BYTES,
 } from "./segment.ts";
 
-/** A batch that was larger gives its memory back. */
+/** After a larger batch, the buffer shrinks back to this size. */
 const KEPT_BYTES_MAX = 4 * 1024 * 1024;
 
 export class BatchBuffer {
   readonly #writer = new ByteWriter();
   #length = 0;
 
-  /** The length of the batch. Throws RangeError where it cannot be written. */
+  /** Encodes the records and returns the length of the batch. Throws RangeError if they cannot be encoded. */
   encode(records: BatchRecords): number {
     this.#writer.reset(KEPT_BYTES_MAX);
     this.#writer.zeros(SEGMENT_HEADER_BYTES + BATCH_HEADER_BYTES);
@@ -35,14 +35,14 @@ export class BatchBuffer {
     return this.#length;
   }
 
-  /** The batch and its end mark, to be written at `at.position`. */
+  /** Returns the batch and its end mark, to be written at `at.position`. */
   batch(at: BatchPlace): Buffer {
     const end = SEGMENT_HEADER_BYTES + this.#length;
     finishBatch(this.#writer.bytes(SEGMENT_HEADER_BYTES, end), at);
     return this.#writer.bytes(SEGMENT_HEADER_BYTES, end + markBytes(at, this.#length));
   }
 
-  /** The same behind the header of a new segment, to be written at its beginning. */
+  /** Returns a segment header followed by the batch, to be written at the start of a new segment. */
   segment(at: BatchPlace): Buffer {
     const batch = this.batch(at);
     const bytes = this.#writer.bytes();

@@ -1,12 +1,12 @@
 /**
- * Values to bytes and back, little-endian, every number and length checked.
+ * Encodes and decodes little-endian values, and checks every number and length.
  *
- * Law: a number that is not a safe integer is neither written nor believed. Writing one is a broken invariant and throws
- * RangeError; reading one throws `MalformedBytes`, which the caller turns into a verdict on the file.
+ * Only safe integers are accepted. Writing any other number is a bug and throws RangeError. Reading one throws
+ * `MalformedBytes`, which the caller reports as damage to the file.
  */
 import { isUtf8 } from "node:buffer";
 
-/** The bytes do not say what their kind promises. */
+/** The bytes are not a valid encoding of the expected value. */
 export class MalformedBytes extends Error {}
 
 const HIGH = 2 ** 32;
@@ -16,7 +16,9 @@ export class ByteWriter {
   #buffer: Buffer = Buffer.alloc(256);
   #length = 0;
 
-  /** Begins anew in the same memory: what `bytes` gave before is overwritten. Memory beyond `keepBytesMax` is given back. */
+  /**
+   * Starts again in the same memory, which invalidates earlier results of `bytes`. Frees memory beyond `keepBytesMax`.
+   */
   reset(keepBytesMax: number): void {
     this.#length = 0;
     if (this.#buffer.length > keepBytesMax) this.#buffer = Buffer.alloc(keepBytesMax);
@@ -46,7 +48,7 @@ export class ByteWriter {
     writeU64(this.#buffer, value, at);
   }
 
-  /** u16 length, then UTF-8. */
+  /** Writes a u16 length followed by UTF-8. */
   text(value: string): void {
     const length = Buffer.byteLength(value);
     if (length > TEXT_BYTES_MAX) throw new RangeError(`a text of ${length} bytes is too long to store`);
@@ -65,12 +67,12 @@ export class ByteWriter {
     this.#buffer.fill(0, at, at + count);
   }
 
-  /** Overwrites the u32 at `at`, for a length that is known only afterwards. */
+  /** Overwrites the u32 at `at`. This fills in a length that was unknown when its field was written. */
   patchU32(value: number, at: number): void {
     this.#buffer.writeUInt32LE(value, at);
   }
 
-  /** A view of what was written, from `from` on. */
+  /** Returns a view of the written bytes, without copying them. */
   bytes(from = 0, to = this.#length): Buffer {
     return this.#buffer.subarray(from, to);
   }
@@ -123,7 +125,7 @@ export class ByteReader {
     return bytes.toString("utf8");
   }
 
-  /** The next `count` bytes, not copied. */
+  /** Returns the next `count` bytes, without copying them. */
   view(count: number): Buffer {
     const at = this.#take(count);
     return this.#buffer.subarray(at, at + count);
@@ -143,7 +145,7 @@ export function writeU64(buffer: Buffer, value: number, at: number): void {
   buffer.writeUInt32LE(Math.floor(value / HIGH), at + 4);
 }
 
-/** null: beyond the safe integers. */
+/** Returns null if the value is not a safe integer. */
 export function readU64(buffer: Buffer, at: number): number | null {
   const value = buffer.readUInt32LE(at + 4) * HIGH + buffer.readUInt32LE(at);
   return Number.isSafeInteger(value) ? value : null;

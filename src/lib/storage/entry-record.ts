@@ -1,8 +1,8 @@
 /**
- * Entries and configurations as bytes.
+ * The disk format of log entries and configurations.
  *
- * Law: the entries of one record follow each other without a gap, so that only the first one's index is written; an entry is
- * of a known type and ends where its length says, or the whole record is malformed.
+ * The entries of a record have consecutive indexes, so only the first index is stored. If an entry has an unknown type
+ * or does not end where its length says, the whole record is malformed.
  *
  *   entries        first index u64 | count u32 | each: type u8 | term u64 | length u32 | body of that length
  *   body           noOp 1: none | command 2: its bytes | configuration 3: a configuration
@@ -61,7 +61,7 @@ export function readConfiguration(reader: ByteReader): Configuration {
   return { ...configuration, featureLevel, ...(isLeaseChanging === 1 ? { nextLeaseMs: reader.u64() } : {}) };
 }
 
-/** At least one. Throws RangeError where they have a gap. */
+/** `entries` must not be empty. Throws RangeError if their indexes have a gap. */
 export function writeEntries(writer: ByteWriter, entries: readonly Entry[]): void {
   const first = entries[0]?.index ?? 0;
   writer.u64(first);
@@ -88,7 +88,10 @@ function writeEntry(writer: ByteWriter, entry: Entry): void {
   writer.patchU32(writer.length - lengthAt - 4, lengthAt);
 }
 
-/** The commands are views of one copy of the record, so that they keep neither the segment alive nor cost a copy each. */
+/**
+ * The returned commands are views of a single copy of the record. They do not keep the whole segment in memory, and do
+ * not need one copy each.
+ */
 export function readEntries(record: Buffer): Entry[] {
   const reader = new ByteReader(Buffer.from(record));
   const entries: Entry[] = [];

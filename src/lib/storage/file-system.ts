@@ -19,16 +19,16 @@ import { type ExpectedFile, FolderWatch } from "./folder-watch.ts";
 import type { Io } from "./io-calls.ts";
 import { io } from "./io-threads.ts";
 
-/** Copied to the page cache within some 50 us; what takes longer might keep a heartbeat waiting. */
+/** A write of this size reaches the page cache in about 50 us. A larger one could delay a heartbeat. */
 const WRITTEN_AT_ONCE_BYTES_MAX = 256 * 1024;
 
 /** Bytes are copied on their way to or from an I/O thread. This limits the time and the memory that one copy takes. */
 const COPIED_BYTES_MAX = 1024 * 1024;
 
-/** What was published in this turn leaves first: the connection's own microtask is ahead. */
+/** Awaited before a write, so that the connection's microtask first flushes the messages published in this turn. */
 const SETTLED = Promise.resolve();
 
-/** Codes by which a platform says that a folder cannot be synced at all, rather than that the sync failed. Windows says EPERM. */
+/** These codes mean that the platform cannot sync folders at all, not that a sync failed. Windows returns EPERM. */
 const CANNOT_SYNC_FOLDERS = new Set(["EISDIR", "EPERM", "EINVAL", "ENOTSUP", "EOPNOTSUPP"]);
 
 class DiskFile implements File {
@@ -96,7 +96,7 @@ interface LockedFolder {
 
 export class DiskFileSystem implements FileSystem {
   readonly #io: Io;
-  /** By absolute path. */
+  /** The keys are absolute paths. */
   readonly #locked = new Map<string, LockedFolder>();
 
   constructor(io: Io) {
@@ -104,8 +104,9 @@ export class DiskFileSystem implements FileSystem {
   }
 
   /**
-   * Syncs the names on the way down, too: a data folder whose own name is lost is lost with all its votes. The nearest
-   * parent is synced even when the folder stood there before, as whoever made it may have died before syncing.
+   * Creates the folder and syncs its parents, because a data folder whose directory entry is lost takes its votes with
+   * it. The nearest parent is synced even if the folder exists: the process that created it may have died before the
+   * sync.
    */
   async makeFolder(path: string): Promise<void> {
     const folder = resolve(path);
@@ -191,7 +192,7 @@ export class DiskFileSystem implements FileSystem {
     return { watch: (isNeeded, onLost) => watch.start(isNeeded, onLost), release: () => (released ??= release()) };
   }
 
-  /** The watch of the innermost locked folder that contains the absolute `path`. */
+  /** Returns the watch of the innermost locked folder that contains the absolute `path`. */
   #watchOf(path: string): FolderWatch | undefined {
     const parent = dirname(path);
     return this.#locked.get(path)?.watch ?? (parent === path ? undefined : this.#watchOf(parent));
@@ -206,8 +207,8 @@ export class DiskFileSystem implements FileSystem {
   }
 
   /**
-   * The topmost folder that was missing; null: none was. Node's own `recursive` never ends where a file system says ENOENT because it
-   * makes no folders, as /proc does.
+   * Creates the missing folders and returns the topmost one, or null if none was missing. Node's `recursive` option is
+   * avoided because it loops forever on a file system such as /proc, where `mkdir` always returns ENOENT.
    */
   async #makeMissing(folder: string): Promise<string | null> {
     const parent = dirname(folder);
@@ -218,12 +219,12 @@ export class DiskFileSystem implements FileSystem {
       if (codeOf(error) !== "ENOENT" || parent === folder) return this.#mustExist(folder, error);
     }
     const topmost = await this.#makeMissing(parent);
-    // Another node may have made it meanwhile.
+    // Another node may have created the folder in the meantime.
     await this.#io("mkdir", folder).catch((error: unknown) => this.#mustExist(folder, error));
     return topmost ?? folder;
   }
 
-  /** @throws `error`, which kept the folder from being made, if there is no such folder */
+  /** Throws `error`, the error of `mkdir`, unless the folder exists. */
   async #mustExist(folder: string, error: unknown): Promise<null> {
     const found = await this.#io("stat", folder).catch((missing: unknown) => {
       // A dangling symbolic link has the name, but is not a folder.
@@ -233,7 +234,7 @@ export class DiskFileSystem implements FileSystem {
     return null;
   }
 
-  /** A parent that may be passed through but not read cannot be synced; then its owner made the folder long ago. */
+  /** A parent without read permission cannot be synced. In that case its owner has created the folder beforehand. */
   async #syncParent(path: string): Promise<void> {
     try {
       await this.syncFolder(path);

@@ -1,18 +1,18 @@
 /**
- * A lock on a folder that dies with its holder.
+ * A lock on a folder that is released when its holder dies.
  *
- * Law: at most one holder at a time on this machine, be it a thread, a process or a container; no holder, however it ended,
- * leaves anything behind that must be cleared away by hand. So the lock is a listening socket, which the kernel closes, and
- * not a file, which stays.
+ * Invariant: at most one thread, process or container on this host holds the lock, and a dead holder leaves nothing
+ * that needs manual cleanup. The lock is therefore a listening socket, which the kernel closes, rather than a lock
+ * file.
  *
- * The socket is named after the folder's device and inode, so that two paths to one folder meet. Linux: an abstract
- * socket, which has no file at all. Windows: a named pipe. Elsewhere: a socket file in the temporary folder; one that
- * nobody listens on was left by a dead holder, and is taken over.
+ * The socket is named after the folder's device and inode, so all paths to a folder share one lock. Linux uses an
+ * abstract socket, which has no file, and Windows uses a named pipe. Other platforms use a socket file in the temporary
+ * folder. A socket file without a listener belongs to a dead holder and is taken over.
  *
- * An abstract socket is seen in its own network namespace only, a socket file wherever its folder is. So on Linux, for the
- * containers that share a volume, whoever has the abstract one also listens in the folder itself, under a name never used
- * before, and only then looks for others there: of two, at least one sees the other. Two that come at the same moment may both
- * be refused. Where the volume cannot hold sockets, they are found out as two of one id (DUPLICATE_ID).
+ * An abstract socket is visible only in its own network namespace, so it does not exclude containers that share a
+ * volume. On Linux the holder therefore also listens on a socket file with a unique name inside the folder, and then
+ * checks for other such files. Of two contenders, at least one sees the other; if they start at the same moment, both
+ * may be refused. If the volume cannot hold sockets, the two nodes are detected later as duplicates (DUPLICATE_ID).
  */
 import { createHash, randomBytes } from "node:crypto";
 import { closeSync, openSync } from "node:fs";
@@ -25,7 +25,7 @@ import { io } from "./io-threads.ts";
 const TAKEOVERS_MAX = 3;
 const NAME_IN_FOLDER = /^in-use-[0-9a-f]+\.sock$/;
 
-/** null: held by somebody else. Rejects where the folder cannot be examined. */
+/** Resolves to null if the lock is already held. Rejects if the folder cannot be examined. */
 export async function lockFolder(folder: string): Promise<FileLock | null> {
   const { dev, ino } = await io("stat", folder);
   const name = `graft-${createHash("sha256").update(`${dev}:${ino}`).digest("hex").slice(0, 32)}`;
@@ -45,10 +45,10 @@ async function lockOnLinux(folder: string, name: string): Promise<FileLock | nul
   return within && { release: () => within.release().then(named.release) };
 }
 
-/** Exported for its test: what is seen from other network namespaces. */
+/** Takes the part of the lock that other network namespaces can see. Exported for its test. */
 export async function lockFromWithin(folder: string): Promise<FileLock | null> {
   const descriptor = openSync(folder, "r");
-  // The path of a socket has 107 bytes at most, that of a folder any number.
+  // A socket's path is limited to 107 bytes, and the folder's path may be longer.
   const shortPath = `/proc/self/fd/${descriptor}`;
   const own = `in-use-${randomBytes(8).toString("hex")}.sock`;
   const server = await listen(join(shortPath, own)).catch(() => null);
@@ -59,7 +59,7 @@ export async function lockFromWithin(folder: string): Promise<FileLock | null> {
   let isAlone = false;
   try {
     const others = (await io("readdir", folder)).filter((name) => NAME_IN_FOLDER.test(name) && name !== own);
-    // Whoever looked after our socket had its name, and before it listened, took it for dead and has removed it.
+    // A contender that probed our socket between `bind` and `listen` has taken it for dead and removed it.
     const isSeen = async () => server === null || (await inodeOf(join(shortPath, own))) !== null;
     isAlone = !(await isAnyAlive(shortPath, others)) && (await isSeen());
   } finally {
@@ -68,7 +68,7 @@ export async function lockFromWithin(folder: string): Promise<FileLock | null> {
   return isAlone ? { release } : null;
 }
 
-/** Those left by dead holders go: no name is used twice, so none of them can be another's by now. */
+/** Also removes the sockets of dead holders. This is safe because a name is never reused. */
 async function isAnyAlive(folder: string, names: readonly string[]): Promise<boolean> {
   for (const name of names) {
     if (await isAlive(join(folder, name))) return true;
@@ -82,14 +82,14 @@ async function lockByName(path: string): Promise<FileLock | null> {
   return server === null ? null : { release: () => closeServer(server) };
 }
 
-/** Exported for its test: the way of the platforms whose sockets are files. */
+/** Takes the lock on platforms that have only socket files. Exported for its test. */
 export async function lockBySocketFile(path: string): Promise<FileLock | null> {
   for (let takeovers = 0; takeovers <= TAKEOVERS_MAX; takeovers++) {
     const server = await listen(path);
     if (server !== null) return { release: () => closeServer(server) };
     const found = await inodeOf(path);
     if (await isAlive(path)) return null;
-    // Between the two looks another may have taken the dead one's place: only the file that was seen dead goes.
+    // A contender may have replaced the dead socket in the meantime, so remove the file only if its inode is unchanged.
     if (found !== null && (await inodeOf(path)) === found) await io("unlink", path).catch(() => undefined);
   }
   return null;
@@ -110,20 +110,20 @@ function isAlive(path: string): Promise<boolean> {
       socket.destroy();
       done(true);
     });
-    // Refused: nobody listens. Gone: nobody holds it. Another user's: that is to be told, not that somebody runs. Anything
-    // else tells nothing, so the holder is taken for alive.
+    // ECONNREFUSED and ENOENT mean that there is no holder. EACCES means that another user owns the socket, which is
+    // reported as such. Other errors prove nothing, so the holder is assumed to be alive.
     socket.once("error", (error: NodeJS.ErrnoException) =>
       error.code === "EACCES" ? fail(error) : done(error.code !== "ECONNREFUSED" && error.code !== "ENOENT"),
     );
   });
 }
 
-/** null: the name is taken. */
+/** Resolves to null if the address is in use. */
 function listen(path: string): Promise<Server | null> {
   return new Promise((done, fail) => {
     const server = createServer((connection) => connection.destroy());
     server.once("error", (error: NodeJS.ErrnoException) => (error.code === "EADDRINUSE" ? done(null) : fail(error)));
-    // Exclusive: in a process of `node:cluster` the primary would otherwise share one socket among all its workers.
+    // Without `exclusive`, the primary of `node:cluster` would share one socket among all its workers.
     server.listen({ path, exclusive: true }, () => {
       server.unref();
       done(server);

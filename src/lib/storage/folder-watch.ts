@@ -25,7 +25,7 @@ export interface ExpectedFile {
 export class FolderWatch {
   readonly #io: Io;
   readonly #folder: string;
-  /** By absolute path: the folder itself, then the files that were opened in it. */
+  /** Holds the folder itself and the files that were opened in it. The keys are absolute paths. */
   readonly #expected = new Map<string, ExpectedFile>();
   #isNeeded: (name: string) => boolean = () => false;
   #onLost: ((error: GraftError) => void) | null = null;
@@ -77,7 +77,7 @@ export class FolderWatch {
     return missing === undefined ? this.#lost : this.lose(missing.path);
   }
 
-  /** Records that `file` is gone, and tells the listener once. */
+  /** Records that `file` is gone, and calls the listener once. */
   lose(file: string): GraftError {
     this.#lost ??= folderLost(this.#folder, file);
     const onLost = this.#onLost;

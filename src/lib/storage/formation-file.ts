@@ -1,13 +1,16 @@
 /**
- * What a node must remember before it has a cluster, and a log to remember in: to whom it has said yes, or what it proposes.
+ * Stores a node's formation state until the node has a cluster: the proposal that it has accepted, or the one that it
+ * makes.
  *
  *     formation.json: { version, checksum, record: { incarnation, stance, proposal } }
  *
- * Law: written aside, synced, renamed, the folder synced: a crash leaves the old record or the new one. What was found is
- * written once more before anybody acts on it, since whoever wrote it may have been killed before the sync. After a write that
- * failed nothing is known, and nothing more is written. The checksum is CRC-32 over the record's JSON.
+ * Invariant: a crash leaves either the old record or the new one. A record is written to a temporary file, synced and
+ * renamed, and then the folder is synced. A record found at startup is written again before it is used, because its
+ * writer may have been killed before the sync. After a failed write the state of the file is unknown, so nothing more
+ * is written. The checksum is the CRC-32 of the record's JSON.
  *
- * The folder is held by the log's lock while this file is in use. Once the log has a formation, nobody looks here any more.
+ * The log's lock protects the folder while this file is in use. The file is no longer read once the log holds a
+ * formation.
  */
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
@@ -24,13 +27,13 @@ const VERSION = 1;
 export interface FormationFileOptions {
   readonly fileSystem: FileSystem;
   readonly folder: string;
-  /** Of the folder: what was said under another is not ours. */
+  /** The incarnation of the data folder. A record of another incarnation is refused. */
   readonly incarnation: string;
 }
 
 export interface FormationFile {
   readonly record: FormationRecord;
-  /** One at a time. @throws GraftError STORAGE_FAILED */
+  /** Calls must not overlap. @throws GraftError STORAGE_FAILED */
   save(record: FormationRecord): Promise<void>;
 }
 

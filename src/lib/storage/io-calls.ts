@@ -5,7 +5,7 @@
  * an application makes of this package.
  */
 
-/** The fields of `fs.BigIntStats` that the storage reads. Its methods do not survive the way between threads. */
+/** The fields of `fs.BigIntStats` that the storage reads. Its methods cannot be passed between threads. */
 export interface FileStatus {
   readonly dev: bigint;
   readonly ino: bigint;

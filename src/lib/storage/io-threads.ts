@@ -137,5 +137,5 @@ const canRunAnywhere = ({ name }: Call): boolean => !FIRST_THREAD_ONLY.has(name)
 const buffersOf = ({ args }: Call): ArrayBuffer[] =>
   args.flatMap((arg) => (arg instanceof Uint8Array ? [arg.buffer as ArrayBuffer] : []));
 
-/** Shared by all nodes that run in this thread. */
+/** All nodes that run in this thread share these I/O threads. */
 export const io: Io = new IoThreads().call;

@@ -1,23 +1,26 @@
 /**
- * Which entries the log on disk holds, without the entries: where it begins and ends, their terms, and which segments they
- * are in. Plain arithmetic.
+ * Tracks the shape of the log on disk without holding its entries: its first and last index, its terms, and the last
+ * index of each segment. This file does no I/O.
  *
- * Law: a segment is let go only when nothing in it is still part of the log, and the segments before it have gone.
+ * Invariant: a segment is released only when it holds no entry of the log and all earlier segments have been released.
  */
 import type { Entry } from "../core/entry.ts";
 import type { Index, LogPosition, Term } from "../core/types.ts";
 import type { StorageBatch } from "../ports/storage.ts";
 
-/** The highest index of a segment that holds no entry of the log. */
+/** The `lastIndex` of a segment that holds no entry of the log. */
 export const NO_ENTRIES = 0;
 
 export interface SegmentSpan {
   readonly generation: number;
-  /** The highest index of the entries in it that no later segment has replaced; NO_ENTRIES: none. */
+  /** The highest index in this segment that no later segment has replaced, or NO_ENTRIES. */
   readonly lastIndex: Index;
 }
 
-/** Once the segment at `at`, the last so far, has taken `entries`, which replace what stands from the first one's index on. */
+/**
+ * Returns the spans after `entries` are appended to `spans[at]`, the last segment. The entries replace the log from
+ * their first index on.
+ */
 export function spansAfterAppend<S extends SegmentSpan>(
   spans: readonly S[],
   at: number,
@@ -32,7 +35,10 @@ export function spansAfterAppend<S extends SegmentSpan>(
   });
 }
 
-/** The generation of the first segment with an entry behind the base; the last one's where there is none. */
+/**
+ * Returns the generation of the first segment with an entry after `base`, or of the last segment if there is no such
+ * entry.
+ */
 export function oldestNeeded(spans: readonly SegmentSpan[], base: LogPosition): number {
   const needed = spans.find(({ lastIndex }) => lastIndex > base.index) ?? spans.at(-1);
   return needed?.generation ?? 0;
@@ -41,7 +47,7 @@ export function oldestNeeded(spans: readonly SegmentSpan[], base: LogPosition): 
 export class LogShape {
   base: LogPosition;
   #lastIndex: Index;
-  /** Where each term begins, behind the base. */
+  /** The first index of each term after the base. */
   #runs: { readonly from: Index; readonly term: Term }[] = [];
 
   constructor(base: LogPosition, entries: readonly Entry[]) {
@@ -54,21 +60,24 @@ export class LogShape {
     return this.#lastIndex;
   }
 
-  /** null: the log does not hold that index. */
+  /** Returns null if the log does not hold `index`. */
   termAt(index: Index): Term | null {
     if (index === this.base.index) return this.base.term;
     if (index < this.base.index || index > this.#lastIndex) return null;
     return this.#runs.findLast(({ from }) => from <= index)?.term ?? null;
   }
 
-  /** Whether the log can do without the entries up to `base`, and without those of `batch` from there on. */
+  /**
+   * Reports whether the entries up to `base` can be dropped along with the batch: the log must hold `base`, and the
+   * batch must not replace it.
+   */
   canForget(base: LogPosition, { entries, restartFrom }: StorageBatch): boolean {
     const [first] = entries;
     if (restartFrom !== null || base.index <= this.base.index || (first?.index ?? Infinity) <= base.index) return false;
     return this.termAt(base.index) === base.term;
   }
 
-  /** Throws RangeError where the batch would leave a gap. */
+  /** Throws RangeError if the batch would leave a gap in the log. */
   check({ entries, restartFrom }: StorageBatch): void {
     const [first] = entries;
     const end = restartFrom?.index ?? this.#lastIndex;

@@ -1,10 +1,11 @@
 /**
- * How a data folder is opened: looked at, judged, and only then touched.
+ * Opens a data folder. The folder is read and validated first, and changed only afterwards.
  *
- * Law: a folder that is refused is left as it was found, and its lock is given back (DESIGN 3.7). What is handed out as
- * recovered is durable: a state that was read may have been written but never synced, by a process that was killed, so it
- * is written back and synced before anybody acts on it. After a failed sync the page cache shows bytes that the disk may
- * not have and calls them clean; writing them again is the only way to know (DESIGN 3.6).
+ * Invariant: a refused folder is left unchanged and unlocked (docs/architecture.md, rule 7).
+ *
+ * Invariant: the recovered state is durable. A killed process may have written it without syncing, so it is written
+ * back and synced before it is used. A sync alone would not be enough: after a failed sync, the page cache marks bytes
+ * as clean that the disk may not have (docs/architecture.md, rule 6).
  */
 import { join } from "node:path";
 import type { LogPosition } from "../core/types.ts";
@@ -34,7 +35,7 @@ import { SpareSegments } from "./spare-segments.ts";
 import { isUnusedFolder, removeUnusedLog } from "./unused-folder.ts";
 import { type LogSegment, Wal } from "./wal.ts";
 
-/** Room for some 2,000 votes. Two are written when a folder is made, so a larger one costs start-up time. */
+/** This holds about 2,000 votes. A new folder gets two segments, so a larger size would slow down the first start. */
 export const DEFAULT_SEGMENT_BYTES = 256 * 1024;
 const DEFAULT_SEGMENT_BYTES_MAX = 8 * 1024 * 1024;
 const SEGMENT_BYTES_MIN = 512;
@@ -47,13 +48,16 @@ export interface StorageOptions {
   readonly folder: string;
   readonly clusterName: string;
   readonly nodeId: string;
-  /** Asked once, and only for a new folder: 16 random bytes in hex. */
+  /** Returns 16 random bytes in hex. It is called once, and only for a new folder. */
   readonly makeIncarnation: () => string;
-  /** Of the first segments. Default 256 KiB; at least 512 bytes, at most 1 GiB. */
+  /** The size of the first segments, from 512 bytes to 1 GiB. The default is 256 KiB. */
   readonly segmentBytes?: number;
-  /** To which segments grow while entries fill them. Default 8 MiB; never below `segmentBytes`. */
+  /**
+   * The size up to which segments grow as entries fill them. The default is 8 MiB, and `segmentBytes` is its lower
+   * limit.
+   */
   readonly segmentBytesMax?: number;
-  /** Told what a sound log says, before anything in the folder is changed; refuses it by rejecting with a GraftError. */
+  /** Receives the state of a valid log before the folder is changed. Reject with a GraftError to refuse the folder. */
   readonly beforeRepair?: (state: LogState) => Promise<void>;
 }
 
@@ -62,9 +66,9 @@ interface OpenSegment extends SegmentFile {
 }
 
 /**
- * Opens the data folder, and makes it where there is none. Rejects with DATA_FOLDER_IN_USE, DATA_FOLDER_OF_ANOTHER,
- * DATA_FOLDER_UNREADABLE, LOG_DAMAGED or INVALID_OPTION; then the folder is as it was and free, except that where the disk
- * failed in the middle of the repair, the next opening repairs it.
+ * Opens the data folder, creating it if necessary. Rejects with DATA_FOLDER_IN_USE, DATA_FOLDER_OF_ANOTHER,
+ * DATA_FOLDER_UNREADABLE, LOG_DAMAGED or INVALID_OPTION. The folder is then unlocked and unchanged, unless the disk
+ * failed during the repair, which the next opening completes.
  */
 export async function openStorage(options: StorageOptions): Promise<Wal> {
   const { folder, segmentBytes = DEFAULT_SEGMENT_BYTES } = options;
@@ -83,7 +87,7 @@ export async function openStorage(options: StorageOptions): Promise<Wal> {
   }
 }
 
-/** A disk without room is a state of a node that runs, which this one does not: it says why its folder cannot be used. */
+/** DISK_FULL describes a node that keeps running. A node that cannot start reports DATA_FOLDER_UNREADABLE instead. */
 function openError(folder: string, error: unknown): GraftError {
   if (!isGraftError(error)) return folderUnreadable(folder, error);
   return error.code === "DISK_FULL" ? folderUnreadable(folder, error.cause) : error;
@@ -91,7 +95,7 @@ function openError(folder: string, error: unknown): GraftError {
 
 type Options = StorageOptions & { readonly segmentBytes: number; readonly segmentBytesMax: number };
 
-/** `opened` collects the files, so that the caller can close them whatever happens. */
+/** `opened` collects the open files, so that the caller can close them after an error. */
 async function openLocked(options: Options, lock: FileLock, opened: File[]): Promise<Wal> {
   const { fileSystem, folder, segmentBytesMax } = options;
   const names = await fileSystem.list(folder);
@@ -109,7 +113,7 @@ async function openLocked(options: Options, lock: FileLock, opened: File[]): Pro
   const snapshots = await openSnapshots(fileSystem, folder, names, opened);
   const joined = joinLogAndSnapshot(folder, recovery.type === "found" ? recovery.log : null, snapshots);
   if (joined !== null && options.beforeRepair !== undefined) await options.beforeRepair(joined.log.state);
-  // Until here the folder was only looked at.
+  // Up to this point the folder has only been read.
   for (const name of names)
     if (isUnfinishedName(name) || name === UNFINISHED_SNAPSHOT_NAME) await fileSystem.remove(join(folder, name));
   if (recovery.type === "empty" || joined === null) return createLog(options, lock, opened, snapshots);
@@ -124,7 +128,7 @@ async function openLocked(options: Options, lock: FileLock, opened: File[]): Pro
   return wal;
 }
 
-/** A new folder: the log begins with its identity. */
+/** Creates the log of a new folder. The first batch records the node's identity. */
 async function createLog(options: Options, lock: FileLock, opened: File[], snapshots: SnapshotFiles): Promise<Wal> {
   const { fileSystem, folder, clusterName, nodeId, segmentBytesMax } = options;
   const identity = { clusterName, nodeId, incarnation: options.makeIncarnation() };
@@ -152,13 +156,14 @@ async function firstSegment({ fileSystem, folder, segmentBytes }: Options, state
 
 interface Joined {
   readonly log: FoundLog;
-  /** Where the log must be told to begin anew. */
+  /** The position at which the log on disk must be restarted, if any. */
   readonly restartFrom: LogPosition | null;
 }
 
 /**
- * The log and the snapshot, made one; null: there is no log. A log that does not hold the last entry of the snapshot (the
- * power went between the two) begins where that ends; a snapshot that the log cannot do without must be there.
+ * Reconciles the log with the snapshot. Returns null if there is no log. If the log does not hold the snapshot's last
+ * entry (the power failed between the two writes), the log restarts at the end of the snapshot. A compacted log whose
+ * snapshot is missing is damaged.
  */
 function joinLogAndSnapshot(folder: string, log: FoundLog | null, { latest }: SnapshotFiles): Joined | null {
   if (log === null) {
@@ -176,8 +181,9 @@ function holds({ base, entries }: FoundLog, last: LogPosition): boolean {
 }
 
 /**
- * Makes durable what was recovered, wipes what stands behind it, and seals what is before it; then retires what is no part
- * of it. The segments before the last one were durable, but for their seals, before it was begun.
+ * Makes the recovered log durable, zeroes the bytes after its last batch, and seals the previous segment. Then retires
+ * the segments that are not part of the log. Earlier segments need no rewrite: except for their seals, they were
+ * durable before the last segment was started.
  */
 async function repairLog(
   fileSystem: FileSystem,
@@ -211,7 +217,7 @@ function fileOf(name: string, segments: readonly OpenSegment[]): File {
   return segment.file;
 }
 
-/** The largest of those that the log does not need; the others are removed. */
+/** Keeps the largest unused segment as a spare, and removes the other unused segments. */
 async function keepOneSpare(
   { fileSystem, folder }: StorageOptions,
   log: FoundLog,

@@ -1,28 +1,28 @@
 /**
- * What a batch can say: one record a fact, and the state that the facts add up to.
+ * The records that a batch of the log can hold, and the state that results from them.
  *
- * Law: term and vote are one record, so no crash can part them (Figure 2: both are persistent, and a vote means nothing
- * without its term). A record of a kind that this version does not know, and may not skip, is never guessed at.
+ * Invariant: term and vote are one record, so a crash cannot separate them (Raft paper, Figure 2: both are persistent,
+ * and a vote is meaningless without its term).
  *
  *   record     kind u8 | length u32 | body of that length
  *
  *   identity   1   clusterName text | nodeId text | incarnation text
  *   hardState  3   term u64 | voted u8 (0, 1) | if 1: id text | incarnation text
- *   restart    5   index u64 | term u64: all entries are dropped, the log begins behind this position
- *   extent     9   base index u64 | base term u64 | oldest u64: entries up to the base are forgotten; segments of a
+ *   restart    5   index u64 | term u64: all entries are dropped, and the log starts after this position
+ *   extent     9   base index u64 | base term u64 | oldest u64: entries up to the base are compacted, and segments with a
  *                  generation below `oldest` are not needed
- *   entries   10   see entry-record.ts: what the log held from the first one's index on is replaced
- *   seal      11   generation u64: the log goes on in that segment, and nowhere else
+ *   entries   10   see entry-record.ts: replaces the log from the first entry's index on
+ *   seal      11   generation u64: the log continues in the segment with that generation
  *   formation 12   clusterId text | configuration, see entry-record.ts
  *   level     13   feature level u32: comes first in a batch that holds a configuration above level 1, so that a version
  *                  which does not understand that level refuses the folder before it reads the configuration
- *   admitted 128   index u64: belongs to the formation before it, of a node that has joined
+ *   admitted 128   index u64: belongs to the preceding formation record, on a node that joined an existing cluster
  *
  *   text       length u16 | UTF-8
  *
- * In a batch, the extent counts before the restart, and that before the entries. Kinds from 128 on are hints: a version that
- * does not know one may skip it. Anything else unknown comes from another version, and is refused. A kind's body is never
- * extended; a fact that needs more becomes a new kind.
+ * Within a batch, the extent applies first, then the restart, then the entries. A reader may skip an unknown kind of
+ * 128 or above. Any other unknown kind comes from another version, and the folder is refused. The body of a kind is
+ * never extended; new fields need a new kind.
  */
 import type { Entry } from "../core/entry.ts";
 import { FEATURE_LEVEL_MAX, featureLevelOf, type HardState, type LogPosition } from "../core/types.ts";
@@ -48,7 +48,7 @@ const FEATURE_LEVEL = 13;
 const FIRST_SKIPPABLE = 128;
 const ADMITTED = 128;
 
-/** All that every checkpoint repeats. */
+/** The state that every checkpoint repeats. */
 export interface LogState {
   readonly identity: Identity;
   readonly formation: Formation | null;
@@ -58,11 +58,11 @@ export interface LogState {
 /** How far back the log reaches. */
 export interface Extent {
   readonly base: LogPosition;
-  /** The generation of the oldest segment that is needed. */
+  /** The generation of the oldest segment that is still needed. */
   readonly oldest: number;
 }
 
-/** What one batch says; null, or no entries, where it says nothing. */
+/** The records of one batch. A field is null, or empty, if the batch has no such record. */
 export interface BatchRecords {
   readonly identity: Identity | null;
   readonly formation: Formation | null;
@@ -70,7 +70,7 @@ export interface BatchRecords {
   readonly extent: Extent | null;
   readonly restartFrom: LogPosition | null;
   readonly entries: readonly Entry[];
-  /** The generation of the segment in which the log goes on. */
+  /** The generation of the segment in which the log continues. */
   readonly sealedBy: number | null;
 }
 
@@ -95,13 +95,16 @@ export const applyBatch = (state: LogState, batch: Pick<StorageBatch, "formation
   hardState: batch.hardState ?? state.hardState,
 });
 
-/** A checkpoint says all but the entries, so that nothing before it is needed but those. null: these facts are none. */
+/**
+ * Returns the state of a checkpoint, or null if the batch is not one. A checkpoint holds everything but the entries, so
+ * earlier segments are needed only for their entries.
+ */
 export function checkpointState(records: BatchRecords): LogState | null {
   if (records.identity === null || records.hardState === null) return null;
   return { identity: records.identity, formation: records.formation, hardState: records.hardState };
 }
 
-/** Throws RangeError where a number is not a safe integer, a text is too long, or the entries have a gap. */
+/** Throws RangeError if a number is not a safe integer, a text is too long, or the entries have a gap. */
 export function writeRecords(writer: ByteWriter, records: BatchRecords): void {
   const featureLevel = featureLevelIn(records);
   if (featureLevel > 1) writeRecord(writer, FEATURE_LEVEL, featureLevel, (to, level) => to.u32(level));
@@ -144,7 +147,7 @@ function readRecords(reader: ByteReader): DecodedRecords {
   return { ok: true, records };
 }
 
-/** null: of an unknown kind. `before`: what the batch has said so far. */
+/** Returns null for an unknown kind. `before` holds the earlier records of the batch. */
 function readRecord(kind: number, bytes: Buffer, before: BatchRecords): Partial<BatchRecords> | null {
   if (kind === ENTRIES) return { entries: readEntries(bytes) };
   const body = new ByteReader(bytes);

@@ -1,19 +1,21 @@
 /**
- * What a folder's segments add up to: a function of their bytes, without any I/O.
+ * Recovers the log from a folder's segments. Recovery is a function of their bytes, without any I/O.
  *
- * Law: recovery yields the state after the last acknowledged batch or after one that was on its way, and never an older
- * one. Where it cannot be sure, it says "damaged" and the node stays down: a node that forgot a vote votes twice (§5.2),
- * and one that forgot an entry takes back a commit (§5.4).
+ * Invariant: recovery yields the state after the last acknowledged batch or after one that was being written, and never
+ * an older one. Where it cannot be sure, it says "damaged" and the node stays down: a node that forgot a vote votes
+ * twice (§5.2), and one that forgot an entry takes back a commit (§5.4).
  *
- * The log is a chain of segments. All but the last are sealed: each ends with the name of its successor, whose checkpoint
- * has the next sequence. A batch is written only once the batch before it is durable, so a whole batch of this life behind a
- * broken one means that the broken one was acknowledged: damage. With nothing whole behind it in the last segment, it was on
- * its way when the power went: a torn tail. Damage to the last batch of all cannot be told from a torn tail.
+ * The log is a chain of segments. All but the last are sealed: each ends with the generation of its successor, whose
+ * checkpoint has the next sequence. A batch is written only once the batch before it is durable, so an intact batch of
+ * this generation after a broken one means that the broken one was acknowledged: that is damage. With nothing intact
+ * after it in the last segment, the broken batch was being written when the power failed: that is a torn tail. Damage
+ * to the very last batch cannot be distinguished from a torn tail.
  *
- * A roll makes the new segment's checkpoint durable, then seals (or retires) the one before it, and only then is anything in
- * the new one acknowledged. So a broken checkpoint behind an unsealed segment is a roll that was cut short, and the unsealed
- * segment is complete; behind a sealed one, or with no other segment legible, it is damage. The chain begins at the oldest
- * generation that the last segment's extent asks for; what is older, or stands aside, is not read.
+ * A roll makes the new segment's checkpoint durable, then seals (or retires) the previous segment, and only then is
+ * anything in the new one acknowledged. So a broken checkpoint after an unsealed segment is a roll that was cut short,
+ * and the unsealed segment is complete. After a sealed segment, or with no other segment readable, a broken checkpoint
+ * is damage. The chain begins at the oldest generation that the last segment's extent names; other segments are not
+ * read.
  */
 import type { Entry } from "../core/entry.ts";
 import type { LogPosition } from "../core/types.ts";
@@ -34,14 +36,14 @@ import {
 export interface FoundSegment extends SegmentSpan {
   readonly name: string;
   readonly size: number;
-  /** Where the next batch, or the seal, goes. */
+  /** The offset of the next batch or of the seal. */
   readonly end: number;
-  /** Of its last batch. */
+  /** The sequence of the segment's last batch. */
   readonly sequence: number;
 }
 
 export interface FoundLog {
-  /** In order; the last one is to be gone on with. */
+  /** The chain, oldest first. Appends continue in the last segment. */
   readonly segments: readonly FoundSegment[];
   readonly state: LogState;
   readonly base: LogPosition;
@@ -56,7 +58,10 @@ export type Recovery =
   | {
       readonly type: "found";
       readonly log: FoundLog;
-      /** Above every generation that has left a trace in the folder, so that no remains of a cut roll can pass for a new one. */
+      /**
+       * This exceeds every generation found in the folder, so the remains of an interrupted roll cannot be mistaken for
+       * a new segment.
+       */
       readonly nextGeneration: number;
     };
 
@@ -80,12 +85,13 @@ export function recover(segments: readonly SegmentBytes[]): Recovery {
   return { type: "found", log, nextGeneration: Math.max(...segments.map(lastGeneration)) + 1 };
 }
 
-/** The segment that the log ended in. */
+/** Finds the segment in which the log ends. */
 function findLast(
   newestFirst: readonly ReadableSegment[],
   all: readonly SegmentBytes[],
 ): IntactSegment | Damage | OtherVersion {
-  // The first segment gets its name only once it is complete: a folder with segments and no legible one has lost it.
+  // The first segment gets its name only when it is complete. If no segment is readable, the folder has therefore lost
+  // data.
   let verdict: Damage | null = null;
   for (const segment of newestFirst) {
     const reading = readSegment(segment);
@@ -97,7 +103,7 @@ function findLast(
   return verdict ?? { type: "damaged", file: newestSegmentName(all), offset: 0 };
 }
 
-/** The segments from the oldest that is needed to `last`. */
+/** Returns the segments from the oldest needed one to `last`. */
 function findChain(
   last: IntactSegment,
   newestFirst: readonly ReadableSegment[],
@@ -110,7 +116,7 @@ function findChain(
     const reading = readSegment(segment);
     if (reading.type === "unfinished") return { type: "damaged", file: segment.name, offset: SEGMENT_HEADER_BYTES };
     if (reading.type !== "whole") return reading;
-    // The seal may still be missing where a roll was cut short: only in the last but one.
+    // An interrupted roll can leave a segment without its seal, but only the one before the last.
     const isCut = reading.sealedBy === null && next === last;
     const found = isCut ? withoutRefused(reading, next.firstSequence) : reading;
     if (!(isCut || found.sealedBy === next.segment.generation) || found.sequence + 1 !== next.firstSequence)
@@ -123,8 +129,8 @@ function findChain(
 }
 
 /**
- * Without the batch that the disk had refused for want of room, though all of it had landed: what was written in its place
- * begins the successor, under the same sequence.
+ * Drops a batch that was refused for lack of disk space although all its bytes were written. The batch that took its
+ * place starts the next segment and has the same sequence.
  */
 function withoutRefused(reading: IntactSegment, sequence: number): IntactSegment {
   const kept = sequence - reading.firstSequence;
@@ -133,7 +139,7 @@ function withoutRefused(reading: IntactSegment, sequence: number): IntactSegment
   return { ...reading, batches: reading.batches.slice(0, kept), sequence: sequence - 1, end: refused.position };
 }
 
-/** As the last batch that speaks of it says; the checkpoint does. */
+/** Returns the extent that the segment's latest batches state. The checkpoint always states one. */
 function extentOf({ segment, batches }: IntactSegment): Extent {
   let extent: Extent = { base: { index: 0, term: 0 }, oldest: segment.generation };
   for (const { records } of batches) {
@@ -143,7 +149,7 @@ function extentOf({ segment, batches }: IntactSegment): Extent {
   return extent;
 }
 
-/** What the chain says. */
+/** Builds the log from the batches of the chain. */
 function replayChain(chain: readonly IntactSegment[], last: IntactSegment): FoundLog | Damage {
   const { base } = extentOf(last);
   const state = stateOf(last);
@@ -166,14 +172,14 @@ function replayChain(chain: readonly IntactSegment[], last: IntactSegment): Foun
 
 interface LiveRun {
   readonly entries: readonly Entry[];
-  /** Of its segment in the chain. */
+  /** The position of the run's segment in the chain. */
   readonly at: number;
   readonly position: number;
 }
 
 /**
- * The entries that no later batch has replaced and that are behind the base, in order. Told from the end: what a batch
- * replaced may have stood in a segment that is gone, so that on the way from the beginning there can be gaps.
+ * Returns, in order, the entries after `base` that no later batch has replaced. The chain is read backwards: a replaced
+ * entry may have been in a segment that is gone, so reading forwards could meet gaps.
  */
 function liveRuns(chain: readonly IntactSegment[], base: LogPosition): LiveRun[] {
   const runs: LiveRun[] = [];
@@ -196,8 +202,8 @@ function stateOf({ batches: [checkpoint, ...later] }: IntactSegment): LogState |
 }
 
 /**
- * The highest generation that has left a trace in the segment; 0: none. Only a roll that was cut short can have left one
- * above that of the segment in use, and all that a roll writes is a header and the first batch.
+ * Returns the highest generation found in the segment, or 0. Only an interrupted roll can leave a generation above that
+ * of the active segment, and a roll writes only a header and the first batch.
  */
 function lastGeneration({ bytes }: SegmentBytes): number {
   const header = decodeSegmentHeader(bytes);
@@ -205,7 +211,7 @@ function lastGeneration({ bytes }: SegmentBytes): number {
   return Math.max(header.type === "valid" ? header.generation : 0, first?.generation ?? 0);
 }
 
-/** Where the damage is when no header is legible: the name of the segment that was written last. */
+/** Returns the name of the segment that was written last. The damage is reported there if no header is readable. */
 function newestSegmentName(segments: readonly SegmentBytes[]): string {
   let name = "";
   let last = -1;

@@ -1,10 +1,10 @@
-/** The errors by which the storage refuses. Law: each has the code and the values that its reader in another language needs. */
+/** Builds the storage's errors. Each has a code and the values that a translation of its message needs. */
 import { codeOf, GraftError, isGraftError, reasonOf } from "../errors.ts";
 import type { Identity } from "../ports/storage.ts";
 
 /**
- * The disk, or the user's share of it, is full; or the process, or the system, may open no more files: that passes as well, and
- * nothing was written yet. No write and no sync says the latter.
+ * The disk or the user's quota is full, or no more files may be opened. A lack of descriptors is treated like a full
+ * disk because it is also temporary and occurs before anything is written: neither `write` nor `fsync` reports it.
  */
 const FULL_CODES = new Set(["ENOSPC", "EDQUOT", "EMFILE", "ENFILE"]);
 
@@ -20,7 +20,7 @@ export function diskFull(cause: unknown): GraftError {
   return new GraftError("DISK_FULL", `there is no room on the disk: ${reason}`, { reason }, { cause });
 }
 
-/** Waits for what sets room aside, and tells a disk without room from one that failed. */
+/** Awaits an operation that allocates disk space. Rejects with DISK_FULL if the disk is full rather than failing. */
 export async function needingSpace<T>(work: Promise<T>): Promise<T> {
   try {
     return await work;
@@ -29,7 +29,7 @@ export async function needingSpace<T>(work: Promise<T>): Promise<T> {
   }
 }
 
-/** Waits for work on the folder's files, and gives what goes wrong with them its code. */
+/** Awaits a file operation, and wraps any error that has no code of ours in STORAGE_FAILED. */
 export async function onDisk<T>(work: Promise<T>): Promise<T> {
   try {
     return await work;

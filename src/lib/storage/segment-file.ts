@@ -1,8 +1,9 @@
 /**
- * Segments as files: how one is born, read, and laid down.
+ * Creates, reads, seals and retires segment files.
  *
- * Law: a name `segment-N.log` stands for a file that is complete and durable; it is written aside, synced, and only then
- * renamed. So a torn file never carries a segment's name, and a folder that has lost a segment cannot pass for a new one.
+ * Invariant: a file named `segment-N.log` is complete and durable, because it is written under a temporary name,
+ * synced, and only then renamed. A torn file therefore never has a segment's name, and a folder that has lost a segment
+ * cannot be mistaken for a new folder.
  */
 import { join } from "node:path";
 import { isGraftError } from "../errors.ts";
@@ -22,15 +23,16 @@ export const isUnfinishedName = (name: string): boolean => UNFINISHED_NAME.test(
 export interface SegmentFile {
   readonly name: string;
   readonly file: File;
-  /** Bytes set aside for it; a write within them changes no length. */
+  /** The preallocated size in bytes. A write within it does not change the file's length. */
   readonly size: number;
 }
 
 const CHUNK_BYTES = 1024 * 1024;
 
 /**
- * `content` followed by zeros up to `size`, under its name and durable. Takes the place of a file of that name. Where there
- * is no room for it (DISK_FULL), nothing is left of it; a sync that fails is a failure of the disk like any other.
+ * Durably creates a segment that holds `content` followed by zeros up to `size`, replacing any file of that name. If
+ * the disk is full, rejects with DISK_FULL and leaves no file. A failed sync is a disk failure, whatever its error
+ * code.
  */
 export async function createSegment(
   fileSystem: FileSystem,
@@ -49,14 +51,14 @@ export async function createSegment(
     await fileSystem.syncFolder(folder);
   } catch (error) {
     await file.close().catch(() => undefined);
-    // What was set aside so far must not keep a full disk full.
+    // The partial file must not keep the disk full.
     if (isGraftError(error)) await fileSystem.remove(temporaryPath).catch(() => undefined);
     throw error;
   }
   return { name, file, size };
 }
 
-/** In pieces, so that a large segment does not hold the disk up at once. */
+/** Writes in chunks, so that a large segment does not block other writes for long. */
 async function fill(file: File, size: number, content: Buffer): Promise<void> {
   const head = Buffer.alloc(Math.max(content.length, Math.min(size, CHUNK_BYTES)));
   content.copy(head);
@@ -77,19 +79,18 @@ export async function readWhole(file: File): Promise<Buffer> {
   return bytes.subarray(0, length);
 }
 
-/** One write, one sync. */
 export async function writeDurably(file: File, bytes: Uint8Array, position: number): Promise<void> {
   await file.write(bytes, position);
   await file.sync();
 }
 
-/** What stands where the header was. */
+/** The header of a retired segment. */
 export const RETIRED = Buffer.alloc(SEGMENT_HEADER_BYTES);
 
-/** Makes a segment that has a successor illegible for good, so that nobody ever falls back to it. */
+/** Erases the header of a segment that has a successor, so that recovery can never fall back to it. */
 export const retire = (file: File): Promise<void> => writeDurably(file, RETIRED, 0);
 
-/** Ends a segment for good: the log goes on in the one of the generation `successor`. */
+/** Writes a segment's last batch, which states that the log continues in the generation `successor`. */
 export async function sealSegment(
   segment: SegmentFile & { readonly generation: number; readonly sequence: number; readonly end: number },
   successor: number,

@@ -1,7 +1,7 @@
 /**
- * One segment, read from its checkpoint to the last batch that can be believed.
+ * Reads one segment, from its checkpoint to its last valid batch.
  *
- * Law: a segment is whole up to its seal or its last batch, or it is damaged, or it was never finished; there is no fourth.
+ * A segment of this version is intact up to its seal or last batch, or damaged, or unfinished.
  */
 import { type BatchRecords, type DecodedRecords, decodeRecords } from "./record.ts";
 import { type Batch, batchAt, findBatches, SEGMENT_HEADER_BYTES, tornBytesAt } from "./segment.ts";
@@ -22,7 +22,7 @@ export interface Damage {
   readonly offset: number;
 }
 
-/** Written by another version than this one. */
+/** The segment was written by another version. */
 export interface OtherVersion {
   readonly type: "otherVersion";
   readonly file: string;
@@ -32,19 +32,19 @@ export interface OtherVersion {
 export interface IntactSegment {
   readonly type: "whole";
   readonly segment: ReadableSegment;
-  /** The checkpoint first; without the seal. */
+  /** The batches, starting with the checkpoint. The seal is not included. */
   readonly batches: readonly { readonly records: BatchRecords; readonly position: number }[];
   readonly firstSequence: number;
-  /** Of the last batch before the seal. */
+  /** The sequence of the last batch before the seal. */
   readonly sequence: number;
-  /** Where the next batch, or the seal, goes. */
+  /** The offset of the next batch or of the seal. */
   readonly end: number;
-  /** The successor's generation. */
+  /** The generation of the next segment, or null if this one is not sealed. */
   readonly sealedBy: number | null;
   readonly tornBytes: number;
 }
 
-/** Unfinished: no checkpoint, and nothing of this life behind it. */
+/** A segment is "unfinished" if it has neither a checkpoint nor any later batch of its generation. */
 export type SegmentReading = IntactSegment | { readonly type: "unfinished" } | Damage | OtherVersion;
 
 export const writtenByOtherVersion = (segment: SegmentBytes, what: string): OtherVersion => ({

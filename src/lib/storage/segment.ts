@@ -1,11 +1,11 @@
 /**
- * The form of a segment on disk.
+ * The format of a segment on disk.
  *
- * Law: nothing is believed that its checksum does not cover, and a batch is believed only at the place, in the segment's
- * life (generation) and in the order (sequence) for which it was written. That keeps a reused file's former life out, and
+ * Invariant: only bytes that a checksum covers are trusted, and a batch is valid only at the position, in the
+ * generation and with the sequence for which it was written. That keeps out the former contents of a reused file, and
  * bytes that merely look like a batch because somebody stored a log inside a log.
  *
- *   segment        header | batch | batch | ... | end mark | zeros, or remains of a former life
+ *   segment        header | batch | batch | ... | end mark | zeros, or remains of an earlier generation
  *                  of a fixed size, written and synced once before use, so that a sync need not change the file's length
  *
  *   header         0  magic "GRAFTLOG"
@@ -25,9 +25,11 @@
  *
  *   end mark       32 zero bytes, written with each batch and overwritten by the next; none where the segment ends
  *
- * The first batch of a segment is a checkpoint; the last batch of one that has a successor is a seal, which names it, and
- * for which SEAL_BYTES are kept free. Assumed of the disk: a write that was cut short leaves each byte old or
- * new, in any mixture, and touches no byte outside it. Not assumed: that sectors are atomic, or that they land in order.
+ * The first batch of a segment is a checkpoint. The last batch of a segment that has a successor is a seal, which names
+ * the successor, and for which SEAL_BYTES are kept free.
+ *
+ * Assumed of the disk: a write that was cut short leaves each byte old or new, in any mixture, and touches no byte
+ * outside it. Not assumed: that sectors are atomic, or that they land in order.
  */
 import { crc32 } from "node:zlib";
 import { readU64, writeU64 } from "./bytes.ts";
@@ -36,7 +38,7 @@ const FORMAT_VERSION = 2;
 export const SEGMENT_HEADER_BYTES = 32;
 export const BATCH_HEADER_BYTES = 32;
 export const END_MARK_BYTES = 32;
-/** A batch of one seal record. */
+/** The size of a batch that holds one seal record. */
 export const SEAL_BYTES = BATCH_HEADER_BYTES + 13;
 const LENGTH_AT = 28;
 
@@ -47,7 +49,7 @@ const BATCH_MAGIC_BYTES = Buffer.from([0xb7, 0x47, 0x52, 0xf1]);
 export type SegmentHeader =
   | { readonly type: "valid"; readonly generation: number; readonly size: number }
   | { readonly type: "otherVersion"; readonly version: number }
-  /** Zeros, torn, damaged, or retired. */
+  /** The header is blank, torn, damaged or retired. */
   | { readonly type: "none" };
 
 export interface Batch {
@@ -55,7 +57,7 @@ export interface Batch {
   readonly sequence: number;
   readonly position: number;
   readonly records: Buffer;
-  /** Where the next batch begins. */
+  /** The offset of the next batch. */
   readonly end: number;
 }
 
@@ -83,15 +85,15 @@ export interface BatchPlace {
   readonly generation: number;
   readonly sequence: number;
   readonly position: number;
-  /** Of the segment. */
+  /** The size of the segment. */
   readonly size: number;
 }
 
-/** How much of an end mark fits behind a batch of `length` bytes. */
+/** Returns how many bytes of the end mark fit after a batch of `length` bytes. */
 export const markBytes = (at: BatchPlace, length: number): number =>
   Math.max(0, Math.min(END_MARK_BYTES, at.size - at.position - length));
 
-/** Fills in the header of the batch that `bytes` holds: BATCH_HEADER_BYTES of room, then its records. */
+/** Fills in the header of a batch. `bytes` holds BATCH_HEADER_BYTES of free space followed by the records. */
 export function finishBatch(bytes: Buffer, at: BatchPlace): void {
   bytes.writeUInt32LE(BATCH_MAGIC, 0);
   writeU64(bytes, at.generation, 8);
@@ -101,7 +103,7 @@ export function finishBatch(bytes: Buffer, at: BatchPlace): void {
   bytes.writeUInt32LE(crc32(bytes.subarray(8)), 4);
 }
 
-/** The batch that stands whole at `position`, of whatever generation, or null. */
+/** Returns the intact batch at `position`, whatever its generation, or null. */
 export function batchAt(segment: Buffer, position: number): Batch | null {
   const recordsAt = position + BATCH_HEADER_BYTES;
   if (recordsAt > segment.length || segment.readUInt32LE(position) !== BATCH_MAGIC) return null;
@@ -115,7 +117,7 @@ export function batchAt(segment: Buffer, position: number): Batch | null {
   return { generation, sequence, position, records: segment.subarray(recordsAt, end), end };
 }
 
-/** Every whole batch from `from` on, wherever it begins and whatever stands before it. */
+/** Yields every intact batch at or after `from`, even if broken bytes precede it. */
 export function* findBatches(segment: Buffer, from: number): Generator<Batch> {
   for (let at = segment.indexOf(BATCH_MAGIC_BYTES, from); at !== -1; at = segment.indexOf(BATCH_MAGIC_BYTES, at + 1)) {
     const batch = batchAt(segment, at);
@@ -124,8 +126,8 @@ export function* findBatches(segment: Buffer, from: number): Generator<Batch> {
 }
 
 /**
- * How many bytes a batch that was cut short left at `position`; 0 where the end mark stands. A batch whose length can still
- * be read counts whole, otherwise what is left of its head.
+ * Returns the size of the torn batch at `position`, or 0 if the end mark is there. If the batch's length is still
+ * readable, the whole batch counts. Otherwise only the remains of its header count.
  */
 export function tornBytesAt(segment: Buffer, position: number, generation: number): number {
   const head = segment.subarray(position, position + BATCH_HEADER_BYTES);
@@ -138,7 +140,7 @@ export function tornBytesAt(segment: Buffer, position: number, generation: numbe
 
 const ZEROS = Buffer.alloc(64 * 1024);
 
-/** Compared in large pieces: most of a segment is often blank. */
+/** Compares in large chunks, because most of a segment is often blank. */
 export function isZero(bytes: Buffer): boolean {
   for (let at = 0; at < bytes.length; at += ZEROS.length) {
     const chunk = bytes.subarray(at, at + ZEROS.length);
@@ -147,7 +149,7 @@ export function isZero(bytes: Buffer): boolean {
   return true;
 }
 
-/** Bytes up to the last that is not zero. */
+/** Returns the length without trailing zeros. */
 function usedBytes(bytes: Buffer): number {
   let used = bytes.length;
   while (used > 0 && bytes[used - 1] === 0) used--;

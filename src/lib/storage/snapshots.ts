@@ -1,23 +1,25 @@
 /**
- * Snapshots as files.
+ * Stores the latest snapshot in a file.
  *
- * Law: `snapshot.dat` is whole, checked and durable; a new one is written aside, synced, and only then takes its name. So a
- * `snapshot.dat` that fails its check was damaged after it was written, and is refused rather than taken for none: what it
- * held may be nowhere else on this disk.
+ * Invariant: `snapshot.dat` is complete, checksummed and durable, because a new snapshot is written under a temporary
+ * name, synced, and only then renamed. A `snapshot.dat` that fails its check was therefore damaged later. It is refused
+ * rather than ignored, since its data may exist nowhere else on this disk.
  *
- * A disk without room for a new one (DISK_FULL) costs that one alone; a sync that fails is a failure of the disk like any
- * other.
+ * A full disk (DISK_FULL) fails only the new snapshot. A failed sync is a disk failure, whatever its error code.
  *
- * It is synced as it grows: or its last sync would hold the disk for as long as all of it takes, and each sync of the log with it.
+ * A snapshot is synced as it grows. A single sync at the end would occupy the disk for a long time and delay the syncs
+ * of the log.
  *
- * Closing waits for what is under way, and nothing begins after it: whoever opens the folder next writes under the same names.
+ * `close` waits for operations in progress and allows no new ones, because the next owner of the folder uses the same
+ * file names.
  *
  *   file      data | meta | trailer
  *   meta      last index u64 | last term u64 | configuration (see entry-record.ts)
  *   trailer   data bytes u64 | meta bytes u32 | crc32 u32 over all before it and the version | version u16 | magic u32
  *             the trailer keeps its form in every version
  *
- * The version is the feature level of the configuration plus one, so a node refuses a snapshot that it could not understand.
+ * The version is the feature level of the configuration plus one, so a node refuses a snapshot that it could not
+ * understand.
  */
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
@@ -41,10 +43,10 @@ export const UNFINISHED_SNAPSHOT_NAME = `${SNAPSHOT_NAME}.new`;
 const MAGIC = 0x4e535247;
 const versionAt = (featureLevel: number): number => featureLevel + 1;
 const TRAILER_BYTES = 22;
-/** From the crc on. */
+/** The size of the trailer from the crc on. */
 const SEAL_BYTES = 10;
 const READ_BYTES = 256 * 1024;
-/** So much is written at most before it is synced. */
+/** The file is synced after this many bytes. */
 const UNSYNCED_BYTES_MAX = 4 * 1024 * 1024;
 
 interface CompleteSnapshot {
@@ -121,7 +123,9 @@ export class SnapshotFiles implements SnapshotStore {
     }
   }
 
-  /** Not looked for first: to list a folder takes a descriptor, and there may be none left. */
+  /**
+   * Does not check first whether the file exists: listing the folder takes a descriptor, and there may be none left.
+   */
   async #removeUnfinished(): Promise<void> {
     try {
       await this.#fileSystem.remove(join(this.#folder, UNFINISHED_SNAPSHOT_NAME));
@@ -142,10 +146,10 @@ export class SnapshotFiles implements SnapshotStore {
   }
 }
 
-/** What becomes of the file in the end. */
+/** The two ways in which an unfinished snapshot can end. */
 interface SinkEnd {
   adopt(complete: CompleteSnapshot): Promise<void>;
-  /** Nothing where it was adopted. */
+  /** Does nothing if the snapshot was adopted. */
   drop(): Promise<void>;
 }
 
@@ -156,7 +160,7 @@ class Sink implements SnapshotSink {
   readonly #end: SinkEnd;
   #crc = 0;
   #unsyncedBytes = 0;
-  /** On the file, begun last. */
+  /** The latest operation on the file. */
   #work: Promise<unknown> = Promise.resolve();
   #isFinished = false;
   offset = 0;
@@ -173,8 +177,8 @@ class Sink implements SnapshotSink {
   }
 
   /**
-   * A machine may give all of its state as one chunk, and go on changing it. So each part is copied: the checksum must be that of
-   * the bytes that are written.
+   * A state machine may pass its whole state as one chunk and keep changing it. Each slice is therefore copied, so that
+   * the checksum matches the bytes that are written.
    */
   async #write(chunk: Uint8Array): Promise<void> {
     for (let at = 0; at < chunk.length; ) {
@@ -204,7 +208,7 @@ class Sink implements SnapshotSink {
     return meta;
   }
 
-  /** Gives its room back, so that it does not keep a full disk full. A commit under way comes to its end first, and may succeed. */
+  /** Removes the file, so that it does not keep the disk full. A commit in progress finishes first, and may succeed. */
   async abort(): Promise<void> {
     this.#isFinished = true;
     this.#work = Promise.allSettled([this.#work]).then(() => this.#end.drop());
@@ -219,7 +223,7 @@ class Sink implements SnapshotSink {
   }
 }
 
-/** Meta and trailer, behind data of which `dataCrc` is the checksum. */
+/** Encodes the meta section and the trailer. `dataCrc` is the checksum of the data before them. */
 function encodeEnd({ last, configuration, bytes }: SnapshotMeta, dataCrc: number): Buffer {
   const writer = new ByteWriter();
   writePosition(writer, last);
@@ -234,12 +238,13 @@ function encodeEnd({ last, configuration, bytes }: SnapshotMeta, dataCrc: number
   return writer.bytes();
 }
 
-/** So that a damaged version is not taken for another one. */
+/** The checksum covers the version, so that a damaged version field is not mistaken for another version. */
 const withVersion = (crc: number, version: number): number => crc32(Uint8Array.of(version & 0xff, version >>> 8), crc);
 
 /**
- * Looks only. `opened` collects the file, so that the caller can close it whatever happens.
- * @throws GraftError LOG_DAMAGED, or DATA_FOLDER_UNREADABLE where another version wrote it.
+ * Opens and verifies the snapshot without changing anything. `opened` collects the file, so that the caller can close
+ * it after an error.
+ * @throws GraftError LOG_DAMAGED, or DATA_FOLDER_UNREADABLE if another version wrote the snapshot.
  */
 export async function openSnapshots(
   fileSystem: FileSystem,

@@ -1,37 +1,38 @@
 /**
- * The segments that the next rolls will take: what a snapshot has freed, or one made ahead of them.
+ * Keeps spare segments for the next rolls. A spare was either freed by a snapshot or created in advance.
  *
- * A snapshot frees several at once, and until the next one the log fills as many again. To make a segment is to write all of it
- * and to sync the folder, which keeps every append that falls into that time waiting.
+ * Creating a segment means writing all of it and syncing the folder, which delays concurrent appends. A snapshot frees
+ * several segments at once, and the log fills as many again before the next snapshot, so freed segments are reused.
  *
- * Law: none is made while there is a spare, so the log takes no more room than it once needed, and few spares are kept; a roll
- * that finds none waits for one that is being made rather than making another. A disk that is full
- * while a spare is made in the background fails nothing: it shows in `full`, and what is left of the segment in use is the
- * reserve. Any other failure there is one of the disk, as if an append had met it.
+ * Invariant: no segment is created in advance while a spare exists, and few spares are kept, so the log takes no more
+ * space than it once needed. A roll that finds no spare waits for the one being created instead of creating another.
+ *
+ * If the disk fills up while a spare is created in the background, nothing fails: `full` becomes true, and the rest of
+ * the active segment serves as a reserve. Any other error is a disk failure, as if it had occurred in an append.
  */
 import { join } from "node:path";
 import { isGraftError } from "../errors.ts";
 import type { FileSystem } from "../ports/file-system.ts";
 import { createSegment, type SegmentFile, segmentName } from "./segment-file.ts";
 
-/** What a snapshot every 100,000 entries of some 300 bytes frees. */
+/** A snapshot every 100,000 entries of about 300 bytes frees this many segments. */
 const SPARES_MAX = 4;
 
 export class SpareSegments {
   readonly #fileSystem: FileSystem;
   readonly #folder: string;
   readonly #sizeMax: number;
-  /** Names that are taken: of segments in use, of the spares, and of what is being made. */
+  /** The names of the segments that are in use, spare, or being created. */
   readonly #names: Set<string>;
-  /** The largest first. */
+  /** The spares, largest first. */
   #spares: readonly SegmentFile[];
   #making: Promise<void> | null = null;
-  /** Removals under way. */
+  /** Resolves when the pending removals have finished. */
   #removing: Promise<void> = Promise.resolve();
   #full = false;
   #failure: unknown = null;
 
-  /** `sizeMax`: of a segment that was not made for one large batch. */
+  /** `sizeMax` is the largest regular segment size. A segment created for one very large batch can exceed it. */
   constructor(
     fileSystem: FileSystem,
     folder: string,
@@ -46,12 +47,12 @@ export class SpareSegments {
     this.#spares = spare === null ? [] : [spare];
   }
 
-  /** A disk that has failed is not full: or nobody would write to it any more, and learn of that. */
+  /** A failed disk is not reported as full. Otherwise the node would stop writing and never learn of the failure. */
   get full(): boolean {
     return this.#full && this.#failure === null;
   }
 
-  /** What a segment that was made in the background failed with, other than for want of room; null: nothing. */
+  /** The error of a background creation that failed for another reason than a full disk, or null. */
   get failure(): unknown {
     return this.#failure;
   }
@@ -60,11 +61,11 @@ export class SpareSegments {
     return this.#spares.reduce((sum, { size }) => sum + size, 0);
   }
 
-  /** Makes one of `size` in the background, unless there is one. */
+  /** Creates a spare of `size` bytes in the background, unless a spare exists. */
   prepare(size: number): void {
     if (this.#making !== null) return;
     if (this.#spares.length > 0) {
-      this.#full = false; // the disk refused another write: the next one finds out
+      this.#full = false; // The next write shows whether the disk is still full.
       return;
     }
     this.#making = this.#create(size).then(
@@ -79,7 +80,7 @@ export class SpareSegments {
     );
   }
 
-  /** One of at least `sizeMin`; where none is ready, a new one of `size`. */
+  /** Returns a spare of at least `sizeMin` bytes. If there is none, creates a segment of `size` bytes or more. */
   async take(sizeMin: number, size: number): Promise<SegmentFile> {
     if ((this.#spares[0]?.size ?? 0) < sizeMin) await this.#making;
     const [largest, ...others] = this.#spares;
@@ -88,7 +89,10 @@ export class SpareSegments {
     return largest;
   }
 
-  /** A segment that the log does not need any more. The largest are kept, but none beyond `sizeMax` where there is another. */
+  /**
+   * Takes a segment that the log no longer needs. The largest are kept, but one above `sizeMax` only if there is no
+   * regular one.
+   */
   offer(segment: SegmentFile): void {
     this.#full = false;
     this.#spares = [...this.#spares, segment].sort((a, b) => b.size - a.size);
@@ -96,7 +100,7 @@ export class SpareSegments {
     this.#keep((usual.length > 0 ? usual : this.#spares).slice(0, SPARES_MAX));
   }
 
-  /** A write was refused for want of room: one spare will do, and what else there is of them is room. */
+  /** Records that a write failed for lack of space, and frees space by removing all spares but one. */
   ranOut(): void {
     this.#full = true;
     this.#keep(this.#spares.slice(0, 1));
@@ -130,7 +134,7 @@ export class SpareSegments {
     }
   }
 
-  /** A file that cannot be removed costs room and no more: the next opening tries again. */
+  /** A file that cannot be removed only wastes space. The next opening of the folder tries again. */
   async #remove({ name, file }: SegmentFile): Promise<void> {
     await file.close().catch(() => undefined);
     const removed = await this.#fileSystem.remove(join(this.#folder, name)).then(

@@ -1,24 +1,28 @@
 /**
- * The log while it is open: appends, the roll from one segment to the next, and letting go of old ones.
+ * The open write-ahead log: appends batches, rolls over to new segments, and releases old ones.
  *
- * Law: `done` without an error is called only when the batch is durable (DESIGN 3.1); a write or sync that failed is not
- * tried again, and nothing is written after it (DESIGN 3.6): what the kernel says of those pages afterwards proves nothing.
+ * Invariant: `done` is called without an error only when the batch is durable (docs/architecture.md, rule 1). A failed
+ * write or sync is never retried and nothing is written after it (rule 6), because the kernel's view of those pages can
+ * no longer be trusted.
  *
- * An append is one write of [batch, end mark] behind the last one, and one sync. A batch that no longer fits begins another
- * segment, behind a checkpoint of the state: (1) header, checkpoint with the batch, and end mark in one write, one sync;
- * (2) the full segment is sealed, one sync, or retired where nothing in it is needed; then `done`. Cut before (1) is durable,
- * the old segment is found complete; after it, the new one is newer and complete. After (2) there is nothing to fall back
- * to by mistake.
+ * An append is one write of the batch and its end mark, and one sync. A batch that does not fit starts a new segment (a
+ * roll):
  *
- * What `forget` was told is written with the next append, and a segment that it frees is used again only once that is
- * durable. Two segments are made when the folder is; larger ones follow in the background once entries fill them, so that an
- * append seldom waits, and votes alone never need more than the two.
+ * 1. The header, the checkpoint with the batch, and the end mark are written to the new segment and synced.
+ * 2. The full segment is sealed, or retired if nothing in it is needed, and synced. Then `done` is called.
  *
- * A disk without room stops nothing. An append that finds none has written nothing that counts, says DISK_FULL, and the log
- * is as it was. Commands leave the end of each segment to votes, terms and a leader's no-op, which so find room for long
- * after. Only what the kernel refused to take is tried again, never what it took and could not sync. Where even a write in
- * place may find no room (copy on write), a segment that was refused in a roll can perhaps not be retired, either: then that
- * comes before anything else is written.
+ * After a crash before step 1 is durable, recovery finds the old segment complete. After step 1, the new segment is
+ * newer and complete. After step 2, recovery cannot fall back to the old segment by mistake.
+ *
+ * The base passed to `forget` is written with the next append, and the segments that it frees are reused only once that
+ * append is durable. A new folder has two segments, which is all that votes ever need. Larger segments are created in
+ * the background once entries fill them, so an append seldom waits.
+ *
+ * A full disk does not stop the node. The append reports DISK_FULL and leaves the log unchanged. Commands leave a
+ * reserve at the end of each segment, so that votes, terms and a leader's no-op can be written for a long time
+ * afterwards. Only a write that the kernel refused is retried, never one that it accepted and failed to sync. On a
+ * copy-on-write file system even an overwrite can lack space, so retiring the segment of a failed roll can fail too.
+ * That segment is then retired before anything else is written.
  */
 import type { LogPosition } from "../core/types.ts";
 import { type GraftError, isGraftError } from "../errors.ts";
@@ -36,14 +40,14 @@ import { SNAPSHOT_NAME, type SnapshotFiles } from "./snapshots.ts";
 import type { SpareSegments } from "./spare-segments.ts";
 
 const GROWTH = 8;
-/** A roll leaves at least this much room behind its checkpoint, or as much as that takes where it is less. */
+/** A new segment has this much free space after its checkpoint, or the size of the checkpoint if that is less. */
 const FREE_BYTES_MIN = 4096;
 const RESERVE_BYTES_MAX = 64 * 1024;
 
-/** To go on later, as `queueMicrotask` does, which makes an async resource each time and costs far more. */
+/** Defers a call. `queueMicrotask` creates an async resource each time and is much slower. */
 const SETTLED = Promise.resolve();
 
-/** What commands leave free at the end of a segment: some 700 votes, in a small segment its sixteenth. */
+/** The space that commands leave free at the end of a segment: about 700 votes, or a sixteenth of a small segment. */
 const reserveBytes = (size: number): number => Math.min(RESERVE_BYTES_MAX, size >>> 4);
 
 /** A segment of the chain, with its file. */
@@ -54,23 +58,23 @@ export interface OpenLog {
   readonly log: FoundLog;
   readonly segments: readonly LogSegment[];
   readonly nextGeneration: number;
-  /** The snapshot is ahead of what the log on disk holds: the log begins there, and is yet to be told so. */
+  /** Set if the snapshot is ahead of the log on disk. The next append records that the log starts at this position. */
   readonly restartFrom: LogPosition | null;
   readonly spares: SpareSegments;
   readonly segmentBytesMax: number;
   readonly snapshots: SnapshotFiles;
 }
 
-/** What an append is going to do, settled before anything is written or changed. */
+/** The effect of an append, computed before anything is written or changed. */
 interface Plan {
   readonly state: LogState;
   readonly batch: StorageBatch;
   readonly base: LogPosition;
-  /** As they will be; in a roll, the new one is the last. */
+  /** The chain after the append. In a roll, the new segment is the last one. */
   readonly segments: readonly LogSegment[];
   readonly oldest: number;
   readonly rolls: boolean;
-  /** Of the batch, from its header on. */
+  /** The length of the batch, including its header. */
   readonly length: number;
 }
 
@@ -83,12 +87,12 @@ export class Wal implements Storage {
   readonly #shape: LogShape;
   #recovered: Recovered;
   #state: LogState;
-  /** The chain; the last one is written to. */
+  /** The chain of segments. Appends go to the last one. */
   #segments: readonly LogSegment[];
   #nextGeneration: number;
   #forgettable: LogPosition | null = null;
   #restartFrom: LogPosition | null;
-  /** What a roll wanted to begin when there was no room: to be retired before the log goes on. */
+  /** The segment of a roll that failed for lack of space. It must be retired before the log continues. */
   #refused: SegmentFile | null = null;
   #inFlight: Promise<void> | null = null;
   #failure: GraftError | null = null;
@@ -109,7 +113,7 @@ export class Wal implements Storage {
     this.snapshots = open.snapshots;
   }
 
-  /** Less what was forgotten since. */
+  /** The state found at startup, without the entries that `forget` has dropped since. */
   get recovered(): Recovered {
     return this.#recovered;
   }
@@ -135,7 +139,7 @@ export class Wal implements Storage {
     if (failure !== null) return queueMicrotask(() => done(failure));
     const plan = this.#plan({ ...batch, restartFrom: batch.restartFrom ?? this.#restartFrom });
     const write = plan.rolls ? this.#roll(plan) : this.#write(plan);
-    // `done` is called outside the chain: what it throws is its own, and not taken for a failure of the disk.
+    // `done` is called outside the promise chain, so that an exception in it is not mistaken for a disk failure.
     this.#inFlight = write.then(
       () => void SETTLED.then(() => this.#settle(null, done)),
       (error: unknown) => void SETTLED.then(() => this.#settle(error, done)),
@@ -164,7 +168,7 @@ export class Wal implements Storage {
 
   #settle(error: unknown, done: (error: Error | null) => void): void {
     this.#inFlight = null;
-    if (isGraftError(error)) return done(error); // no room, and nothing is changed
+    if (isGraftError(error)) return done(error); // The disk is full, and the log is unchanged.
     if (error !== null) this.#failure = storageFailed(error);
     done(this.#failure);
   }
@@ -175,12 +179,12 @@ export class Wal implements Storage {
     return active;
   }
 
-  /** Whatever the segment in use was made for: one batch that fits into no other must not make all that follow as large. */
+  /** The size is capped, so that a segment created for one very large batch does not enlarge all later segments. */
   #nextSize(): number {
     return Math.min(this.#active.size * GROWTH, this.#segmentBytesMax);
   }
 
-  /** Throws RangeError, with nothing changed, where the batch cannot be written. */
+  /** Throws RangeError, without changing anything, if the batch cannot be written. */
   #plan(batch: StorageBatch): Plan {
     this.#shape.check(batch);
     const active = this.#active;
@@ -235,7 +239,7 @@ export class Wal implements Storage {
     const sizeMin = end + Math.min(end, FREE_BYTES_MIN) + SEAL_BYTES;
     const { name, file, size } = await this.#spares.take(sizeMin, Math.min(full.size, this.#segmentBytesMax));
     const at = { generation, sequence, position: SEGMENT_HEADER_BYTES, size };
-    // Whatever becomes of it, no later one has its number: what a write that failed has left can then not pass for it.
+    // A generation is never reused, so the remains of a failed roll cannot be mistaken for a later segment.
     this.#nextGeneration = generation + 1;
     try {
       await this.#put(file, this.#buffer.segment(at), 0);
@@ -254,7 +258,7 @@ export class Wal implements Storage {
     if (needed) this.#spares.prepare(this.#nextSize());
   }
 
-  /** A newer segment with a whole checkpoint would be believed, and what the old one takes from now on would not. */
+  /** Otherwise recovery would trust this newer segment's checkpoint, and ignore later appends to the old segment. */
   async #retireRefused(segment: SegmentFile): Promise<void> {
     await this.#put(segment.file, RETIRED, 0);
     await segment.file.sync();
@@ -262,7 +266,9 @@ export class Wal implements Storage {
     this.#spares.offer(segment);
   }
 
-  /** A write that is refused for want of room is no failure: the bytes behind the last batch count for nothing. */
+  /**
+   * A write refused for lack of space is not a disk failure, because recovery ignores the bytes after the last batch.
+   */
   async #put(file: LogSegment["file"], bytes: Buffer, position: number): Promise<void> {
     try {
       await needingSpace(file.write(bytes, position));
@@ -272,7 +278,7 @@ export class Wal implements Storage {
     }
   }
 
-  /** `active`: what is new about the last segment. */
+  /** Applies the plan after a successful append. `active` holds the changed fields of the last segment. */
   #written({ state, batch, base, segments, oldest }: Plan, active: Partial<LogSegment>): void {
     this.#state = state;
     if (batch.restartFrom !== null) this.#shape.restart(batch.restartFrom);
