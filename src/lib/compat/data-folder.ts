@@ -70,7 +70,7 @@ async function openLocked(
   refuseAnother(options, known, names);
   const path = join(folder, STATE_FILE);
   if (known !== null && !names.includes(STATE_FILE))
-    throw new GraftError("STATE_MISSING", `${path} is gone: what this node voted is lost`, { file: path });
+    throw new GraftError("STATE_MISSING", `${path} is missing, so this node's vote is lost`, { file: path });
   const found = names.includes(STATE_FILE) ? decodeBallot(await readFile(fileSystem, folder, STATE_FILE), path) : null;
   const id = known?.id ?? options.id ?? options.makeId();
   const ballot = found ?? { term: 0, votedFor: null };
@@ -105,7 +105,7 @@ async function readIdentity({ fileSystem, folder }: ElectionFolderOptions): Prom
     const { cluster, id } = value;
     if (typeof cluster === "string" && typeof id === "string") return { cluster, id };
   }
-  throw unreadable(folder, `${IDENTITY_FILE} does not say whose folder this is`);
+  throw unreadable(folder, `${IDENTITY_FILE} does not name a cluster and a node`);
 }
 
 function refuseAnother(

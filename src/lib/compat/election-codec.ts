@@ -42,7 +42,7 @@ export type DecodedElection =
 export function encodeElection(message: ElectionMessage): Uint8Array {
   const bytes = encoded(message);
   if (bytes.length > ELECTION_BYTES_MAX)
-    throw new RangeError(`${bytes.length} bytes: allowed are ${ELECTION_BYTES_MAX}`);
+    throw new RangeError(`the message has ${bytes.length} bytes, but the limit is ${ELECTION_BYTES_MAX}`);
   return bytes;
 }
 

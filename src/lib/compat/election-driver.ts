@@ -17,9 +17,9 @@ import { duplicateId, withErrorCode } from "../driver/driver-errors.ts";
 import { type Drained, Inbox } from "../driver/inbox.ts";
 import { GraftError } from "../errors.ts";
 import type { Clock } from "../ports/clock.ts";
+import { BallotWriter } from "./ballot-writer.ts";
 import { electionStatusOf, restsOnNamedVotes, stepElection } from "./election.ts";
 import type { GraftReport } from "./election-report.ts";
-import { BallotWriter } from "./hard-state-writer.ts";
 import { brokenInvariant, electionSnapshot } from "./invariants.ts";
 import type { Ballot, BallotStore, ElectionMessage, ElectionTransport } from "./ports.ts";
 import type { ElectionEffect, ElectionEvent } from "./protocol.ts";
@@ -100,7 +100,9 @@ export class ElectionDriver {
       },
       onDisconnected: (reason) => {
         this.#connected = false;
-        this.#deps.observer.onError(new GraftError("NATS_LOST", `lost NATS: ${reason}`, { reason }));
+        this.#deps.observer.onError(
+          new GraftError("NATS_LOST", `the connection to NATS was lost: ${reason}`, { reason }),
+        );
         this.#push({ type: "disconnected" });
       },
       onEnded: (error) => this.#fail(withErrorCode(error, "INVARIANT_BROKEN")),
@@ -226,7 +228,7 @@ export class ElectionDriver {
 
   #reportTwoLeaders(term: number, leader: NodeId, other: NodeId): void {
     this.#tally.rivalries += 1;
-    const message = `${leader} and ${other} both lead term ${term}: a node has voted twice, or more run than the size says`;
+    const message = `${leader} and ${other} both lead term ${term}: a node has voted twice, or more nodes run than cluster.size allows`;
     this.#deps.observer.onError(new GraftError("TWO_LEADERS", message, { term, leader, other }));
   }
 
@@ -285,5 +287,5 @@ export class ElectionDriver {
 /** The protobuf encoder would interpret a string as base64. */
 function bytesOnly(position: unknown): Uint8Array {
   if (position instanceof Uint8Array) return position;
-  throw new TypeError("currentState() gave no Uint8Array");
+  throw new TypeError("currentState() must return a Uint8Array");
 }

@@ -22,6 +22,6 @@ export const voteResponses = (candidate: string): string =>
 export const isVoteResponses = (subject: string): boolean => /^graft\.[^.]+\.vote_response$/.test(subject);
 
 function checkedCluster(name: string): string {
-  if (!isGoCluster(name)) throw new TypeError(`cluster is not a name: ${JSON.stringify(name)}`);
+  if (!isGoCluster(name)) throw new TypeError(`the cluster name is invalid: ${JSON.stringify(name)}`);
   return name;
 }

@@ -198,6 +198,14 @@ export class GraftNode {
     return this.#driver.isLeader();
   }
 
+  /**
+   * Returns a new report of the node's status, its counters and the guarantee that its leadership gives.
+   *
+   * @example
+   * ```ts
+   * if (node.report().promise === "nothing") console.warn("elected with anonymous votes");
+   * ```
+   */
   report(): GraftReport {
     const dropped = Object.values(this.#listeners).map((listeners) => listeners.dropped);
     return { ...this.#driver.report(), eventsDropped: dropped.reduce((sum, one) => sum + one, 0) };
@@ -219,6 +227,14 @@ export class GraftNode {
     return this;
   }
 
+  /**
+   * Removes a listener that was added with `on`.
+   *
+   * @example
+   * ```ts
+   * node.off("leaderChange", onLeaderChange);
+   * ```
+   */
   off<Type extends keyof GraftNodeEvents>(type: Type, listener: Listener<GraftNodeEvents[Type]>): this {
     listenersFor(this.#listeners, type).remove(listener);
     return this;

@@ -63,7 +63,7 @@ function bytesOf(base64: unknown, file: string): Buffer {
 }
 
 const stateEmpty = (file: string): GraftError =>
-  new GraftError("STATE_EMPTY", `${file} is empty: what this node voted is lost`, { file });
+  new GraftError("STATE_EMPTY", `${file} is empty, so this node's vote is lost`, { file });
 
 const stateCorrupt = (file: string): GraftError =>
-  new GraftError("STATE_CORRUPT", `${file} is damaged: what this node voted cannot be read`, { file });
+  new GraftError("STATE_CORRUPT", `${file} is damaged, so this node's vote cannot be read`, { file });

@@ -91,10 +91,10 @@ export function initialElection({
   seed,
   timing = DEFAULT_TIMING,
   echoes = false,
-}: ElectionOptions) {
-  if (!Number.isSafeInteger(size) || size < 1) throw new RangeError(`a cluster of ${size}`);
-  if (timingProblem(timing) !== null) throw new RangeError(`timing: ${timingProblem(timing)}`);
-  const state: ElectionState = {
+}: ElectionOptions): ElectionState {
+  if (!Number.isSafeInteger(size) || size < 1) throw new RangeError(`the cluster size ${size} is invalid`);
+  if (timingProblem(timing) !== null) throw new RangeError(`the timing is invalid: ${timingProblem(timing)}`);
+  return {
     self,
     size,
     timing,
@@ -115,7 +115,6 @@ export function initialElection({
     random: seed | 0 || 1,
     wakeAtMs: Number.POSITIVE_INFINITY,
   };
-  return state;
 }
 
 export const quorumOf = (size: number): number => Math.floor(size / 2) + 1;

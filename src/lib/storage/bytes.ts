@@ -115,13 +115,13 @@ export class ByteReader {
 
   u64(): number {
     const value = readU64(this.#buffer, this.#take(8));
-    if (value === null) throw new MalformedBytes("a number beyond the safe integers");
+    if (value === null) throw new MalformedBytes("a number is not a safe integer");
     return value;
   }
 
   text(): string {
     const bytes = this.view(this.u16());
-    if (!isUtf8(bytes)) throw new MalformedBytes("a text that is not UTF-8");
+    if (!isUtf8(bytes)) throw new MalformedBytes("a text is not valid UTF-8");
     return bytes.toString("utf8");
   }
 
@@ -132,7 +132,7 @@ export class ByteReader {
   }
 
   #take(count: number): number {
-    if (count > this.left) throw new MalformedBytes("a value longer than its frame");
+    if (count > this.left) throw new MalformedBytes("a value extends beyond its frame");
     const at = this.#at;
     this.#at += count;
     return at;

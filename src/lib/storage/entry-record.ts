@@ -57,7 +57,7 @@ export function readConfiguration(reader: ByteReader): Configuration {
   if (reader.left === 0) return configuration;
   const featureLevel = reader.u32();
   const isLeaseChanging = reader.u8();
-  if (featureLevel < 2 || isLeaseChanging > 1) throw new MalformedBytes("invalid settings in a configuration");
+  if (featureLevel < 2 || isLeaseChanging > 1) throw new MalformedBytes("a configuration has invalid settings");
   return { ...configuration, featureLevel, ...(isLeaseChanging === 1 ? { nextLeaseMs: reader.u64() } : {}) };
 }
 
@@ -68,7 +68,7 @@ export function writeEntries(writer: ByteWriter, entries: readonly Entry[]): voi
   writer.u32(entries.length);
   let expected = first;
   for (const entry of entries) {
-    if (entry.index !== expected) throw new RangeError(`the entry ${entry.index} stands where ${expected} belongs`);
+    if (entry.index !== expected) throw new RangeError(`expected entry ${expected}, but got entry ${entry.index}`);
     writeEntry(writer, entry);
     expected += 1;
   }
@@ -97,11 +97,11 @@ export function readEntries(record: Buffer): Entry[] {
   const entries: Entry[] = [];
   let index = reader.u64();
   for (let count = reader.u32(); count > 0; count--) {
-    if (!Number.isSafeInteger(index)) throw new MalformedBytes("an index beyond the safe integers");
+    if (!Number.isSafeInteger(index)) throw new MalformedBytes("an index is not a safe integer");
     entries.push(readEntry(reader, index));
     index += 1;
   }
-  if (entries.length === 0 || reader.left > 0) throw new MalformedBytes("entries that are not as many as they say");
+  if (entries.length === 0 || reader.left > 0) throw new MalformedBytes("the count of entries is wrong");
   return entries;
 }
 
@@ -111,9 +111,9 @@ function readEntry(reader: ByteReader, index: number): Entry {
   const body = reader.view(reader.u32());
   if (type === COMMAND) return { type: "command", index, term, command: body };
   if (type === NO_OP && body.length === 0) return { type: "noOp", index, term };
-  if (type !== CONFIGURATION) throw new MalformedBytes("an entry of an unknown type");
+  if (type !== CONFIGURATION) throw new MalformedBytes("an entry has an unknown type");
   const bodyReader = new ByteReader(body);
   const configuration = readConfiguration(bodyReader);
-  if (bodyReader.left > 0) throw new MalformedBytes("a configuration longer than what it says");
+  if (bodyReader.left > 0) throw new MalformedBytes("a configuration has trailing bytes");
   return { type: "configuration", index, term, configuration };
 }

@@ -8,7 +8,7 @@
 import { basename } from "node:path";
 import type { GraftError } from "../errors.ts";
 import type { FileStatus, Io } from "./io-calls.ts";
-import { folderLost } from "./refusals.ts";
+import { folderLost } from "./storage-errors.ts";
 
 const CHECK_EVERY_MS = 250;
 

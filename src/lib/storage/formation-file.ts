@@ -17,8 +17,8 @@ import { crc32 } from "node:zlib";
 import type { Member } from "../core/types.ts";
 import type { FileSystem } from "../ports/file-system.ts";
 import type { FormationProposal, FormationRecord } from "../ports/formation.ts";
-import { logDamaged, onDisk, otherVersion, storageFailed } from "./refusals.ts";
 import { readWhole, writeDurably } from "./segment-file.ts";
+import { logDamaged, onDisk, otherVersion, storageFailed } from "./storage-errors.ts";
 
 export const FORMATION_FILE = "formation.json";
 const UNFINISHED_NAME = `${FORMATION_FILE}.new`;
@@ -65,7 +65,7 @@ class Writer {
   }
 
   async save(record: FormationRecord): Promise<void> {
-    if (this.#failed) throw storageFailed(new Error("a write before this one failed"));
+    if (this.#failed) throw storageFailed(new Error("an earlier write failed"));
     try {
       await onDisk(this.#replace(record));
     } catch (error) {

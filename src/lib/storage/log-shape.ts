@@ -82,7 +82,7 @@ export class LogShape {
     const [first] = entries;
     const end = restartFrom?.index ?? this.#lastIndex;
     if (first === undefined || (first.index > 0 && first.index <= end + 1)) return;
-    throw new RangeError(`the entry ${first.index} would leave a gap behind ${end}`);
+    throw new RangeError(`the entry ${first.index} would leave a gap after ${end}`);
   }
 
   restart(base: LogPosition): void {

@@ -9,14 +9,13 @@
  */
 import { join } from "node:path";
 import type { LogPosition } from "../core/types.ts";
-import { GraftError, isGraftError } from "../errors.ts";
+import { GraftError, invalidOption, isGraftError } from "../errors.ts";
 import type { File, FileLock, FileSystem } from "../ports/file-system.ts";
 import type { Identity } from "../ports/storage.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
 import { NO_ENTRIES } from "./log-shape.ts";
 import { type LogState, NO_RECORDS } from "./record.ts";
 import { type FoundLog, recover } from "./recovery.ts";
-import { folderOfAnother, folderUnreadable, logDamaged, otherVersion } from "./refusals.ts";
 import { renamingOpenFiles } from "./rename-open-files.ts";
 import { decodeSegmentHeader, isZero, SEGMENT_HEADER_BYTES } from "./segment.ts";
 import {
@@ -32,6 +31,7 @@ import {
 } from "./segment-file.ts";
 import { openSnapshots, SNAPSHOT_NAME, type SnapshotFiles, UNFINISHED_SNAPSHOT_NAME } from "./snapshots.ts";
 import { SpareSegments } from "./spare-segments.ts";
+import { folderOfAnother, folderUnreadable, logDamaged, otherVersion } from "./storage-errors.ts";
 import { isUnusedFolder, removeUnusedLog } from "./unused-folder.ts";
 import { type LogSegment, Wal } from "./wal.ts";
 
@@ -192,7 +192,7 @@ async function repairLog(
   segments: OpenSegment[],
 ): Promise<void> {
   const active = log.segments.at(-1);
-  if (active === undefined) throw new Error("a log has a segment");
+  if (active === undefined) throw new Error("the log has no segment");
   const bytes = segments.find(({ name }) => name === active.name)?.bytes ?? Buffer.alloc(0);
   const clean = isZero(bytes.subarray(active.end, active.size));
   bytes.fill(0, active.end);
@@ -247,17 +247,13 @@ async function takeLock(fileSystem: FileSystem, folder: string): Promise<FileLoc
   } catch (error) {
     throw folderUnreadable(folder, error);
   }
-  if (lock === null) throw new GraftError("DATA_FOLDER_IN_USE", `a running node holds ${folder}`, { folder });
+  if (lock === null) throw new GraftError("DATA_FOLDER_IN_USE", `${folder} is in use by another node`, { folder });
   return lock;
 }
 
 function checkSegmentBytes(option: string, value: number): void {
   if (Number.isSafeInteger(value) && value >= SEGMENT_BYTES_MIN && value <= SEGMENT_BYTES_MAX) return;
-  const range = `${SEGMENT_BYTES_MIN} to ${SEGMENT_BYTES_MAX}`;
-  throw new GraftError("INVALID_OPTION", `${option} is ${value}, and must be a whole number from ${range}`, {
-    option,
-    value,
-  });
+  throw invalidOption(option, value, `a whole number from ${SEGMENT_BYTES_MIN} to ${SEGMENT_BYTES_MAX}`);
 }
 
 const isOwn = ({ clusterName, nodeId }: StorageOptions, identity: Identity): boolean =>

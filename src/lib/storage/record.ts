@@ -152,7 +152,7 @@ function readRecord(kind: number, bytes: Buffer, before: BatchRecords): Partial<
   if (kind === ENTRIES) return { entries: readEntries(bytes) };
   const body = new ByteReader(bytes);
   const record = readSmallRecord(kind, body, before);
-  if (record !== null && body.left > 0) throw new MalformedBytes("a record longer than what it says");
+  if (record !== null && body.left > 0) throw new MalformedBytes("a record has trailing bytes");
   return record;
 }
 
@@ -231,6 +231,6 @@ function writeHardState(writer: ByteWriter, hardState: HardState): void {
 function readHardState(reader: ByteReader): HardState {
   const term = reader.u64();
   const voted = reader.u8();
-  if (voted > 1) throw new MalformedBytes("a vote that is neither given nor withheld");
+  if (voted > 1) throw new MalformedBytes("the vote flag is neither 0 nor 1");
   return { term, votedFor: voted === 1 ? readMember(reader) : null };
 }

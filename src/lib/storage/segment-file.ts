@@ -10,8 +10,8 @@ import { isGraftError } from "../errors.ts";
 import type { File, FileSystem } from "../ports/file-system.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
 import { NO_RECORDS } from "./record.ts";
-import { needingSpace } from "./refusals.ts";
 import { SEGMENT_HEADER_BYTES } from "./segment.ts";
+import { needingSpace } from "./storage-errors.ts";
 
 const SEGMENT_NAME = /^segment-\d+\.log$/;
 const UNFINISHED_NAME = /^segment-\d+\.log\.new$/;

@@ -36,7 +36,7 @@ import type { SnapshotSink, SnapshotStore } from "../ports/snapshots.ts";
 import { ByteReader, ByteWriter, MalformedBytes } from "./bytes.ts";
 import { readConfiguration, writeConfiguration } from "./entry-record.ts";
 import { readPosition, writePosition } from "./record.ts";
-import { logDamaged, needingSpace, onDisk, otherVersion } from "./refusals.ts";
+import { logDamaged, needingSpace, onDisk, otherVersion } from "./storage-errors.ts";
 
 export const SNAPSHOT_NAME = "snapshot.dat";
 export const UNFINISHED_SNAPSHOT_NAME = `${SNAPSHOT_NAME}.new`;
@@ -216,7 +216,7 @@ class Sink implements SnapshotSink {
   }
 
   async #do<T>(work: () => Promise<T>): Promise<T> {
-    if (this.#isFinished) throw new Error("the snapshot was committed or given up");
+    if (this.#isFinished) throw new Error("the snapshot was already committed or aborted");
     const begun = work();
     this.#work = begun;
     return onDisk(begun);
@@ -280,27 +280,28 @@ async function readSnapshot(file: File): Promise<Found> {
 
 async function readChecked(file: File): Promise<Found> {
   const fileBytes = await file.size();
-  if (fileBytes < TRAILER_BYTES) throw new MalformedBytes("shorter than its trailer");
+  if (fileBytes < TRAILER_BYTES) throw new MalformedBytes("the file is shorter than a trailer");
   const trailer = new ByteReader(await readAt(file, fileBytes - TRAILER_BYTES, TRAILER_BYTES));
   const bytes = trailer.u64();
   const metaBytes = trailer.u32();
   const crc = trailer.u32();
   const version = trailer.u16();
-  if (trailer.u32() !== MAGIC) throw new MalformedBytes("no trailer");
-  if (bytes + metaBytes + TRAILER_BYTES !== fileBytes) throw new MalformedBytes("lengths that do not add up");
+  if (trailer.u32() !== MAGIC) throw new MalformedBytes("the trailer is missing");
+  if (bytes + metaBytes + TRAILER_BYTES !== fileBytes)
+    throw new MalformedBytes("the lengths do not match the file's size");
   const found = withVersion(await crcOf(file, fileBytes - SEAL_BYTES), version);
-  if (found !== crc) throw new MalformedBytes("a wrong checksum");
+  if (found !== crc) throw new MalformedBytes("the checksum is wrong");
   if (version < versionAt(1) || version > versionAt(FEATURE_LEVEL_MAX)) return { type: "otherVersion", version };
   const reader = new ByteReader(await readAt(file, bytes, metaBytes));
   const last = readPosition(reader);
   const configuration = readConfiguration(reader);
-  if (reader.left > 0) throw new MalformedBytes("a meta part longer than what it says");
+  if (reader.left > 0) throw new MalformedBytes("the meta section has trailing bytes");
   return { type: "whole", complete: { file, fileBytes, meta: { last, configuration, bytes } } };
 }
 
 async function readAt(file: File, position: number, length: number): Promise<Buffer> {
   const buffer = Buffer.alloc(length);
-  if (length > 0 && (await file.read(buffer, position)) < length) throw new MalformedBytes("shorter than it says");
+  if (length > 0 && (await file.read(buffer, position)) < length) throw new MalformedBytes("the file is truncated");
   return buffer;
 }
 

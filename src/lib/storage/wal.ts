@@ -33,11 +33,11 @@ import { FORMATION_FILE } from "./formation-file.ts";
 import { LogShape, NO_ENTRIES, oldestNeeded, spansAfterAppend } from "./log-shape.ts";
 import { applyBatch, type BatchRecords, type LogState } from "./record.ts";
 import type { FoundLog, FoundSegment } from "./recovery.ts";
-import { needingSpace, storageFailed } from "./refusals.ts";
 import { SEAL_BYTES, SEGMENT_HEADER_BYTES } from "./segment.ts";
 import { isSegmentName, RETIRED, retire, type SegmentFile, sealSegment } from "./segment-file.ts";
 import { SNAPSHOT_NAME, type SnapshotFiles } from "./snapshots.ts";
 import type { SpareSegments } from "./spare-segments.ts";
+import { needingSpace, storageFailed } from "./storage-errors.ts";
 
 const GROWTH = 8;
 /** A new segment has this much free space after its checkpoint, or the size of the checkpoint if that is less. */
@@ -175,7 +175,7 @@ export class Wal implements Storage {
 
   get #active(): LogSegment {
     const active = this.#segments.at(-1);
-    if (active === undefined) throw new Error("a log has a segment");
+    if (active === undefined) throw new Error("the log has no segment");
     return active;
   }
 

@@ -126,7 +126,7 @@ describe("a folder is refused", () => {
   test.each([511, 0, -1, 1.5, Number.NaN, 2 ** 31])("with segments of %d bytes", async (segmentBytes) => {
     expect(await refusal(open(new MemoryFileSystem(), { segmentBytes }))).toEqual({
       code: "INVALID_OPTION",
-      values: { option: "segmentBytes", value: segmentBytes },
+      values: { option: "segmentBytes", value: segmentBytes, allowed: "a whole number from 512 to 1073741824" },
     });
   });
 });

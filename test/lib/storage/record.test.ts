@@ -34,7 +34,7 @@ const bodyOf = fc.oneof(
 const entriesOf: fc.Arbitrary<Entry[]> = fc
   .tuple(index, fc.array(fc.tuple(fc.maxSafeNat(), bodyOf), { maxLength: 6 }))
   .map(([first, bodies]) => bodies.map(([term, body], i) => ({ ...body, term, index: first + i })));
-const factsOf: fc.Arbitrary<BatchRecords> = fc.record({
+const anyRecords: fc.Arbitrary<BatchRecords> = fc.record({
   identity: fc.option(fc.record({ clusterName: text, nodeId: text, incarnation: text })),
   formation: fc.option(fc.record({ clusterId: text, configuration: configurationOf })),
   hardState: fc.option(fc.record({ term: fc.maxSafeNat(), votedFor: fc.option(memberOf) })),
@@ -45,23 +45,23 @@ const factsOf: fc.Arbitrary<BatchRecords> = fc.record({
 });
 const nothing = NO_RECORDS;
 
-function encodeFacts(records: BatchRecords): Buffer {
+function encodeRecords(records: BatchRecords): Buffer {
   const writer = new ByteWriter();
-  writeRecords(writer, facts);
+  writeRecords(writer, records);
   return writer.bytes();
 }
 
 describe("records", () => {
   test("come back as they were written", () => {
     fc.assert(
-      fc.property(factsOf, (facts) => {
-        expect(decodeRecords(encodeFacts(facts))).toEqual({ ok: true, records: facts });
+      fc.property(anyRecords, (records) => {
+        expect(decodeRecords(encodeRecords(records))).toEqual({ ok: true, records });
       }),
     );
   });
 
   test("cut anywhere but between two are malformed", () => {
-    const bytes = encodeFacts({ ...nothing, hardState: vote(7, "n2").hardState });
+    const bytes = encodeRecords({ ...nothing, hardState: vote(7, "n2").hardState });
     for (let length = 1; length < bytes.length; length++) {
       expect(decodeRecords(bytes.subarray(0, length)), `cut to ${length}`).toEqual({ ok: false, problem: "malformed" });
     }
@@ -71,23 +71,23 @@ describe("records", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const decoded = decodeRecords(Buffer.from(bytes));
-        if (decoded.ok) expect(decodeRecords(encodeFacts(decoded.records))).toEqual(decoded);
+        if (decoded.ok) expect(decodeRecords(encodeRecords(decoded.records))).toEqual(decoded);
       }),
     );
   });
 
   test.each([-1, 0.5, Number.NaN, 2 ** 53])("refuse to write the term %d", (term) => {
-    expect(() => encodeFacts({ ...nothing, hardState: { term, votedFor: null } })).toThrow(RangeError);
+    expect(() => encodeRecords({ ...nothing, hardState: { term, votedFor: null } })).toThrow(RangeError);
   });
 
   test("refuse to read a term beyond the safe integers", () => {
-    const bytes = encodeFacts({ ...nothing, hardState: { term: 1, votedFor: null } });
+    const bytes = encodeRecords({ ...nothing, hardState: { term: 1, votedFor: null } });
     bytes[5 + 6] = 0x20;
     expect(decodeRecords(bytes)).toEqual({ ok: false, problem: "malformed" });
   });
 
   test("of an unknown kind are named, unless a newer version marked them as skippable", () => {
-    const known = encodeFacts({ ...nothing, hardState: { term: 3, votedFor: null } });
+    const known = encodeRecords({ ...nothing, hardState: { term: 3, votedFor: null } });
     const record = (kind: number): Buffer => Buffer.from([kind, 2, 0, 0, 0, 9, 9]);
     expect(decodeRecords(Buffer.concat([known, record(77)]))).toEqual({ ok: false, problem: "unknownKind", kind: 77 });
     expect(decodeRecords(Buffer.concat([record(129), known]))).toMatchObject({
@@ -107,7 +107,7 @@ describe("the state", () => {
     expect(applyBatch(formed, vote(4, "n3"))).toEqual({ identity, formation, hardState: vote(4, "n3").hardState });
   });
 
-  test("begins only with facts that hold an identity and a hard state", () => {
+  test("begins only with records that hold an identity and a hard state", () => {
     expect(checkpointState({ ...nothing, identity })).toBeNull();
     expect(checkpointState({ ...nothing, hardState: state.hardState })).toBeNull();
     expect(checkpointState({ ...nothing, ...state })).toEqual(state);

@@ -166,7 +166,7 @@ describe("a snapshot", () => {
     await sink.write(Buffer.from("half"));
     await sink.abort();
     expect((await disk.list(FOLDER)).filter((name) => name.startsWith("snapshot"))).toEqual([]);
-    await expect(sink.write(Buffer.from("more"))).rejects.toThrow("given up");
+    await expect(sink.write(Buffer.from("more"))).rejects.toThrow("aborted");
     await storage.close();
   });
 
@@ -198,7 +198,7 @@ describe("a snapshot", () => {
     expect((await refusal(open(disk))).code).toBe("DATA_FOLDER_IN_USE");
     creation.goOn();
     await closed;
-    await expect((await begun).write(Buffer.from("more"))).rejects.toThrow("given up");
+    await expect((await begun).write(Buffer.from("more"))).rejects.toThrow("aborted");
     await expect(storage.snapshots.begin(at(3), configuration)).rejects.toThrow("closed");
     expect(await disk.list(FOLDER)).toEqual(["segment-0.log", "segment-1.log"]);
   });

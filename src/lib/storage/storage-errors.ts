@@ -17,7 +17,7 @@ export function storageFailed(cause: unknown): GraftError {
 
 export function diskFull(cause: unknown): GraftError {
   const reason = reasonOf(cause);
-  return new GraftError("DISK_FULL", `there is no room on the disk: ${reason}`, { reason }, { cause });
+  return new GraftError("DISK_FULL", `the disk is full: ${reason}`, { reason }, { cause });
 }
 
 /** Awaits an operation that allocates disk space. Rejects with DISK_FULL if the disk is full rather than failing. */
@@ -40,7 +40,7 @@ export async function onDisk<T>(work: Promise<T>): Promise<T> {
 
 export function logDamaged(file: string, offset: number): GraftError {
   const advice =
-    "what it held is on the other nodes: move the folder away, and start the node with `join: true` (in a cluster of `startCluster`, use `replace`)";
+    "the other nodes hold its data, so move the folder away, and start the node with `join: true` (in a cluster of `startCluster`, use `replace`)";
   return new GraftError("LOG_DAMAGED", `${file} is damaged at byte ${offset}; ${advice}`, { file, offset });
 }
 
