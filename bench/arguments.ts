@@ -8,7 +8,7 @@ import { suggest } from "../src/cli/args/suggest.ts";
 import type { Language } from "../src/i18n/language.ts";
 import { parseLanguageTag } from "../src/i18n/language-tag.ts";
 import type { Bench } from "./bench.ts";
-import type { BenchMessageKey } from "./messages.ts";
+import { type BenchTranslate, benchTranslatorFor } from "./messages.ts";
 
 export const BENCH_BROKERS = ["embedded", "nats-server"] as const;
 export const PEERS = ["graft", "etcd", "jetstream"] as const;
@@ -48,18 +48,15 @@ export interface BenchRequest {
 
 export type Parsed = { readonly help: true; readonly language: Language } | ({ readonly help: false } & BenchRequest);
 
-type Values = Readonly<Record<string, string | number>>;
-
 /** An invalid command line. The command exits with code 2. */
 export class BenchUsageError extends Error {
-  readonly key: BenchMessageKey;
-  readonly values: Values;
+  /** Returns the message in the language of `translate`. */
+  readonly describe: (translate: BenchTranslate) => string;
 
-  constructor(key: BenchMessageKey, values: Values) {
-    super(`${key} ${JSON.stringify(values)}`);
-    this.name = "UsageProblem";
-    this.key = key;
-    this.values = values;
+  constructor(describe: (translate: BenchTranslate) => string) {
+    super(describe(benchTranslatorFor("en")));
+    this.name = "BenchUsageError";
+    this.describe = describe;
   }
 }
 
@@ -101,7 +98,9 @@ const VALUE_BYTES_MAX = 250 * 1024;
 const SNAPSHOT_EVERY_MIN = 100;
 
 const badValue = (option: FlagName, value: string, allowed: string): BenchUsageError =>
-  new BenchUsageError("usage.badValue", { option: `--${option}`, value: JSON.stringify(value), allowed });
+  new BenchUsageError((translate) =>
+    translate("usage.badValue", { option: `--${option}`, value: JSON.stringify(value), allowed }),
+  );
 
 /** @throws BenchUsageError */
 export function parse(
@@ -113,14 +112,18 @@ export function parse(
   const language = values.lang === undefined ? environment : languageNamed(values.lang);
   if (values.help) return { help: true, language };
   const [name, ...more] = positionals;
-  if (name === undefined) throw new BenchUsageError("usage.noBench", { known: Object.keys(benches).join(", ") });
-  if (more[0] !== undefined) throw new BenchUsageError("usage.extra", { value: JSON.stringify(more[0]) });
+  if (name === undefined)
+    throw new BenchUsageError((translate) => translate("usage.noBench", { known: Object.keys(benches).join(", ") }));
+  if (more[0] !== undefined)
+    throw new BenchUsageError((translate) => translate("usage.extra", { value: JSON.stringify(more[0]) }));
   const bench = Object.hasOwn(benches, name) ? benches[name] : undefined;
-  if (bench === undefined) throw unknown(name, Object.keys(benches), "usage.unknownBench", "usage.unknownBenchNear");
+  if (bench === undefined) throw unknown("Bench", name, Object.keys(benches));
   for (const flag of given) refuseForeign(flag, name);
   const nodes = list("nodes", values.nodes, bench.nodes, bench.nodesMin, 99);
   if (nodes.length > 1 && !bench.acceptsManySizes)
-    throw new BenchUsageError("usage.oneNumber", { option: "--nodes", value: nodes.join(",") });
+    throw new BenchUsageError((translate) =>
+      translate("usage.oneNumber", { option: "--nodes", value: nodes.join(",") }),
+    );
   const valueBytes = list("value-bytes", values["value-bytes"], [256], 1, VALUE_BYTES_MAX);
   const peers = choices("peers", values.peers, PEERS) ?? [];
   if (peers.length > 0) refuseBesidePeers(given, { nodes, "value-bytes": valueBytes });
@@ -138,7 +141,7 @@ export function parse(
   };
   const { out = null, against = null, "cpu-prof": cpuProf = null, json } = values;
   for (const [option, path] of [["out", out] as const, ["against", against] as const, ["cpu-prof", cpuProf] as const])
-    if (path === "") throw new BenchUsageError("usage.badPath", { option: `--${option}` });
+    if (path === "") throw new BenchUsageError((translate) => translate("usage.badPath", { option: `--${option}` }));
   return { help: false, name, options, out, against, json, cpuProf, language };
 }
 
@@ -167,23 +170,17 @@ export function normalizeBenchArguments(args: readonly string[], commands: reado
 
 /** Reports unknown options itself, because Node's messages exist only in English. */
 function tokens(args: readonly string[]): Tokens {
-  const known = Object.keys(FLAGS);
+  const known = Object.keys(FLAGS).map((name) => `--${name}`);
   const { tokens: found } = parseArgs({ args: [...args], options: FLAGS, strict: false, tokens: true });
   const given: FlagName[] = [];
   for (const token of found) {
     if (token.kind !== "option") continue;
     const typed = token.rawName.startsWith("--") || args[token.index] === "-h" ? token.name : "";
-    if (!isFlag(typed))
-      throw unknown(
-        token.rawName,
-        known.map((name) => `--${name}`),
-        "usage.unknown",
-        "usage.unknownNear",
-      );
+    if (!isFlag(typed)) throw unknown("Option", token.rawName, known);
     if (FLAGS[typed].type === "string" && (token.value === undefined || token.value.startsWith("--")))
-      throw new BenchUsageError("usage.noValue", { option: token.rawName });
+      throw new BenchUsageError((translate) => translate("usage.noValue", { option: token.rawName }));
     if (FLAGS[typed].type === "boolean" && token.value !== undefined)
-      throw new BenchUsageError("usage.noValueWanted", { option: token.rawName });
+      throw new BenchUsageError((translate) => translate("usage.noValueWanted", { option: token.rawName }));
     given.push(typed);
   }
   // Each value is joined to its option. Otherwise Node would reject `--trials -5` as ambiguous, in English.
@@ -196,22 +193,20 @@ function tokens(args: readonly string[]): Tokens {
 
 const isFlag = (name: string): name is FlagName => Object.hasOwn(FLAGS, name);
 
-function unknown(
-  typed: string,
-  known: readonly string[],
-  plain: BenchMessageKey,
-  near: BenchMessageKey,
-): BenchUsageError {
+function unknown(kind: "Bench" | "Option", typed: string, known: readonly string[]): BenchUsageError {
   const suggestion = suggest(typed, known);
   const value = JSON.stringify(typed);
-  if (suggestion === null) return new BenchUsageError(plain, { value, known: known.join(", ") });
-  return new BenchUsageError(near, { value, suggestion });
+  if (suggestion === null)
+    return new BenchUsageError((translate) => translate(`usage.unknown${kind}`, { value, known: known.join(", ") }));
+  return new BenchUsageError((translate) => translate(`usage.unknown${kind}Near`, { value, suggestion }));
 }
 
 function refuseForeign(flag: FlagName, bench: string): void {
   const owners = OWNERS[flag];
   if (owners === undefined || owners.includes(bench)) return;
-  throw new BenchUsageError("usage.foreign", { option: `--${flag}`, bench, owners: owners.join(", ") });
+  throw new BenchUsageError((translate) =>
+    translate("usage.foreign", { option: `--${flag}`, bench, owners: owners.join(", ") }),
+  );
 }
 
 /** A comparison with peers uses one cluster size and one value size, and runs all comparable cases. */
@@ -219,10 +214,13 @@ function refuseBesidePeers(
   given: readonly FlagName[],
   sizes: Readonly<Record<"nodes" | "value-bytes", readonly number[]>>,
 ): void {
-  if (given.includes("case")) throw new BenchUsageError("usage.notBesidePeers", { option: "--case" });
+  if (given.includes("case"))
+    throw new BenchUsageError((translate) => translate("usage.notBesidePeers", { option: "--case" }));
   for (const [flag, each] of Object.entries(sizes))
     if (each.length > 1)
-      throw new BenchUsageError("usage.oneBesidePeers", { option: `--${flag}`, value: each.join(",") });
+      throw new BenchUsageError((translate) =>
+        translate("usage.oneBesidePeers", { option: `--${flag}`, value: each.join(",") }),
+      );
 }
 
 function languageNamed(name: string): Language {

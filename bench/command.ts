@@ -60,7 +60,7 @@ function parseOrReport({ args, benches, language, stderr }: BenchEnvironment): P
     return parse(args, benches, language);
   } catch (error) {
     if (!(error instanceof BenchUsageError)) throw error;
-    stderr.write(`${benchTranslatorFor(requestedLanguage(args, language))(error.key, error.values)}\n`);
+    stderr.write(`${error.describe(benchTranslatorFor(requestedLanguage(args, language)))}\n`);
     return null;
   }
 }

@@ -111,7 +111,7 @@ async function measure(run: BenchRun, peer: Peer, cell: Cell, workload: Workload
   const which = `${nodes} nodes, ${valueBytes} B, ${titleOf(pressure)}`;
   if (outstanding * valueBytes > OUTSTANDING_BYTES_MAX)
     return run.note(
-      `${workload.title}, ${which}: left out, more than ${OUTSTANDING_BYTES_MAX / 1024 / 1024} MiB under way`,
+      `${workload.title}, ${which}: skipped, more than ${OUTSTANDING_BYTES_MAX / 1024 / 1024} MiB would be outstanding`,
     );
   const most = Math.max(outstanding, Math.floor(CELL_BYTES_MAX / valueBytes));
   const load = { ...pressure, operation: workload.operation, count: countOf(pressure, run.options.trials) };

@@ -116,8 +116,8 @@ function nextMessage<T extends EnduranceMessage["type"]>(
       signal.removeEventListener("abort", giveUp);
       settle();
     };
-    const giveUp = (): void => settled(() => reject(new Error("broken off")));
-    const end = (): void => settled(() => reject(new Error("the cluster has ended by itself")));
+    const giveUp = (): void => settled(() => reject(new Error("the run was interrupted")));
+    const end = (): void => settled(() => reject(new Error("the cluster exited unexpectedly")));
     const onMessage = (message: EnduranceMessage): void => {
       if (message.type === "failed") settled(() => reject(new Error(message.message)));
       if (isOf(message, type)) settled(() => resolve(message));

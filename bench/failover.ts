@@ -11,9 +11,9 @@ import type { Bench, BenchRun } from "./bench.ts";
 import { pause, runTrial, type TrialCluster, type TrialFault } from "./harness.ts";
 import { contestElections } from "./peers/election-contest.ts";
 import { distributionOf } from "./picture.ts";
-import { ProcessCluster } from "./process-electorate.ts";
-import { WorkerCluster, type WorkerClusterOptions } from "./worker-electorate.ts";
-import { WritingClient } from "./writer.ts";
+import { ProcessCluster } from "./process-cluster.ts";
+import { WorkerCluster, type WorkerClusterOptions } from "./worker-cluster.ts";
+import { WritingClient } from "./writing-client.ts";
 
 /** This exceeds all the timeouts below, so no fault ends by itself during a trial. */
 const LASTING_MS = 30_000;
@@ -127,7 +127,7 @@ export const failover: Bench = {
   run: benchFailover,
   picture: (recorded) => ({
     type: "distribution",
-    title: "From the harm to a new leader",
+    title: "From the fault to a new leader",
     unit: "ms",
     curves: recorded.flatMap(({ name, samples }) =>
       samples !== undefined && name.endsWith(TO_LEADER)
@@ -147,7 +147,7 @@ async function benchFailover(run: BenchRun): Promise<void> {
     const one = CASES[name];
     if (one === undefined || signal.aborted) return;
     if (name.startsWith("crash-503") && (await findNatsServer()) === null)
-      run.note(`${name}: no nats-server on PATH, left out`);
+      run.note(`${name}: skipped, there is no nats-server on PATH`);
     else await runCase(run, one, () => run.progress(++done, options.cases.length * options.trials));
   }
 }

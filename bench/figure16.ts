@@ -26,7 +26,7 @@ import type { Bench, BenchRun } from "./bench.ts";
 import { CLUSTER, type KnownLeader, pause, withDeadline } from "./harness.ts";
 import { distributionOf, type Mark } from "./picture.ts";
 import type { Samples } from "./samples.ts";
-import { WorkerCluster } from "./worker-electorate.ts";
+import { WorkerCluster } from "./worker-cluster.ts";
 
 /** The one-way delay of a message. A round trip is the paper's broadcast time. */
 const DELAY_MS = [7, 8] as const;
@@ -145,7 +145,7 @@ async function trialOf(
   const { cluster } = trialCluster;
   for (;;) {
     await cluster.link(null, null).delay(...delayMs, LASTING);
-    const leader = await withDeadline("the cluster to be whole", trialCluster.healthy(), signal);
+    const leader = await withDeadline("a healthy cluster", trialCluster.healthy(), signal);
     try {
       await leaveBehind(cluster, leader.node, write);
       // Wait until a heartbeat has reset all timers, and then for a random part of the interval.

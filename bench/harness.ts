@@ -6,7 +6,7 @@
  * follow the leader and have the committed entries, and that the leader holds its lease. Timing starts just before the
  * fault. All times are `performance.now` of this process.
  */
-import type { WritingClient } from "./writer.ts";
+import type { WritingClient } from "./writing-client.ts";
 
 export const CLUSTER = "bench";
 
@@ -121,7 +121,7 @@ async function healthyAtRandomMoment(
   isIdle: boolean,
 ): Promise<KnownLeader> {
   for (;;) {
-    const leader = await withDeadline("the cluster to be whole", trialCluster.healthy(), signal);
+    const leader = await withDeadline("a healthy cluster", trialCluster.healthy(), signal);
     await withDeadline("a write", writer.next(), signal);
     if (isIdle) await withDeadline("the last write", writer.rest(), signal);
     await pause((isIdle ? trialCluster.heartbeatMs : WRITES_BEFORE_MS) + Math.random() * trialCluster.heartbeatMs);

@@ -79,8 +79,8 @@ function comparisonLine(translate: BenchTranslate, one: Comparison): string {
   if (one.type === "rate")
     return translate("against.rate", { name, ratio: ratio(one.rate), verdict: verdict(one.rate) });
   const { p50, p99 } = one;
-  const verdicts = { p50Verdict: verdict(p50), p99Verdict: verdict(p99) };
-  return translate("against.spread", { name, p50: ratio(p50), p99: ratio(p99), ...verdicts });
+  const verdicts = { medianVerdict: verdict(p50), tailVerdict: verdict(p99) };
+  return translate("against.spread", { name, median: ratio(p50), tail: ratio(p99), ...verdicts });
 }
 
 /** Writes the JSON first, so that a failure to draw does not lose the measurements. */

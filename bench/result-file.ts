@@ -34,7 +34,7 @@ export const resultText = (result: ResultFile): string =>
 /** @throws Error that describes what is wrong with the text. */
 export function parseResult(text: string): EarlierResult {
   const value = plainObject(JSON.parse(text), "the file");
-  if (value.format !== FORMAT) throw new TypeError(`format ${JSON.stringify(value.format)}: known is ${FORMAT}`);
+  if (value.format !== FORMAT) throw new TypeError(`the format is ${JSON.stringify(value.format)}, not ${FORMAT}`);
   if (!Array.isArray(value.cases)) throw new TypeError("there are no cases");
   return {
     format: FORMAT,
@@ -81,23 +81,23 @@ function placeOf(value: unknown): LinePosition {
 
 function betterOf(value: unknown): Better {
   if (value === "less" || value === "more") return value;
-  throw new TypeError(`better is ${JSON.stringify(value)}: known are less, more`);
+  throw new TypeError(`better is ${JSON.stringify(value)}, not "less" or "more"`);
 }
 
 function plainObject(value: unknown, what: string): Readonly<Record<string, unknown>> {
   if (typeof value === "object" && value !== null && !Array.isArray(value)) return { ...value };
-  throw new TypeError(`${what} is no object`);
+  throw new TypeError(`${what} is not an object`);
 }
 
 function string(object: Readonly<Record<string, unknown>>, key: string): string {
   const value = object[key];
   if (typeof value === "string") return value;
-  throw new TypeError(`${key} is no text`);
+  throw new TypeError(`${key} is not a string`);
 }
 
 const number = (object: Readonly<Record<string, unknown>>, key: string): number => finite(object[key], key);
 
 function finite(value: unknown, what: string): number {
   if (typeof value === "number" && Number.isFinite(value)) return value;
-  throw new TypeError(`${what} is no number`);
+  throw new TypeError(`${what} is not a number`);
 }

@@ -7,8 +7,8 @@ import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { runTrial } from "./harness.ts";
 import { distributions } from "./picture.ts";
-import { WorkerCluster } from "./worker-electorate.ts";
-import { WritingClient } from "./writer.ts";
+import { WorkerCluster } from "./worker-cluster.ts";
+import { WritingClient } from "./writing-client.ts";
 
 export const transfer: Bench = {
   trials: 100,

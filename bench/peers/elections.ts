@@ -173,7 +173,7 @@ export class ElectionCluster {
   async failOver(): Promise<number> {
     const number = await this.#ledBy();
     const leader = this.#nodes[number];
-    if (leader === undefined) throw new Error("nobody leads");
+    if (leader === undefined) throw new Error("there is no leader");
     const elected = this.#nextLeader(leader);
     const startedMs = performance.now();
     await leader.process.kill();

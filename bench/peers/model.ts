@@ -89,7 +89,7 @@ class Model implements Peer {
               : new Error(`floor: ${outcome.kind}`),
           ),
         ),
-      get: (_key, done) => done(new Error("floor: it cannot be read from")),
+      get: (_key, done) => done(new Error("the floor does not support reads")),
     }));
   }
 

@@ -6,7 +6,7 @@
  */
 import type { BenchBroker } from "../arguments.ts";
 import { withDeadline } from "../harness.ts";
-import { WorkerCluster } from "../worker-electorate.ts";
+import { WorkerCluster } from "../worker-cluster.ts";
 import { settled, type Timeouts } from "./elections.ts";
 
 export class ThreadCluster {
@@ -31,7 +31,7 @@ export class ThreadCluster {
   /** Returns the ms from the crash of the leader until another node reports that it leads. */
   async failOver(): Promise<number> {
     const { signal } = this.#closed;
-    const leader = await withDeadline("the cluster to be whole", this.#trialCluster.healthy(), signal);
+    const leader = await withDeadline("a healthy cluster", this.#trialCluster.healthy(), signal);
     const node = this.#trialCluster.cluster.node(leader.node);
     const next = this.#trialCluster.next(leader);
     try {

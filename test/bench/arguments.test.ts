@@ -7,7 +7,7 @@ function problem(...args: string[]): string {
   try {
     parse(args, BENCHES, "en");
   } catch (error) {
-    if (error instanceof BenchUsageError) return benchTranslatorFor("en")(error.key, error.values);
+    if (error instanceof BenchUsageError) return error.describe(benchTranslatorFor("en"));
     throw error;
   }
   return "none";
@@ -47,30 +47,30 @@ describe("the command line of the benchmarks", () => {
   });
 
   test.each([
-    [[], "which benchmark? There are: election"],
+    [[], "name a benchmark. Available: election"],
     [["failver"], 'there is no benchmark "failver". Did you mean failover?'],
-    [["zzz"], 'there is no benchmark "zzz". There are: election'],
+    [["zzz"], 'there is no benchmark "zzz". Available: election'],
     [["__proto__"], 'there is no benchmark "__proto__"'],
-    [["election", "commit"], '"commit": one benchmark at a time'],
+    [["election", "commit"], '"commit": run one benchmark at a time'],
     [["election", "--trails", "3"], 'there is no option "--trails". Did you mean --trials?'],
     [["election", "-n", "3"], 'there is no option "-n"'],
     [["election", "--trials"], "--trials needs a value"],
     [["election", "--trials", "--json"], "--trials needs a value"],
-    [["election", "--trials", "0"], '--trials "0": allowed is 1'],
-    [["election", "--trials", "1e3"], '--trials "1e3": allowed is 1'],
-    [["election", "--nodes", "3,100"], '--nodes "100": allowed is 1'],
-    [["scale", "--nodes", "1,3,5"], '--nodes "1": allowed is 3'],
+    [["election", "--trials", "0"], '--trials "0": expected 1'],
+    [["election", "--trials", "1e3"], '--trials "1e3": expected 1'],
+    [["election", "--nodes", "3,100"], '--nodes "100": expected 1'],
+    [["scale", "--nodes", "1,3,5"], '--nodes "1": expected 3'],
     [["election", "--nodes", "3,5"], "--nodes 3,5: this benchmark takes one number"],
     [["election", "--json=yes"], "--json takes no value"],
-    [["election", "--lang", "de"], '--lang "de": allowed is en, zh'],
-    [["failover", "--case", "crush"], '--case "crush": allowed is crash'],
-    [["failover", "--broker", "redis"], '--broker "redis": allowed is embedded, nats-server'],
-    [["scale", "--broker", "embedded"], "--broker is not for scale: it is for election"],
-    [["endurance", "--trials", "5"], "--trials is not for endurance: it is for election"],
-    [["commit", "--peers", "go"], '--peers "go": allowed is graft, etcd, jetstream'],
+    [["election", "--lang", "de"], '--lang "de": expected en, zh'],
+    [["failover", "--case", "crush"], '--case "crush": expected crash'],
+    [["failover", "--broker", "redis"], '--broker "redis": expected embedded, nats-server'],
+    [["scale", "--broker", "embedded"], "--broker does not apply to scale, only to election"],
+    [["endurance", "--trials", "5"], "--trials does not apply to endurance, only to election"],
+    [["commit", "--peers", "go"], '--peers "go": expected graft, etcd, jetstream'],
     [["commit", "--peers", "etcd", "--nodes", "3,5"], "--nodes 3,5: with --peers it takes one number"],
     [["commit", "--peers", "etcd", "--value-bytes", "1,2"], "--value-bytes 1,2: with --peers it takes one number"],
-    [["commit", "--peers", "etcd", "--case", "put"], "--case does not go with --peers"],
+    [["commit", "--peers", "etcd", "--case", "put"], "--case cannot be combined with --peers"],
     [["election", "--out", ""], "--out is empty"],
   ])("refuses %j, and says what is allowed", (args, expected) => {
     expect(problem(...args)).toContain(expected);

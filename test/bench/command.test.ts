@@ -96,7 +96,7 @@ describe("a benchmark's command", () => {
     await command(["transfer", "--out", folder]);
     const against = ["transfer", "--against", join(folder, "transfer.json")];
     expect((await command(against)).out).not.toContain("compare with care");
-    expect((await command([...against, "--nodes", "5"])).out).toContain("was of nodes 3, this one is of nodes 5");
+    expect((await command([...against, "--nodes", "5"])).out).toContain("used nodes 3, and this one uses nodes 5");
   });
 
   test("that has measured nothing takes the place of no earlier run", async () => {
@@ -129,7 +129,7 @@ describe("a benchmark's command", () => {
     });
     const { code, out } = await command(["transfer", "--out", folder], stopping, { stop });
     expect(code).toBe(0);
-    expect(out).toContain("broken off");
+    expect(out).toContain("stopped early");
     expect(out).toContain("wait: n 2,");
     expect(existsSync(join(folder, "transfer.json"))).toBe(true);
   });
@@ -160,7 +160,7 @@ describe("a benchmark's command", () => {
   });
 
   test("helps in both languages", async () => {
-    expect((await command(["--help"])).out).toContain("options of all:");
+    expect((await command(["--help"])).out).toContain("Common options:");
     expect((await command(["transfer", "--help", "--lang=zh"])).out).toContain("通用选项");
   });
 });

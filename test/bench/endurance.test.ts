@@ -32,7 +32,7 @@ test("Ctrl-C while a follower is caught up leaves no rejection that nobody hears
   });
   const run = { record: new Recorder(), signal: stop.signal } as unknown as BenchRun;
   const ended = catchUp({ request } as unknown as Requester, run, child as unknown as ChildProcess);
-  const brokenOff = expect(ended).rejects.toThrow("broken off");
+  const brokenOff = expect(ended).rejects.toThrow("interrupted");
   await vi.advanceTimersByTimeAsync(10_000);
   await brokenOff;
   vi.useRealTimers();
@@ -46,7 +46,7 @@ test("a cluster that ends by itself ends the benchmark, which would wait for its
   const run = { record: new Recorder(), signal: new AbortController().signal } as unknown as BenchRun;
   const ended = expect(
     catchUp({ request } as unknown as Requester, run, child as unknown as ChildProcess),
-  ).rejects.toThrow("ended by itself");
+  ).rejects.toThrow("exited unexpectedly");
   await vi.advanceTimersByTimeAsync(10_000);
   await ended;
 });

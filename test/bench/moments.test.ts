@@ -1,16 +1,16 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { runTrial, type TrialCluster, withDeadline } from "../../bench/harness.ts";
 import { gapsOf } from "../../bench/heartbeat.ts";
-import { ProcessCluster } from "../../bench/process-electorate.ts";
+import { ProcessCluster } from "../../bench/process-cluster.ts";
 import { untilTaken } from "../../bench/transfer.ts";
-import { WorkerCluster } from "../../bench/worker-electorate.ts";
-import { longestGap, type WritingClient } from "../../bench/writer.ts";
+import { WorkerCluster } from "../../bench/worker-cluster.ts";
+import { longestGap, type WritingClient } from "../../bench/writing-client.ts";
 import type { Message } from "../../src/lib/core/message.ts";
 import type { RecordedStep } from "../../src/lib/diagnostics/recorder/recording.ts";
 import { type ErrorCode, GraftError } from "../../src/lib/errors.ts";
 
 describe("the longest wait of a client", () => {
-  test("is the longest between two answers that ends behind the harm, wherever it began", () => {
+  test("is the longest between two answers that ends after the fault, wherever it began", () => {
     expect(longestGap([0, 10, 11, 12, 20, 21], 11.5, 12)).toEqual({ beganMs: 12, endedMs: 20 });
     expect(longestGap([0, 1, 9, 10], 5, 7)).toEqual({ beganMs: 1, endedMs: 9 });
   });
@@ -49,16 +49,16 @@ describe("what a trial waits for", () => {
 describe("a trial", () => {
   const never = new Promise<never>(() => undefined);
 
-  test("fails with its harm, where nobody is to lead next", async () => {
+  test("fails with its fault, if no new leader can come", async () => {
     const leader = { node: "n1", term: 1 };
-    const electorate: TrialCluster = {
+    const trialCluster: TrialCluster = {
       ...{ servers: [], heartbeatMs: 0, healthy: async () => leader, isStillLeader: () => true },
       next: () => ({ led: never, leased: never, close: () => undefined }),
       close: async () => undefined,
     };
-    const writer = { next: async () => undefined, goOn: () => undefined } as unknown as WritingClient;
-    const harm = { do: () => Promise.reject(new Error("refused")), heal: async () => undefined };
-    await expect(runTrial(electorate, writer, harm, new AbortController().signal)).rejects.toThrow("refused");
+    const writer = { next: async () => undefined, resume: () => undefined } as unknown as WritingClient;
+    const fault = { do: () => Promise.reject(new Error("refused")), heal: async () => undefined };
+    await expect(runTrial(trialCluster, writer, fault, new AbortController().signal)).rejects.toThrow("refused");
   });
 });
 
@@ -67,20 +67,20 @@ describe("a cluster to be measured", () => {
     const { execPath } = process;
     process.execPath = "/bin/false";
     onTestFinished(() => void Object.assign(process, { execPath }));
-    const electorate = await ProcessCluster.open(1, "embedded");
-    await expect(electorate.healthy()).rejects.toThrow("n1 ended by itself, with 1");
-    await electorate.close();
+    const trialCluster = await ProcessCluster.open(1, "embedded");
+    await expect(trialCluster.healthy()).rejects.toThrow("n1 exited unexpectedly with code 1");
+    await trialCluster.close();
   });
 
   test("is not led still by who has lost the lead and won it again: a term was not without a leader", async () => {
-    const electorate = await WorkerCluster.open({ nodes: 1, broker: "embedded" });
-    onTestFinished(() => electorate.close());
-    const leader = await electorate.healthy();
-    expect(electorate.isStillLeader(leader)).toBe(true);
-    await electorate.cluster.node(leader.node).crash();
-    await electorate.cluster.node(leader.node).restart();
-    expect((await electorate.healthy()).node).toBe(leader.node);
-    expect(electorate.isStillLeader(leader)).toBe(false);
+    const trialCluster = await WorkerCluster.open({ nodes: 1, broker: "embedded" });
+    onTestFinished(() => trialCluster.close());
+    const leader = await trialCluster.healthy();
+    expect(trialCluster.isStillLeader(leader)).toBe(true);
+    await trialCluster.cluster.node(leader.node).crash();
+    await trialCluster.cluster.node(leader.node).restart();
+    expect((await trialCluster.healthy()).node).toBe(leader.node);
+    expect(trialCluster.isStillLeader(leader)).toBe(false);
   });
 });
 

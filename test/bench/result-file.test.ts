@@ -44,14 +44,14 @@ describe("the JSON of a run", () => {
   });
 
   test.each([
-    ["another format", changed({ format: 2 }), "format 2: known is 1"],
-    ["no format", "{}", "format undefined"],
-    ["no object", "[]", "is no object"],
+    ["another format", changed({ format: 2 }), "the format is 2, not 1"],
+    ["no format", "{}", "the format is undefined"],
+    ["no object", "[]", "is not an object"],
     ["no JSON", "{", "JSON"],
     ["no cases", changed({ cases: null }), "there are no cases"],
-    ["a case that is none", changed({ cases: [3] }), "a case is no object"],
+    ["a case that is none", changed({ cases: [3] }), "a case is not an object"],
     ["a spread without samples", changed({ cases: [{ name: "x", unit: "ms", better: "less" }] }), "x has no samples"],
-    ["a number that is none", changed({ load: "high" }), "load is no number"],
+    ["a number that is none", changed({ load: "high" }), "load is not a number"],
     [
       "a direction that is none",
       changed({ cases: [{ name: "x", unit: "s", better: "odd", rate: 1 }] }),

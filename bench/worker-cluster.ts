@@ -91,7 +91,7 @@ export class WorkerCluster implements TrialCluster {
       if (leader !== null) return leader;
       await pause(POLL_MS);
     }
-    throw new Error("closed before all was whole");
+    throw new Error("the cluster was closed before it became healthy");
   }
 
   /**

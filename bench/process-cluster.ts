@@ -54,7 +54,7 @@ export class ProcessCluster implements TrialCluster {
       for (const listener of this.#listeners) listener({ node: id, message });
     });
     child.on("exit", (code) => {
-      if (this.#children.get(id) === child) this.#failure = new Error(`${id} ended by itself, with ${code}`);
+      if (this.#children.get(id) === child) this.#failure = new Error(`${id} exited unexpectedly with code ${code}`);
     });
   }
 
@@ -77,7 +77,7 @@ export class ProcessCluster implements TrialCluster {
       if (leader !== null) return leader;
       await pause(POLL_MS);
     }
-    throw new Error("closed before all was whole");
+    throw new Error("the cluster was closed before it became healthy");
   }
 
   isStillLeader({ term }: KnownLeader): boolean {

@@ -1,5 +1,5 @@
-/** 基准测试命令的中文说明。 */
-import type { BENCH_EN } from "./messages-en.ts";
+/** The Chinese messages of the benchmark command. */
+import type { BENCH_EN } from "../en/bench.ts";
 
 export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   help: `npm run bench -- 名称 [选项]
@@ -40,8 +40,8 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "usage.unknownBench": "没有 {value} 这一项。可选：{known}",
   "usage.unknownBenchNear": "没有 {value} 这一项。是不是 {suggestion}？",
   "usage.extra": "{value}：一次只能跑一项",
-  "usage.unknown": "没有选项 {value}。可用的有：{known}",
-  "usage.unknownNear": "没有选项 {value}。是不是 {suggestion}？",
+  "usage.unknownOption": "没有选项 {value}。可用的有：{known}",
+  "usage.unknownOptionNear": "没有选项 {value}。是不是 {suggestion}？",
   "usage.noValue": "{option} 后面要有值",
   "usage.noValueWanted": "{option} 后面不带值",
   "usage.badValue": "{option} {value} 不合要求，允许的是：{allowed}",
@@ -50,13 +50,12 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "usage.notBesidePeers": "{option} 不能与 --peers 同用",
   "usage.oneBesidePeers": "{option} {value}：与 --peers 同用时只接受一个数",
   "usage.foreign": "{bench} 没有选项 {option}，它属于 {owners}",
-  "usage.notBuilt": "找不到 {value}，请先执行 npm run build",
   "against.unreadable": "--against {file}：{reason}",
   "against.otherBench": "--against {file} 是 {found} 的结果，不是 {bench} 的",
   "against.otherMachine": "以前那次的机器或版本不同（{before}；现在是 {now}），比较时请留意",
   "against.otherOptions": "以前那次是 {before}，这次是 {now}，比较时请留意",
   "against.head": "与 {file}（{date}）相比：",
-  "against.spread": "{name}：p50 为 {p50} 倍（{p50Verdict}），p99 为 {p99} 倍（{p99Verdict}）",
+  "against.spread": "{name}：p50 为 {median} 倍（{medianVerdict}），p99 为 {tail} 倍（{tailVerdict}）",
   "against.rate": "{name}：{ratio} 倍（{verdict}）",
   "against.missing": "{name}：以前那次没有",
   "verdict.better": "更好",

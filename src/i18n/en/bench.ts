@@ -1,0 +1,69 @@
+/** The English messages of the benchmark command. */
+export const BENCH_EN = {
+  help: `npm run bench -- NAME [options]
+
+  election    time from the start of the process to the first leader
+  failover    time from a fault to the next leader, its lease, and the first acknowledged write
+  transfer    duration of a leadership transfer, and the gap in a client's writes
+  heartbeat   heartbeat jitter, and CPU use of an idle cluster
+  commit      latency and throughput of commits and reads
+  scale       cost of many nodes and of long logs
+  figure16    the ten curves of the Raft paper's Figure 16
+  endurance   memory and disk use over millions of commits
+
+Common options:
+  --trials N          trials per case (the defaults take one to six minutes; endurance uses --commits)
+  --nodes N           cluster size; commit and scale accept a comma-separated list
+  --case NAME,NAME    run only these cases
+  --out DIR           write NAME.json with the samples, and a chart as NAME.svg and NAME.png
+  --against FILE      compare each case with the JSON file of an earlier run
+  --json              print a one-line summary
+  --cpu-prof DIR      write a profile of each thread to DIR, and print the most expensive functions
+  --lang en|zh        language of messages (default: from the environment)
+  --help
+
+Options of some benchmarks:
+  --broker embedded|nats-server      election, failover, transfer, heartbeat, commit (embedded)
+  --peers graft,etcd,jetstream       failover (graft), commit: measure these systems too, in turns
+  --outstanding N,N                  commit: concurrent requests (1,16,128,256,1024)
+  --connections N,N                  commit: client connections (1,8)
+  --value-bytes N,N                  commit: value sizes (256)
+  --commits N, --snapshot-every N    endurance
+
+Ctrl-C stops the run cleanly and prints the results so far.
+Results include the host's load, because other work on the host distorts them.
+See docs/benchmarks.md for details.
+`,
+  "usage.noBench": "name a benchmark. Available: {known}",
+  "usage.unknownBench": "there is no benchmark {value}. Available: {known}",
+  "usage.unknownBenchNear": "there is no benchmark {value}. Did you mean {suggestion}?",
+  "usage.extra": "unexpected argument {value}: run one benchmark at a time",
+  "usage.unknownOption": "there is no option {value}. Available: {known}",
+  "usage.unknownOptionNear": "there is no option {value}. Did you mean {suggestion}?",
+  "usage.noValue": "{option} needs a value",
+  "usage.noValueWanted": "{option} takes no value",
+  "usage.badValue": "{option} {value}: expected {allowed}",
+  "usage.badPath": "{option} is empty: a path is needed",
+  "usage.oneNumber": "{option} {value}: this benchmark takes one number",
+  "usage.notBesidePeers": "{option} cannot be combined with --peers",
+  "usage.oneBesidePeers": "{option} {value}: with --peers it takes one number",
+  "usage.foreign": "{option} does not apply to {bench}, only to {owners}",
+  "against.unreadable": "--against {file}: {reason}",
+  "against.otherBench": "--against {file} holds results of {found}, not of {bench}",
+  "against.otherMachine": "the earlier run used another host or version ({before}; now {now}): compare with care",
+  "against.otherOptions": "the earlier run used {before}, and this one uses {now}: compare with care",
+  "against.head": "compared with {file} ({date}):",
+  "against.spread": "{name}: p50 {median} times ({medianVerdict}), p99 {tail} times ({tailVerdict})",
+  "against.rate": "{name}: {ratio} times ({verdict})",
+  "against.missing": "{name}: not in the earlier run",
+  "verdict.better": "better",
+  "verdict.worse": "worse",
+  "verdict.noise": "within noise",
+  circumstances: "load {loadBefore} before, {load} after; {cores} cores, {cpu}; node {node}; sync: {sync}",
+  interrupted: "the run stopped early; these are the results so far",
+  written: "written: {files}",
+  "noPicture.packages": "no chart: {reason} (charts need the development dependencies: run npm ci)",
+  "noPicture.nothing": "no chart: there is nothing to draw",
+  nothing: "nothing was measured",
+  "out.failed": "--out {folder}: {reason}",
+} as const;
