@@ -1,4 +1,4 @@
-/** Some seeds, one after the other, in a thread of their own: a task of the simulator's pool. */
+/** The worker of the simulator's thread pool. Each task runs a range of seeds in sequence. */
 import { runSeeds, type SeedsTask } from "../src/lab/simulator/campaign.ts";
 import type { Verdict } from "../src/lab/simulator/run.ts";
 

@@ -1,6 +1,6 @@
 /**
- * How chaos ends: all faults are healed, all nodes run, all that was acknowledged is read, and all machines are equal. Law: what
- * does not come back within a time that is long for it is a violation as well; a cluster that stays down is not safe, but useless.
+ * The last phase of a chaos run: heals all faults, restarts all nodes, reads back every acknowledged write and compares
+ * the state machines. A cluster that does not recover within a generous timeout also counts as a violation.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { reasonOf } from "../../lib/errors.ts";
@@ -18,11 +18,11 @@ interface RecoveryDeps {
   readonly load: ChaosLoad;
   readonly findings: Findings;
   readonly members: MembershipChurn;
-  /** Aborted where somebody closes the cluster: then there is nothing to wait for. */
+  /** Aborted when the cluster is closed, which ends all waiting. */
   readonly closed: AbortSignal;
 }
 
-/** Rejects where the cluster is closed. */
+/** Rejects if the cluster is closed meanwhile. */
 export async function healAndVerify(
   { cluster, load, findings, members, closed }: RecoveryDeps,
   underWay: ReadonlySet<Promise<unknown>>,
@@ -38,10 +38,10 @@ export async function healAndVerify(
   if (differs !== null) findings.violated("machines", differs);
 }
 
-/** What one node has to say that does not come back is seen afterwards. */
+/** Errors are ignored here, because `untilAllRun` reports a node that does not come back. */
 const healed = (cluster: Cluster): Promise<void> => cluster.heal().catch(() => undefined);
 
-/** null: all run. Otherwise who does not, and why. */
+/** Returns null once all nodes run. At the deadline, returns which node did not start and why. */
 async function untilAllRun(cluster: Cluster, deadlineMs: number, closed: AbortSignal): Promise<string | null> {
   for (;;) {
     let problem: string | null = null;
@@ -58,7 +58,9 @@ async function untilAllRun(cluster: Cluster, deadlineMs: number, closed: AbortSi
   }
 }
 
-/** null: all nodes have applied the same, as far as the longest log goes. */
+/**
+ * Returns null once all nodes have applied the longest log and have equal states. Otherwise describes the difference.
+ */
 async function untilEqual(cluster: Cluster, deadlineMs: number, closed: AbortSignal): Promise<string | null> {
   for (;;) {
     const states = await Promise.all(cluster.nodeIds.map((id) => stateOf(cluster, id))).catch(() => null);

@@ -1,6 +1,6 @@
 /**
- * A client of a live cluster, asking one thing after another and writing down what it was told. Law: every value is written by
- * one call only; what a client throws that no client may throw is told, and ends nothing.
+ * A client of a live cluster that makes one call at a time and records each outcome in the history. Every written value
+ * is unique. An unexpected exception is reported to `onBug` and does not stop the client.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import type { ClientConnection } from "../../lib/client/connect.ts";
@@ -15,7 +15,7 @@ export interface ChaosClientOptions {
   readonly rng: Rng;
   readonly history: OperationHistory;
   readonly slots: number;
-  /** Between an answer and the next call, at most. */
+  /** The longest pause between a response and the next call. */
   readonly thinkMs: number;
   readonly connect: () => Promise<ClientConnection<KvClient>>;
   readonly onBug: (error: unknown) => void;
@@ -32,7 +32,7 @@ export class ChaosClient {
     this.#options = options;
   }
 
-  /** Resolves when it was told to end, and has had its last answer. */
+  /** Resolves after `end` has been called and the last call has finished. */
   async run(): Promise<void> {
     const { rng, thinkMs } = this.#options;
     while (!this.#isEnding) {
@@ -47,13 +47,13 @@ export class ChaosClient {
     this.#isEnding = true;
   }
 
-  /** As a process that begins anew, with another session. */
+  /** Simulates a restart of the client process: the next call uses a new session. */
   async #forgetSession(): Promise<void> {
     await this.#connection?.close();
     this.#connection = null;
   }
 
-  /** Which key a slot has is looked up when the connection is there: it may change whenever somebody else goes on. */
+  /** The slot's key is read only after connecting, because other clients can change the key during any await. */
   async #next(): Promise<void> {
     const { rng, slots, history } = this.#options;
     const client = await this.#client();
@@ -84,7 +84,7 @@ export class ChaosClient {
     if (outcome.type === "conflict") this.#seen.delete(key);
   }
 
-  /** null: NATS is away. */
+  /** Returns null if NATS is unreachable. */
   async #client(): Promise<KvClient | null> {
     if (this.#connection !== null) return this.#connection.client;
     try {

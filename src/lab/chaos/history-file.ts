@@ -1,6 +1,6 @@
 /**
- * Where a run of chaos writes what its clients asked and were told. Law: a disk that takes no more ends the file, never the run;
- * what ended it is kept, for whoever reads the file must know that it is cut short.
+ * The file to which a chaos run writes its client operations. A write error, such as a full disk, ends the file but not
+ * the run. The error is kept so that the report can say that the file is incomplete.
  */
 import { once } from "node:events";
 import { createWriteStream, type WriteStream } from "node:fs";
@@ -11,7 +11,7 @@ export class HistoryFile {
   readonly #closed: Promise<void>;
   #failure: string | null = null;
 
-  /** @throws GraftError INVALID_OPTION, with what the file system says */
+  /** @throws GraftError INVALID_OPTION, which includes the file system's message */
   static async open(path: string): Promise<HistoryFile> {
     const stream = createWriteStream(path);
     await once(stream, "open").catch(({ message }: Error) => {
@@ -22,14 +22,14 @@ export class HistoryFile {
 
   private constructor(stream: WriteStream) {
     this.#stream = stream;
-    // An error closes it too, long before the run is over.
+    // An error also closes the stream, possibly long before the run ends.
     this.#closed = new Promise((resolve) => stream.once("close", () => resolve()));
     stream.on("error", ({ message }) => {
       this.#failure ??= message;
     });
   }
 
-  /** null: all that was written is there. To be believed once it is closed. */
+  /** The first write error, or null if the file is complete. The value is final only after `close`. */
   get failure(): string | null {
     return this.#failure;
   }

@@ -1,6 +1,7 @@
 /**
- * An operation as a line of `history.jsonl`, for checkers outside of this house. Law: a field, once published, keeps its name
- * and meaning (`docs/chaos.md`); times are in ms since the run began, and a write of unknown outcome has no end.
+ * Formats an operation as a line of `history.jsonl`, for external checkers. The fields are a published format
+ * (`docs/chaos.md`) and keep their names and meanings. Times are in ms since the start of the run. A write with an
+ * unknown outcome has no end time.
  */
 import type { KvOperation } from "../checkers/history.ts";
 
@@ -21,7 +22,10 @@ export function historyLine({ client, key, call, isStale, startMs, endMs, outcom
   return `${JSON.stringify(fields)}\n`;
 }
 
-/** ok: done; fail: surely not done; info: may have been done, or may yet be. So say Jepsen's histories. */
+/**
+ * These are Jepsen's terms: "ok" was executed, "fail" was certainly not executed, and "info" may have been or may still
+ * be.
+ */
 const OUTCOMES = { read: "ok", done: "ok", conflict: "conflict", refused: "fail", unknown: "info" } as const;
 
 const rounded = (ms: number): number => Math.round(ms * 1000) / 1000;

@@ -1,17 +1,18 @@
 /**
- * What may be read under a key when all is over. Law: a write that was acknowledged is there, unless one that began after that
- * was acknowledged, or may have been executed, wrote over it; one that was refused is not, and one of unknown end may be.
+ * Computes the values that a key may hold at the end of a run. An acknowledged write must be present unless a later
+ * write, acknowledged or of unknown outcome, replaced it. A refused write must be absent. A write of unknown outcome
+ * may be present.
  */
 import type { Call, KvOperation } from "../checkers/history.ts";
 
-/** null: nothing. */
+/** null means that the key is absent. */
 type Value = string | null;
 
-/** undefined: it changes nothing. */
+/** Returns the value that the call writes, or undefined for a read. */
 const writes = (call: Call): Value | undefined =>
   call.type === "get" ? undefined : call.type === "delete" ? null : call.value;
 
-/** `operations`: of one key. */
+/** All `operations` must concern the same key. */
 export function lastValues(operations: readonly KvOperation[]): Set<Value> {
   const all = operations.filter(({ call, outcome }) => writes(call) !== undefined && mayHaveWritten(outcome.type));
   const done = all.filter(({ outcome }) => outcome.type === "done");

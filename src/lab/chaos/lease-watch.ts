@@ -1,6 +1,7 @@
 /**
- * Whether two nodes take themselves for the leader at once (DESIGN 4). Law: what is told is a proof. Two words cannot be read at
- * one moment, so the first is read again after the second: if it still holds, both did when the second was read.
+ * Detects two nodes that hold the leader lease at the same time (docs/architecture.md, Leases). It reports no false
+ * positives: two lease cells cannot be read at the same instant, so the first is read again after the second. If the
+ * first lease still holds, both held when the second was read.
  */
 export interface LeaseHolder {
   readonly id: string;
@@ -21,7 +22,7 @@ export class LeaseWatch {
     return this.#samples;
   }
 
-  /** How many samples found somebody who leads. */
+  /** The number of samples in which some node held the lease. */
   get held(): number {
     return this.#held;
   }

@@ -1,6 +1,6 @@
 /**
- * Clients that keep a cluster busy, and the judgement of what they were told. Law: what is asked of a cluster is asked as any
- * program would, over NATS; what was acknowledged is read back when all is over.
+ * The client load of a chaos run. The clients use the cluster over NATS like any other program. At the end, every key
+ * is read back to check that acknowledged writes survived.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { type ClientConnection, connectKv } from "../../lib/client/connect.ts";
@@ -13,7 +13,7 @@ import { ChaosClient } from "./client.ts";
 import { OperationHistory } from "./operation-history.ts";
 
 export interface ChaosLoadOptions {
-  /** As that of `Book`. */
+  /** See `OperationHistoryOptions.run`. */
   readonly run: string;
   readonly cluster: string;
   readonly nats: NatsAccess;
@@ -34,7 +34,7 @@ export class ChaosLoad {
   readonly #clients: readonly ChaosClient[];
   readonly #running: Promise<unknown>;
 
-  /** Begins at once. */
+  /** Starts the clients immediately. */
   constructor(options: ChaosLoadOptions) {
     this.#options = options;
     const { run, rng, nowMs, report, onOperation } = options;
@@ -54,7 +54,7 @@ export class ChaosLoad {
     this.#running = Promise.all(this.#clients.map((client) => client.run()));
   }
 
-  /** Ends the clients, and reads each key once more, until `withinMs` are over. */
+  /** Stops the clients, then reads each key once more, retrying for at most `withinMs`. */
   async end(withinMs: number): Promise<void> {
     for (const client of this.#clients) client.end();
     await this.#running;
@@ -69,7 +69,7 @@ export class ChaosLoad {
     if (missing !== null) this.#options.report("recovery", `${missing} could be read when all faults were healed`);
   }
 
-  /** null: all keys were read. */
+  /** Describes the first key that could not be read by the deadline. Returns null if all keys were read. */
   async #firstUnread(client: KvClient, deadlineMs: number): Promise<string | null> {
     for (const key of this.history.keys) {
       while (!(await this.#isRead(client, key))) {

@@ -1,8 +1,9 @@
 /**
- * Members that come and go, and disks that are lost, while chaos runs.
+ * Adds and removes members and replaces wiped disks during a chaos run.
  *
- * Law: one change at a time, as the cluster itself has it; a plan speaks of seats, and whoever sits there is meant. What cannot be
- * done now, because nobody leads or another change is under way, is tried again, and at the latest when all is calm.
+ * Changes run one at a time, as Raft requires. The plan names seats (the initial node ids), and a seat refers to the
+ * node that currently occupies it. A change that fails because there is no leader or another change is in progress is
+ * retried, at the latest in the recovery phase.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import type { NodeId } from "../../lib/core/types.ts";
@@ -12,10 +13,10 @@ import { changeThroughLeader } from "../cluster/member-change.ts";
 
 export interface MembersDeps {
   readonly cluster: Cluster;
-  /** Resolves early when chaos ends. */
+  /** Resolves early when the fault phase ends. */
   readonly wait: (forMs: number) => Promise<void>;
   readonly isOver: () => boolean;
-  /** `what` was done. */
+  /** Counts a completed change. */
   readonly count: (what: "guest" | "leave") => void;
   readonly refuse: (statement: string, error: unknown) => void;
 }
@@ -26,7 +27,7 @@ const CHANGE_MS = 20_000;
 export class MembershipChurn {
   readonly #deps: MembersDeps;
   readonly #occupants: Map<string, NodeId | null>;
-  /** Whose disk is lost, and not yet made up for. */
+  /** The nodes whose disks were wiped and have not been replaced yet. */
   readonly #lost = new Set<NodeId>();
   #last: Promise<void> = Promise.resolve();
 
@@ -35,12 +36,12 @@ export class MembershipChurn {
     this.#occupants = new Map(deps.cluster.nodeIds.map((id) => [id, id]));
   }
 
-  /** null: the seat is empty. */
+  /** Returns null if the seat is empty. */
   idAt(seat: string): NodeId | null {
     return this.#occupants.get(seat) ?? null;
   }
 
-  /** Another member for so long. */
+  /** Adds a member and removes it again after `forMs`. */
   async guest(forMs: number): Promise<void> {
     const { cluster, wait, count } = this.#deps;
     const id = await this.#change("add", () => cluster.add());
@@ -50,7 +51,10 @@ export class MembershipChurn {
     await this.#change(`remove ${id}`, () => cluster.remove(id));
   }
 
-  /** Its seat is empty for so long; then somebody else has it. A guest goes when its time is over. */
+  /**
+   * Removes the node and gives its seat to a new node after `forMs`. A guest has no seat and leaves on its own
+   * schedule.
+   */
   async leave(id: NodeId, forMs: number): Promise<void> {
     const { cluster, wait, count } = this.#deps;
     const [seat] = [...this.#occupants].find(([, occupants]) => occupants === id) ?? [];
@@ -64,8 +68,9 @@ export class MembershipChurn {
   }
 
   /**
-   * A disk is lost, and made up for after so long. Nobody comes or goes meanwhile: to remove one whose copy is whole while another
-   * is lost can leave a majority that has to count the lost one, and then nothing is ever decided again.
+   * Wipes a disk and replaces it after `forMs`. No other membership change runs meanwhile: removing a member with an
+   * intact log while another has lost its disk could leave a quorum that needs the wiped member, and the cluster could
+   * never commit again.
    */
   wipe(id: NodeId, forMs: number, inject: () => Promise<boolean>): Promise<void> {
     const { wait, isOver } = this.#deps;
@@ -77,7 +82,10 @@ export class MembershipChurn {
     });
   }
 
-  /** All seats are taken, and all nodes vote; for as long as that may take. Rejects only where `closed` is aborted. */
+  /**
+   * Retries until all seats are filled and all nodes are voters, or until the deadline. Rejects only if `closed` is
+   * aborted.
+   */
   async settle(deadlineMs: number, closed?: AbortSignal): Promise<void> {
     while (performance.now() < deadlineMs) {
       for (const id of [...this.#lost]) await this.#isReplaced(id);
@@ -94,7 +102,7 @@ export class MembershipChurn {
     if (id !== null) this.#occupants.set(seat, id);
   }
 
-  /** A change of which nobody knows may have come about: whose worker runs is to be a member. */
+  /** A change with an unknown outcome may or may not have happened, so every running node is made a voter. */
   async #admitAll(): Promise<boolean> {
     const { cluster } = this.#deps;
     const { voters } = await cluster.node(await cluster.waitForLeader()).report();
@@ -106,7 +114,7 @@ export class MembershipChurn {
     return true;
   }
 
-  /** Or removed meanwhile. */
+  /** Also returns true if the node has been removed meanwhile. */
   async #isReplaced(id: NodeId): Promise<boolean> {
     const { cluster } = this.#deps;
     const isThere = !cluster.nodeIds.includes(id) || cluster.node(id).running;
@@ -120,7 +128,7 @@ export class MembershipChurn {
     return isDone;
   }
 
-  /** null: it could not be done, which is told. */
+  /** Returns null, and reports the refusal, if the change fails. */
   async #change<Done>(statement: string, change: () => Promise<Done>): Promise<Done | null> {
     const { isOver, refuse } = this.#deps;
     try {
@@ -134,7 +142,7 @@ export class MembershipChurn {
     }
   }
 
-  /** When what was begun before is done. */
+  /** Runs `work` after all earlier work has finished. */
   #serialized<Done>(work: () => Promise<Done>): Promise<Done> {
     const doing = this.#last.then(work);
     this.#last = doing.then(

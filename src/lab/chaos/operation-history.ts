@@ -1,18 +1,22 @@
 /**
- * All that the clients of a run asked, and were told: judged as it goes, so that a run may be long. Law: no operation is
- * forgotten before it was judged; a key is used for a while, then closed, and then its history stands for itself.
+ * The history of all client operations in a chaos run. It is checked incrementally so that a run can be long: each key
+ * is used for a limited number of operations, then closed and checked on its own. No operation is discarded before it
+ * is checked.
  *
- * Of a closed key only what may be read there is kept, and it is read once more when all is over.
+ * For a closed key, only the set of possible final values is kept. The key is read once more at the end of the run.
  */
 import { type Call, History, type KvOperation, type KvOutcome } from "../checkers/history.ts";
 import { linearizabilityViolation } from "../checkers/linearizability.ts";
 import { lastValues } from "./last-values.ts";
 
-/** A history so long is searched at once, whatever it holds. */
+/** A history of this length is quick to check, whatever it contains. */
 const OPERATIONS_A_KEY = 200;
 
 export interface OperationHistoryOptions {
-  /** Names this run and no other on the same store: what is judged began with nothing there. */
+  /**
+   * Distinguishes this run's keys from those of other runs on the same store. The checker assumes that keys start
+   * absent.
+   */
   readonly run: string;
   readonly nowMs: () => number;
   readonly slots: number;
@@ -31,15 +35,15 @@ export interface Outage {
   readonly forMs: number;
 }
 
-/** What is under way: to be told how it ended. */
+/** Records the outcome of an operation in progress. */
 export type EndOperation = (outcome: KvOutcome) => void;
 
 export class OperationHistory {
   readonly #options: OperationHistoryOptions;
-  /** By slot: which of its keys is in use. */
+  /** The number of the key that each slot currently uses. */
   readonly #inUse: number[];
   readonly #histories = new Map<string, KeyHistory>();
-  /** Of keys that were judged: what may be there. */
+  /** The possible final values of each key that has been checked. */
   readonly #expected = new Map<string, ReadonlySet<string | null>>();
   #operations = 0;
   #unknown = 0;
@@ -61,18 +65,18 @@ export class OperationHistory {
     return this.#unknown;
   }
 
-  /** The longest time in which no write was acknowledged, up to now. */
+  /** The longest interval so far in which no write was acknowledged. */
   get longestOutage(): Outage {
     const lasting = { fromMs: this.#lastWriteMs, forMs: this.#options.nowMs() - this.#lastWriteMs };
     return lasting.forMs > this.#outage.forMs ? lasting : this.#outage;
   }
 
-  /** All that were ever used. */
+  /** All keys that were ever used. */
   get keys(): readonly string[] {
     return [...this.#expected.keys(), ...this.#histories.keys()];
   }
 
-  /** The key that is in use in this slot, from 0. */
+  /** Returns the key that a slot currently uses. Slots are numbered from 0. */
   key(slot: number): string {
     return `chaos-${this.#options.run}-${slot}.${this.#inUse[slot] ?? 0}`;
   }
@@ -86,13 +90,13 @@ export class OperationHistory {
     return end;
   }
 
-  /** What is there in the end. */
+  /** Begins the final read of a key. */
   readBack(client: string, key: string): EndOperation {
     const page = this.#page(key);
     return this.#begin(page, client, key, { type: "get" }, false);
   }
 
-  /** Nothing more will happen: judges what has not been judged. What is under way stays unknown. */
+  /** Checks all remaining keys. Operations that are still in progress count as unknown. */
   finish(): void {
     for (const [key, page] of [...this.#histories]) this.#checkKey(key, page);
   }

@@ -6,15 +6,15 @@ import type { TimelineEntry } from "./report.ts";
 
 export interface ChaosOptions {
   readonly level: ChaosLevel;
-  /** From 0 up. Default: random. */
+  /** A non-negative number that determines the faults and the clients' calls. Default: random. */
   readonly seed?: number;
-  /** Default: until `signal` is aborted, or one minute where there is none. */
+  /** How long faults are injected. Default: until `signal` is aborted, or one minute if there is no signal. */
   readonly durationMs?: number;
-  /** Ends the faults at once; what was seen so far is judged. */
+  /** Aborting the signal ends the faults immediately. The run then recovers and checks what it has recorded. */
   readonly signal?: AbortSignal;
-  /** From 0 to 1,000. Default 8. */
+  /** The number of clients, from 0 to 1,000. Default: 8. */
   readonly clients?: number;
-  /** Where to write what clients asked and were told, a line of JSON each (`docs/chaos.md`). Default: nowhere. */
+  /** A file that receives one line of JSON for each client operation (`docs/chaos.md`). Default: no file. */
   readonly historyFile?: string;
   readonly onTimeline?: (entry: TimelineEntry) => void;
 }

@@ -1,9 +1,10 @@
 /**
- * What chaos does, and when. Law: one seed, one plan, whatever the cluster makes of it: nothing in here looks at a clock or a
- * cluster. Whoever leads when a fault is due is meant by `leader`.
+ * Generates the schedule of faults for a chaos run. The plan depends only on the seed, never on a clock or on the
+ * cluster's state. The name `leader` refers to the node that leads when the fault is due.
  *
- * Up to `rough` what is hurt at one time is never so much that no majority is left: a plan counts each node it hurts until the
- * fault is over and the node has had time to come back, and `leader` as one more, since it cannot know which that is.
+ * The levels `gentle` and `rough` always leave a majority working. The plan counts a node as impaired until its fault
+ * has ended and the node has had time to recover. It counts `leader` as one additional node, because it cannot know
+ * which node that is.
  */
 
 import type { Fault, FaultLink } from "../scenario/language/syntax.ts";
@@ -13,20 +14,22 @@ export const CHAOS_LEVELS = ["gentle", "rough", "brutal"] as const;
 export type ChaosLevel = (typeof CHAOS_LEVELS)[number];
 
 interface Due {
-  /** Since the beginning. */
+  /** The time since the start of the run. */
   readonly atMs: number;
-  /** After which it is over by itself. */
+  /** The time after which the fault ends. */
   readonly forMs: number;
 }
 
 export interface PlannedFault extends Due {
   readonly type: "fault";
   readonly fault: Fault<string>;
-  /** Also where it leaves no majority. A disk is never lost by force: that would cost what was acknowledged. */
+  /**
+   * Injects the fault even if no majority remains. A wipe is never forced, because that could lose acknowledged writes.
+   */
   readonly force: boolean;
 }
 
-/** guest: one more is a member for a while; leave: `seat` is empty for a while, and then another node's. */
+/** "guest" adds a member for a while. "leave" empties `seat` for a while and then gives the seat to a new node. */
 export type PlannedChange = { readonly type: "guest" } | { readonly type: "leave"; readonly seat: string };
 
 export type Planned = PlannedFault | (Due & PlannedChange);
@@ -35,16 +38,16 @@ export interface PlanOptions {
   readonly level: ChaosLevel;
   readonly rng: Rng;
   readonly nodes: readonly string[];
-  /** The longest: by it the faults' times are measured. */
+  /** The maximum election timeout, which is the unit of fault durations. */
   readonly electionTimeoutMs: number;
 }
 
 interface LevelSettings {
-  /** Between two faults, in ms. */
+  /** The range of intervals between two faults, in ms. */
   readonly every: readonly [number, number];
   readonly kinds: readonly Kind[];
   readonly force: boolean;
-  /** Lifetimes, in longest election timeouts. */
+  /** The range of fault durations, in maximum election timeouts. */
   readonly lasts: readonly [number, number];
   readonly isOneAtATime: boolean;
 }
@@ -96,11 +99,11 @@ const LEVEL_SETTINGS: Readonly<Record<ChaosLevel, LevelSettings>> = {
   brutal: { every: [150, 1_200], kinds: [...ROUGH, "broker"], force: true, lasts: [0.3, 5], isOneAtATime: false },
 };
 
-/** What leases allow for: a clock beyond it may cost a promise (DESIGN 4). */
+/** The drift that leases tolerate. More drift can break their guarantee (docs/architecture.md, Leases). */
 const DRIFT_MAX = 0.01;
 const JUMP_MS_MAX = 3_600_000;
 
-/** A node that was hurt needs about so many election timeouts to be of use again. */
+/** An impaired node needs about this many election timeouts to recover. */
 const RECOVERY = 2;
 
 interface Impaired {
@@ -108,7 +111,7 @@ interface Impaired {
   readonly untilMs: number;
 }
 
-/** Without end: take as much of it as there is time. */
+/** The plan is infinite. The caller takes as many faults as it has time for. */
 export function* chaosPlan({ level, rng, nodes, electionTimeoutMs }: PlanOptions): Generator<Planned, never> {
   const { every, kinds, force, lasts, isOneAtATime } = LEVEL_SETTINGS[level];
   const expendable = force ? nodes.length : Math.floor((nodes.length - 1) / 2);
@@ -124,7 +127,7 @@ export function* chaosPlan({ level, rng, nodes, electionTimeoutMs }: PlanOptions
     const after = withImpaired(impaired, impairs, untilMs);
     const isTooMuch = after.length > expendable || (isOneAtATime && impaired.length > 0);
     if (isTooMuch && impairs.length > 0 && !force) continue;
-    // One change of members at a time.
+    // Only one membership change runs at a time.
     if (isChange && atMs < changingUntilMs) continue;
     impaired = after;
     if (isChange) changingUntilMs = untilMs;
@@ -134,7 +137,10 @@ export function* chaosPlan({ level, rng, nodes, electionTimeoutMs }: PlanOptions
   }
 }
 
-/** Who is hurt again is hurt for as long as the longer one says; but `leader` may be another one by then. */
+/**
+ * A node that is impaired twice stays impaired until the later end. `leader` is counted again, because it may be
+ * another node by then.
+ */
 function withImpaired(impaired: readonly Impaired[], again: readonly string[], untilMs: number): Impaired[] {
   const isAgain = ({ node }: Impaired): boolean => node !== "leader" && again.includes(node);
   const longest = (node: string): number =>
@@ -143,11 +149,11 @@ function withImpaired(impaired: readonly Impaired[], again: readonly string[], u
 }
 
 type Drawn = ({ readonly fault: Fault<string> } | { readonly change: PlannedChange }) & {
-  /** Who is of no use meanwhile. */
+  /** The nodes that cannot contribute to a quorum during the fault. */
   readonly impairs: readonly string[];
 };
 
-/** `sparable`: at least 1. */
+/** `expendable` is the number of nodes that may be impaired, at least 1. */
 function drawn(kind: Kind, nodes: readonly string[], expendable: number, rng: Rng): Drawn {
   const victim = rng.chance(0.4) ? "leader" : rng.pick(nodes);
   const group = rng.shuffled(nodes).slice(0, 1 + rng.below(expendable));
@@ -220,7 +226,7 @@ function conditionOf(kind: "loss" | "delay" | "duplicate", rng: Rng): LinkFault[
 
 const rounded = (chance: number): number => Math.round(chance * 100) / 100;
 
-/** All links, those of one node, or one. */
+/** Picks all links, the links of one node, or a single link. */
 function someLink(nodes: readonly string[], rng: Rng): FaultLink<string> {
   const [from = "", to = ""] = rng.shuffled(nodes);
   return rng.pick([

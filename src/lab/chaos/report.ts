@@ -1,19 +1,24 @@
-/** What a run of chaos came to. Law: plain values; a verdict of "ok" says that all checkers were there to the end and found nothing. */
+/**
+ * The result of a chaos run, as plain data. The verdict "ok" means that all checkers ran to the end and found nothing.
+ */
 import type { NodeId } from "../../lib/core/types.ts";
 import type { WatchStats } from "../checkers/sentinel/watch.ts";
 import type { ChaosLevel } from "./plan.ts";
 
 export interface ChaosViolation {
-  /** Who found it: a law of the sentinel, "linearizability", "acknowledged", "lease", "recovery", "machines", "node", "client". */
+  /**
+   * The checker's name: a sentinel invariant, "linearizability", "acknowledged", "lease", "recovery", "machines",
+   * "node" or "client".
+   */
   readonly checker: string;
   readonly what: string;
-  /** Since the run began. */
+  /** The time since the start of the run. */
   readonly atMs: number;
 }
 
 export type TimelineEvent =
   | { readonly type: "faultBegan" | "faultEnded"; readonly statement: string }
-  /** It could not be done, or would have broken the quorum. */
+  /** The fault could not be injected, or would have broken the quorum. */
   | { readonly type: "faultRefused"; readonly statement: string; readonly code: string }
   | { readonly type: "leaderChange"; readonly node: NodeId; readonly term: number }
   | { readonly type: "nodeStopped"; readonly node: NodeId; readonly code: string | null }
@@ -28,28 +33,28 @@ export interface ChaosReport {
   readonly violations: readonly ChaosViolation[];
   readonly level: ChaosLevel;
   readonly seed: number;
-  /** Of the faults and the load; the calm end comes on top. */
+  /** The duration of the fault phase, without the recovery phase that follows. */
   readonly durationMs: number;
-  /** The longest time in which no write was acknowledged. */
+  /** The longest interval in which no write was acknowledged. */
   readonly longestOutageMs: number;
-  /** When that began. */
+  /** The start of that interval, in ms since the start of the run. */
   readonly longestOutageFromMs: number;
   readonly operations: number;
-  /** Of those: that may or may not have been executed. */
+  /** The number of operations that may or may not have been executed. */
   readonly unknown: number;
-  /** By kind: how many were done. */
+  /** The number of injected faults of each kind. */
   readonly faults: Readonly<Record<string, number>>;
   readonly refused: number;
   readonly leaderChanges: number;
-  /** How often the leases of all nodes were looked at, and how often one was held. */
+  /** How often the leases of all nodes were sampled, and in how many samples a lease was held. */
   readonly leases: { readonly samples: number; readonly held: number };
   readonly sighted: WatchStats;
-  /** Why the history file ends before the run did. null: it is whole, or none was asked for. */
+  /** The error that cut the history file short. null if the file is complete or none was requested. */
   readonly historyFailure: string | null;
   readonly timeline: readonly TimelineEntry[];
 }
 
-/** What happened when. Of a run of hours the latest is kept. */
+/** A long run keeps only this many of its latest timeline entries. */
 const TIMELINE_MAX = 10_000;
 const VIOLATIONS_MAX = 100;
 

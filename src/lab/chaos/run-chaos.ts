@@ -1,9 +1,10 @@
 /**
- * Chaos: random faults on a running cluster under a load of clients, with checkers that watch, then a calm end and a verdict.
+ * Runs chaos: injects random faults into a live cluster under client load while checkers watch, then lets the cluster
+ * recover and returns a verdict.
  *
- * Law: nothing that a checker says rests on what the faults did; whatever was done to the cluster, what it acknowledged is there,
- * no two nodes lead at once, and when all is healed it works again. The seed decides the faults and what clients ask; when a
- * thing happens is the machine's affair, so two runs of a seed are alike and not the same.
+ * The checks do not depend on which faults occurred: acknowledged writes must survive, two nodes must never lead at
+ * once, and the cluster must work again after healing. The seed determines the faults and the clients' calls, but
+ * timing depends on the host, so two runs of one seed are similar rather than identical.
  */
 import { randomBytes, randomInt } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
@@ -36,14 +37,27 @@ const CLIENTS_DEFAULT = 8;
 const LEASE_POLL_MS = 4;
 const SEED_MAX = 999_999_999;
 
-/** Of a stop of which an injected fault may be the reason. */
+/** The error codes with which an injected fault may legitimately stop a node. */
 const STOPS_BY_FAULT: ReadonlySet<string> = new Set(["STORAGE_FAILED"]);
-/** A node that went down by itself is started again after so long. */
+/** A node that stopped by itself is restarted after this delay. */
 const RESTART_AFTER_MS = 500;
 
 /**
- * Its clients write to the key-value store: a cluster with a state machine of its own is refused.
- * @throws GraftError NATS_*, INVALID_OPTION: nothing was done; CLUSTER_STOPPED where it is closed meanwhile: nothing is judged
+ * Injects random faults into `cluster` under client load, heals them, and reports whether any guarantee was violated.
+ * The clients write to the built-in key-value store, so a cluster with a custom state machine is refused.
+ *
+ * @throws GraftError NATS_* or INVALID_OPTION before any fault is injected; CLUSTER_STOPPED, with no verdict, if the
+ * cluster is closed during the run
+ * @example
+ * ```ts
+ * const cluster = await startCluster({ size: 5 });
+ * try {
+ *   const report = await runChaos(cluster, { level: "rough", seed: 7, durationMs: 30_000 });
+ *   console.log(report.verdict, report.violations);
+ * } finally {
+ *   await cluster.close();
+ * }
+ * ```
  */
 export async function runChaos(cluster: Cluster, given: ChaosOptions): Promise<ChaosReport> {
   if (typeof cluster?.access !== "function")
@@ -116,7 +130,7 @@ class Chaos {
     const polling = setInterval(() => this.#pollLeases(), LEASE_POLL_MS);
     const load = new ChaosLoad({
       ...asked,
-      // Not of the seed: a cluster may see the same one again.
+      // The run id is not derived from the seed, because the same seed may be run twice on one cluster.
       run: randomBytes(6).toString("hex"),
       clients: this.#options.clients ?? CLIENTS_DEFAULT,
       rng: rng.fork("clients"),
@@ -132,7 +146,7 @@ class Chaos {
     return this.#report(load, durationMs, outage);
   }
 
-  /** How long it was disturbed, and what came of that until then. */
+  /** Runs the fault phase and the recovery phase. Returns the duration and the longest outage of the fault phase. */
   async #toTheEnd(load: ChaosLoad, rng: Rng): Promise<{ readonly durationMs: number; readonly outage: Outage }> {
     const closed = this.#closed.signal;
     try {
@@ -151,7 +165,7 @@ class Chaos {
     }
   }
 
-  /** The plan, until time is up or it is told to end. */
+  /** Executes the plan until the duration has passed or the signal is aborted. */
   async #disturb(rng: Rng): Promise<void> {
     const { level, signal: asked, durationMs = asked === undefined ? DURATION_DEFAULT_MS : Infinity } = this.#options;
     const signal = AbortSignal.any([this.#closed.signal, ...(asked === undefined ? [] : [asked])]);
@@ -182,12 +196,12 @@ class Chaos {
   async #inject({ fault, forMs, force }: PlannedFault, leader: string): Promise<void> {
     const idsOf = (name: string): string[] =>
       [name === "leader" ? leader : this.#members.idAt(name)].flatMap((id) => id ?? []);
-    // Of an empty seat nothing is known but its name.
+    // An empty seat has no node id, so its name is used.
     const resolved = resolvedFault(fault, (name) => idsOf(name)[0] ?? name, idsOf);
     if ("nodes" in resolved && resolved.nodes.length === 0) return;
     const [id = ""] = "nodes" in resolved ? resolved.nodes : [];
     if (resolved.type === "wipe") {
-      // It ends when the node is replaced.
+      // A wipe ends when the node is replaced.
       return this.#members.wipe(id, forMs, () => this.#isInjected(resolved, { forMs: null, force }));
     }
     await this.#isInjected(resolved, { forMs, force });
@@ -245,7 +259,7 @@ class Chaos {
       await pause(RESTART_AFTER_MS);
       if (!this.#calm.signal.aborted && this.#cluster.nodeIds.includes(node)) await this.#cluster.node(node).restart();
     })()
-      .catch(() => undefined) // its disk may be as bad as before, or somebody else has started it: the calm end sees to it
+      .catch(() => undefined) // The disk may still be failing, or the node may be running already. The recovery phase retries.
       .finally(() => this.#underWay.delete(restarting));
     this.#underWay.add(restarting);
   }
@@ -282,7 +296,7 @@ class Chaos {
   }
 }
 
-/** Resolves early where `signal` is aborted. */
+/** Resolves early if `signal` is aborted. */
 async function until(forMs: number, signal: AbortSignal): Promise<void> {
   if (forMs > 0) await pause(forMs, undefined, { signal }).catch(() => undefined);
 }

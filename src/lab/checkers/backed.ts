@@ -1,7 +1,7 @@
 /**
- * A majority stands behind what a leader decides (§5.2, §5.3, §6), and on disk: behind its election, by votes; behind each
- * commitIndex that it reaches, by the entry there. Counted anew, by the configuration in the leader's log, from what the
- * disks have confirmed; so it does not matter why a leader counted wrongly.
+ * Checks that a majority durably backs each decision of a leader (§5.2, §5.3, §6): its election by votes, and each
+ * commitIndex by the entry at that index. The checker counts independently, from confirmed disk writes and the
+ * configuration in the leader's log, so it catches a miscount whatever the cause.
  */
 import type { Index, Term } from "../../lib/core/types.ts";
 import { type DurableState, isMajority } from "./durable.ts";
@@ -10,7 +10,7 @@ import { findTerm, type ReportViolation, type ServerView } from "./server-view.t
 interface Leadership {
   readonly term: Term;
   commitIndex: Index;
-  /** Where the configuration stood that was in force when it was last looked at. */
+  /** The index of the configuration that was in force at the previous check. */
   configurationIndex: Index;
 }
 
@@ -34,7 +34,7 @@ export class MajorityBacking {
       this.#election(view);
       led = { term, commitIndex: 0, configurationIndex: 0 };
       this.#led.set(instance, led);
-      // What it had heard to be committed before its election, others have counted.
+      // An index that was committed before this election was counted by an earlier leader.
       if (findTerm(log, commitIndex) !== term) led.commitIndex = commitIndex;
     }
     if (commitIndex > led.commitIndex) this.#commit(view, led);
@@ -50,7 +50,10 @@ export class MajorityBacking {
     if (!isElected) this.#report(`${instance} leads term ${term}, for which no majority has voted`);
   }
 
-  /** A step that commits may also enter the next configuration: any that was in force since the last look will do. */
+  /**
+   * A step that commits may also append the next configuration, so any configuration in force since the previous check
+   * suffices.
+   */
   #commit({ instance, state: { term, commitIndex, log } }: ServerView, { configurationIndex }: Leadership): void {
     const committed = findTerm(log, commitIndex);
     if (committed === null) return;

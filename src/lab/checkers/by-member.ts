@@ -1,6 +1,6 @@
 /**
- * Something for each member, by id and incarnation. Law: another incarnation of an id is another member. Two maps of names that
- * are there already, rather than one of names put together for each question: checkers ask at every event.
+ * A map whose keys are members. Two incarnations of one id are different members. Nested maps avoid building a key
+ * string for each lookup, which matters because the checkers run after every event.
  */
 import type { Member, NodeId } from "../../lib/core/types.ts";
 

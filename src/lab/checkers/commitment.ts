@@ -1,6 +1,7 @@
 /**
- * State machine safety, of the log (Figure 3): what one server takes for committed at an index, every other does; within a
- * life, commitIndex and term never go back; and what a leader commits ends with an entry of its own term (§5.4.2).
+ * Checks State Machine Safety at the level of the log (Figure 3): all servers commit the same entry at each index,
+ * commitIndex and term never decrease within an instance, and a leader advances commitIndex only to an entry of its own
+ * term (§5.4.2).
  */
 import type { Index, Term } from "../../lib/core/types.ts";
 import type { Ledger } from "./ledger.ts";
@@ -9,7 +10,7 @@ import { entryText, findEntry, findTerm, type ReportViolation, type ServerView, 
 interface Seen {
   commitIndex: Index;
   term: Term;
-  /** It led then. */
+  /** Whether the server was the leader at the previous check. */
   leads: boolean;
 }
 
@@ -44,7 +45,10 @@ export class Commitment {
       this.#report(`${instance} leads term ${term} and commits ${commitIndex}, an entry of term ${committed}`);
   }
 
-  /** What a snapshot stands for cannot be compared; the machines are (`same-machines`). */
+  /**
+   * Entries that a snapshot has replaced cannot be compared here. `state-machine-safety.ts` compares the state
+   * machines.
+   */
   #compare({ instance, state }: ServerView, before: Index): void {
     const from = Math.max(before, state.log.base.index) + 1;
     for (let index = from; index <= state.commitIndex; index++) {

@@ -1,9 +1,9 @@
 /**
- * What each member's disk holds for certain: what was written and confirmed, as the storage was told it and has answered.
- * Law: nothing here is taken from what a server believes of its own disk; so a belief that is wrong is seen.
+ * Tracks what each member's disk certainly holds: the writes that its storage has confirmed. Nothing here comes from a
+ * server's own beliefs about its disk, so the checkers can detect a wrong belief.
  *
- * An incarnation is a member of its own, and what its disk held is kept here when that is lost: what it promised, and others
- * counted on, was true then.
+ * Each incarnation is a separate member. Its record is kept after its disk is lost, because its promises were true when
+ * others relied on them.
  */
 import type { Message } from "../../lib/core/message.ts";
 import type { Configuration, HardState, Index, LogPosition, Member, NodeId, Term } from "../../lib/core/types.ts";
@@ -13,13 +13,13 @@ import { ByMember } from "./by-member.ts";
 interface Disk {
   hardState: HardState;
   base: LogPosition;
-  /** terms[i]: of the entry of index base.index + 1 + i. */
+  /** terms[i] is the term of the entry at index base.index + 1 + i. */
   terms: Term[];
-  /** Where its latest snapshot ends, which stands for all up to there. */
+  /** The last position covered by the latest snapshot. */
   snapshot: LogPosition;
   /**
-   * From where on entries may be others than confirmed: what was asked for since, and found no room or has no answer yet, a
-   * crash may leave, or not.
+   * Entries from this index on may differ from the confirmed ones. A later write is pending or failed for lack of disk
+   * space, and a crash may or may not preserve that write.
    */
   unsureFrom: Index;
 }
@@ -32,10 +32,10 @@ const NEW: HardState = { term: 0, votedFor: null };
 
 export class DurableState {
   readonly #disks = new ByMember<Disk>();
-  /** Every vote that was ever confirmed: member and term, and whom it was given to. */
+  /** Every confirmed vote: the candidate, by member and term. */
   readonly #votes = new ByMember<Map<Term, NodeId>>();
 
-  /** A life begins with what is found on its disk. Gives back what should be there and is not, in a sentence; null: nothing. */
+  /** Records what a new instance recovered from its disk. Describes confirmed data that is missing, or returns null. */
   found(member: Member, { hardState, base, entries }: Recovered, snapshot: LogPosition): string | null {
     const before = this.#disks.get(member);
     const disk = { hardState, base, terms: entries.map(({ term }) => term), snapshot, unsureFrom: ALL_SURE };
@@ -50,7 +50,7 @@ export class DurableState {
     disk.unsureFrom = Math.min(disk.unsureFrom, first);
   }
 
-  /** Without an error. */
+  /** Records a write that completed without an error. */
   written(member: Member, { hardState, entries, restartFrom }: StorageBatch): void {
     const disk = this.#of(member);
     disk.unsureFrom = ALL_SURE;
@@ -73,13 +73,13 @@ export class DurableState {
     this.#of(member).snapshot = last;
   }
 
-  /** Whether the entry is there, or a snapshot that holds it. */
+  /** Returns whether the disk holds the entry, or a snapshot that covers it. */
   holds(member: Member, index: Index, term: Term): boolean {
     const found = this.termAt(member, index);
     return found === "inSnapshot" || found === term;
   }
 
-  /** null: no such entry. */
+  /** Returns null if the disk has no entry at `index`. */
   termAt(member: Member, index: Index): Term | "inSnapshot" | null {
     const disk = this.#disks.get(member);
     if (disk === undefined) return null;
@@ -90,14 +90,14 @@ export class DurableState {
     return this.#disks.get(member)?.hardState ?? NEW;
   }
 
-  /** Whom this member has ever voted for in that term, durably, so that it votes for nobody else in it. */
+  /** Returns the candidate for which the member durably voted in `term`, or null. */
   voteOf(member: Member, term: Term): NodeId | null {
     return this.#votes.get(member)?.get(term) ?? null;
   }
 
   /**
-   * A vote and a later term that go to the disk in one write leave only the term there. The vote is none the less durable: in a
-   * term that is over it can be given to nobody else.
+   * If a vote and a later term reach the disk in one write, only the term remains there. The vote still counts as
+   * durable, because the member can never vote again in the earlier term.
    */
   onSend({ from, to, term, body }: Message): void {
     if (body.type !== "voteResponse" || !body.granted || to === null || this.hardState(from).term <= term) return;
@@ -120,8 +120,9 @@ export class DurableState {
 }
 
 /**
- * Whether the log has another entry where `snapshot` ends: then nothing of it is kept beside that snapshot (§7), which a leader
- * has sent, and which a crash may leave before it is confirmed. That it holds what was committed is asked elsewhere.
+ * Returns whether the log has a conflicting entry at the snapshot's last index. The whole log is then discarded (§7).
+ * Such a snapshot came from a leader, and a crash may preserve it before it is confirmed. `snapshots.ts` checks that
+ * the snapshot matches the committed log.
  */
 function isVoidBy(snapshot: LogPosition, { base, terms }: Disk): boolean {
   const term = terms[snapshot.index - base.index - 1];
@@ -153,10 +154,13 @@ function missing(before: Disk, now: Disk): string | null {
   return null;
 }
 
-/** The sets of voters of which each must agree by a majority of its own (§6). */
+/** Returns the sets of voters that must each supply a majority (§6). */
 const sidesOf = ({ voters, outgoing }: Configuration): readonly (readonly Member[])[] =>
   outgoing.length > 0 ? [voters, outgoing] : [voters];
 
-/** Whether more than half of the voters, and while the configuration is joint of the old ones as well, are such. */
+/**
+ * Returns whether a majority of the voters satisfies `isSuch`. A joint configuration also needs a majority of the old
+ * voters.
+ */
 export const isMajority = (configuration: Configuration, isSuch: (voter: Member) => boolean): boolean =>
   sidesOf(configuration).every((side) => 2 * side.filter(isSuch).length > side.length);

@@ -1,6 +1,6 @@
 /**
- * "At most one leader can be elected in a given term" (Figure 3). A server that led in a term and comes back after a crash
- * counts as another: it has forgotten what it promised as a leader, and must win anew, in a new term.
+ * Checks Election Safety: "at most one leader can be elected in a given term" (Figure 3). A leader that restarts after
+ * a crash counts as a different server. It has lost its leader state and must win a new election in a new term.
  */
 import type { Term } from "../../lib/core/types.ts";
 import type { ReportViolation, ServerView } from "./server-view.ts";

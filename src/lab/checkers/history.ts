@@ -1,42 +1,41 @@
 /**
- * What clients asked a key-value store and what they were told. Law: an operation is under way from the moment at which the
- * client called to that at which it was answered, in real time; one whose end is not known may take effect at any time after
- * its beginning, or never.
+ * The history of client operations on a key-value store. An operation spans the real time from its call to its
+ * response. An operation with an unknown outcome may take effect at any time after its call, or never.
  *
- * Every value is written to a key by one operation only, so that a value that is read names the operation that wrote it.
+ * Each value is written to a key by only one operation, so a value that is read identifies its write.
  */
 export type Call =
   | { readonly type: "get" }
   | { readonly type: "put"; readonly value: string }
   | { readonly type: "delete" }
-  /** Writes `value` where `expected` (null: nothing) is what is there. */
+  /** Writes `value` if the current value equals `expected`. An `expected` of null means that the key is absent. */
   | { readonly type: "cas"; readonly expected: string | null; readonly value: string };
 
 export type KvOutcome =
-  /** Of a get: what was there, null: nothing. */
+  /** The result of a get. `value` is null if the key was absent. */
   | { readonly type: "read"; readonly value: string | null; readonly revision: number | null }
-  /** `revision`: of a put or cas, what it wrote; of a delete, what it deleted, null where there was nothing. */
+  /** `revision` is the revision that a put or cas wrote, or that a delete removed (null if the key was absent). */
   | { readonly type: "done"; readonly revision: number | null }
-  /** Of a cas: something else was there. */
+  /** A cas found a different value. */
   | { readonly type: "conflict"; readonly revision: number | null }
-  /** Surely not executed, and never will be. */
+  /** The operation was certainly not executed, and never will be. */
   | { readonly type: "refused"; readonly code: string }
-  /** It may have been executed, or may yet be. */
+  /** The operation may have been executed, or may still be. */
   | { readonly type: "unknown" };
 
 export interface KvOperation {
   readonly client: string;
   readonly key: string;
   readonly call: Call;
-  /** A read that may be answered from any past state. */
+  /** Whether this is a read that may be served from any past state. */
   readonly isStale: boolean;
   readonly startMs: number;
-  /** Infinity: never answered. */
+  /** Infinity if the operation never got a response. */
   readonly endMs: number;
   readonly outcome: KvOutcome;
 }
 
-/** Operations as they happen. */
+/** Records operations as they begin and end. */
 export class History {
   readonly #operations: (KvOperation | null)[] = [];
   readonly #open = new Map<number, KvOperation>();
@@ -68,7 +67,7 @@ export class History {
     this.#rollbacks.push({ fromMs, untilMs });
   }
 
-  /** In the order in which they began. */
+  /** Returns the operations in the order in which they began. */
   operations(): KvOperation[] {
     const all = this.#operations.flatMap((ended, id) => ended ?? this.#open.get(id) ?? []);
     return all.map((operation) =>

@@ -1,14 +1,14 @@
 /**
- * What servers looked like when their logs were last checked. Law: a look is spared only where nothing that those checkers read
- * has changed since: entries, members and roles are values that are replaced and never changed in place, and a log whose two
- * ends are the same is the same (that what stands between changes with its end, the log's own laws say).
+ * Remembers each server's state at its previous check, so that unchanged servers can be skipped. Comparing by identity
+ * is safe because entries, members and roles are replaced, never mutated. A log with the same base and last entry is
+ * the same log, by the log's own invariants.
  */
 import type { Entry } from "../../lib/core/entry.ts";
 import type { ServerState } from "../../lib/core/state.ts";
 import type { Configuration, Index, Term } from "../../lib/core/types.ts";
 import type { ServerView } from "./server-view.ts";
 
-/** One for each life, written over by each look that finds something new. */
+/** Each instance has one outline, which is overwritten when its state changes. */
 interface Outline {
   role: ServerState["role"];
   term: Term;
@@ -37,7 +37,7 @@ const outlineOf = ({ role, term, commitIndex, verifiedIndex, appliedIndex, snaps
   configuration: log.configurations[log.configurations.length - 1]?.configuration,
 });
 
-/** As `outlineOf`, into one that is there. */
+/** Like `outlineOf`, but overwrites an existing outline. */
 function update(outline: Outline, state: ServerState): void {
   const { entries, base, configurations } = state.log;
   outline.role = state.role;
@@ -53,7 +53,7 @@ function update(outline: Outline, state: ServerState): void {
   outline.configuration = configurations[configurations.length - 1]?.configuration;
 }
 
-/** Field by field, and without an outline of its own: it is asked after every event. */
+/** Compares field by field without allocating, because it runs after every event. */
 function isAsIn(before: Outline, state: ServerState): boolean {
   const { entries, base, configurations } = state.log;
   return (
@@ -74,7 +74,7 @@ function isAsIn(before: Outline, state: ServerState): boolean {
 export class LastChecked {
   readonly #outlines = new Map<string, Outline>();
 
-  /** Whether there is something new to see. What is there now counts as seen from then on. */
+  /** Returns whether the state has changed since the previous call, and remembers the current state. */
   isNew({ instance, state }: ServerView): boolean {
     const before = this.#outlines.get(instance);
     if (before === undefined) this.#outlines.set(instance, outlineOf(state));

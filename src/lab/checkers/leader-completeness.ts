@@ -1,6 +1,7 @@
 /**
- * "If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all
- * higher-numbered terms" (Figure 3). Looked at when somebody begins to lead: it loses nothing while it does.
+ * Checks Leader Completeness: "if a log entry is committed in a given term, then that entry will be present in the logs
+ * of the leaders for all higher-numbered terms" (Figure 3). One check at the start of each leadership suffices, because
+ * a leader never removes entries.
  */
 import type { Term } from "../../lib/core/types.ts";
 import type { Ledger } from "./ledger.ts";
@@ -9,7 +10,7 @@ import { entryText, findTerm, type ReportViolation, type ServerView } from "./se
 export class LeaderCompleteness {
   readonly #report: ReportViolation;
   readonly #ledger: Ledger;
-  /** By life: the latest term that it was seen to lead. */
+  /** The latest term in which each instance was checked as leader. */
   readonly #checked = new Map<string, Term>();
 
   constructor(report: ReportViolation, ledger: Ledger) {
@@ -23,7 +24,7 @@ export class LeaderCompleteness {
     this.#checked.set(instance, state.term);
     for (let index = this.#ledger.lastIndex; index > state.log.base.index; index--) {
       const committed = this.#ledger.at(index);
-      // One of a later term may have gone ahead of a leader that has not heard of it yet.
+      // A leader of a later term may have committed entries before this leader learned of that term.
       if (committed === undefined || committed.inTerm >= state.term) continue;
       if (findTerm(state.log, index) === committed.entry.term) continue;
       this.#report(

@@ -1,6 +1,6 @@
 /**
- * Leases never overlap in real time (DESIGN 4): at no moment do two servers both say of themselves that they are the leader
- * by their lease. It is told of each stretch of true time in which one could have said so, once that is over.
+ * Checks that leader leases never overlap in real time (docs/architecture.md, Leases). Each interval of true time in
+ * which a server could have claimed the lease is passed to this checker when the interval ends.
  */
 import type { ReportViolation } from "./server-view.ts";
 
@@ -11,7 +11,7 @@ interface Stretch {
 
 export class Leases {
   readonly #report: ReportViolation;
-  /** By life; those that follow one another without a gap are one. */
+  /** The intervals of each instance. Adjacent intervals are merged. */
   readonly #held = new Map<string, Stretch[]>();
   readonly #reportedPairs = new Set<string>();
 
@@ -19,7 +19,9 @@ export class Leases {
     this.#report = report;
   }
 
-  /** `life` held a lease in [fromMs, untilMs) of true time. Each pair of lives is told of once. */
+  /**
+   * Records that `instance` held a lease during [fromMs, untilMs) of true time. Each overlapping pair is reported once.
+   */
   held(instance: string, fromMs: number, untilMs: number): void {
     if (untilMs <= fromMs) return;
     for (const [other, stretches] of this.#held) {

@@ -1,19 +1,19 @@
 /**
- * What the cluster has decided: all that any server has ever taken for committed, as the first one did. Law: written once,
- * never changed; who disagrees with it is wrong, or the first one was, and either is a violation.
+ * The cluster's committed log: each entry as the first server committed it. Entries are never changed. If another
+ * server disagrees, one of the two servers is wrong, and either case is a violation.
  */
 import type { Entry } from "../../lib/core/entry.ts";
 import type { Configuration, Index, Term } from "../../lib/core/types.ts";
 
 export interface Committed {
   readonly entry: Entry;
-  /** The term that the first server to take it for committed was in. */
+  /** The current term of the first server that committed the entry. */
   readonly inTerm: Term;
   readonly by: string;
 }
 
 export class Ledger {
-  /** committed[i] has the index i + 1. */
+  /** committed[i] holds the entry at index i + 1. */
   readonly #committed: Committed[] = [];
   readonly #configurations: { readonly index: Index; readonly configuration: Configuration }[] = [];
 
@@ -25,7 +25,7 @@ export class Ledger {
     return this.#committed[index - 1];
   }
 
-  /** Enters the next one. */
+  /** Appends the next entry. */
   add(entry: Entry, inTerm: Term, by: string): void {
     if (entry.index !== this.lastIndex + 1)
       throw new RangeError(`entry ${entry.index} cannot follow ${this.lastIndex} in the ledger`);
@@ -34,7 +34,9 @@ export class Ledger {
       this.#configurations.push({ index: entry.index, configuration: entry.configuration });
   }
 
-  /** In force at `index`; null: the one that the cluster was formed with, or not decided yet. */
+  /**
+   * Returns the configuration in force at `index`, or null if that is the initial one or `index` is not committed yet.
+   */
   configurationAt(index: Index): Configuration | null {
     if (index > this.lastIndex) return null;
     return this.#configurations.findLast((entry) => entry.index <= index)?.configuration ?? null;

@@ -1,54 +1,60 @@
 /**
- * Whether a history could have come from one store that does one thing at a time (Herlihy and Wing, 1990).
+ * Checks whether a history is linearizable (Herlihy and Wing, 1990).
  *
- * Law: the answer is exact. A history is linearizable if its operations can be put in one order such that each falls between
- * its call and its answer, and gives the answer that was got; operations of unknown outcome may be left out.
+ * The answer is exact. A history is linearizable if its operations can be put in one order in which each takes effect
+ * between its call and its response and produces the observed response. Operations with an unknown outcome may be
+ * omitted.
  *
- * The search is Wing and Gong's (1993) with Lowe's memory (2017): at each step any operation may come next that was called
- * before the earliest answer still to be placed; a set of placed operations with the state that it led to is tried once. Keys
- * do not know of each other, and linearizability is local, so each key is searched for itself.
+ * The search is that of Wing and Gong (1993) with Lowe's memoization (2017). At each step, any operation that was
+ * called before the earliest unplaced response may come next. Each pair of a set of placed operations and a resulting
+ * state is tried once. Keys are independent and linearizability is local, so each key is searched separately.
  *
- * What makes it quick where many outcomes are unknown: values are unique, so a write of unknown outcome whose value was read
- * took effect before that read was answered, and gets that end. One whose value nobody saw is spare: it need not be placed, may
- * be for ever after its call, and does the same as any other of its kind, so that only how many were spent counts; and who has
- * come as far with no more of any kind can do all that is left (on a key where nobody met a revision that nobody can explain,
- * spare writes of a value explain nothing, and are left out). And revisions, which a correct store gives out in its order, say
- * what to try first; the verdict does not rest on that.
+ * These optimizations keep the search fast when many outcomes are unknown:
+ * - Values are unique. If the value of an unknown write was read, the write took effect before that read returned, and
+ *   gets the read's end time.
+ * - An unknown write whose value was never observed is a "spare". A spare may be placed at any time after its call, or
+ *   never. Spares of one kind are interchangeable, so only the number spent matters, and a search point dominates
+ *   another that made the same progress and spent at least as many of each kind.
+ * - If no operation on a key met an unexplained revision, spares that write a value explain nothing and are dropped.
+ * - A correct store assigns revisions in execution order, so revisions decide what is tried first. The verdict does not
+ *   depend on that order.
  */
 import { type Call, type KvOperation, type KvOutcome, operationText } from "./history.ts";
 
-/** null: nothing is there. */
+/** The value of a key, or null if the key is absent. */
 type State = string | null;
 
 interface Step {
   readonly operation: KvOperation;
   readonly startMs: number;
   readonly endMs: number;
-  /** What it met, by the revision that it was told; undefined: that says nothing of it. */
+  /**
+   * The state that the operation found, judging by the returned revision. undefined if the outcome does not reveal it.
+   */
   readonly met: State | undefined;
-  /** Its likely place in the order. */
+  /** The operation's likely position in the order. */
   readonly likely: number;
 }
 
-/** Writes that do the same and need not have taken effect. */
+/** Interchangeable writes that need not have taken effect. */
 interface Spares {
   readonly call: Call;
-  /** When each was called, ascending. */
+  /** The call times, in ascending order. */
   readonly startsMs: readonly number[];
 }
 
-/** What is known of one key. */
+/** The search problem for one key. */
 interface KeyProblem {
-  /** What must be placed, by its beginning. */
+  /** The operations that must be placed, sorted by start time. */
   readonly steps: readonly Step[];
   readonly spares: readonly Spares[];
-  /** Whether somebody was told the revision of a value. */
+  /** Returns whether some client learned the revision of `value`. */
   readonly isKnown: (value: string) => boolean;
-  /** Whether somebody was told that this value is not there. */
+  /** Returns whether some cas reported that `value` was not the current value. */
   readonly isDenied: (value: string) => boolean;
 }
 
-/** null: linearizable. Otherwise the key, and how far the search came. */
+/** Returns null if the history is linearizable. Otherwise names the key and describes how far the search got. */
 export function linearizabilityViolation(operations: readonly KvOperation[]): string | null {
   for (const [key, ofKey] of byKey(operations)) {
     const problem = problemOf(ofKey);
@@ -114,11 +120,11 @@ function sparesOf(operations: readonly KvOperation[], isDenied: (value: string) 
   return [...kinds.values()];
 }
 
-/** When each value was surely there: the end of the first operation that shows it. */
+/** Returns, for each value, the end time of the first operation that proves that the value was written. */
 function firstSightings(operations: readonly KvOperation[]): Map<string, number> {
   const sightings = new Map<string, number>();
   const swaps = new Map(operations.flatMap(({ call }) => (call.type === "cas" ? [[call.value, call.expected]] : [])));
-  /** What shows a value that was swapped in shows the one that it was swapped for. */
+  /** Observing a value that a cas wrote also proves the value that the cas replaced. */
   const see = (value: string | null, endMs: number): void => {
     for (let shown = value; shown !== null && endMs < (sightings.get(shown) ?? Number.POSITIVE_INFINITY); ) {
       sightings.set(shown, endMs);
@@ -132,7 +138,7 @@ function firstSightings(operations: readonly KvOperation[]): Map<string, number>
   return sightings;
 }
 
-/** Values whose revision somebody was told. */
+/** Returns the values whose revisions some client learned. */
 function valuesByRevision(operations: readonly KvOperation[]): Map<number, string> {
   const values = new Map<number, string>();
   for (const { call, outcome } of operations) {
@@ -144,7 +150,7 @@ function valuesByRevision(operations: readonly KvOperation[]): Map<number, strin
   return values;
 }
 
-/** Stands for any value that nobody read and whose revision nobody was told. No client writes it. */
+/** Represents any value that no client read and whose revision no client learned. No client writes this string. */
 const UNSEEN = "\0unseen";
 
 function whatWasMet({ call, outcome }: KvOperation, values: ReadonlyMap<number, string>): State | undefined {
@@ -159,7 +165,7 @@ function likelyPlace({ call, outcome }: KvOperation): number {
   return outcome.type === "done" && "value" in call ? revision : revision + 0.5;
 }
 
-/** What `step` leaves behind in `state`; undefined: it could not have been told what it was. */
+/** Returns the state after the step, or undefined if the step's outcome is impossible in `state`. */
 function after(state: State, { operation, met }: Step, { isKnown }: KeyProblem): State | undefined {
   const { call, outcome } = operation;
   if (!agrees(state, met, isKnown)) return undefined;
@@ -181,25 +187,25 @@ function agrees(state: State, met: State | undefined, isKnown: (value: string) =
   return met === UNSEEN ? state !== null && !isKnown(state) : state === met;
 }
 
-/** What a spare write leaves behind; undefined: it would change nothing. */
+/** Returns the state after a spare write, or undefined if the write would change nothing. */
 function afterSpare(state: State, call: Call, { isDenied }: KeyProblem): State | undefined {
   if (call.type === "delete") return state === null ? undefined : null;
   if (call.type === "get" || (call.type === "cas" && state !== call.expected)) return undefined;
   return isDenied(call.value) ? call.value : UNSEEN;
 }
 
-/** A point of the search: what has been placed, and the state that it led to. */
+/** A point of the search: the placed steps and the resulting state. */
 interface Point {
-  /** All steps before it are placed. */
+  /** All steps before this index are placed. */
   readonly first: number;
-  /** Those behind `first` that are placed as well, ascending. */
+  /** The placed steps after `first`, in ascending order. */
   readonly ahead: readonly number[];
-  /** How many of each kind of spare writes. */
+  /** The number of spares spent of each kind. */
   readonly spent: readonly number[];
   readonly state: State;
 }
 
-/** null: an order was found. Otherwise the point that got furthest. */
+/** Returns null if an order exists. Otherwise returns the point with the most placed steps. */
 function search(problem: KeyProblem): Point | null {
   const tried = new Tried();
   const start: Point = { first: 0, ahead: [], spent: problem.spares.map(() => 0), state: null };
@@ -215,9 +221,9 @@ function search(problem: KeyProblem): Point | null {
 
 const placed = ({ first, ahead }: Point): number => first + ahead.length;
 
-/** The points that need not be gone on from again. */
+/** The points that need not be explored again. */
 class Tried {
-  /** For each set of steps with its state, what was spent: of those that spent no more than another, that one is not kept. */
+  /** The spent counts for each set of steps and state. Counts that are dominated by smaller ones are dropped. */
   readonly #spent = new Map<string, (readonly number[])[]>();
 
   isNew({ first, ahead, spent, state }: Point): boolean {
@@ -231,7 +237,9 @@ class Tried {
 
 const isWithin = (a: readonly number[], b: readonly number[]): boolean => a.every((count, at) => count <= (b[at] ?? 0));
 
-/** The likeliest last, since the last is tried first: a spare write only where nothing else leads on. */
+/**
+ * The last successor is tried first, so the likeliest step comes last and spares are tried only when no step succeeds.
+ */
 function successors(problem: KeyProblem, point: Point): Point[] {
   const { steps } = problem;
   const candidates: number[] = [];
@@ -262,7 +270,7 @@ function placing({ first, ahead, spent }: Point, at: number, state: State): Poin
   return { first: next, ahead: all.slice(next - first), spent, state };
 }
 
-/** The earliest called of each kind that is not spent yet stands for all. */
+/** For each kind of spare, only the earliest unspent one needs to be tried. */
 function spending(problem: KeyProblem, { first, ahead, spent, state: before }: Point, firstEndMs: number): Point[] {
   return problem.spares.flatMap(({ call, startsMs }, kind) => {
     const startMs = startsMs[spent[kind] ?? 0] ?? Number.POSITIVE_INFINITY;
@@ -272,7 +280,9 @@ function spending(problem: KeyProblem, { first, ahead, spent, state: before }: P
   });
 }
 
-/** What it replaces was written once, and does not come again: nothing could be saved. */
+/**
+ * The value that such a cas replaces is written once and never returns, so saving the spare for later gains nothing.
+ */
 const isForGood = (call: Call): boolean => call.type === "cas" && call.expected !== null;
 
 const oneMore = (counts: readonly number[], at: number): number[] =>

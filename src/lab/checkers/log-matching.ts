@@ -1,6 +1,7 @@
 /**
- * "If two logs contain an entry with the same index and term, then the logs are identical in all entries up through the
- * given index" (Figure 3). Told by induction: an index and a term name one entry, and one term before it.
+ * Checks Log Matching: "if two logs contain an entry with the same index and term, then the logs are identical in all
+ * entries up through the given index" (Figure 3). The check is inductive: an index and a term must identify one entry
+ * and one preceding term.
  */
 import type { Entry } from "../../lib/core/entry.ts";
 import type { Index, LogPosition, Term } from "../../lib/core/types.ts";
@@ -14,10 +15,10 @@ import {
   sameEntry,
 } from "./server-view.ts";
 
-/** An entry, and what stood before it. */
+/** An entry and the term of its predecessor. */
 interface Held {
   readonly entry: Entry;
-  /** null: the log had begun there, and knew it no more. */
+  /** null if the predecessor has been compacted away. */
   readonly prevTerm: Term | null;
   readonly by: string;
 }
@@ -26,9 +27,12 @@ const textOf = ({ entry, prevTerm }: Held): string => `${entryText(entry)} after
 
 export class LogMatching {
   readonly #report: ReportViolation;
-  /** entries[i]: of the index i, one for each term. */
+  /** entries[i] holds the entries seen at index i, one for each term. */
   readonly #entries: Held[][] = [];
-  /** How far each log has been looked through, and where it began: behind a new beginning may stand what does not belong there. */
+  /**
+   * How far each log has been checked, and its base at the time. After the base moves, the entry that follows the base
+   * is checked again.
+   */
   readonly #seen = new Map<string, LogPosition & { readonly baseIndex: Index }>();
 
   constructor(report: ReportViolation) {

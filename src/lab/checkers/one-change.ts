@@ -1,6 +1,6 @@
 /**
- * "One change of members at a time" (§6; thesis 4.1): no leader's log holds two configurations that nobody has committed.
- * What it has not yet heard to be committed itself may be, so the ledger is asked.
+ * Checks that membership changes happen one at a time (§6; thesis 4.1): no leader's log holds two uncommitted
+ * configurations. A configuration may be committed without this leader knowing, so the check uses the ledger.
  */
 import type { Ledger } from "./ledger.ts";
 import type { ReportViolation, ServerView } from "./server-view.ts";
@@ -14,7 +14,7 @@ export class OneChange {
     this.#ledger = ledger;
   }
 
-  /** To be asked once the ledger knows what this server has committed. */
+  /** Must be called after the ledger has recorded this server's commits. */
   check({ instance, state }: ServerView): void {
     if (state.role.name !== "leader") return;
     const { lastIndex } = this.#ledger;

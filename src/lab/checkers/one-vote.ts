@@ -1,7 +1,7 @@
 /**
- * "Each server will vote for at most one candidate in a given term" (§5.2), as the others hear it: whatever a member says
- * it has granted, through crashes and restarts, names one candidate a term. An incarnation is a member of its own. A request
- * for votes says nothing of the asker's own, which need not be durable yet.
+ * Checks that "each server will vote for at most one candidate in a given term" (§5.2), judging by the vote responses
+ * that it sends, across crashes and restarts. Each incarnation is a separate member. A vote request does not count as
+ * the candidate's vote for itself, because that vote need not be durable yet.
  */
 import type { Message } from "../../lib/core/message.ts";
 import type { ReportViolation } from "./server-view.ts";

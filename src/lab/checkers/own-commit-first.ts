@@ -1,6 +1,6 @@
 /**
- * No leader begins a change of members before it has committed in its own term (Ongaro, 2015; DESIGN 3.3): until then it does
- * not know which of the changes in its log is decided.
+ * Checks that no leader starts a membership change before it has committed an entry of its own term (Ongaro, 2015;
+ * docs/architecture.md, rule 3). Until then, the leader does not know which of the changes in its log are committed.
  */
 import type { ReportViolation, ServerView } from "./server-view.ts";
 

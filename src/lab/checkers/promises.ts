@@ -1,6 +1,6 @@
 /**
- * "Updated on stable storage before responding to RPCs" (Figure 2; DESIGN 3.1): whatever a member says, what it promises by
- * that is on its disk, confirmed, when it says so: the term, the vote that it grants, the entries that it acknowledges.
+ * Checks that state is "updated on stable storage before responding to RPCs" (Figure 2; docs/architecture.md, rule 1).
+ * When a member sends a response, its disk must have confirmed the term, the granted vote and the acknowledged entries.
  */
 import type { Body, Message } from "../../lib/core/message.ts";
 import type { ServerState } from "../../lib/core/state.ts";
@@ -17,7 +17,7 @@ const ANSWERS: ReadonlySet<Body["type"]> = new Set([
   "snapshotAck",
 ]);
 
-/** Up to where the speaker says that its disk is as the leader's. */
+/** Returns the index up to which the sender claims that its disk matches the leader's log. */
 function matchIndexOf(body: Body): Index {
   if (body.type === "appendAck" || body.type === "heartbeatAck") return body.matchIndex;
   return body.type === "snapshotAck" && body.installed ? body.lastIndex : 0;
@@ -32,7 +32,7 @@ export class PersistBeforeReply {
     this.#durable = durable;
   }
 
-  /** What a server believes to be on its disk is what others will be told, and what it applies. */
+  /** Checks the server's `durableIndex`, on which its acknowledgements and its applying of entries rely. */
   check({ instance, id, incarnation, state: { log } }: ServerView): void {
     const { durableIndex } = log;
     const own = findTerm(log, durableIndex);
@@ -40,7 +40,7 @@ export class PersistBeforeReply {
       this.#report(`${instance} takes ${durableIndex}:t${own} for durable, and its disk has not confirmed it`);
   }
 
-  /** `state`: of the speaker, now. */
+  /** `state` is the sender's current state. */
   onSend(instance: string, { from, to, term, body }: Message, state: ServerState | null): void {
     if (!ANSWERS.has(body.type)) return;
     const { term: durableTerm, votedFor } = this.#durable.hardState(from);
@@ -48,7 +48,8 @@ export class PersistBeforeReply {
       return this.#report(`${instance} says ${body.type} in term ${term}, and its disk has ${durableTerm}`);
     if (body.type === "voteResponse" && body.granted && durableTerm === term && votedFor?.id !== to)
       this.#report(`${instance} grants ${to} its vote in term ${term}, and its disk has ${votedFor?.id ?? "none"}`);
-    // In a later term the entries may have been written over since, with that answer on its way to the disk.
+    // If the sender has moved to a later term, the entries may have been overwritten while this response waited for the
+    // disk.
     const index = matchIndexOf(body);
     if (state === null || state.term !== term || index === 0) return;
     const held = this.#durable.termAt(from, index);

@@ -1,7 +1,6 @@
 /**
- * A leader that hears no majority stops leading (CheckQuorum, thesis 6.2): it does not go on sending its regular heartbeats
- * long after a majority has last said a word to it. Counted in heartbeats rather than in time, so that a process that was
- * paused, or slept, has its while.
+ * Checks CheckQuorum (thesis 6.2): a leader must not keep sending heartbeats long after a majority last responded. The
+ * limit is counted in heartbeats rather than in time, so that a paused or suspended process gets a chance to notice.
  */
 import type { Message } from "../../lib/core/message.ts";
 import type { ServerState } from "../../lib/core/state.ts";
@@ -11,7 +10,7 @@ import { isMajority } from "./durable.ts";
 import type { ReportViolation } from "./server-view.ts";
 
 interface Leadership {
-  /** By voter: when it last answered. */
+  /** The time of each voter's latest response. */
   readonly answeredMs: ByMember<number>;
   readonly electedMs: number;
   unheard: number;
@@ -21,7 +20,7 @@ interface Leadership {
 export class QuorumContact {
   readonly #report: ReportViolation;
   readonly #timing: Timing;
-  /** By whom, and in which term. */
+  /** The leaderships, by leader and term. */
   readonly #led = new Map<NodeId, Map<Term, Leadership>>();
 
   constructor(report: ReportViolation, timing: Timing) {
@@ -29,7 +28,7 @@ export class QuorumContact {
     this.#timing = timing;
   }
 
-  /** At `nowMs` of true time. `state`: of the speaker. */
+  /** `nowMs` is true time, and `state` is the sender's state. */
   onSend(instance: string, { from, to, term, body }: Message, state: ServerState | null, nowMs: number): void {
     if (body.type === "heartbeatAck" && to !== null) this.#led.get(to)?.get(term)?.answeredMs.set(from, nowMs);
     if (body.type === "heartbeat" && state !== null) this.#onHeartbeat(instance, from.id, state, nowMs);
@@ -53,7 +52,7 @@ export class QuorumContact {
     this.#report(`${instance} still leads term ${term}, and has long heard no majority`);
   }
 
-  /** Begun where it is not known yet. */
+  /** Creates the record if it does not exist yet. */
   #ledBy(leader: NodeId, term: Term, nowMs: number): Leadership {
     const terms = this.#led.get(leader) ?? new Map<Term, Leadership>();
     this.#led.set(leader, terms);

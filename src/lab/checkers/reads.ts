@@ -1,7 +1,8 @@
 /**
- * A linearizable read sees all that was decided before it was asked for (thesis 6.4): whoever serves it has applied the log at
- * least as far as any server had committed it at that moment. Stricter than the history of the clients, which need not
- * have heard of a write that is committed, and so seen at once.
+ * Checks that a linearizable read sees everything that was committed before the read was requested (thesis 6.4). The
+ * serving node must have applied the log at least as far as any server had committed it at that moment. This is
+ * stricter than checking the clients' history, because clients may not know of a committed write yet, and it detects a
+ * stale read immediately.
  */
 import type { Index } from "../../lib/core/types.ts";
 import type { Ledger } from "./ledger.ts";
@@ -16,7 +17,7 @@ export class Reads {
     this.#ledger = ledger;
   }
 
-  /** A read is asked for now. To be told of the `appliedIndex` that it was served at. */
+  /** Records the start of a read. Call the result with the `appliedIndex` at which the read was served. */
   begin(instance: string): (appliedIndex: Index) => void {
     const { lastIndex } = this.#ledger;
     return (appliedIndex) => {

@@ -1,7 +1,7 @@
 /**
- * What a member has promised, its next life remembers (Figure 2: "updated on stable storage before responding to RPCs"): the
- * term and the vote of every answer, and in that term the entries that it has acknowledged, which no leader of the term ever
- * takes back. An incarnation is a member of its own.
+ * Checks that a restarted member remembers its promises (Figure 2: "updated on stable storage before responding to
+ * RPCs"): the term and vote of every response, and the entries that it acknowledged in that term, which the term's
+ * leader never removes. Each incarnation is a separate member.
  */
 import type { Message } from "../../lib/core/message.ts";
 import type { ServerState } from "../../lib/core/state.ts";
@@ -11,9 +11,9 @@ import { lastOf, type ReportViolation } from "./server-view.ts";
 
 interface Promised {
   term: Term;
-  /** In that term; null: nobody yet. */
+  /** The vote granted in `term`, or null. */
   votedFor: NodeId | null;
-  /** In that term. */
+  /** The highest index acknowledged in `term`. */
   matchIndex: Index;
 }
 
@@ -33,7 +33,7 @@ export class RestartMemory {
     else if (body.granted) promised.votedFor = to;
   }
 
-  /** A life begins with this. */
+  /** Checks the state with which a new instance starts. */
   starts(instance: string, { self, term, votedFor, log }: ServerState): void {
     const promised = this.#promised.get(self);
     if (promised === undefined || term > promised.term) return;

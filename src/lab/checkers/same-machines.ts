@@ -1,8 +1,8 @@
 /**
- * State machine safety, of the machine (Figure 3): "if a server has applied a log entry at a given index to its state
- * machine, no other server will ever apply a different log entry for the same index". Here more: the machine executes the same
- * commands at the same indexes everywhere, skips the same ones (those whose session has had its answer), and gives the same
- * results. So a session that one server has and another lost is seen.
+ * Checks State Machine Safety: "if a server has applied a log entry at a given index to its state machine, no other
+ * server will ever apply a different log entry for the same index" (Figure 3). The check goes further: all state
+ * machines must execute the same commands at the same indexes, skip the same duplicates of a session, and return the
+ * same results. It therefore detects a session that one server kept and another lost.
  */
 import { crc32 } from "node:zlib";
 import type { Index } from "../../lib/core/types.ts";
@@ -11,7 +11,7 @@ import type { ReportViolation } from "./server-view.ts";
 const UNKNOWN = -1;
 
 interface Executed {
-  /** null: nothing. */
+  /** null if the index was skipped. */
   readonly command: Uint8Array | null;
   readonly result: Uint8Array;
   readonly by: string;
@@ -19,16 +19,16 @@ interface Executed {
 
 export class SameMachines {
   readonly #report: ReportViolation;
-  /** executed[i]: at the index i. */
+  /** executed[i] is what was executed at index i. */
   readonly #executed: (Executed | undefined)[] = [];
-  /** Up to where each machine has executed, or skipped. */
+  /** The last index that each instance has executed or skipped. */
   readonly #reached = new Map<string, Index>();
 
   constructor(report: ReportViolation) {
     this.#report = report;
   }
 
-  /** All commands that were ever executed, anywhere, in the order of the log. */
+  /** Yields every command that any server executed, in log order. */
   *commands(): Iterable<{ readonly index: Index; readonly command: Uint8Array; readonly result: Uint8Array }> {
     for (const [index, executed] of this.#executed.entries())
       if (executed !== undefined && executed.command !== null)
@@ -43,12 +43,14 @@ export class SameMachines {
     this.#reached.set(instance, index);
   }
 
-  /** The machine has taken up a snapshot; how far that reaches shows by what comes next. */
+  /**
+   * Records that the state machine restored a snapshot. The next executed index reveals how far the snapshot reached.
+   */
   restored(instance: string): void {
     this.#reached.set(instance, UNKNOWN);
   }
 
-  /** All up to `index` has been applied there. */
+  /** Records that the instance has applied all entries up to `index`. */
   applied(instance: string, index: Index): void {
     const reached = this.#reached.get(instance) ?? 0;
     if (reached === UNKNOWN || index <= reached) return;

@@ -1,6 +1,5 @@
 /**
- * What a checker sees of a server. Law: to look changes nothing, and what is shown is as it was after some whole event, never
- * in the middle of one.
+ * A checker's read-only view of a server. The view shows the state after a complete event, never in the middle of one.
  */
 import { isDeepStrictEqual } from "node:util";
 import { crc32 } from "node:zlib";
@@ -9,27 +8,27 @@ import type { ServerState } from "../../lib/core/state.ts";
 import type { Index, LogPosition, Term } from "../../lib/core/types.ts";
 
 export interface ServerView {
-  /** One life of one member: another process, or another incarnation, is another. */
+  /** Names one run of one member's process. A restart or a new incarnation gets a new name. */
   readonly instance: string;
   readonly id: string;
   readonly incarnation: string;
   readonly state: ServerState;
 }
 
-/** Told of each law that is found broken, in one sentence. */
+/** Receives a one-sentence description of each violation. */
 export type ReportViolation = (violation: string) => void;
 
 type Log = ServerState["log"];
 
 export const findEntry = (log: Log, index: Index): Entry | undefined => log.entries[index - log.base.index - 1];
 
-/** null: the log does not hold it, or knows it no more. */
+/** Returns null if the log does not hold `index`, or has compacted it away. */
 export const findTerm = (log: Log, index: Index): Term | null =>
   index === log.base.index ? log.base.term : (findEntry(log, index)?.term ?? null);
 
 export const lastOf = (log: Log): LogPosition => log.entries.at(-1) ?? log.base;
 
-/** Whether two servers hold the same there: compared as it is, and put into words only where that is wanted. */
+/** Compares two entries directly, which is cheaper than comparing their texts. */
 export function sameEntry(one: Entry, other: Entry): boolean {
   if (one === other) return true;
   if (one.index !== other.index || one.term !== other.term) return false;
@@ -38,7 +37,7 @@ export function sameEntry(one: Entry, other: Entry): boolean {
   return other.type === "configuration" && isDeepStrictEqual(one.configuration, other.configuration);
 }
 
-/** For people: incarnations are cut short, and of a command there is a digest. */
+/** Formats an entry for people, with shortened incarnations and a checksum in place of a command. */
 export function entryText(entry: Entry): string {
   const at = `${entry.index}:t${entry.term}`;
   if (entry.type === "command") return `${at} command ${crc32(entry.command).toString(16)}/${entry.command.length}`;

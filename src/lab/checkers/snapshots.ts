@@ -1,7 +1,7 @@
 /**
- * A snapshot stands for what was committed (§7): its last entry is the one that the cluster has decided on, and its
- * configuration the one in force there; and a member's snapshot never makes place for one that ends before it, since the log
- * in between may be gone by then.
+ * Checks that a snapshot matches the committed log (§7): its last entry is the committed one, and its configuration is
+ * the one in force there. Also checks that a member never replaces a snapshot with an older one, because the log
+ * between the two may be gone.
  */
 import type { Configuration, Index, Member } from "../../lib/core/types.ts";
 import { ByMember } from "./by-member.ts";
@@ -20,7 +20,7 @@ const textOf = ({ voters, outgoing, learners }: Configuration): string =>
 export class Snapshots {
   readonly #report: ReportViolation;
   readonly #ledger: Ledger;
-  /** By incarnation: where its latest ended. */
+  /** The last index of each member's latest snapshot. */
   readonly #ends = new ByMember<Index>();
 
   constructor(report: ReportViolation, ledger: Ledger) {

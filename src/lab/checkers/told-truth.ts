@@ -1,19 +1,19 @@
 /**
- * What clients are told is true (DESIGN 3.10): what was acknowledged has been executed, at the revision that was told, and is
- * in what every server executes; what was said to be surely not executed never was; no command was executed twice; and a stale
- * read shows a state that there was.
+ * Checks that the outcomes reported to clients are true (docs/architecture.md, rule 10). An acknowledged write was
+ * executed at the reported revision, a refused write was never executed, no command was executed twice, and even a
+ * stale read returns a value that was really written.
  */
 import { type KvOperation, operationText } from "./history.ts";
 import type { ReportViolation } from "./server-view.ts";
 
-/** A command that was executed somewhere: of a put or a cas that took effect. */
+/** A put or cas that took effect on some server. */
 export interface ExecutedWrite {
   readonly key: string;
   readonly value: string;
   readonly revision: number;
 }
 
-/** Under one key each value is written once. */
+/** Each value is written to a key only once, so the pair identifies a write. */
 const nameOf = (key: string, value: string): string => JSON.stringify([key, value]);
 
 export class ClientOutcomes {
@@ -23,7 +23,7 @@ export class ClientOutcomes {
     this.#report = report;
   }
 
-  /** `executed`: of every put and cas that was executed, in the order of the log; a cas may have changed nothing. */
+  /** `executed` lists the executed writes in log order. */
   finish(operations: readonly KvOperation[], executed: readonly ExecutedWrite[]): void {
     const byName = new Map<string, ExecutedWrite[]>();
     for (const write of executed) {

@@ -1,7 +1,7 @@
 /**
- * What a follower has verified in a term is what the leader of that term holds (DESIGN 3.4): up to verifiedIndex the two logs
- * are the same. By log matching, to compare the terms there is enough. It is what a follower's commitIndex rests on, so a
- * follower that is wrong about it is caught before it commits another's entry.
+ * Checks that a follower's log matches the log of its term's leader up to `verifiedIndex` (docs/architecture.md, rule
+ * 4). By Log Matching, comparing the terms at that index is enough. A follower's commitIndex depends on
+ * `verifiedIndex`, so this check catches an error before the follower commits a wrong entry.
  */
 import type { ServerState } from "../../lib/core/state.ts";
 import type { Term } from "../../lib/core/types.ts";
@@ -9,7 +9,7 @@ import { findTerm, lastOf, type ReportViolation, type ServerView } from "./serve
 
 export class VerifiedIndex {
   readonly #report: ReportViolation;
-  /** By term: its leader's life, and its log as long as it leads. */
+  /** The leader of each term. Its state is meaningful only while it still leads that term. */
   readonly #leaders = new Map<Term, { readonly instance: string; readonly state: ServerState }>();
 
   constructor(report: ReportViolation) {
@@ -28,7 +28,7 @@ export class VerifiedIndex {
         `${instance} has verified ${verifiedIndex} in term ${term}, and its log ends at ${lastOf(state.log).index}`,
       );
     const leader = this.#leaders.get(term);
-    // Of one that leads no more, or lives no more, the log may have changed since.
+    // The log of a former or crashed leader may have changed since.
     if (leader === undefined || leader.state.term !== term || leader.state.role.name !== "leader") return;
     const own = findTerm(state.log, verifiedIndex);
     if (own === null || verifiedIndex < leader.state.log.base.index) return;

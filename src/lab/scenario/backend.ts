@@ -1,6 +1,7 @@
 /**
- * Where a scenario is played: the simulator, worker threads, or nodes on a real NATS. Law: a stage knows nothing of the
- * language; it is told what to do in plain values whose nodes are ids, lets time pass, and shows what can be seen.
+ * The interface of a backend that plays scenarios: the simulator, or worker threads on an embedded or real NATS. A
+ * backend knows nothing of the scenario language. It receives plain values with node ids, lets time pass, and exposes
+ * the cluster's observable state.
  */
 import type { RoleName } from "../../lib/core/effect.ts";
 import type { MessageType } from "./language/kinds.ts";
@@ -9,31 +10,34 @@ import type { Fault, ScenarioCluster, ScenarioOperation } from "./language/synta
 export interface NodeView {
   readonly id: string;
   readonly isRunning: boolean;
-  /** null: it does not run. */
+  /** null if the node is not running. */
   readonly role: RoleName | null;
   readonly term: number;
   readonly commitIndex: number;
   readonly appliedIndex: number;
-  /** Of the last entry in its snapshot; 0: it has none. */
+  /** The last index in the node's snapshot, or 0 if it has none. */
   readonly snapshotIndex: number;
   readonly hasLease: boolean;
-  /** Why it stopped, or did not start, by itself; null: it did not. */
+  /** The error code with which the node stopped or refused to start, or null. */
   readonly stopCode: string | null;
-  /** By its present incarnation, as far as the cluster has decided. */
+  /** The committed membership of the node's current incarnation. */
   readonly membership: "voter" | "learner" | "none";
-  /** Of another cluster, of the same name. */
+  /** Whether the node belongs to another cluster of the same name. */
   readonly isRival?: boolean;
-  /** It stands ready to be added, and has never run. */
+  /** Whether the node is available to be added and has never run. */
   readonly isReserve?: boolean;
-  /** It has heard of such a cluster. */
+  /** Whether the node has received frames from another cluster of the same name. */
   readonly isCrossed: boolean;
-  /** While its cluster is being formed: on whom it waits; none: on nobody in particular, or it is formed. */
+  /**
+   * The nodes that this node waits for during formation. Empty if it waits for no particular node or formation is
+   * complete.
+   */
   readonly waitsFor: readonly string[];
-  /** To whose proposal it has said yes, while that holds; null: to none. */
+  /** The proposer whose formation proposal currently binds this node, or null. */
   readonly boundTo: string | null;
 }
 
-/** Said in so many words; who votes for itself says nothing. */
+/** A vote granted to another node. A candidate's vote for itself is not sent, and so not listed. */
 export interface GrantedVote {
   readonly voter: string;
   readonly candidate: string;
@@ -48,22 +52,22 @@ export interface HeldMessage {
 
 export interface ClusterView {
   readonly nodes: readonly NodeView[];
-  /** The highest index that any node takes for committed. */
+  /** The highest commitIndex of any node. */
   readonly committedIndex: number;
-  /** Granted, since the beginning. */
+  /** All votes granted since the scenario began. */
   readonly votes: readonly GrantedVote[];
   readonly held: readonly HeldMessage[];
 }
 
 export type ScenarioAnswer =
-  /** `value`: of a read; null: nothing was there. */
+  /** `value` is the result of a read, or null if the key was absent. */
   | { readonly type: "done"; readonly value: string | null }
-  /** Surely not executed. */
+  /** The request was certainly not executed. */
   | { readonly type: "refused"; readonly code: string }
-  /** It may have been executed, or may yet be. */
+  /** The request may have been executed, or may still be. */
   | { readonly type: "unknown"; readonly code: string };
 
-/** `operation` of one key each: `writeMany` is taken apart before. */
+/** A single operation. `writeMany` is split into writes before it reaches a backend. */
 export type ScenarioRequest = Exclude<ScenarioOperation, { readonly type: "writeMany" }>;
 
 export interface Finding {
@@ -73,26 +77,31 @@ export interface Finding {
 
 export interface Backend {
   readonly kind: "simulator" | "live";
-  /** Since the scenario began. */
+  /** The time since the scenario began. */
   readonly nowMs: number;
-  /** Resolves when the cluster of `options` is formed and its nodes run; nodes up to number `nodes` stand ready to be added. */
+  /**
+   * Resolves when the cluster is formed and running. Further nodes, up to number `nodes`, are available to be added.
+   */
   begin(options: ScenarioCluster, nodes: number): Promise<void>;
   currentView(): ClusterView;
-  /** Of a world that is not looked at all the time: what `look` shows next is as of now. */
+  /** Brings the next `currentView` up to date. Only a backend that samples its cluster needs this. */
   refresh?(): Promise<void>;
-  /** Lets time pass until `check` says so (true), or until `withinMs` are over (false), or something was found (false). */
+  /**
+   * Lets time pass until `check` holds (returns true), or until `withinMs` has passed or a checker finds a violation
+   * (returns false).
+   */
   until(check: (view: ClusterView) => boolean, withinMs: number): Promise<boolean>;
   /** Never rejects. */
   request(request: ScenarioRequest): Promise<ScenarioAnswer>;
-  /** @throws Refusal where it cannot do that */
+  /** @throws UnsupportedAction if the backend cannot inject the fault */
   fault(fault: Fault<string>): Promise<void>;
-  /** What the checkers have found so far. */
+  /** The violations that the checkers have found so far. */
   readonly found: readonly Finding[];
-  /** Nothing more will happen: what can only be judged now is, and everything is taken down. */
+  /** Runs the final checks and shuts everything down. */
   end(): Promise<void>;
 }
 
-/** A stage cannot do what it is asked. */
+/** Thrown when a backend cannot perform an action. */
 export class UnsupportedAction extends Error {
   constructor(message: string) {
     super(message);

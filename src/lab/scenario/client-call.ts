@@ -1,6 +1,7 @@
 /**
- * One operation of a history, asked of the production client, and what was told of it. Law: only an error of the client's own
- * says that nothing was done; what else it throws is a bug, and nothing is known of the operation.
+ * Performs one key-value call through the production client and converts the result into an outcome for the history.
+ * Only a GraftError can prove that a call was not executed. Any other exception is a bug, and leaves the outcome
+ * unknown.
  */
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
 import type { KvClient } from "../../lib/kv/client.ts";
@@ -8,10 +9,10 @@ import { decodeResult } from "../../lib/kv/format.ts";
 import type { ClientResponse, Consistency } from "../../lib/ports/client-listener.ts";
 import type { Call, KvOutcome } from "../checkers/history.ts";
 
-/** Leave open whether it was executed; the second is of a node that was asked itself. */
+/** These errors leave open whether the call was executed. NODE_STOPPED comes from a call made directly to a node. */
 const IN_DOUBT: readonly ErrorCode[] = ["UNCERTAIN", "NODE_STOPPED"];
 
-/** What an error tells of the operation; `onBug` is told of one that is not the client's. */
+/** Returns the outcome that an error implies. An error that is not a GraftError is passed to `onBug`. */
 export function outcomeOfError(error: unknown, onBug: (error: unknown) => void): KvOutcome {
   if (!isGraftError(error)) onBug(error);
   else if (!IN_DOUBT.includes(error.code)) return { type: "refused", code: error.code };

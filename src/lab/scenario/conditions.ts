@@ -1,19 +1,21 @@
-/** Whether a condition holds. Law: it is asked of one view, of one moment; nothing is remembered from another. */
+/** Evaluates a scenario condition against one view of the cluster. The evaluation keeps no state between views. */
 
 import type { ClusterView, HeldMessage, NodeView, ScenarioAnswer } from "./backend.ts";
 import { MESSAGE_KINDS } from "./language/kinds.ts";
 import type { Compare, Condition, Filter, ScenarioRole, TermName, WriteAnswer } from "./language/syntax.ts";
 
-/** What names stand for. */
+/** Resolves the names in a condition. */
 export interface Bindings {
-  /** @throws Unnamed where nobody is meant */
+  /** @throws UnresolvedName if the name refers to no node */
   node(name: string): string;
   term(name: TermName): number;
-  /** Of the last write to this key; undefined: there was none. null: no answer yet. */
+  /**
+   * Returns the answer to the last write to `key`: undefined if there was no write, null if the write is still pending.
+   */
   answer(key: string): ScenarioAnswer | null | undefined;
 }
 
-/** A name stands for nobody now: nobody leads, or follows. */
+/** Thrown when a name such as `leader` or `follower` currently refers to no node. */
 export class UnresolvedName extends Error {
   readonly node: string;
 
@@ -78,7 +80,7 @@ function found({ nodes }: ClusterView, id: string): NodeView {
   return node;
 }
 
-/** Whoever leads now; where nobody does, it is not `id` either, but nobody is another. */
+/** Without a leader, both `leader = id` and `leader != id` are false. */
 function isLeader(view: ClusterView, id: string, compare: "=" | "!="): boolean {
   const leader = leaderOf(view);
   return leader !== undefined && (leader.id === id) === (compare === "=");
@@ -154,7 +156,7 @@ function isHeld({ kind, from, to }: Filter<string>, { held }: ClusterView, bindi
   return held.some((message) => passes(filter, message));
 }
 
-/** Whether `filter` is about this message. */
+/** Returns whether the message matches the filter. */
 export function passes({ kind, from, to }: Filter<string>, message: HeldMessage): boolean {
   const isOfKind = kind === null || MESSAGE_KINDS[kind]?.includes(message.type) === true;
   return isOfKind && (from ?? message.from) === message.from && (to ?? message.to) === message.to;

@@ -1,6 +1,6 @@
 /**
- * One call of a key-value store that a node is asked itself, as a program on its machine does, and what a story is told of it.
- * Law: what is not surely refused may have been executed, and is told as unknown.
+ * Performs one key-value call directly on a node, as a program on the same host would, and converts the result for a
+ * scenario. A call that was not certainly refused may have been executed, and is reported as unknown.
  */
 import { byteStringOf } from "../../lib/kv/bytes.ts";
 import { decodeResult, encodeCommand, encodeQuery } from "../../lib/kv/format.ts";
@@ -9,7 +9,7 @@ import type { Call, KvOutcome } from "../checkers/history.ts";
 import type { ScenarioAnswer } from "./backend.ts";
 import { readOutcome } from "./client-call.ts";
 
-/** A node that is asked itself. @throws GraftError NODE_STOPPED */
+/** Sends a request directly to a node. @throws GraftError NODE_STOPPED */
 export type NodeRequester = (request: ClientRequest) => Promise<ClientResponse>;
 
 export async function callNode(node: NodeRequester, key: string, call: Call, isStale: boolean): Promise<KvOutcome> {

@@ -1,8 +1,8 @@
 /**
- * Plays a scenario on a stage, line by line.
+ * Plays a scenario on a backend, line by line.
  *
- * Laws: the play ends at the first line that does not come out as it says, or at the first thing that a checker finds, and
- * tells the line, what was expected and what was there. What the stage cannot do is refused before anything has begun.
+ * The play ends at the first line that fails or the first violation that a checker finds. The failure names the line,
+ * the expectation and the actual state. A scenario that the backend cannot play is refused before it starts.
  */
 
 import {
@@ -22,14 +22,14 @@ export type Failure = {
   readonly line: number;
   /** The statement, as written. */
   readonly text: string;
-  /** Since the beginning. */
+  /** The time since the scenario began. */
   readonly atMs: number;
 } & (
   | { readonly type: "notTrue"; readonly nodes: readonly NodeView[] }
   | { readonly type: "notInTime"; readonly withinMs: number; readonly nodes: readonly NodeView[] }
-  /** null: there was none in time. */
+  /** `answer` is null if none arrived in time. */
   | { readonly type: "answer"; readonly withinMs: number; readonly answer: ScenarioAnswer | null }
-  /** It should have failed, and with this code, if any. */
+  /** The request should have failed, with `code` unless that is null. */
   | { readonly type: "noFailure"; readonly code: string | null; readonly answer: ScenarioAnswer }
   | {
       readonly type: "value";
@@ -45,7 +45,7 @@ export type Failure = {
 
 type Problem = Failure extends infer One ? (One extends Failure ? Omit<One, "line" | "text" | "atMs"> : never) : never;
 
-/** Ends a play. */
+/** Thrown to end the play. */
 class Failed extends Error {
   readonly problem: Problem;
 
@@ -57,15 +57,15 @@ class Failed extends Error {
 }
 
 export interface PlayHandlers {
-  /** Before each statement, when it is due. */
+  /** Called before each statement, once the statement is due. */
   onStatement?(statement: Statement, atMs: number): void;
 }
 
-/** The first line that such a stage cannot play; null: it can play all. */
+/** Returns the first line that this kind of backend cannot play, or null. */
 export const unfitFor = (kind: Backend["kind"], { simulatorOnly }: Scenario): Unfit | null =>
   kind === "simulator" ? null : simulatorOnly;
 
-/** null: all came out as the scenario says. */
+/** Returns null if the scenario passed. */
 export async function play(scenario: Scenario, backend: Backend, handlers: PlayHandlers = {}): Promise<Failure | null> {
   const unfit = unfitFor(backend.kind, scenario);
   if (unfit !== null) return { line: unfit.line, text: unfit.text, atMs: 0, type: "onlySimulated" };
@@ -105,7 +105,10 @@ class Play {
     return null;
   }
 
-  /** null: it came out as it says. What a checker has found goes first: the rest may be nothing but its consequence. */
+  /**
+   * Returns null if the statement passed. A checker's finding takes precedence, because other problems may merely
+   * result from it.
+   */
   async #performed(statement: Statement): Promise<Problem | null> {
     let problem: Problem | null = null;
     try {
@@ -174,7 +177,7 @@ class Play {
   async #fault(named: Fault<NodeName>): Promise<void> {
     const backend = this.#backend;
     const view = backend.currentView();
-    // Who is yet to be added can be parted from the others, but nothing else befalls it.
+    // A node that has not been added yet can be partitioned off, but no other fault applies to it.
     const roster = rosterOf(named.type === "partition" ? view : withoutReserve(view));
     const idsOf = (name: NodeName): readonly string[] => severalIn(roster, name) ?? [this.#node(name, view)];
     const fault = resolvedFault(named, (name) => this.#node(name, view), idsOf);
@@ -194,7 +197,7 @@ class Play {
       throw new Failed({ type: "value", key: operation.key, expected: [operation.value], value: answer.value });
   }
 
-  /** Under keys of their own. */
+  /** Each write uses a new key. */
   async #writeMany(
     { count, bytes, on, oneByOne }: Extract<Operate["operation"], { type: "writeMany" }>,
     how: Operate["how"],
@@ -244,7 +247,7 @@ class Play {
     return asked.type === "delete" ? this.#writes.begin(asked.key, null, nowMs) : () => undefined;
   }
 
-  /** With ids for names. */
+  /** Replaces the node names in the operation with ids. */
   #asked(operation: ScenarioRequest): ScenarioRequest {
     const view = this.#backend.currentView();
     const idOf = (name: NodeName | null): string | null => (name === null ? null : this.#node(name, view));
@@ -255,7 +258,7 @@ class Play {
     return { ...operation, node: this.#node(operation.node, view) };
   }
 
-  /** All that was acknowledged is there. */
+  /** Checks that no acknowledged write was lost. */
   async #audit(): Promise<void> {
     const keys = this.#writes.keys();
     const asked = keys.map((key) => this.#send({ type: "read", key, from: null, isStale: false }));
@@ -277,7 +280,7 @@ class Play {
     return holds(condition, view, bindings);
   }
 
-  /** @throws Unnamed */
+  /** @throws UnresolvedName */
   #node(name: NodeName, view: ClusterView): string {
     const given = this.#nodes.get(name);
     if (given !== undefined) return given;
@@ -287,7 +290,7 @@ class Play {
   }
 }
 
-/** Of the cluster itself: no rival of it. */
+/** Leaves out the nodes of rival clusters. */
 function rosterOf(view: ClusterView): NodeRoster {
   const own = view.nodes.filter(({ isRival }) => isRival !== true);
   const running = new Set(own.filter(({ isRunning }) => isRunning).map(({ id }) => id));
@@ -299,7 +302,7 @@ const withoutReserve = (view: ClusterView): ClusterView => ({
   nodes: view.nodes.filter(({ isReserve }) => isReserve !== true),
 });
 
-/** They run again, or have refused to, or wait for somebody. */
+/** Returns whether each node is running, has refused to start, or is waiting in formation. */
 const areBack = ({ nodes }: ClusterView, ids: readonly string[]): boolean =>
   nodes
     .filter(({ id }) => ids.includes(id))

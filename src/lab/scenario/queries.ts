@@ -1,18 +1,15 @@
-/**
- * What a story may ask, taken apart for who asks it of a cluster. Law: a question means the same in all places where stories are
- * played; only how it is put differs.
- */
+/** Dispatches a scenario's requests to a backend's primitives, so that a request means the same on every backend. */
 import type { Call } from "../checkers/history.ts";
 import type { ScenarioAnswer, ScenarioRequest } from "./backend.ts";
 
 export interface RequestTarget {
-  /** `at` null: over NATS, of whoever leads. */
+  /** Sends the call to the node `at`, or to the leader over NATS if `at` is null. */
   call(key: string, call: Call, at: string | null, isStale: boolean): Promise<ScenarioAnswer>;
   snapshot(node: string): Promise<ScenarioAnswer>;
-  /** null: to whom the leader likes. */
+  /** With null, the leader chooses its successor. */
   transfer(to: string | null): Promise<ScenarioAnswer>;
   remove(node: string): Promise<ScenarioAnswer>;
-  /** It is started first where it does not run. */
+  /** Adds the node as a member, and starts it first if necessary. */
   admit(node: string): Promise<ScenarioAnswer>;
 }
 

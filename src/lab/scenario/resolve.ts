@@ -1,23 +1,23 @@
-/** Puts ids in the place of names. Law: a fault says the same with ids as it did with names, at the moment at which it is due. */
+/** Replaces the node names in a fault with ids. Names are resolved at the moment when the fault is due. */
 import type { Fault, FaultLink, NodeName } from "./language/syntax.ts";
 
 type IdOf = (name: NodeName) => string;
 type IdsOf = (name: NodeName) => readonly string[];
 
-/** Those who can be meant by `leader`, `follower`, `followers` and `all`. */
+/** The nodes to which `leader`, `follower`, `followers` and `all` can refer. */
 export interface NodeRoster {
   readonly leader: string | null;
   readonly ids: readonly string[];
   isRunning(id: string): boolean;
 }
 
-/** `follower` is the first that runs and does not lead. null: nobody has that role now. */
+/** `follower` is the first running node that does not lead. Returns null if no node has the role. */
 export function oneIn(roster: NodeRoster, name: NodeName): string | null {
   if (name === "leader") return roster.leader;
   return name === "follower" ? (followersIn(roster)[0] ?? null) : name;
 }
 
-/** null: the name is of one node. */
+/** Returns null if the name refers to a single node. */
 export function severalIn(roster: NodeRoster, name: NodeName): readonly string[] | null {
   if (name === "all") return roster.ids;
   return name === "followers" ? followersIn(roster) : null;
@@ -35,7 +35,7 @@ export function resolvedFault(fault: Fault<NodeName>, idOf: IdOf, idsOf: IdsOf):
   return "sides" in fault ? { ...fault, sides: resolvedSides(fault.sides, all) } : fault;
 }
 
-/** Who is on no side of one alone is on the other. */
+/** If only one side is given, all other nodes form the second side. */
 function resolvedSides(
   sides: readonly (readonly NodeName[])[],
   all: (names: readonly NodeName[]) => string[],

@@ -1,9 +1,9 @@
 /**
- * The one source of chance in a world that a seed decides. Law: equal seeds give equal throws, on every machine and in every version of
- * Node; and each part of the world has dice of its own (`fork`), so that one part which throws more often, or not at all,
- * leaves what happens to the others as it was.
+ * The seeded random number generator of simulations and chaos runs. Equal seeds give equal sequences on every host and
+ * Node version. Each component gets its own generator (`fork`), so that a component that draws more or fewer numbers
+ * does not affect the others.
  *
- * The generator is sfc32 (Doty-Humphrey, PractRand): 128 bits of state, four additions and shifts a throw.
+ * The algorithm is sfc32 (Doty-Humphrey, PractRand), which has 128 bits of state.
  */
 export type RngState = readonly [number, number, number, number];
 
@@ -14,29 +14,29 @@ export class Rng {
   #counter = 1;
   readonly #name: string;
 
-  /** `name`: whose. The same seed under another name is another sequence. */
+  /** `name` is the seed. Different names give different sequences. */
   constructor(name: string) {
     this.#name = name;
     [this.#a, this.#b, this.#c] = [hashOf(name, 1), hashOf(name, 2), hashOf(name, 3)];
     for (let round = 0; round < 15; round++) this.bits();
   }
 
-  /** Dice for a part of the world. Depends on the names alone, not on what has been thrown. */
+  /** Returns a generator for a component. The result depends only on the names, not on the numbers drawn so far. */
   fork(part: string | number): Rng {
     return new Rng(`${this.#name}/${part}`);
   }
 
-  /** Where it stands. */
+  /** The generator's current state, for `restore`. */
   get state(): RngState {
     return [this.#a, this.#b, this.#c, this.#counter];
   }
 
-  /** From now on it throws what followed when it stood at `place`. */
+  /** Continues the sequence from a saved state. */
   restore([a, b, c, counter]: RngState): void {
     [this.#a, this.#b, this.#c, this.#counter] = [a, b, c, counter];
   }
 
-  /** 32 random bits, as a whole number from 0 up. */
+  /** Returns 32 random bits as an unsigned integer. */
   bits(): number {
     const sum = (this.#a + this.#b + this.#counter) | 0;
     this.#counter = (this.#counter + 1) | 0;
@@ -46,12 +46,12 @@ export class Rng {
     return sum >>> 0;
   }
 
-  /** From 0 up to, but not including, 1. */
+  /** Returns a number in [0, 1). */
   unit(): number {
     return this.bits() / 2 ** 32;
   }
 
-  /** A whole number from 0 up to, but not including, `bound`. */
+  /** Returns an integer in [0, bound). */
   below(bound: number): number {
     return Math.floor(this.unit() * bound);
   }
@@ -60,7 +60,7 @@ export class Rng {
     return min + this.unit() * (max - min);
   }
 
-  /** As `between`, but small values are as likely as large ones in proportion: each doubling has the same chance. */
+  /** Like `between`, but log-uniform: each doubling of the value is equally likely. */
   scaled(min: number, max: number): number {
     return min * power(max / min, this.unit());
   }
@@ -69,7 +69,7 @@ export class Rng {
     return this.unit() < probability;
   }
 
-  /** @throws RangeError of an empty list */
+  /** @throws RangeError if the list is empty */
   pick<T>(from: readonly T[]): T {
     const picked = from[this.below(from.length)];
     if (picked === undefined) throw new RangeError("nothing to pick from");
@@ -81,15 +81,15 @@ export class Rng {
     return list.flatMap(() => rest.splice(this.below(rest.length), 1));
   }
 
-  /** 16 random bytes in hex. */
+  /** Returns 16 random bytes in hex. */
   hex(): string {
     return Array.from({ length: 4 }, () => this.bits().toString(16).padStart(8, "0")).join("");
   }
 }
 
 /**
- * `base` to the power of `exponent`, a multiple of 2^-32 in [0, 1). By square roots, which every machine rounds alike; what
- * `**` gives is left to the engine, and to the version of Node.
+ * Raises `base` to `exponent`, which must be a multiple of 2^-32 in [0, 1). It uses square roots, which round
+ * identically everywhere, whereas the result of `**` depends on the engine and the Node version.
  */
 export function power(base: number, exponent: number): number {
   let result = 1;
@@ -104,7 +104,7 @@ export function power(base: number, exponent: number): number {
   return result;
 }
 
-/** FNV-1a, then mixed until every bit of the input reaches every bit of the output (Murmur3's last step). */
+/** FNV-1a, followed by Murmur3's finalizer so that every input bit affects every output bit. */
 function hashOf(text: string, salt: number): number {
   let hash = (2166136261 ^ Math.imul(salt, 0x9e3779b9)) | 0;
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 16777619);

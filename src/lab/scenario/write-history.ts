@@ -1,14 +1,14 @@
-/** What a scenario has written, and what must therefore be there. Law: as in `last-values`. */
+/** Records a scenario's writes, to compute the values that each key may hold (see `chaos/last-values.ts`). */
 import { lastValues } from "../chaos/last-values.ts";
 import { History, type KvOutcome } from "../checkers/history.ts";
 import type { ScenarioAnswer } from "./backend.ts";
 
 export class WriteHistory {
   readonly #history = new History();
-  /** To the last write to each key that was begun. */
+  /** The answer to the most recently started write to each key. */
   readonly #answers = new Map<string, { answer: ScenarioAnswer | null }>();
 
-  /** `value` null: deletes. To be told the answer. */
+  /** Records the start of a write, or of a delete if `value` is null. Call the result with the answer. */
   begin(key: string, value: string | null, nowMs: number): (answer: ScenarioAnswer, nowMs: number) => void {
     const id = this.#history.begin(
       "scenario",
@@ -24,18 +24,20 @@ export class WriteHistory {
     };
   }
 
-  /** Of the last write to `key` that was begun; undefined: there was none. null: it has no answer yet. */
+  /**
+   * Returns the answer to the last write to `key`: undefined if there was no write, null if the write is still pending.
+   */
   answer(key: string): ScenarioAnswer | null | undefined {
     return this.#answers.get(key)?.answer;
   }
 
-  /** Those of which a write was acknowledged. */
+  /** Returns the keys that have an acknowledged write. */
   keys(): string[] {
     const acknowledged = this.#history.operations().filter(({ outcome }) => outcome.type === "done");
     return [...new Set(acknowledged.map(({ key }) => key))];
   }
 
-  /** What may be read under a key of which a write was acknowledged. */
+  /** Returns the values that a read of `key` may return. */
   allowed(key: string): (string | null)[] {
     return [...lastValues(this.#history.operations().filter((one) => one.key === key))];
   }

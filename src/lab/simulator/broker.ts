@@ -1,13 +1,14 @@
 /**
- * NATS, as far as a cluster uses it: subscriptions, queue groups, requests nobody answers, connections that come and go.
+ * A simulated NATS server with the features that a cluster uses: subscriptions, queue groups, "no responders" and
+ * reconnects.
  *
- * Laws, as of the real one: what a connection says is heard in its order, and so a subscription counts from when it has
- * arrived; a message goes to those subscribed when it passes, at most once each, to one of each queue group, and never back to
- * its sender; a message that nobody is subscribed to, and that wants an answer, is answered by "no responders". What is on
- * its way when a connection ends is lost.
+ * It behaves like the real server. Each connection's operations are processed in order, so a subscription takes effect
+ * when it arrives. A message goes at most once to each current subscriber, to one member of each queue group, and never
+ * back to its sender. A request without subscribers gets a "no responders" reply. Messages in transit are lost when
+ * their connection ends.
  *
- * Whose machine a frame comes from and goes to is known here, so that links can be cut one by one, as between the servers of a
- * NATS cluster.
+ * The broker knows the source and destination host of each frame, so that links can be cut individually, as between the
+ * servers of a NATS cluster.
  */
 import type { LinkFrame } from "../../lib/node/open-node.ts";
 import type { Rng } from "../scenario/rng.ts";
@@ -21,13 +22,16 @@ export interface SimulatedBrokerOptions {
   readonly loop: EventLoop;
   readonly rng: Rng;
   readonly conditions: LinkConditions;
-  /** Told of each frame that arrives. */
+  /** Called for each frame that is delivered. */
   readonly onDelivery: (from: string, to: string, bytes: Uint8Array) => void;
-  /** Asked of each frame on its way: true where it goes no further by itself. Default: it never is. */
+  /**
+   * Called for each frame in transit. If it returns true, the broker does not deliver the frame. Default: nothing is
+   * intercepted.
+   */
   readonly intercept?: (transit: InTransit) => boolean;
 }
 
-/** A frame between two connections, by the names of those. */
+/** A frame in transit between two named connections. */
 export interface InTransit {
   readonly from: string;
   readonly to: string;
@@ -43,7 +47,7 @@ export interface SimulatedSubscription {
 
 const EMPTY = new Uint8Array();
 
-/** How the server tells of connections that have ended; not every server does. */
+/** Whether and how late the server publishes disconnect events. Not every server publishes them. */
 export interface EndedEvents {
   readonly areSent: boolean;
   readonly lateMs: number;
@@ -71,20 +75,20 @@ export class SimulatedBroker {
     return this.#isUp;
   }
 
-  /** A connection of the process on `host`, made already. */
+  /** Returns an established connection for the process on `host`. */
   connect(name: string, host: Host): SimulatedLink {
     const link = new SimulatedLink(this, name, host);
     this.#links.add(link);
     return link;
   }
 
-  /** The name of a connection that is made now. */
+  /** Returns the id for a new connection. */
   newConnection(): string {
     this.#connections += 1;
     return `${SERVER_ID}/${this.#connections}`;
   }
 
-  /** Tells whoever listens, after a while, that `connection` has ended; or so it seems. */
+  /** Publishes a disconnect event for `connection` after a delay, whether or not the connection has really ended. */
   emitDisconnect(connection: string): void {
     const { loop, rng } = this.options;
     if (!this.#ended.areSent) return;
@@ -105,7 +109,7 @@ export class SimulatedBroker {
     return [...this.#links].filter((link) => link.name === name);
   }
 
-  /** Every connection ends, and can be made again after `downMs`. */
+  /** Drops all connections. Clients can reconnect after `downMs`. */
   restart(downMs: number): void {
     const { loop, rng } = this.options;
     this.#isUp = false;
@@ -115,7 +119,7 @@ export class SimulatedBroker {
     });
   }
 
-  /** What a connection said has arrived. */
+  /** Called when a client's subscription reaches the broker. */
   subscribe(subscription: SimulatedSubscription): void {
     this.#subscriptions.add(subscription);
   }
@@ -124,12 +128,12 @@ export class SimulatedBroker {
     this.#subscriptions.remove((one) => one === subscription);
   }
 
-  /** All that a connection had subscribed to is gone, for the time being. */
+  /** Drops the subscriptions of a connection until it reconnects. */
   forget(link: SimulatedLink): void {
     this.#subscriptions.remove((one) => one.link === link);
   }
 
-  /** The connection has ended for good. */
+  /** Removes a connection permanently. */
   remove(link: SimulatedLink): void {
     this.forget(link);
     if (this.#links.has(link)) this.emitDisconnect(link.connection);
@@ -148,7 +152,7 @@ export class SimulatedBroker {
     if (receivers === 0 && reply !== "") this.#noResponders(from, reply);
   }
 
-  /** Of each queue group one. */
+  /** Selects all plain subscribers and one member of each queue group. */
   #chosen(all: readonly SimulatedSubscription[], from: SimulatedLink): readonly SimulatedSubscription[] {
     const matching = all.filter((one) => one.link !== from);
     const chosen = matching.filter(({ queue }) => queue === null);
@@ -167,7 +171,7 @@ export class SimulatedBroker {
       });
   }
 
-  /** Sends on what was intercepted, to whoever has the receiver's name and subscriptions by now. */
+  /** Delivers an intercepted frame to the connections that now have the receiver's name and a matching subscription. */
   pass({ from, to, frame }: InTransit): void {
     for (const { link, onFrame } of this.#subscriptions.to(frame.subject).all.filter((one) => one.link.name === to))
       link.deliver(null, () => {

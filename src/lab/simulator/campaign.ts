@@ -1,7 +1,7 @@
 /**
- * Many seeds, over all cores. Law: what comes out depends on the seeds alone, not on how many threads shared them or on which
- * was done first; a campaign ends at the first seed that fails, and reports the least of those that did. Where its time is
- * over before, it has run as many as were begun by then, without a gap.
+ * Runs many seeds on all cores. The result depends only on the seeds, not on the number of threads or the order in
+ * which they finish. A campaign stops after a seed fails, and reports the lowest failing seed. If its time runs out
+ * first, it finishes the seeds that it has started, so the range has no gaps.
  */
 import { createHash } from "node:crypto";
 import { Piscina } from "piscina";
@@ -11,52 +11,55 @@ import { simulate, type Verdict } from "./run.ts";
 export interface SeedsTask {
   readonly from: number;
   readonly count: number;
-  /** Voters at the beginning; null: each seed decides. */
+  /** The initial number of voters, or null to let each seed decide. */
   readonly nodes: number | null;
-  /** Of the faults; null, the default: each seed decides. */
+  /** The fault profile. Default: null, which lets each seed decide. */
   readonly profile?: string | null;
 }
 
 export interface CampaignOptions extends SeedsTask {
   readonly threads: number;
-  /** Asked before each task: no more are begun. Default: never. */
+  /** Called before each task. Once it returns true, no more tasks start. Default: no time limit. */
   readonly isTimeOver?: () => boolean;
-  /** Told whenever some are done: how many, and how much time has passed in their worlds. */
+  /** Called after each task with the total number of finished seeds and their total simulated time. */
   readonly onProgress: (seeds: number, simulatedMs: number) => void;
 }
 
 export interface Campaign {
   readonly firstSeed: number;
-  /** Where another campaign goes on. */
+  /** The seed at which a following campaign should start. */
   readonly nextSeed: number;
   readonly seeds: number;
-  /** Of the least seed that failed, if any did. */
+  /** The verdict of the lowest failing seed, or null. */
   readonly failed: Verdict | null;
   readonly violations: number;
   readonly simulatedMs: number;
   readonly events: number;
   readonly operations: number;
-  /** The longest that a cluster took to be well once nothing went wrong any more. */
+  /** The longest time that a cluster needed to recover after the faults ended. */
   readonly recoveryMsMax: number;
   readonly faults: Readonly<Record<string, number>>;
-  /** Of all traces, in the order of the seeds. */
+  /** The hash of all trace hashes, in seed order. */
   readonly traceHash: string;
 }
 
-/** Small enough for an early end and an even load, large enough for a thread to warm up. */
+/** Tasks are small enough to stop early and balance the load, and large enough for a thread to warm up. */
 const TASK_SEEDS = 10;
 
-/** Of each thread. A world lives for some hundred ms: with room for what it makes meanwhile, little is copied before it is garbage. */
+/**
+ * The young generation of each thread. A run lasts a few hundred ms, so with this size most objects die before they are
+ * copied.
+ */
 const YOUNG_GENERATION_MB = 96;
 
-/** Beside the bundle that runs, or under dist/ when the sources run (in tests). */
+/** The worker is next to the running bundle, or under dist/ when tests run the sources. */
 function workerFile(): string {
   const fromSources = import.meta.url.endsWith(".ts");
   const path = fromSources ? "../../../dist/workers/simulation.js" : "./workers/simulation.js";
   return new URL(path, import.meta.url).href;
 }
 
-/** In this thread; ends with the first that fails. */
+/** Runs seeds in this thread, and stops after the first one that fails. */
 export async function runSeeds({ from, count, nodes, profile = null }: SeedsTask): Promise<Verdict[]> {
   const verdicts: Verdict[] = [];
   for (let seed = from; seed < from + count; seed++) {
@@ -83,7 +86,7 @@ export async function runCampaign(options: CampaignOptions): Promise<Campaign> {
   }
 }
 
-/** Keeps `threads` tasks under way until all are done, or one has failed. */
+/** Keeps `threads` tasks running until all seeds are done or one has failed. */
 async function gather(
   { from, count, nodes, profile = null, isTimeOver = () => false, onProgress }: CampaignOptions,
   run: (task: SeedsTask) => Promise<Verdict[]>,
@@ -110,7 +113,7 @@ async function gather(
   return sum.campaign(next);
 }
 
-/** Verdicts, added up in the order of their seeds. Only those are kept whose turn has not come: as many as are under way. */
+/** Adds up verdicts in seed order. Only verdicts that arrive out of order are buffered. */
 class Sum {
   readonly #from: number;
   #next: number;
@@ -141,7 +144,7 @@ class Sum {
     }
   }
 
-  /** `next`: the first seed that was not begun. */
+  /** `next` is the first seed that was not started. */
   campaign(next: number): Campaign {
     const failed = this.#failed;
     return {
@@ -159,7 +162,7 @@ class Sum {
     };
   }
 
-  /** What comes behind a failure was under way by chance. */
+  /** Seeds after a failure are ignored, because whether they ran depends on thread timing. */
   #count(verdict: Verdict): void {
     if (this.#failed !== null) return;
     const { seed, violations, traceHash, faults } = verdict;

@@ -1,6 +1,6 @@
 /**
- * Asks every checker, and keeps what they find. Law: nothing that is found is lost, and the first finding names the moment:
- * what comes after it may only be its consequence.
+ * Feeds the events of a simulation to all checkers and collects their violations. The first violation matters most,
+ * because later ones may merely result from it.
  */
 import type { Message } from "../../lib/core/message.ts";
 import type { ServerState } from "../../lib/core/state.ts";
@@ -74,8 +74,9 @@ export class Checkers {
   }
 
   /**
-   * After every event of a server. What it takes for durable is always compared with its disk, which may change by itself; the
-   * rest only where there is something new to see. The order matters: who leads is asked what it holds before it is asked what it commits.
+   * Called after every event of a server. Its `durableIndex` is always compared with its disk, which can change
+   * independently. The other checks run only if the state has changed. The order matters: a leader's log is checked
+   * before its commits enter the ledger.
    */
   check(view: ServerView): void {
     this.#promises.check(view);
@@ -93,7 +94,7 @@ export class Checkers {
     this.#machines.applied(view.instance, view.state.appliedIndex);
   }
 
-  /** `state`: of the speaker, now; null: it has none yet. */
+  /** `state` is the sender's current state, or null if the sender has none yet. */
   onSend(instance: string, message: Message, state: ServerState | null): void {
     this.#promises.onSend(instance, message, state);
     this.durable.onSend(message);
@@ -102,13 +103,13 @@ export class Checkers {
     this.#remembers.onSend(message);
   }
 
-  /** A life begins with what its disk holds. */
+  /** Called with what a new instance recovered from its disk. */
   found(instance: string, member: Member, recovered: Recovered, snapshot: LogPosition): void {
     const lost = this.durable.found(member, recovered, snapshot);
     if (lost !== null) this.report("durability", `${instance}: ${lost}`);
   }
 
-  /** A linearizable read is asked for now. To be told of where it was served. */
+  /** Records the start of a linearizable read. Call the result with the index at which the read was served. */
   reads(instance: string): (appliedIndex: Index) => void {
     return this.#reads.begin(instance);
   }
@@ -133,7 +134,7 @@ export class Checkers {
     this.#machines.restored(instance);
   }
 
-  /** Once all is over. */
+  /** Runs the checks that need the complete history. */
   finish(operations: readonly KvOperation[]): void {
     this.#truth.finish(operations, this.#writes());
     const problem = linearizabilityViolation(operations);

@@ -1,6 +1,6 @@
 /**
- * The simulated cluster and those who run it. Law: the operator does what one of flesh would: forms the cluster once, starts
- * what has died, and replaces a member whose disk is gone by a change of members, never in another way.
+ * The simulated cluster and its operator. The operator acts as a human one would: it forms the cluster once, restarts
+ * dead nodes, and replaces a member that has lost its disk, always through a membership change.
  */
 import type { MemberChange } from "../../lib/core/event.ts";
 import {
@@ -22,16 +22,21 @@ export class SimulatedCluster {
   readonly #rng: Rng;
   #formation: Formation | null = null;
   readonly #restarting = new Set<SimulatedNode>();
-  /** Nodes that got a new disk, and are not members by it yet. */
+  /** The nodes that have a new disk and whose new incarnation is not a voter yet. */
   readonly #replaced = new Set<SimulatedNode>();
-  /** The lives that were asked for a change of members, and have not answered: one that sleeps may yet begin with it. */
+  /**
+   * The instances with an unanswered membership request. A suspended instance may still start the change when it
+   * resumes.
+   */
   readonly #pendingChanges = new Map<SimulatedNode, string>();
-  /** What its processes form themselves; null: the operator forms it. */
+  /** The settings with which the nodes form the cluster themselves, or null if the operator forms it. */
   #selfFormed: { readonly size: number; readonly leaseMs: number } | null = null;
-  /** Who has had a turn since the last look: an event is of one process. */
+  /** The nodes that have run since the previous check. Each event concerns one process. */
   readonly #touched: SimulatedNode[] = [];
 
-  /** `nameOf`: of the process of an id; the id itself, unless somebody else has that name. */
+  /**
+   * `nameOf` gives the process name for a node id. It is the id itself unless another process already has that name.
+   */
   constructor(
     ids: readonly string[],
     rng: Rng,
@@ -57,7 +62,10 @@ export class SimulatedCluster {
     return leaders.sort((a, b) => (b.state?.term ?? 0) - (a.state?.term ?? 0))[0] ?? null;
   }
 
-  /** The first `voters` of the nodes become the cluster; the rest wait to be asked in. The nodes raise a lower `featureLevel`. */
+  /**
+   * Forms the cluster from the first `voters` nodes. The others wait to be added. The nodes raise a lower
+   * `featureLevel` later.
+   */
   async form(voters: number, leaseMs: number, featureLevel = FEATURE_LEVEL_MAX): Promise<void> {
     this.preferLease(leaseMs);
     const first = this.nodes.slice(0, voters);
@@ -72,14 +80,17 @@ export class SimulatedCluster {
     await Promise.all(first.map((node, at) => node.join(opened[at] ?? unopened())));
   }
 
-  /** All start at once, and agree on being a cluster of `size`; who is started later asks the same. */
+  /**
+   * Starts all nodes, which run the formation protocol for a cluster of `size`. Nodes that start later use the same
+   * settings.
+   */
   formThemselves(size: number, leaseMs: number): void {
     this.preferLease(leaseMs);
     this.#selfFormed = { size, leaseMs };
     for (const node of this.nodes) this.start(node);
   }
 
-  /** Makes all nodes ask for this lease duration. */
+  /** Sets the lease duration that all nodes request. */
   preferLease(leaseMs: number): void {
     for (const node of this.nodes) node.preferLease(leaseMs);
   }
@@ -91,12 +102,12 @@ export class SimulatedCluster {
     this.#around.checkers.report("formation", `${node.name} is of ${formation.clusterId}, and others of ${clusterId}`);
   }
 
-  /** After every event: what the nodes that did something look like now. */
+  /** Checks the nodes that have run. Called after every event. */
   check(): void {
     while (this.#touched.length > 0) this.#touched.pop()?.check();
   }
 
-  /** Looks after what has died, or lost its disk; `soon`: now rather than when there is time. */
+  /** Restarts dead nodes and re-adds those with new disks. With `soon`, restarts happen without a random delay. */
   tend(soon: boolean): void {
     if (!this.isFormed) return;
     for (const node of this.nodes) if (!node.isUp) this.#restartLater(node, soon);
@@ -114,13 +125,13 @@ export class SimulatedCluster {
     });
   }
 
-  /** Starts a node that is down, at once. */
+  /** Starts a stopped node immediately, unless it has refused to start before. */
   restart(node: SimulatedNode): void {
     if (node.isUp || node.hasRefused) return;
     void node.start(this.#formationNow());
   }
 
-  /** At once, with whatever is on its disk. */
+  /** Starts a stopped node immediately on its current disk. */
   start(node: SimulatedNode): void {
     if (node.isUp) return;
     if (this.#selfFormed === null) return void node.start(this.#formationNow());
@@ -128,13 +139,13 @@ export class SimulatedCluster {
     void node.startAmongOthers(size, leaseMs, (formation) => this.#formed(node, formation));
   }
 
-  /** What a new folder is told: the cluster as it began, or as its leader knows it now. */
+  /** Returns the formation for a new data folder: at random either the initial one or the leader's current one. */
   #formationNow(): Formation | null {
     const now = this.#rng.chance(0.5) ? this.leader?.driver?.formation() : undefined;
     return now ?? this.#formation;
   }
 
-  /** What was on the disk of `node` is lost. It is down. */
+  /** Gives `node` an empty disk. The node must be down. */
   replaceDisk(node: SimulatedNode): void {
     this.#around.trace.write(`${node.id} gets a new disk`);
     node.replaceDisk();
@@ -153,7 +164,7 @@ export class SimulatedCluster {
     return identity === null ? null : { id: identity.nodeId, incarnation: identity.incarnation };
   }
 
-  /** Asks the leader, if there is one; it may refuse. */
+  /** Requests the change from the leader, if there is one. The leader may refuse. */
   change(change: MemberChange): void {
     const { leader } = this;
     if (leader === null) return;
@@ -165,13 +176,13 @@ export class SimulatedCluster {
     leader.host?.input(() => void leader.driver?.changeMembers(change).then(answered, answered));
   }
 
-  /** The latest that is known to be committed. */
+  /** Returns the latest committed configuration. */
   configuration(): Configuration {
     const { ledger } = this.#around.checkers;
     return ledger.configurationAt(ledger.lastIndex) ?? this.#formation?.configuration ?? configurationOfVoters([]);
   }
 
-  /** Those of the nodes that are voters now, by this very incarnation. */
+  /** Returns the nodes whose current incarnations are voters. */
   voters(): SimulatedNode[] {
     const { voters } = this.configuration();
     return this.nodes.filter((node) => {
@@ -181,8 +192,8 @@ export class SimulatedCluster {
   }
 
   /**
-   * Whether a disk may be lost now without more being lost than the rest can make good: every voter runs and has its disk,
-   * three or more, and no change of members is under way anywhere.
+   * Returns whether the cluster can survive losing a disk now: there are at least three voters, all of them run with
+   * intact disks, and no membership change is in progress on any node.
    */
   canSpareADisk(): boolean {
     const { voters, outgoing, learners } = this.configuration();

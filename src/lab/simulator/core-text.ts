@@ -1,6 +1,6 @@
 /**
- * What the core is told and what it answers, as lines that a person reads. Law: a line is the same sentence in each language, and
- * Raft's own words (the names of messages and roles) stay as the paper has them. Commands are told by their number and size.
+ * Formats the core's events and effects as readable lines, in English or Chinese. The names of messages and roles are
+ * not translated. A command is shown by its position and size.
  */
 import type { Answer, Effect, RoleStatus } from "../../lib/core/effect.ts";
 import type { Entry } from "../../lib/core/entry.ts";
@@ -110,7 +110,7 @@ const position = ({ index, term }: LogPosition): string => `${index}:t${term}`;
 const ids = (members: readonly Member[]): string => members.map(({ id }) => id).join(",");
 const ms = (at: number): string => at.toFixed(3);
 
-/** Lines of one node in one language. */
+/** Formats the lines of one node in one language. */
 export class CoreText {
   readonly #node: NodeId;
   readonly #language: Language;
@@ -227,7 +227,7 @@ export class CoreText {
   }
 }
 
-/** In the protocol's own words, which have no language. */
+/** Formats a message with the protocol's own names, which are not translated. */
 export const messageText = ({ term, body }: Message): string => `t${term} ${bodyText(body)}`;
 
 function bodyText(body: Body): string {
@@ -272,7 +272,7 @@ function entryText(entry: Entry): string {
 const configurationText = ({ voters, outgoing, learners }: Configuration): string =>
   `${ids(voters)}${outgoing.length > 0 ? ` / ${ids(outgoing)}` : ""}${learners.length > 0 ? ` + ${ids(learners)}` : ""}`;
 
-/** Long rows by their ends. */
+/** A long list is shown by its first and last entries. */
 function entriesText(entries: readonly Entry[]): string {
   const [first] = entries;
   const last = entries.at(-1);

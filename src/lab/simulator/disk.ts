@@ -1,22 +1,22 @@
 /**
- * A machine's disk as one process has it: the disk in memory, with the time that it takes and the ways in which it fails.
+ * One process's view of a simulated disk: the in-memory file system with latencies and stalls added.
  *
- * Law: what is asked for takes effect when it is answered, and not before; so a crash in between finds it undone, or done in
- * part. A process that is gone is never answered.
+ * A sync takes effect only when it completes, so a crash before then finds the data missing or partly written. A sync
+ * never completes for a dead process.
  */
 import type { File, FileLock, FileSystem } from "../../lib/ports/file-system.ts";
 import type { Rng } from "../scenario/rng.ts";
 import type { Host } from "./host.ts";
 
-/** How a disk is doing; faults change it. */
+/** The condition of a disk, which faults change. */
 export interface DiskState {
-  /** A sync takes from min to max, most often nearer to min. */
+  /** The range of sync durations. Shorter durations are more likely. */
   readonly syncMs: readonly [min: number, max: number];
-  /** Until then nothing is answered, in ms of the world. */
+  /** No sync completes before this true time. */
   stuckUntilMs: number;
-  /** A sync takes so much longer. Default 0. */
+  /** Extra time that each sync takes. Default: 0. */
   slowMs?: number;
-  /** Where there is one, nothing is answered until whoever is on it is called. */
+  /** While this list exists, syncs add a callback to it and wait until the callback is called. */
   stuck?: (() => void)[] | null;
 }
 
@@ -47,7 +47,7 @@ export class ProcessDisk implements FileSystem {
     const file = await this.#files.open(path, mode);
     return {
       read: (buffer, position) => file.read(buffer, position),
-      // A write reaches the page cache at once, the disk at the sync.
+      // A write reaches the page cache immediately, and the disk only at the next sync.
       write: (bytes, position) => file.write(bytes, position),
       sync: async () => {
         await this.#takeTime();

@@ -1,17 +1,16 @@
 /**
- * Virtual time. Law: one thing happens at a time, in the order of its moment and, within a moment, of its being asked for;
- * and every promise that can settle has settled before the next. So a run is a function of what was asked for, and of nothing
- * else.
+ * An event loop with virtual time. Events run one at a time, ordered by due time and then by the order of scheduling.
+ * Every promise that can settle does so before the next event. A run therefore depends only on what was scheduled.
  *
- * Promises are drained by Node itself, which does so between any two immediates. A batch of immediates is asked for at once,
- * since a round of Node's event loop costs more than most of our events. What touches no promise (`hop`) needs none of its
- * own: the next event follows at once.
+ * Node drains promises between any two immediates, so each event runs in its own immediate. Immediates are requested in
+ * batches, because one round of Node's event loop costs more than most simulated events. An event that touches no
+ * promise (`hop`) needs no immediate of its own, and the next event follows directly.
  */
 export interface Scheduled {
   readonly atMs: number;
   readonly order: number;
   readonly isHop: boolean;
-  /** null: called off. */
+  /** null if the event was cancelled. */
   run: (() => void) | null;
 }
 
@@ -22,25 +21,29 @@ export class EventLoop {
   #nowMs = 0;
   #order = 0;
   readonly #heap: Scheduled[] = [];
-  /** What is due in this very moment, in its order: all of it was asked for after what the heap holds for this moment. */
+  /**
+   * Events scheduled for the current instant, in order. They run after the heap's events for this instant, which were
+   * scheduled earlier.
+   */
   #due: Scheduled[] = [];
   #dueAt = 0;
-  /** Told after each event, all promises settled. */
+  /** Called after each event, once all promises have settled. */
   afterEvent: () => void = () => undefined;
   events = 0;
 
-  /** In ms since the world began. */
+  /** The true time, in ms since the simulation began. */
   get nowMs(): number {
     return this.#nowMs;
   }
 
-  /** Runs `run` at `atMs`, or now where that has passed, behind what is due at the same time. */
+  /** Schedules `run` for `atMs`, or for now if that has passed. It runs after other events with the same due time. */
   at(atMs: number, run: () => void): Scheduled {
     return this.#schedule(atMs, run, false);
   }
 
   /**
-   * As `at`, for what only asks for other events: it settles no promise, touches no process, and nobody need look afterwards.
+   * Like `at`, for a callback that only schedules other events. It must not settle a promise, touch a process or need
+   * `afterEvent`.
    */
   hop(atMs: number, run: () => void): void {
     this.#schedule(atMs, run, true);
@@ -50,7 +53,7 @@ export class EventLoop {
     return this.at(this.#nowMs + delayMs, run);
   }
 
-  /** Lets time pass until `untilMs`, or until `isOver`. Rejects with what an event throws. */
+  /** Advances time until `untilMs` or until `isOver` returns true. Rejects if an event throws. */
   run(untilMs: number, isOver: () => boolean = () => false): Promise<void> {
     return new Promise((resolve, reject) => {
       let running = true;
@@ -84,7 +87,7 @@ export class EventLoop {
     return scheduled;
   }
 
-  /** All hops that are due, and what is due behind them. False: nothing more is due until then. */
+  /** Runs the due hops and the first other event. Returns false if no more events are due by `untilMs`. */
   #next(untilMs: number): boolean {
     for (;;) {
       const next = this.#take(untilMs);
@@ -100,7 +103,7 @@ export class EventLoop {
     }
   }
 
-  /** null: nothing is due until then. */
+  /** Returns null if no event is due by `untilMs`. */
   #take(untilMs: number): Scheduled | null {
     const first = this.#heap[0];
     const due = this.#due[this.#dueAt];
@@ -119,7 +122,7 @@ export class EventLoop {
 
 const isBefore = (a: Scheduled, b: Scheduled): boolean => a.atMs < b.atMs || (a.atMs === b.atMs && a.order < b.order);
 
-/** A binary heap: the first is at 0, the children of `at` are at 2 at + 1 and 2 at + 2. */
+/** Inserts into a binary heap. The minimum is at index 0, and the children of index i are at 2i + 1 and 2i + 2. */
 function push(heap: Scheduled[], scheduled: Scheduled): void {
   let at = heap.length;
   heap.push(scheduled);

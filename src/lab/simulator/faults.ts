@@ -1,11 +1,12 @@
 /**
- * What goes wrong. Laws: each fault has an end of its own, or the operator's; what it touches, when and for how long is drawn
- * from the dice of the faults alone; and nothing is broken that the rest could not make good (DESIGN 10).
+ * Injects random faults into a simulation. Each fault either ends by itself or is repaired by the operator. Its target,
+ * time and duration come only from the faults' own generator. No fault destroys more data than the rest of the cluster
+ * can restore.
  *
- * What a run has drawn is its plan: played again with some of it left out, each of the others strikes when it did, and draws
- * what it drew. So a run that fails can be thinned (`shrink.ts`).
+ * The faults that a run draws form its plan. When the plan is replayed with some faults omitted, each remaining fault
+ * fires at the same time and draws the same numbers. `shrink.ts` uses this to minimize a failing run.
  *
- * The kinds are in `faults/`, by what they touch; which of them a run knows is drawn there as well (`profiles.ts`).
+ * The kinds of fault are in `faults/`, grouped by target. `faults/profiles.ts` chooses the kinds for a run.
  */
 import type { Message } from "../../lib/core/message.ts";
 import type { RngState } from "../scenario/rng.ts";
@@ -20,11 +21,11 @@ import { type FaultDeps, type FaultTable, FaultTools } from "./faults/tools.ts";
 import type { SimulatedNode } from "./node.ts";
 
 export interface RecordedFault {
-  /** From 1, in the order of the run that drew it. */
+  /** Faults are numbered from 1, in the order of the original run. */
   readonly number: number;
   readonly atMs: number;
   readonly kind: string;
-  /** Where the dice stood as it struck, and when all that is drawn in that moment had been. */
+  /** The generator's state before the fault fired (`from`) and after all draws of that instant (`to`). */
   readonly from: RngState;
   readonly to: RngState;
 }
@@ -35,9 +36,9 @@ export class Faults {
   readonly #faultTable: FaultTable;
   readonly #weights: ReadonlyMap<string, number>;
   readonly counts: Record<string, number> = {};
-  /** What has been drawn so far. */
+  /** The faults drawn so far. */
   readonly drawn: RecordedFault[] = [];
-  /** null: drawn as the run goes. */
+  /** The plan to replay, or null to draw faults during the run. */
   readonly #plan: readonly RecordedFault[] | null;
 
   constructor(options: FaultDeps, profile: string, plan: readonly RecordedFault[] | null = null) {
@@ -68,17 +69,17 @@ export class Faults {
     });
   }
 
-  /** No new ones; those that are there end. */
+  /** Ends the active faults and prevents new ones. */
   calm(): void {
     this.#tools.calm();
   }
 
-  /** To be told of all that nodes say: some die of it. */
+  /** Must be called for every message that a node sends, because messages trigger some faults. */
   said(node: SimulatedNode, message: Message): void {
     this.#tools.said(node, message);
   }
 
-  /** Misfortunes seldom come singly. `then`: what else is drawn in this moment. */
+  /** Fires a fault, and often schedules another shortly after. `then` makes the remaining draws of this instant. */
   #strike(then: () => void): void {
     if (this.#tools.isCalm) return;
     const { loop, timing, rng } = this.#options;

@@ -1,6 +1,6 @@
 /**
- * Keeps the real world out of a simulated one. Law: while a run is under way, whoever asks the machine for the time, for a
- * timer or for chance gets an exception, and the run fails even where that is swallowed: it could not be replayed.
+ * Keeps nondeterminism out of a simulation. During a run, any use of the real clock, a real timer or real randomness
+ * throws. The run fails even if the exception is swallowed, because the run could not be replayed.
  */
 import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
@@ -23,12 +23,12 @@ const FORBIDDEN: readonly Forbidden[] = [
 ];
 
 export interface DeterminismGuard {
-  /** What was called that must not be. */
+  /** The names of the forbidden functions that were called. */
   readonly caught: readonly string[];
   lift(): void;
 }
 
-/** `reached`: called with the name of what was reached for. */
+/** Replaces the forbidden functions with traps until `lift` is called. */
 export function forbidNondeterminism(): DeterminismGuard {
   const caught: string[] = [];
   const restore = FORBIDDEN.map(({ owner, name }) => {

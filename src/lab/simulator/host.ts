@@ -1,9 +1,9 @@
 /**
- * A process on a machine: it has a clock and a calendar of its own, does one thing at a time, and can stop doing anything for
- * a while: paused, its clock goes on; suspended with its machine, its clock stands still, and its calendar goes on.
+ * A simulated process on a host, with its own monotonic clock and wall clock. The process runs one callback at a time.
+ * While it is paused, both clocks advance. While its host is suspended, only the wall clock advances.
  *
- * Laws: what is due while it is paused happens when it goes on, in the order in which Node's event loop does: timers that
- * have run out, then input, then what waits for the input to have been read. A dead process does nothing more, ever.
+ * Callbacks that become due during a pause run on resumption, in the order of Node's event loop: expired timers, then
+ * input, then `afterInput` callbacks. A dead process never runs another callback.
  */
 import type { Clock, Timer, WallClock } from "../../lib/ports/clock.ts";
 import type { EventLoop, Scheduled } from "./event-loop.ts";
@@ -17,28 +17,28 @@ type Phase = (typeof PHASES)[number];
 
 export interface HostOptions {
   readonly loop: EventLoop;
-  /** Seconds that its clock counts in a second: 1 less or plus the drift. */
+  /** The speed of the monotonic clock relative to true time: 1 plus or minus the drift. */
   readonly clockRate: number;
   /**
-   * Told after each thing that it has done with what had come in: input itself only waits to be read, and changes nothing of
-   * what a server knows. Promises may not have settled yet.
+   * Called after each timer or `afterInput` callback, possibly before promises have settled. It is not called after
+   * input, which is only queued and does not change the server's state.
    */
   readonly onTurn: () => void;
 }
 
 export class Host {
   readonly #options: HostOptions;
-  /** Where the clock's present rate began: in ms of the world, less what it has slept, and by the clock. */
+  /** The moment at which the current clock rate took effect, in true time minus suspensions and in clock time. */
   #rateFrom: { readonly trueTimeMs: number; readonly clockMs: number };
   #clockRate: number;
   readonly #waiting: Record<Phase, (() => void)[]> = { timer: [], input: [], afterInput: [] };
   #isAlive = true;
   #isPaused = false;
-  /** In ms of the world; null: it is awake. */
+  /** The true time at which the host was suspended, or null if it is awake. */
   #asleepSinceMs: number | null = null;
-  /** How long it has been asleep so far. */
+  /** The total duration of past suspensions. */
   #sleptMs = 0;
-  /** By how much the calendar is off. */
+  /** The offset of the wall clock from true time. */
   #wallOffMs = 0;
 
   constructor(options: HostOptions) {
@@ -65,12 +65,12 @@ export class Host {
     return this.#isPaused;
   }
 
-  /** Something has come in from outside: a frame, an answer of the disk. */
+  /** Delivers external input, such as a frame or a disk completion. */
   input(callback: () => void): void {
     this.#run("input", callback);
   }
 
-  /** Something will come in. */
+  /** Delivers external input after `delayMs`. */
   inputAfter(delayMs: number, callback: () => void): void {
     this.#options.loop.after(delayMs, () => this.#run("input", callback));
   }
@@ -83,30 +83,30 @@ export class Host {
     this.#isPaused = true;
   }
 
-  /** With the machine. */
+  /** Suspends the whole host, which also stops the monotonic clock. */
   suspend(): void {
     this.#isPaused = true;
     this.#asleepSinceMs ??= this.#options.loop.nowMs;
   }
 
-  /** Somebody sets the calendar. */
+  /** Moves the wall clock ahead by `aheadMs`. */
   setWall(aheadMs: number): void {
     this.#wallOffMs += aheadMs;
   }
 
-  /** The moment of the world at which the clock shows `atMs`, if it does not sleep any more. */
+  /** Returns the true time at which the monotonic clock shows `atMs`, assuming no further suspension. */
   trueTimeMs(atMs: number): number {
     return this.#rateFrom.trueTimeMs + this.#sleptMs + (atMs - this.#rateFrom.clockMs) / this.#clockRate;
   }
 
-  /** The clock goes faster or slower from now on. What waits for a moment may be late by as much as it was too fast for. */
+  /** Changes the clock's speed from now on. Timers that are already set may fire late if the clock becomes faster. */
   setClockRate(clockRate: number): void {
     const clockMs = this.#nowMs();
     this.#rateFrom = { trueTimeMs: this.#awakeMs(), clockMs };
     this.#clockRate = clockRate;
   }
 
-  /** Also from suspension. */
+  /** Ends a pause or a suspension. */
   resume(): void {
     if (!this.#isPaused) return;
     if (this.#asleepSinceMs !== null) this.#sleptMs += this.#options.loop.nowMs - this.#asleepSinceMs;
@@ -136,7 +136,7 @@ export class Host {
     return this.#rateFrom.clockMs + (this.#awakeMs() - this.#rateFrom.trueTimeMs) * this.#clockRate;
   }
 
-  /** Now, in ms of the world, less what it has slept. */
+  /** Returns the current true time minus all suspensions. */
   #awakeMs(): number {
     return (this.#asleepSinceMs ?? this.#options.loop.nowMs) - this.#sleptMs;
   }
@@ -148,7 +148,8 @@ export class Host {
       if (this.#nowMs() < atMs) arm();
       else callback();
     };
-    // Rounding may bring it a hair before its moment, and a timer never fires early; nor where it has slept meanwhile.
+    // Rounding or a suspension can make the event come before `atMs`. A timer must never fire early, so `fire` then
+    // re-arms it.
     let scheduled: Scheduled | null = null;
     const arm = (): void => {
       scheduled = this.#options.loop.at(this.trueTimeMs(atMs) + 1e-6, () => this.#run("timer", fire));

@@ -1,6 +1,6 @@
 /**
- * One life of a node: a process on a machine, from its start to its end, and all that it has of the outside. Law: what it has
- * is its own (host, clock, lease, connection); only the disk is another's, who outlives it.
+ * One instance of a simulated node: a process from its start to its end, and the environment that it runs in. Each
+ * instance has its own host, clock, lease and connection. Only the disk outlives the instance.
  */
 
 import type { FormationDriver } from "../../lib/bootstrap/formation-driver.ts";
@@ -26,7 +26,7 @@ import type { SimulatedLink } from "./link.ts";
 import { observedCodec, observedStateMachine, observedStorage } from "./observers.ts";
 import type { Trace } from "./trace.ts";
 
-/** What all lives of a world share. */
+/** What all instances of a simulation share. */
 export interface SharedEnvironment {
   readonly loop: EventLoop;
   readonly broker: SimulatedBroker;
@@ -36,7 +36,7 @@ export interface SharedEnvironment {
   readonly timing: Timing;
   readonly snapshotEvery: number;
   readonly sizes: Required<NodeSizes>;
-  /** How far a clock may be off, in a second. */
+  /** The maximum clock drift, as a fraction. */
   readonly driftMax: number;
 }
 
@@ -47,15 +47,15 @@ export interface NodeInstance {
   link: SimulatedLink | null;
   node: OpenNode | null;
   driver: Driver | null;
-  /** Where its cluster forms itself. */
+  /** Set only if the nodes form the cluster themselves. */
   forming: FormationDriver | null;
   waitsOn: FormationWait | null;
   state: ServerState | null;
-  /** What checkers see of it, from when there is something to see. */
+  /** The checkers' view of the instance, or null until it has a state. */
   view: ServerView | null;
 }
 
-/** How often a clock is as far off as it may be. */
+/** The probability that a clock has the maximum drift. */
 const EXTREME_CLOCKS = 0.8;
 
 export function createInstance(name: string, rng: Rng, shared: SharedEnvironment, onTurn: () => void): NodeInstance {
@@ -78,13 +78,16 @@ export function createInstance(name: string, rng: Rng, shared: SharedEnvironment
 }
 
 export interface SimulatedMachine {
-  /** Of the process, and of its connection. */
+  /** The name of the process and of its connection. */
   readonly name: string;
   readonly files: MemoryFileSystem;
   readonly disk: DiskState;
 }
 
-/** What production code takes for the world. `onSaid`: told of every message of this life. */
+/**
+ * Builds the simulated environment for the production code. `onSend` is called for every message that the instance
+ * sends.
+ */
 export function environmentOf(
   instance: NodeInstance,
   machine: SimulatedMachine,
@@ -114,7 +117,7 @@ export function environmentOf(
   };
 }
 
-/** Tries until NATS is there. */
+/** Retries until the broker is up. */
 function connected(instance: NodeInstance, name: string, broker: SimulatedBroker, rng: Rng): Promise<SimulatedLink> {
   return new Promise((resolve) => {
     const dial = (): void => {

@@ -1,12 +1,13 @@
 /**
- * When a node's program could have heard "you lead, by a lease", in true time. Law: as the word that the threads of a node
- * share has it: from when it is written, within its deadlines by the machine's own clock, and not once the calendar has
- * outrun that clock by more than the margin since. A machine that sleeps asks nobody, so nobody is told there.
+ * Tracks the intervals of true time in which `isLeader()` could have returned true on a node. It models the lease cell
+ * that a node's threads share: a lease holds from when it is written, between its deadlines on the host's monotonic
+ * clock, and only until the wall clock has outrun that clock by more than the margin. A suspended host runs no code, so
+ * suspensions do not count.
  */
 import type { Lease } from "../../lib/core/effect.ts";
 import type { Host } from "./host.ts";
 
-/** The calendar is read in whole ms, twice. */
+/** The wall clock is read twice, and each reading is rounded to a whole ms. */
 const WALL_STEP_MS = 2;
 
 export class LeaseHold {
@@ -15,19 +16,19 @@ export class LeaseHold {
   readonly #held: (fromMs: number, untilMs: number) => void;
   #lease: Lease | null = null;
   #openedMs = 0;
-  /** By how much the calendar was ahead of the clock at the last pause. */
+  /** The wall clock minus the monotonic clock at the last `pause`. */
   #wallAheadMs = 0;
-  /** By how much it has jumped ahead since the lease was told; that clocks drift is in the margin. */
+  /** How far the wall clock has jumped ahead since the lease was set. Drift is covered by the margin. */
   #jumpedMs = 0;
 
-  /** `nowMs`: of the world. `held`: told of each stretch of it, once it is over. */
+  /** `nowMs` returns true time. `held` is called with each interval after the interval ends. */
   constructor(host: Host, nowMs: () => number, held: (fromMs: number, untilMs: number) => void) {
     this.#host = host;
     this.#nowMs = nowMs;
     this.#held = held;
   }
 
-  /** Whether it could be told now. */
+  /** Whether the lease holds at this moment. */
   get isHeld(): boolean {
     const nowMs = this.#nowMs();
     const lease = this.#lease;
@@ -43,7 +44,7 @@ export class LeaseHold {
     this.#jumpedMs = 0;
   }
 
-  /** Before the machine sleeps, or its calendar is set; the life may also be over. */
+  /** Ends the current interval. Called before a suspension, a clock change or the end of the instance. */
   pause(): void {
     this.#wallAheadMs = this.#aheadMs();
     if (this.#lease === null) return;
@@ -53,7 +54,7 @@ export class LeaseHold {
     this.#openedMs = this.#nowMs();
   }
 
-  /** The machine is awake again, or its calendar is set. */
+  /** Begins a new interval after a suspension or a clock change. */
   resume(): void {
     this.#openedMs = this.#nowMs();
     this.#jumpedMs += this.#aheadMs() - this.#wallAheadMs;

@@ -1,14 +1,14 @@
 /**
- * What the network does to a frame on its way from one machine to another. Law: rules are set and lifted by the faults alone,
- * and what they do to each frame is drawn from the weather's own dice; in calm weather every frame arrives, once, and those
- * of one connection in their order, as TCP has it.
+ * The simulated network's effect on frames between two hosts: latency, loss, duplication and reordering. Only faults
+ * add and remove rules, and all random choices come from the network's own generator. Without rules, every frame
+ * arrives exactly once and in connection order, as with TCP.
  */
 import type { Rng } from "../scenario/rng.ts";
 
 export interface Latency {
-  /** One way, to or from the broker. */
+  /** The latency of one hop, to or from the broker. */
   readonly hopMs: readonly [min: number, max: number];
-  /** How often a hop takes far longer, and up to how long. */
+  /** The probability of a latency spike. `spikeMs` is its maximum length. */
   readonly spikeChance: number;
   readonly spikeMs: number;
 }
@@ -20,21 +20,21 @@ export const LATENCIES: Readonly<Record<string, Latency>> = {
   wan: { hopMs: [10, 60], spikeChance: 0.01, spikeMs: 400 },
 };
 
-/** While it holds. `from` and `to`: null stands for anybody. */
+/** A condition on the link from `from` to `to`. An end of null matches any host. */
 export interface LinkRule {
   readonly from: string | null;
   readonly to: string | null;
-  /** Of being lost; 1: the link is cut. */
+  /** The probability of losing a frame. 1 cuts the link. */
   readonly loss: number;
   readonly duplication: number;
-  /** Of leaving the order, by up to `reorderMs`. */
+  /** The probability that a frame leaves the order and is delayed by up to `reorderMs`. */
   readonly reordering: number;
   readonly reorderMs: number;
-  /** Only frames of more bytes than this meet it. Default: all. */
+  /** The rule applies only to frames larger than this. Default: all frames. */
   readonly overBytes?: number;
 }
 
-/** One copy of a frame. `extraMs` null: in its order. */
+/** One delivered copy of a frame. `extraMs` is its out-of-order delay, or null if the copy arrives in order. */
 export interface Copy {
   readonly extraMs: number | null;
 }
@@ -69,7 +69,7 @@ export class LinkConditions {
     return this.#rng.chance(spikeChance) ? usualMs + this.#rng.unit() * spikeMs : usualMs;
   }
 
-  /** The copies that arrive of a frame of so many bytes; none: it is lost. */
+  /** Returns the copies of a frame that arrive. An empty list means that the frame is lost. */
   copies(from: string, to: string, bytes: number): readonly Copy[] {
     if (this.#storms.size === 0) return IN_ORDER;
     let copies: readonly Copy[] = IN_ORDER;
@@ -88,7 +88,7 @@ export class LinkConditions {
   }
 }
 
-/** The link from one machine to another is cut, one way. */
+/** Returns a rule that cuts the link in one direction. */
 export const cutLink = (from: string | null, to: string | null): LinkRule => ({
   from,
   to,

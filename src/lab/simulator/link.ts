@@ -1,10 +1,10 @@
 /**
  * A client's connection to the simulated NATS.
  *
- * Laws: frames keep their order each way, unless the weather says otherwise of one; a connection that is lost takes with it
- * what is on its way, and the client learns of that only after a while, during which it still believes itself connected;
- * what it then says is lost, or arrives late and in one burst where the line was only clogged. Once it knows, it sends
- * nothing until it is connected again; its subscriptions are then made anew.
+ * Frames keep their order in each direction unless a link rule reorders them. When a connection is lost, its frames in
+ * transit are lost too. The client notices only after a delay, and whatever it publishes meanwhile is lost. On a
+ * connection that is merely clogged, frames arrive late and in one burst. Once the client has noticed a loss, it sends
+ * nothing until it has reconnected and subscribed again.
  */
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/node/open-node.ts";
 import type { SimulatedBroker, SimulatedSubscription } from "./broker.ts";
@@ -21,10 +21,10 @@ export class SimulatedLink implements NatsLink {
   readonly #watchers: LinkWatcher[] = [];
   readonly #subscriptions = new Set<SimulatedSubscription>();
   connection: string;
-  /** Counts connections made: what belongs to an earlier one is lost. */
+  /** Incremented when the connection is lost or re-established, so that frames of an earlier connection are dropped. */
   #era = 1;
   #isUp = true;
-  /** The line is dead, whatever the client believes. */
+  /** Whether the connection is really dead, even if the client has not noticed yet. */
   #isLost = false;
   #isClosed = false;
   #cloggedUntilMs = 0;
@@ -47,7 +47,7 @@ export class SimulatedLink implements NatsLink {
     if (this.#isLost) return true;
     const { loop } = this.#broker.options;
     const era = this.#era;
-    // Not copied: whoever publishes leaves the bytes alone from then on, and one that does not is found out here.
+    // The bytes are not copied. A publisher must not modify them afterwards, and the simulation exposes one that does.
     loop.hop(this.#arrivalMs(), () => {
       if (this.#era === era) this.#broker.publish(this, subject, bytes, reply);
     });
@@ -94,15 +94,15 @@ export class SimulatedLink implements NatsLink {
   }
 
   /**
-   * The client's process is gone. The broker learns of it after `noticedMs`: at once from a kernel, which still sends what was
-   * said, late from the silence of a machine (`isSilent`), with which that is lost.
+   * Called when the client's process has died. The broker notices after `noticedMs`. After a kill, the kernel still
+   * sends the published frames. After a power loss (`isSilent`), they are lost.
    */
   abandon(noticedMs: number, isSilent: boolean): void {
     if (isSilent) this.#era += 1;
     this.#broker.options.loop.after(noticedMs, () => this.#broker.remove(this));
   }
 
-  /** The broker sends something; `extraMs`: out of order, and so much later. */
+  /** Delivers something from the broker to the client. With `extraMs`, it arrives that much later and out of order. */
   deliver(extraMs: number | null, receive: () => void): void {
     if (this.#isLost) return;
     const { loop, conditions } = this.#broker.options;
@@ -117,12 +117,12 @@ export class SimulatedLink implements NatsLink {
     loop.at(this.#lastToClientMs, arrived);
   }
 
-  /** Nothing passes for a while, either way; then all of it. */
+  /** Delays all traffic in both directions until `forMs` has passed. */
   clog(forMs: number): void {
     this.#cloggedUntilMs = this.#broker.options.loop.nowMs + forMs;
   }
 
-  /** The line is dead at once; the client learns of it after `noticedMs`, and is connected again `downMs` later. */
+  /** Breaks the connection now. The client notices after `noticedMs` and reconnects `downMs` later. */
   lose(noticedMs: number, downMs: number): void {
     if (this.#isLost || this.#isClosed) return;
     this.#isLost = true;
@@ -157,7 +157,7 @@ export class SimulatedLink implements NatsLink {
     });
   }
 
-  /** When the broker hears what is said now. */
+  /** Returns the time at which something sent now reaches the broker. */
   #arrivalMs(): number {
     const { loop, conditions } = this.#broker.options;
     const earliestMs = Math.max(loop.nowMs, this.#cloggedUntilMs) + conditions.hopMs();

@@ -1,8 +1,9 @@
 /**
- * Messages that a scenario keeps on their way, loses by kind, or sends late.
+ * Holds, blocks or delays messages as a scenario directs.
  *
- * Laws: what is held arrives only when it is let go, at whoever has the receiver's name by then; what is late keeps its order
- * on its link. Presences and clients' frames are no messages, and pass.
+ * A held message arrives only when it is released, at the process that has the receiver's name at that time. Delayed
+ * frames keep their order on each link. Presence frames and client frames are not Raft messages, and are never held or
+ * blocked.
  */
 
 import { createCodec } from "../../lib/wire/codec.ts";
@@ -32,7 +33,7 @@ export class MessageInterceptor {
   #blocks: Filter<string>[] = [];
   #delays: LinkDelay[] = [];
   #held: Held[] = [];
-  /** By link, when the last late one is due. */
+  /** The due time of the last delayed frame on each link. */
   readonly #lateUntilMs = new Map<string, number>();
   broker: SimulatedBroker | null = null;
 
@@ -57,19 +58,19 @@ export class MessageInterceptor {
     this.#delays.push(delay);
   }
 
-  /** Nothing is lost or late any more; what is held stays held. */
+  /** Removes all blocks and delays. Held messages stay held. */
   heal(): void {
     this.#blocks = [];
     this.#delays = [];
   }
 
-  /** Nothing more is held, and what was goes on. */
+  /** Stops holding messages and delivers those that are held. */
   release(): void {
     this.#holds = [];
     this.deliver({ kind: null, from: null, to: null });
   }
 
-  /** How many there were. */
+  /** Delivers the matching held messages and returns their number. */
   deliver(filter: Filter<string>): number {
     const matching = this.#matching(filter);
     this.drop(filter);
@@ -83,14 +84,14 @@ export class MessageInterceptor {
     return before - this.#held.length;
   }
 
-  /** A copy goes on, and the message stays held. */
+  /** Delivers a copy of each matching message, and keeps holding the original. */
   duplicate(filter: Filter<string>): number {
     const matching = this.#matching(filter);
     for (const { transit } of matching) this.broker?.pass(transit);
     return matching.length;
   }
 
-  /** True: it goes no further by itself. */
+  /** Returns true if the frame was blocked, held or delayed, in which case the broker must not deliver it. */
   intercept(transit: InTransit): boolean {
     if (this.#blocks.length + this.#holds.length > 0) {
       const message = this.#read(transit);

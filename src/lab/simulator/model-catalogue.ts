@@ -1,6 +1,6 @@
 /**
- * The parts of which a model's states are made, by numbers: servers as they may stand, messages as they may be said, and what
- * comes of each event at each server. Law: what was computed once is not computed again, and never changes.
+ * Numbers the server states and messages of the model checker, and caches the outcome of each event in each server
+ * state. Every outcome is computed once and never changes.
  */
 import type { Message } from "../../lib/core/message.ts";
 import { reasonOf } from "../../lib/errors.ts";
@@ -24,13 +24,16 @@ export const PERMUTATIONS: readonly Permutation[] = [
   [2, 0, 1],
   [2, 1, 0],
 ];
-/** Events by their codes: 0, a deadline; 1, a sync; then crashes, by how many writes are kept; then two for each message. */
+/**
+ * Event codes: 0 is a deadline, 1 is a sync, CRASH + n is a crash that keeps n writes, and each message has two codes
+ * from RECEIVE on.
+ */
 export const CRASH = 2;
 export const RECEIVE = 16;
 
-/** What an event comes to, by numbers. */
+/** The outcome of an event, in terms of catalogue numbers. */
 export interface EventOutcome {
-  /** -1: a term that is not entered, or a violation. */
+  /** The next server state, or -1 after a violation or if the term would exceed `termMax`. */
   readonly next: number;
   readonly sent: readonly number[];
   readonly violation: string | null;
@@ -41,21 +44,21 @@ export class Catalogue {
   readonly #nodeNumbers = new Map<string, number>();
   readonly messages: Message[] = [];
   readonly #messageNumbers = new Map<string, number>();
-  /** By node, then by event. */
+  /** Indexed by server state, then by event code. */
   readonly #outcomes: (EventOutcome | undefined)[][] = [];
-  /** By permutation, then by number. */
+  /** Indexed by permutation, then by catalogue number. */
   readonly #nodeImages: number[][] = PERMUTATIONS.map(() => []);
   readonly #messageImages: number[][] = PERMUTATIONS.map(() => []);
-  /** Of each message, those that no network may hold beside it. */
+  /** For each message, the messages that contradict it. */
   readonly #conflicts: number[][] = [];
   readonly #termMax: number;
 
-  /** Terms above `termMax` are not entered. */
+  /** Terms above `termMax` are not explored. */
   constructor(termMax: number) {
     this.#termMax = termMax;
   }
 
-  /** What no network may hold beside it. */
+  /** Returns the messages that must never be sent in the same run as `message`. */
   contradictions(message: number): readonly number[] {
     return this.#conflicts[message] ?? [];
   }

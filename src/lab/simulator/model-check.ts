@@ -1,18 +1,24 @@
 /**
- * All that an election among three servers may come to, up to a number of events: breadth first, by the production core.
+ * A model checker for elections among three servers. It runs the production core through every sequence of events up to
+ * a given depth, breadth first.
  *
- * What may happen at any moment: a deadline comes at any server; any message that was ever sent arrives, at whom it is for, so
- * that messages are lost, late, out of order and repeated at will (what was sent stays in the network for ever, and a loss is an
- * arrival that never comes); a disk makes its oldest write durable; a server crashes, once, with any number of its writes done
- * and the others lost, and starts again. Terms above `termMax` are not entered.
+ * These events are possible in every state:
+ * - A deadline expires on any server.
+ * - Any message that was ever sent arrives at its receiver. Sent messages stay in the network for ever, which models
+ *   loss, delay, reordering and duplication.
+ * - A disk makes its oldest write durable.
+ * - A server crashes, keeps any prefix of its pending writes, and restarts. The number of crashes is limited.
  *
- * Laws, asked of every state: one leader a term, also of leaders that are none any more (a heartbeat that was sent stays); one
- * vote a term, of a server over all its lives, by what it has told others and by what its disk says; on no disk does a term go
- * back; and the core's own invariants, of each state and each step. The first state that breaks one is reached by a shortest path.
+ * Terms above `termMax` are not explored.
  *
- * States that differ by the names of the servers alone are one (six to one at most): of their six namings the least counts. What
- * one server does with one event is computed once. A state is known by 64 bits of its hash; of n states two that differ
- * would be taken for one with a chance of n^2 / 2^65.
+ * These invariants are checked in every state: a term has one leader, counting former leaders by their heartbeats; a
+ * server votes once in a term across restarts, judging by its messages and by its disk; the term on a disk never
+ * decreases; and the core's own invariants hold for each state and step. The first violation is reached by a shortest
+ * path.
+ *
+ * States that differ only in the names of the servers are merged, by keeping the least of the six namings. The outcome
+ * of an event on a server is computed once. A state is identified by a 64-bit hash, so among n states the probability
+ * of a collision is about n^2 / 2^65.
  */
 
 import { StateTable } from "../../cli/commands/simulate/model-table.ts";
@@ -33,12 +39,12 @@ import {
 import { add, has, Level, RECORD, SERVERS } from "./model-state.ts";
 
 export interface ModelOptions {
-  /** Events from the beginning, at the most. */
+  /** The maximum number of events from the initial state. */
   readonly depth: number;
-  /** The search ends before it knows more than so many. */
+  /** The search stops when it has found this many states. */
   readonly statesMax: number;
   readonly termMax: number;
-  /** Of each server. */
+  /** The maximum number of crashes of each server. */
   readonly crashes: number;
   readonly onLevel?: (depth: number, states: number) => void;
 }
@@ -46,21 +52,21 @@ export interface ModelOptions {
 export interface PathStep {
   readonly node: NodeId;
   readonly event: ModelEvent;
-  /** What came of it; null: it is the one that ended in an exception. */
+  /** The result of the event, or null if the event threw an exception. */
   readonly transition: Transition | null;
 }
 
 export interface ModelVerdict {
-  /** All states that are reached by so many events, or by fewer, have been seen. */
+  /** All states reachable within this many events have been explored. */
   readonly depth: number;
   readonly states: number;
-  /** Events tried: a state may be reached in many ways. */
+  /** The number of events tried. A state may be reached by many of them. */
   readonly transitions: number;
-  /** More were not to be kept: the search ended where it knew so many. */
+  /** Whether the search stopped early at `statesMax`. */
   readonly isCut: boolean;
-  /** In which somebody leads, in one state or another. */
+  /** The terms that have a leader in at least one state. */
   readonly termsLed: readonly number[];
-  /** There are no other states: more events lead to none. */
+  /** Whether the state space is exhausted, so that more events lead to no new state. */
   readonly isComplete: boolean;
   readonly violation: { readonly what: string; readonly path: readonly PathStep[] } | null;
 }
@@ -115,7 +121,7 @@ class ModelSearch {
     return { depth, states, transitions: this.#transitions, isCut, isComplete, termsLed, violation };
   }
 
-  /** All that one more event leads to. */
+  /** Adds to `next` all states that are one event away from `level`. */
   #expand(level: Level, next: Level): ModelVerdict["violation"] {
     for (let place = 0; place < level.count; place++) {
       const state = level.at(place);
@@ -129,7 +135,9 @@ class ModelSearch {
     return null;
   }
 
-  /** Of all servers: the event's code, and the server's place below it. */
+  /**
+   * Returns the possible actions. Each holds the event code in its high bits and the server's index in its low bits.
+   */
   #actions(state: Uint32Array): number[] {
     const actions: number[] = [];
     for (let server = 0; server < SERVERS; server++) {
@@ -155,7 +163,7 @@ class ModelSearch {
     }
   }
 
-  /** Gives what it breaks; null: nothing. */
+  /** Tries one action, and returns the violation that it causes or null. */
   #try(state: Uint32Array, action: number, parent: number, next: Level): string | null {
     this.#transitions += 1;
     const server = action & ((1 << SERVER_BITS) - 1);
@@ -185,7 +193,7 @@ class ModelSearch {
     return { violation: null };
   }
 
-  /** Puts the least naming of `state` into `#least`; gives which permutation led there. */
+  /** Stores the least naming of `state` in `#least`, and returns the permutation that produces it. */
   #canonical(state: Uint32Array): number {
     let chosen = 0;
     this.#least.fill(0xffffffff);
@@ -197,7 +205,7 @@ class ModelSearch {
     return chosen;
   }
 
-  /** By the servers first, and only where those are the same by the messages. */
+  /** Compares the server states first, and the messages only if those are equal. */
   #isLess(state: Uint32Array, permutation: number): boolean {
     const to = PERMUTATIONS[permutation] ?? [];
     for (let place = 0; place < SERVERS; place++) {
@@ -237,12 +245,12 @@ class ModelSearch {
   #nodeAt = (state: Uint32Array, server: number): ModelNode => this.#catalogue.node(state[server] ?? 0);
 
   /**
-   * How state `number` is reached, and `last` after it, under the names that the servers had at the beginning: each state is kept
-   * under its least naming, so what led from one to the next is named back.
+   * Returns the path to state `number`, followed by the action `last`. Each state is stored under its least naming, so
+   * the actions are renamed back to the servers' initial names.
    */
   #path(number: number, last: number): PathStep[] {
     const actions = [...this.#known.actionsTo(number), last];
-    /** From the names of the state that is kept to those of the path. */
+    /** Maps the names in the stored state to the names on the path. */
     let names: Permutation = PERMUTATIONS[0] ?? [];
     const nodes = MODEL_IDS.map((id) => newNode(id, this.#options.crashes));
     return actions.map((action) => {
@@ -259,7 +267,7 @@ class ModelSearch {
   }
 }
 
-/** `names` undoes `renaming` first. */
+/** Returns the permutation that undoes `renaming` and then applies `names`. */
 const after = (names: Permutation, renaming: Permutation): Permutation =>
   names.map((_, place) => names[renaming.indexOf(place)] ?? 0);
 

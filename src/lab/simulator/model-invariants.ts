@@ -1,7 +1,10 @@
-/** What no two messages of one run may say. Laws: one leader a term; one vote a term, of a server over all its lives. */
+/**
+ * The model checker's invariants on pairs of messages: a term has one leader, and a server votes once in a term, even
+ * across restarts.
+ */
 import type { Message } from "../../lib/core/message.ts";
 
-/** Two leaders of a term, or two votes of one server in one. */
+/** Returns whether the messages show two leaders in one term, or two different votes of one server in one term. */
 export function contradict(a: Message, b: Message): boolean {
   if (a.term !== b.term) return false;
   if (a.body.type === "heartbeat" && b.body.type === "heartbeat") return a.from.id !== b.from.id;

@@ -1,16 +1,20 @@
 /**
- * One server of the model: the production core over an abstract clock and a disk that loses what is not durable.
+ * One server of the model checker: the production core with an abstract clock and a disk that loses writes that are not
+ * durable.
  *
- * Law: what a server does here, the production core does: `step` is called as it is, and its invariants are asked after each
- * call. Only what cannot matter to an election is made the same, so that there are finitely many states:
- * - time: a deadline may come at any moment, so all deadlines are one number; whether the leader was heard lately is the model's
- *   choice with each message for which it matters; dice decide nothing but deadlines, so their state is fixed;
- * - hints that a leader is gone do not come: what they do, lift its protection and cut a wait short, happens here at any moment
- *   without them, and who campaigns without a PreVote stands where one is who won it, since that changes nobody else; nor is an
- *   heir named, who would be the first to get one;
- * - writes are numbered from the last durable one, and what only holds messages joins the write that it waits for;
- * - what a leader knows of its followers' logs: AppendEntries and its answers are always lost here, as the network may;
- * - leases: there are none (`leaseMs` 0).
+ * The model calls the production `step` unchanged and checks the core's invariants after each call. To keep the state
+ * space finite, it normalizes whatever cannot affect an election:
+ * - Time. A deadline may expire at any moment, so all deadlines have one value. The model chooses whether the leader
+ *   was seen recently, for each message where that matters. Randomness affects only deadlines, so the generator's state
+ *   is fixed.
+ * - Hints that a leader is gone never arrive, and no successor is named. Their effects, ending leader stickiness and
+ *   shortening a wait, can happen here at any moment anyway. A server that skips PreVote is in the same state as one
+ *   that won it, because PreVote changes no other server.
+ * - Writes are numbered from the last durable one. A write that only holds messages is merged into the write that it
+ *   waits for.
+ * - The leader's knowledge of its followers' logs is fixed. AppendEntries and its responses are always lost, which the
+ *   network permits.
+ * - Leases are disabled (`leaseMs` is 0).
  */
 import type { Effect } from "../../lib/core/effect.ts";
 import type { Entry } from "../../lib/core/entry.ts";
@@ -35,41 +39,44 @@ type Persist = Extract<Effect, { type: "persist" }>;
 /** One server between two events, in its canonical form. */
 export interface ModelNode {
   readonly state: ServerState;
-  /** What a crash leaves. */
+  /** The durable state, which survives a crash. */
   readonly disk: { readonly hardState: HardState; readonly entries: readonly Entry[] };
-  /** Asked for and not durable, oldest first. */
+  /** The pending writes, oldest first. */
   readonly writes: readonly Persist[];
   readonly crashesLeft: number;
 }
 
-/** What may happen to one server. */
+/** An event on one server. */
 export type ModelEvent =
-  /** Its deadline comes; a leader finds that it has lost touch with the majority. */
+  /** The server's deadline expires. A leader then finds that it has lost contact with the majority. */
   | { readonly type: "deadline" }
-  /** `leaderIsFresh`: it has heard its leader within the least election timeout. */
+  /** `leaderIsFresh` says whether the server received a message from its leader within the minimum election timeout. */
   | { readonly type: "hear"; readonly message: Message; readonly leaderIsFresh: boolean }
-  /** The oldest write becomes durable, what it held leaves, and the server learns of it. */
+  /** The oldest write becomes durable, the messages that it held are sent, and the server is notified. */
   | { readonly type: "sync" }
-  /** The first `kept` writes are durable, though nobody has learnt of it; the others are lost. It starts again. */
+  /**
+   * The server crashes and restarts. Its first `kept` pending writes become durable without notification, and the rest
+   * are lost.
+   */
   | { readonly type: "crash"; readonly kept: number };
 
 export interface Transition {
   readonly node: ModelNode;
-  /** In their canonical form; those of the election alone. */
+  /** The election messages that were sent, in canonical form. */
   readonly sent: readonly Message[];
-  /** What the core was told and what it answered, in order, for who reads the path. */
+  /** The core's events and effects in order, for printing a path. */
   readonly steps: readonly { readonly event: Event; readonly effects: readonly Effect[] }[];
 }
 
 export const MODEL_IDS: readonly NodeId[] = ["n1", "n2", "n3"];
 const memberOf = (id: NodeId): Member => ({ id, incarnation: `${id}-disk` });
 const CONFIGURATION = configurationOfVoters(MODEL_IDS.map(memberOf));
-/** Any finite one: it is never compared but with times that are before or after all. */
+/** Any finite value works, because it is compared only with SOON_MS and LATE_MS. */
 const DEADLINE_MS = 1_000;
 const SOON_MS = 0;
 const LATE_MS = 1_000_000;
 
-/** What breaks a rule; the search ends with it. */
+/** Thrown when an invariant is violated, which ends the search. */
 export class ModelViolation extends Error {}
 
 export function newNode(id: NodeId, crashes: number): ModelNode {
@@ -88,7 +95,7 @@ function started(id: NodeId, disk: ModelNode["disk"], crashesLeft: number): Tran
   return advanced({ state, disk, writes: [], crashesLeft }, { type: "connected" }, SOON_MS);
 }
 
-/** What comes of `event`. @throws ModelViolation, or whatever the core throws. */
+/** Applies `event` to a copy of the server. @throws ModelViolation, or whatever the core throws */
 export function happen(node: ModelNode, event: ModelEvent): Transition {
   const copy: ModelNode = { ...node, state: structuredClone(node.state) };
   switch (event.type) {
@@ -118,8 +125,8 @@ function advanced(node: ModelNode, event: Event, nowMs: number): Transition {
 }
 
 /**
- * What only holds messages goes with the write that it waits for (group commit): the network may lose them, so that they leave
- * later is nothing new; nor is it that a message leaves twice.
+ * Merges a write that only holds messages into the previous write (group commit), and drops duplicate messages. This
+ * hides no behaviour, because the network can delay and duplicate messages anyway.
  */
 function enqueued(queue: readonly Persist[], write: Persist, event: Event): readonly Persist[] {
   const held = new Set(queue.flatMap(({ release }) => release.map(keyOf)));
@@ -148,7 +155,9 @@ function crashed({ state, disk, writes, crashesLeft }: ModelNode, kept: number):
   return next;
 }
 
-/** Laws of the disk: the term there never goes back, and a vote there stands within its term. */
+/**
+ * Applies a write, and checks that the term on disk never decreases and that a vote is never changed within its term.
+ */
 function diskAfter(disk: ModelNode["disk"], { hardState, entries }: Persist): ModelNode["disk"] {
   const { term, votedFor } = disk.hardState;
   if (hardState !== null && hardState.term < term) throw new ModelViolation("the term on the disk goes back");
@@ -160,7 +169,7 @@ function diskAfter(disk: ModelNode["disk"], { hardState, entries }: Persist): Mo
   return { hardState: hardState ?? disk.hardState, entries: kept };
 }
 
-/** What may be of use to anybody; the log's own messages are always lost. */
+/** Keeps the messages that can affect an election. Replication messages are always lost. */
 function ofElections(messages: readonly Message[], cause: Event | null): Message[] {
   const received = cause?.type === "receive" ? cause.message : null;
   return messages.flatMap((message) => {
@@ -174,7 +183,7 @@ function ofElections(messages: readonly Message[], cause: Event | null): Message
       case "heartbeat":
         return [{ ...message, body: { type: body.type, round: 1, commitIndex: 0 } }];
       case "heartbeatAck":
-        // To a leader of this very term it says nothing that matters to an election here.
+        // An acknowledgement to a leader of the same term cannot affect an election in this model.
         if (received !== null && received.term === term) return [];
         return [{ ...message, body: { ...body, round: 1, verifiedIndex: 0, matchIndex: 0, priority: 0 } }];
       default:
@@ -183,10 +192,10 @@ function ofElections(messages: readonly Message[], cause: Event | null): Message
   });
 }
 
-/** The same for all that cannot be told apart by what may still happen. Changes the state in place. */
+/** Normalizes a server so that states with the same possible futures are equal. Mutates `state`. */
 export function canonical({ state, disk, writes, crashesLeft }: ModelNode): ModelNode {
   const durable = state.durableWriteId;
-  /** By the place of the write with which it becomes durable, from 1; 0: it is. */
+  /** Renumbers a write by its position among the pending writes, from 1. A durable write gets 0. */
   const numbered = (writeId: number): number =>
     writeId <= durable ? 0 : 1 + writes.filter((write) => write.writeId < writeId).length;
   state.writeId = writes.length;
@@ -244,7 +253,7 @@ function canonicalRole({ self }: ServerState, role: Role, numbered: (writeId: nu
       return campaigning(role);
     case "leader": {
       const others = MODEL_IDS.filter((id) => id !== self.id).map(memberOf);
-      // Something is on its way to each of them, and never arrives.
+      // Each follower has a batch in flight that never arrives.
       const inFlight = (): { lastIndex: number; bytes: number }[] => [{ lastIndex: 0, bytes: 0 }];
       const progress = others.map((member) => ({ ...newProgress(member, 0, 0), inFlight: inFlight() }));
       return {
@@ -266,20 +275,20 @@ function canonicalRole({ self }: ServerState, role: Role, numbered: (writeId: nu
   }
 }
 
-/** Whether it makes a difference when this server has last heard its leader. */
+/** Returns whether the handling of the message depends on how recently the server's leader was seen. */
 export const dependsOnFreshness = ({ state }: ModelNode, { body }: Message): boolean =>
   state.role.name === "follower" &&
   state.role.leader !== null &&
   (body.type === "preVoteRequest" || body.type === "voteRequest");
 
-/** Equal where the values are, whatever objects they are made of. */
+/** Returns a string that is equal for structurally equal values. */
 export function keyOf(value: unknown): string {
   const writer = new ValueWriter();
   writer.write(value);
   return writer.bytes().toString("latin1");
 }
 
-/** A renaming of the servers: the name of `MODEL_IDS[i]` becomes that of `MODEL_IDS[to[i]]`. */
+/** A renaming of the servers, in which `MODEL_IDS[i]` becomes `MODEL_IDS[permutation[i]]`. */
 export type Permutation = readonly number[];
 
 export const renamedNode = (node: ModelNode, permutation: Permutation): ModelNode =>

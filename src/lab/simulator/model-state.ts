@@ -1,13 +1,13 @@
 /**
- * A state of the model as words: a number for each server, then a bit for each message that was ever sent; and the states of one
- * depth, side by side. Law: a state of the search is never an object of its own.
+ * The packed form of a model state: one 32-bit cell for each server's catalogue number, then one bit for each message
+ * that was sent. The states of one depth share a typed array, so the search allocates no object for a state.
  */
 import { MODEL_IDS } from "./model-node.ts";
 
 export const SERVERS = MODEL_IDS.length;
-/** Of 32 messages each. */
+/** Each cell holds the bits of 32 messages. */
 export const MESSAGE_CELLS = 12;
-/** Words of a state. */
+/** The number of cells in a state. */
 export const RECORD = SERVERS + MESSAGE_CELLS;
 
 export const has = (state: Uint32Array, message: number): boolean =>

@@ -1,8 +1,8 @@
 /**
- * One node of the cluster, through all its lives: production core, driver, storage and codec, on a simulated machine.
+ * One simulated node across all its instances: the production core, driver, storage and codec on a simulated host.
  *
- * Laws: what survives a life is its disk, as the kind of death left it, and nothing else. A node that ends its own life does
- * so only for a reason that was given to it; for any other it is reported.
+ * Only the disk survives an instance, in the condition in which the crash left it. A node may stop by itself only
+ * because of an injected fault. Any other stop is reported as a violation.
  */
 
 import type { Message } from "../../lib/core/message.ts";
@@ -24,33 +24,33 @@ import type { Host } from "./host.ts";
 import { createInstance, environmentOf, type NodeInstance, type SharedEnvironment } from "./instance.ts";
 import type { SimulatedLink } from "./link.ts";
 
-/** What all nodes of a world share. */
+/** What all nodes of a simulation share. */
 export interface NodeSurroundings extends SharedEnvironment {
   readonly onSend: (node: SimulatedNode, message: Message) => void;
-  /** Where somebody has written down what is to happen. */
+  /** Set when a scenario drives the simulation. */
   readonly scripted?: Scripted;
 }
 
-/** What is else drawn, or a violation. */
+/** A scenario's settings for what would otherwise be random or count as a violation. */
 export interface Scripted {
   readonly priorityOf: (id: string) => number;
-  /** Codes with which a node may stop, or refuse to start. */
+  /** The error codes with which a node may stop or refuse to start. */
   readonly mayStopWith: ReadonlySet<string>;
 }
 
-/** How a life ends from outside. "kill": the process; "power": the machine, and with it what was not synced. */
+/** "kill" ends the process. "power" also stops the host, which may lose data that was not synced. */
 export type CrashKind = "kill" | "power";
 
 const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
 export class SimulatedNode {
   readonly id: string;
-  /** The process's; another than its id where two run under one. */
+  /** The name of the process. It differs from `id` when two processes share one id. */
   readonly name: string;
   readonly disk: DiskState;
-  /** How much it would rather lead than others. */
+  /** The node's leadership priority. */
   readonly priority: number;
-  /** Entries between two snapshots: each node may be told another number. */
+  /** The number of entries between two snapshots, which may differ between nodes. */
   readonly #snapshotEvery: number;
   files = new MemoryFileSystem();
   readonly #rng: Rng;
@@ -61,15 +61,18 @@ export class SimulatedNode {
   #instanceCount = 0;
   #instance: NodeInstance | null = null;
   #identity: Identity | null = null;
-  /** The disk has been made to fail in this life: then the node may stop. */
+  /** Whether a disk failure was injected into this instance, which allows the node to stop. */
   mayFail = false;
-  /** The disk has had no room in this life: then it may refuse to start, but not stop. */
+  /** Whether this instance found its disk full, which allows the node to refuse to start, but not to stop. */
   metFullDisk = false;
-  /** The disk was damaged while the node was down: then it may refuse to start, unless nothing that counts has met it. */
+  /**
+   * Whether the disk was damaged while the node was down, which allows the node to refuse to start. A successful start
+   * clears the flag.
+   */
   isDamaged = false;
-  /** It has refused to start. */
+  /** Whether the node has refused to start. */
   hasRefused = false;
-  /** Why the latest life ended by itself, or did not begin; null: it did not. */
+  /** The error code with which the latest instance stopped or refused to start, or null. */
   stopCode: string | null = null;
 
   constructor(id: string, rng: Rng, around: NodeSurroundings, disk: DiskState, name = id) {
@@ -92,7 +95,7 @@ export class SimulatedNode {
     return this.#instance !== null;
   }
 
-  /** Running, formed, and taking part. */
+  /** null unless the node is running as part of a formed cluster. */
   get driver(): Driver | null {
     return this.#instance?.driver ?? null;
   }
@@ -126,13 +129,15 @@ export class SimulatedNode {
     return this.#instance?.link ?? null;
   }
 
-  /** Sets the lease duration that the node asks for. A running node takes it at once, which spares a rolling restart. */
+  /**
+   * Sets the lease duration that the node requests. A running node adopts it at once, which spares a rolling restart.
+   */
   preferLease(leaseMs: number): void {
     this.#preferences = { ...this.#preferences, leaseMs };
     if (this.state !== null) this.state.preferences = this.#preferences;
   }
 
-  /** Opens the folder and the connection, and resolves once that is done. Rejects where the folder is refused. */
+  /** Starts a new instance and opens its folder and connection. Rejects if the folder is refused. */
   async open(): Promise<OpenNode> {
     this.#instanceCount += 1;
     this.mayFail = false;
@@ -170,7 +175,9 @@ export class SimulatedNode {
     return node;
   }
 
-  /** From opening to taking part; `formation`: of a folder that is new. What goes wrong is reported. */
+  /**
+   * Opens the node and joins the cluster. `formation` initializes a new folder. Errors are reported to the checkers.
+   */
   async start(formation: Formation | null): Promise<void> {
     const opening = this.open();
     const instance = this.#instance;
@@ -183,7 +190,7 @@ export class SimulatedNode {
     }
   }
 
-  /** The same where the processes form their cluster themselves; `onFormed`: once it is of one. */
+  /** Like `start`, but runs the formation protocol. `onFormed` is called once the node belongs to a cluster. */
   async startAmongOthers(size: number, leaseMs: number, onFormed: (formation: Formation) => void): Promise<void> {
     const opening = this.open();
     const instance = this.#instance;
@@ -201,12 +208,12 @@ export class SimulatedNode {
     }
   }
 
-  /** On whom its formation waits. */
+  /** What the node's formation is waiting for, or null. */
   get waitsOn(): FormationWait | null {
     return this.#instance?.waitsOn ?? null;
   }
 
-  /** A program on the node's own machine reads there, whether the node leads or not. False: the node is down. */
+  /** Reads as a program on the node's host would, whether or not the node leads. Returns false if the node is down. */
   read(consistency: Consistency, query: Uint8Array, respond: Respond): boolean {
     const instance = this.#instance;
     if (instance === null || instance.driver === null) return false;
@@ -227,7 +234,7 @@ export class SimulatedNode {
     if (instance !== null && instance === this.#instance) instance.driver = driver;
   }
 
-  /** In order: says good-bye, syncs nothing anew, and is gone. */
+  /** Stops the node gracefully. It announces its departure and starts no new sync. */
   close(): void {
     const instance = this.#instance;
     if (instance === null || instance.driver === null) return;
@@ -236,7 +243,7 @@ export class SimulatedNode {
     instance.host.input(() => void driver.close());
   }
 
-  /** The machine sleeps, and its clock with it. */
+  /** Suspends the host, which stops its monotonic clock. */
   suspend(): void {
     this.#instance?.lease.pause();
     this.#instance?.host.suspend();
@@ -259,12 +266,12 @@ export class SimulatedNode {
     this.#instance?.lease.resume();
   }
 
-  /** The world ends: what is held so far is told. */
+  /** Reports the current lease interval to the checkers, at the end of a simulation. */
   reportLease(): void {
     this.#instance?.lease.pause();
   }
 
-  /** `survives`: what of the unsynced writes; drawn. */
+  /** `survives` chooses how much of the unsynced data survives a power loss. Default: a random amount. */
   die(death: CrashKind, survives: Choose = (bound) => this.#rng.below(bound)): void {
     const instance = this.#instance;
     if (instance === null) return;
@@ -275,21 +282,24 @@ export class SimulatedNode {
     else this.files.kill();
   }
 
-  /** A new disk, with nothing on it: what comes up next is another member. */
+  /** Installs an empty disk, so that the next instance is a new incarnation. */
   replaceDisk(): void {
     this.files = new MemoryFileSystem();
     this.isDamaged = false;
     this.hasRefused = false;
   }
 
-  /** Sets the disk aside. Until `discardCopy`, the node runs on a copy of it and reports to `judge`. The node must be down. */
+  /**
+   * Sets the disk aside. Until `discardCopy`, the node runs on a copy of it and reports to `checkers`. The node must be
+   * down.
+   */
   runOnCopy(checkers: Checkers): void {
     this.#original = { files: this.files, around: this.#around };
     this.files = this.files.copy();
     this.#around = { ...this.#around, checkers };
   }
 
-  /** Returns to the disk and the judge that `runOnCopy` set aside. The node must be down. */
+  /** Returns to the disk and the checkers that `runOnCopy` set aside. The node must be down. */
   discardCopy(): void {
     if (this.#original === null) return;
     this.files = this.#original.files;
@@ -297,7 +307,7 @@ export class SimulatedNode {
     this.#original = null;
   }
 
-  /** After each event of the process, promises and all. */
+  /** Called after each event of the process, once its promises have settled. */
   check(): void {
     const instance = this.#instance;
     if (instance === null || instance.state === null || this.#identity === null) return;

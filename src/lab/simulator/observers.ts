@@ -1,6 +1,6 @@
 /**
- * What passes between a node and what it rests on, told to the judge: its storage, its codec, its machine. Law: to witness
- * changes nothing; what is confirmed is told before the node hears of it.
+ * Wrappers around a node's storage, codec and state machine that report each call to the checkers. They do not change
+ * behaviour. The checkers learn of a confirmed write before the node does.
  */
 import type { Message } from "../../lib/core/message.ts";
 import type { LogPosition, Member } from "../../lib/core/types.ts";
@@ -61,7 +61,7 @@ const observedSnapshots = (store: SnapshotStore, onCommitted: (last: LogPosition
   },
 });
 
-/** `onSaid`: told of every message as it is put into bytes. */
+/** `onSend` is called for every message as it is encoded. */
 export const observedCodec = (codec: Codec, onSend: (message: Message) => void): Codec => ({
   decode: (bytes) => codec.decode(bytes),
   encode: (frame) => {

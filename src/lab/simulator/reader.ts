@@ -1,7 +1,7 @@
 /**
- * Programs on the nodes' own machines that do nothing but read, there and now. What they are told is not looked at (the
- * clients' history is for that); where they are served is. Law: a read is asked of any node that runs, more often of one that
- * believes that it leads: of those there may be several.
+ * Issues linearizable reads directly on the nodes. The results are ignored, because the clients' history covers values.
+ * The checkers examine only the index at which each read is served. Reads go to any node, with a bias towards nodes
+ * that believe that they lead, of which there may be several.
  */
 import { byteStringOf } from "../../lib/kv/bytes.ts";
 import { encodeQuery } from "../../lib/kv/format.ts";
@@ -13,7 +13,7 @@ export interface ReaderOptions {
   readonly loop: EventLoop;
   readonly rng: Rng;
   readonly nodes: readonly SimulatedNode[];
-  /** Between two reads, at most. */
+  /** The longest pause between two reads. */
   readonly pauseMs: number;
 }
 

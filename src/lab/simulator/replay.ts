@@ -1,9 +1,9 @@
 /**
- * Takes the steps of a recording again, with the core of this program.
+ * Replays the steps of a recording through this program's core.
  *
- * Law: a replay is the same, bit for bit, or says where it first was not: each step must give the effects that it gave then
- * (or end in an exception, as it did then), each chunk must begin where the one before has ended, and at the end the core must
- * know what it knew. After a difference nothing more is said: everything could follow from it.
+ * A replay either matches bit for bit or reports the first difference. Each step must produce the recorded effects or
+ * exception, each chunk must begin in the state in which the previous one ended, and the final state must match. The
+ * replay stops at the first difference, because later ones could merely result from it.
  */
 import type { Effect } from "../../lib/core/effect.ts";
 import { captureBeforeStep, checkState, checkStep } from "../../lib/core/invariants.ts";
@@ -14,31 +14,31 @@ import { hashOfState, type RecordedStep, type Recording } from "../../lib/diagno
 import { ValueWriter } from "../../lib/diagnostics/recorder/value-writer.ts";
 
 export interface ReplayedStep extends RecordedStep {
-  /** As the node counted them, from 1. */
+  /** The step's number on the recording node, from 1. */
   readonly number: number;
-  /** What it gives now; null: an exception. */
+  /** The effects in the replay, or null if the step threw. */
   readonly now: readonly Effect[] | null;
   readonly error: Error | null;
 }
 
-/** `effects`, `exception`: of this step; `state`: what the core knows after it. */
+/** "effects" and "exception" concern the step itself. "state" concerns the core's state after the step. */
 export type DifferenceKind = "effects" | "exception" | "state";
 
 export interface Difference {
   readonly kind: DifferenceKind;
-  /** null: there was no step at all. */
+  /** null if no step was replayed. */
   readonly step: ReplayedStep | null;
 }
 
 export interface Replayed {
-  /** Taken again. */
+  /** The number of replayed steps. */
   readonly steps: number;
-  /** Of the first and the last of them; null: there were none. */
+  /** The times of the first and the last step, or null if there were no steps. */
   readonly fromMs: number | null;
   readonly untilMs: number | null;
-  /** null: the same, bit for bit. */
+  /** null if the replay matched bit for bit. */
   readonly difference: Difference | null;
-  /** The first invariant that was found broken, as it may have been then. */
+  /** The first invariant violation, which may also have occurred in the recorded run. */
   readonly broken: { readonly step: number; readonly message: string } | null;
   readonly stateHash: string;
 }
@@ -67,7 +67,7 @@ class Replay {
     this.#onStep = onStep;
   }
 
-  /** False: there is a difference. */
+  /** Replays one chunk. Returns false once there is a difference. */
   goesOnWith(state: ServerState, steps: readonly RecordedStep[]): boolean {
     if (this.#state !== null && hashOfState(this.#state) !== hashOfState(state)) this.#differs("state");
     this.#state = state;

@@ -1,8 +1,9 @@
 /**
- * One seed, one world, one verdict: first everything that can go wrong does (safety), then nothing does any more, and the
- * cluster must get over it (liveness): a leader, everybody caught up, every client answered, within bounds.
+ * Simulates one seed and returns a verdict. The first phase injects faults and checks safety. The second, calm phase
+ * checks liveness: within a time limit there must be a leader, every voter must catch up, and every client must get a
+ * response.
  *
- * Law: the seed and the options decide everything; two runs of them have the same trace, whatever the machine.
+ * The seed and the options determine everything, so two runs have the same trace on any host.
  */
 import { DEFAULT_TIMING, DRIFT_MAX, FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
 import { History } from "../checkers/history.ts";
@@ -21,17 +22,17 @@ import { SimulatedClient } from "./workload.ts";
 
 export interface SimulationOptions {
   readonly seed: number;
-  /** Voters at the beginning; null: the seed decides. */
+  /** The initial number of voters, or null to let the seed decide. */
   readonly nodes: number | null;
-  /** Of the faults, see `faults/profiles.ts`; null, the default: the seed decides. */
+  /** The fault profile (see `faults/profiles.ts`). Default: null, which lets the seed decide. */
   readonly profile?: string | null;
-  /** Instead of what the seed would draw; null, the default: that. */
+  /** The faults to replay. Default: null, which draws them from the seed. */
   readonly plan?: readonly RecordedFault[] | null;
-  /** How long things go wrong; null, the default: the seed decides. */
+  /** The duration of the fault phase. Default: null, which lets the seed decide. */
   readonly faultMs?: number | null;
-  /** Told in the end what has gone wrong, of how many voters. */
+  /** Called at the end with the faults that occurred and the initial number of voters. */
   readonly onPlan?: (plan: readonly RecordedFault[], voters: number) => void;
-  /** Gets every line of the trace. */
+  /** Receives every line of the trace. */
   readonly onLine?: (line: string) => void;
 }
 
@@ -41,7 +42,7 @@ export interface Verdict {
   readonly simulatedMs: number;
   readonly events: number;
   readonly operations: number;
-  /** From the beginning of the calm until all was well. */
+  /** The time from the end of the faults until the cluster had recovered. */
   readonly recoveryMs: number;
   readonly faults: Readonly<Record<string, number>>;
   readonly traceHash: string;
@@ -50,7 +51,7 @@ export interface Verdict {
 const TIMINGS: readonly { readonly timing: Timing; readonly climates: readonly string[] }[] = [
   { timing: DEFAULT_TIMING, climates: ["machine", "lan", "cloud"] },
   { timing: DEFAULT_TIMING, climates: ["lan", "cloud"] },
-  // As people have it who found the default too lively for their network.
+  // Longer timeouts, as users choose on a slower network.
   {
     timing: { electionTimeoutMinMs: 1_000, electionTimeoutMaxMs: 2_000, heartbeatMs: 200, earlyStartStepMs: 20 },
     climates: ["lan", "cloud"],
@@ -59,7 +60,7 @@ const TIMINGS: readonly { readonly timing: Timing; readonly climates: readonly s
     timing: { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 6_000, heartbeatMs: 1_000, earlyStartStepMs: 50 },
     climates: ["cloud", "wan"],
   },
-  // As NATS has it in its own Raft.
+  // The timeouts of NATS's own Raft.
   {
     timing: { electionTimeoutMinMs: 4_000, electionTimeoutMaxMs: 9_000, heartbeatMs: 1_000, earlyStartStepMs: 50 },
     climates: ["lan", "cloud", "wan"],
@@ -72,14 +73,14 @@ const TIMINGS: readonly { readonly timing: Timing; readonly climates: readonly s
     timing: { electionTimeoutMinMs: 50, electionTimeoutMaxMs: 100, heartbeatMs: 15, earlyStartStepMs: 2 },
     climates: ["machine"],
   },
-  // Hardly randomized: elections are split again and again.
+  // There is hardly any randomization, so votes split repeatedly.
   {
     timing: { electionTimeoutMinMs: 200, electionTimeoutMaxMs: 208, heartbeatMs: 40, earlyStartStepMs: 1 },
     climates: ["machine", "lan"],
   },
 ];
 
-/** Where clocks and leases are as bad as is promised for, those who wait should run out in the same moment. */
+/** Timings for runs with maximum drift and leases, in which the followers' timers should expire almost together. */
 const HARDLY_SPREAD: typeof TIMINGS = [
   ...TIMINGS.slice(-1),
   {
@@ -88,7 +89,7 @@ const HARDLY_SPREAD: typeof TIMINGS = [
   },
 ];
 
-/** How long a sync takes, in least election timeouts: a quick disk, a common one, one that is hardly good enough. */
+/** Ranges of sync durations, in minimum election timeouts: a fast disk, a typical disk and a barely adequate disk. */
 const SYNCS: readonly (readonly [number, number])[] = [
   [0.0002, 0.002],
   [0.001, 0.03],
@@ -102,7 +103,7 @@ const scaledBy = (factor: number, [min, max]: readonly [number, number]): [numbe
   max * factor,
 ];
 
-/** More than enough for any cluster to come to itself once nothing goes wrong any more. */
+/** Any cluster recovers well within this time after the faults end. */
 const CALM_MS_MAX = 180_000;
 const TEND_MS = 100;
 
@@ -199,7 +200,7 @@ class SeedRun {
     this.#faults = new Faults({ rng: rng.fork("faults"), loop, timing, trace, ...targets }, about, plan);
     const pauseMs = timing.electionTimeoutMinMs * scale.scaled(0.1, 5);
     this.#reader = new LocalReader({ loop, rng: rng.fork("reader"), nodes: this.#cluster.nodes, pauseMs });
-    // Below the least election timeout; 0: no leases.
+    // A lease must be shorter than the minimum election timeout. 0 disables leases.
     const leasePart = scale.pick(isTight ? [1] : [0, 0.5, 0.9, 1]);
     this.#leaseMs = Math.max(0, Math.ceil(timing.electionTimeoutMinMs * leasePart) - 1);
     const drawnMs = Math.max(3_000, timing.electionTimeoutMaxMs * scale.between(6, 20));
@@ -259,7 +260,7 @@ class SeedRun {
     if (missing !== null) this.checkers.report("liveness", `${missing} after ${CALM_MS_MAX} ms of calm`);
   }
 
-  /** What there is to wait for still; null: all is well. */
+  /** Describes what has not recovered yet, or returns null. */
   #missing(): string | null {
     const { leader } = this.#cluster;
     if (leader === null) return "nobody leads";
@@ -271,7 +272,7 @@ class SeedRun {
     return this.#history.underWay > 0 ? "a client waits" : null;
   }
 
-  /** A violation ends the run: what follows may be nothing but its consequence. */
+  /** A violation ends the run, because later ones could merely result from it. */
   async #pass(forMs: number, isOver: () => boolean): Promise<void> {
     const { loop, checkers } = this;
     try {

@@ -1,6 +1,6 @@
 /**
- * The world of a scenario: the same parts as of a seed's run, with nothing in it that happens by chance but the time that
- * things take. Law: the scenario, its options and its seed decide everything.
+ * The simulated environment of a scenario. It has the same components as a seed's run, but only latencies and timeouts
+ * are random. The scenario, its options and its seed determine everything.
  */
 import { BATCH_ENTRIES_MAX, TRAILING_ENTRIES } from "../../lib/core/state.ts";
 import { type Configuration, configurationOfVoters, DEFAULT_TIMING, sameMember } from "../../lib/core/types.ts";
@@ -24,7 +24,7 @@ const SEGMENT_BYTES = 262_144;
 const SYNC_MS = [0.1, 2] as const;
 const FORMING_MS_MAX = 10_000;
 
-/** Why a node may stop in a story: the line that says why is for the scenario to write. */
+/** In a scenario, these errors are not violations. The scenario itself states whether it expects them. */
 const MAY_STOP_WITH = new Set([
   "STORAGE_FAILED",
   "DUPLICATE_ID",
@@ -51,10 +51,10 @@ export class ScriptEnvironment {
   readonly #rivals: { readonly cluster: SimulatedCluster; readonly checkers: Checkers }[] = [];
   readonly #votes: GrantedVote[] = [];
   #configuration: Configuration = configurationOfVoters([]);
-  /** How much of the ledger has been read for it. */
+  /** The last ledger index that `#configuration` reflects. */
   #readTo = 0;
 
-  /** Nodes up to number `nodes` stand ready. `onLine` gets every line of the trace. */
+  /** Creates nodes up to number `nodes`. `onLine` receives every line of the trace. */
   constructor(options: ScenarioCluster, nodes: number, seed: number, onLine: ((line: string) => void) | null) {
     const { loop } = this;
     this.options = options;
@@ -115,7 +115,7 @@ export class ScriptEnvironment {
     return this.nodes.find((one) => one.name === name);
   }
 
-  /** Rejects where the cluster is not formed. */
+  /** Forms the cluster, and reports a violation if that fails. */
   async form(): Promise<void> {
     const { loop, options } = this;
     if (options.isSelfFormed) return this.cluster.formThemselves(options.size, options.leaseMs);
@@ -130,7 +130,7 @@ export class ScriptEnvironment {
     this.trace.write(`formed at ${loop.nowMs}`);
   }
 
-  /** Until `isOver`, or a violation: what follows may be nothing but its consequence. */
+  /** Advances time by `forMs`, or until `isOver` returns true or a checker finds a violation. */
   async pass(forMs: number, isOver: () => boolean): Promise<void> {
     const { loop, checkers } = this;
     try {
@@ -140,7 +140,7 @@ export class ScriptEnvironment {
     }
   }
 
-  /** A second process of `node`'s id, with what `node` has on its disk now. */
+  /** Creates a second process with the id of `node` and a copy of its current disk. */
   async copy(node: SimulatedNode, name: string): Promise<SimulatedNode> {
     const disk = { syncMs: SYNC_MS, stuckUntilMs: 0 };
     const copy = new SimulatedNode(node.id, this.rng.fork(name), this.#around, disk, name);
@@ -156,7 +156,9 @@ export class ScriptEnvironment {
     return copy;
   }
 
-  /** Another cluster, of the same name and ids, with laws of its own; `names`: of its processes. */
+  /**
+   * Starts another cluster with the same name and ids, and its own checkers. `names` are the names of its processes.
+   */
   async addRival(names: readonly string[]): Promise<void> {
     const { loop, options } = this;
     const checkers = new Checkers(() => loop.nowMs, this.#around.timing);
@@ -174,12 +176,12 @@ export class ScriptEnvironment {
     await this.pass(FORMING_MS_MAX, () => isFormed);
   }
 
-  /** What all checkers have found. */
+  /** The violations of this cluster and its rivals. */
   get violations(): readonly Violation[] {
     return [this.checkers, ...this.#rivals.map(({ checkers }) => checkers)].flatMap(({ violations }) => violations);
   }
 
-  /** Of this moment. Asked for after each event, so the nodes are looked at only by who wants to know of them. */
+  /** Returns the current view. It is requested after every event, so `nodes` is computed lazily. */
   view(): ClusterView {
     const viewNodes = (): readonly NodeView[] => this.nodes.map((node) => this.#viewOf(node));
     let nodes: readonly NodeView[] | null = null;
@@ -226,7 +228,7 @@ export class ScriptEnvironment {
     return learners.some((one) => sameMember(one, member)) ? "learner" : "none";
   }
 
-  /** The latest configuration that is committed. */
+  /** Returns the latest committed configuration. */
   #decided(): Configuration {
     const { ledger } = this.checkers;
     if (this.#readTo === 0) this.#configuration = this.cluster.configuration();

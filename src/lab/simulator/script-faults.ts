@@ -1,4 +1,4 @@
-/** What a scenario does to its world. Law: it happens at the moment of its line, and all of it. */
+/** Injects a scenario's faults into the simulator. Each fault takes full effect at the instant of its line. */
 
 import { UnsupportedAction } from "../scenario/backend.ts";
 import type { DiskFault, Fault, FaultLink, LinkCondition } from "../scenario/language/syntax.ts";
@@ -7,9 +7,9 @@ import type { SimulatedNode } from "./node.ts";
 import { CLUSTER_NAME, type ScriptEnvironment } from "./script-environment.ts";
 import { SimulatedClient } from "./workload.ts";
 
-/** Without a time of their own. */
+/** The default duration of a clog or a disconnect. */
 const CLOGGED_MS = 1_000;
-/** Of a disconnected client: until it knows. */
+/** The time that a client needs to notice a disconnect. */
 const NOTICED_MS = 1;
 const LOAD_KEYS = 5;
 const THINK_MS = 100;
@@ -122,7 +122,7 @@ export class ScriptFaults {
     else mend(node);
   }
 
-  /** In the middle of what is written. */
+  /** Flips one bit in the middle of the written data. */
   async #corrupt(names: readonly string[], file: "log" | "snapshot"): Promise<void> {
     for (const name of names) {
       const node = this.#node(name);
@@ -189,7 +189,7 @@ export class ScriptFaults {
     }
   }
 
-  /** Between nodes; clients reach whom they want. */
+  /** Expands links into pairs of nodes. The clients' links are not affected. */
   #pairs(links: readonly FaultLink<string>[]): Pair[] {
     const all = this.#environment.nodes.map(({ name }) => name);
     const ends = (name: string | null): readonly string[] => (name === null ? all : [name]);
@@ -226,7 +226,7 @@ function mend({ disk, files }: SimulatedNode): void {
   for (const goOn of waiting) goOn();
 }
 
-/** The log's segment that was written first. */
+/** Returns the path of the snapshot or of the first log segment, or null if there is none. */
 async function pathOf(node: SimulatedNode, file: "log" | "snapshot"): Promise<string | null> {
   const folder = `/data/${node.id}`;
   const names = await node.files.list(folder);

@@ -1,6 +1,6 @@
 /**
- * What a scenario asks of the cluster, over the production client or at a node itself, and writes into the history for the
- * judge. Law: nothing is answered that was not: who dies with a request in hand leaves it unanswered.
+ * Performs a scenario's requests in the simulator, through the production client or directly on a node, and records
+ * them in the history for the checkers. A request to a node that dies meanwhile is never answered.
  */
 
 import { type ClientConnection, kvOver } from "../../lib/client/connect.ts";
@@ -68,7 +68,7 @@ export class ScriptRequests {
     }
   }
 
-  /** A client does one thing after another: who must not wait behind another gets one of its own. */
+  /** A client makes one call at a time, so concurrent requests get separate clients, up to CONNECTIONS_MAX. */
   #idleClient(): Client {
     const least = [...this.#clients].sort((a, b) => a.waiting - b.waiting)[0];
     if (least !== undefined && (least.waiting === 0 || this.#clients.length === CONNECTIONS_MAX)) return least;
@@ -104,7 +104,7 @@ export class ScriptRequests {
     });
   }
 
-  /** Nothing is asked of a node that is not up: it may come up later. */
+  /** Runs `perform` on the current leader. Without a leader, the request is refused rather than queued. */
   #atLeader(perform: (leader: SimulatedNode) => Promise<void> | undefined): Promise<ScenarioAnswer> {
     const { leader } = this.#environment.cluster;
     return new Promise((resolve) => {
@@ -114,14 +114,14 @@ export class ScriptRequests {
     });
   }
 
-  /** null: there is nobody to admit. */
+  /** `changeOf` returns null if the node to add is unknown. */
   #change(changeOf: () => MemberChange | null): Promise<ScenarioAnswer> {
     const change = changeOf();
     if (change === null) return Promise.resolve({ type: "refused", code: "UNKNOWN_NODE" });
     return this.#atLeader((leader) => leader.driver?.changeMembers(change));
   }
 
-  /** It is started first where it does not run. */
+  /** Adds the node as a member, and starts it first if necessary. */
   async #admit(id: string): Promise<ScenarioAnswer> {
     const { cluster, loop } = this.#environment;
     const node = this.#environment.node(id);

@@ -1,6 +1,6 @@
 /**
- * The simulator as a stage for scenarios. Law: a scenario runs in the same world as a seed does, watched by the same judge;
- * two runs of it with one seed have the same trace.
+ * The simulator as a backend for scenarios. A scenario runs with the same components and checkers as a seed does. Two
+ * runs of a scenario with the same seed have the same trace.
  */
 
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../scenario/backend.ts";
@@ -13,20 +13,20 @@ import { ScriptRequests } from "./script-queries.ts";
 
 export interface ScriptOptions extends PlayHandlers {
   readonly seed: number;
-  /** Gets every line of the trace. */
+  /** Receives every line of the trace. */
   readonly onLine?: (line: string) => void;
 }
 
 export interface ScriptVerdict {
   readonly seed: number;
-  /** null: all came out as the scenario says. */
+  /** null if the scenario passed. */
   readonly failure: Failure | null;
   readonly simulatedMs: number;
   readonly events: number;
   readonly traceHash: string;
 }
 
-/** Plays `scenario` in a world of its own. */
+/** Plays `scenario` in a new simulated environment. */
 export async function simulateScenario(scenario: Scenario, options: ScriptOptions): Promise<ScriptVerdict> {
   const guard = forbidNondeterminism();
   try {

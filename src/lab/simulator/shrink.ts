@@ -1,17 +1,17 @@
 /**
- * Makes a run that fails smaller: fewer nodes, fewer faults, a shorter time in which things go wrong.
+ * Minimizes a failing run: fewer nodes, fewer faults and a shorter fault phase.
  *
- * Law: what comes out was run, and the same checker found something in it. The least is not promised: faults are left out by
- * halves, quarters and so on (Zeller and Hildebrandt's ddmin, 2002), as long as there are runs left.
+ * The result has really been run and fails in the same checker, but need not be the smallest possible. Faults are
+ * removed by halves, then quarters and so on (ddmin, Zeller and Hildebrandt, 2002), until the budget of runs is spent.
  */
 import type { SeedsTask } from "./campaign.ts";
 import type { RecordedFault } from "./faults.ts";
 import { type SimulationOptions, simulate, type Verdict } from "./run.ts";
 
-/** All that is needed to run it again. */
+/** Everything that is needed to reproduce a run. */
 export interface Recipe extends Pick<SeedsTask, "nodes" | "profile"> {
   readonly seed: number;
-  /** Numbers of the faults that are left out. */
+  /** The numbers of the faults to omit. */
   readonly skip: readonly number[];
   readonly faultMs: number | null;
 }
@@ -19,10 +19,10 @@ export interface Recipe extends Pick<SeedsTask, "nodes" | "profile"> {
 export interface Shrunk {
   readonly recipe: Recipe;
   readonly verdict: Verdict;
-  /** What still goes wrong. */
+  /** The remaining faults. */
   readonly faults: readonly RecordedFault[];
   readonly voters: number;
-  /** How many there were of them, with so many nodes. */
+  /** The number of faults before shrinking, with the same number of nodes. */
   readonly faultsBefore: number;
   readonly runs: number;
 }
@@ -34,7 +34,7 @@ export interface ShrinkLimits {
   readonly onRun?: (runs: number) => void;
 }
 
-/** Runs the recipe once as its seed draws it, for the plan, and then what is left of that. */
+/** Runs a recipe. If it omits faults or shortens the run, the seed is first run unchanged to obtain its plan. */
 export async function runRecipe(
   { seed, nodes, profile = null, skip, faultMs }: Recipe,
   run: Simulate = simulate,
@@ -50,7 +50,7 @@ export async function runRecipe(
   return run({ seed, nodes, profile, plan: plan.filter(({ number }) => !skip.includes(number)), faultMs, ...tracing });
 }
 
-/** null: it does not fail. */
+/** Returns null if the seed does not fail. */
 export async function shrink(
   failing: Pick<Recipe, "seed" | "nodes" | "profile">,
   limits: ShrinkLimits,
@@ -123,7 +123,10 @@ class Shrinker {
     return { nodes, verdict, plan, voters };
   }
 
-  /** The same seed with fewer nodes is another world; it may fail in the same way. What fails by itself is simpler. */
+  /**
+   * The same seed with fewer nodes is a different run, but may fail in the same way. A run that fails without any fault
+   * is kept as it is.
+   */
   async #fewerNodes(seed: number, profile: string | null, first: Drawn, checker: string): Promise<Drawn> {
     if (first.plan.length === 0) return first;
     for (let nodes = NODES_MIN; nodes < first.voters && !this.#isOver; nodes++) {
@@ -133,7 +136,7 @@ class Shrinker {
     return first;
   }
 
-  /** Leaves out one part of several after the other; where no part can be spared, smaller ones. */
+  /** Tries to omit each chunk of the plan in turn, and halves the chunks when none can be omitted. */
   async #fewerFaults(
     plan: readonly RecordedFault[],
     fails: (plan: readonly RecordedFault[]) => Promise<boolean>,
@@ -165,7 +168,7 @@ class Shrinker {
   }
 }
 
-/** `1-3,7`; "": none. */
+/** Formats numbers as ranges, such as `1-3,7`. An empty list gives "". */
 export function rangesText(numbers: readonly number[]): string {
   const ranges: [first: number, last: number][] = [];
   for (const number of [...numbers].sort((a, b) => a - b)) {
@@ -178,7 +181,7 @@ export function rangesText(numbers: readonly number[]): string {
 
 const RANGE = /^(\d{1,6})(?:-(\d{1,6}))?$/;
 
-/** @throws RangeError of what is not a list of numbers and ranges */
+/** @throws RangeError if `text` is not a list of numbers and ranges */
 export function parseRanges(text: string): number[] {
   return text.split(",").flatMap((range) => {
     const [, first, last = first] = RANGE.exec(range) ?? [];

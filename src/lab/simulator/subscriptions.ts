@@ -1,28 +1,28 @@
 /**
- * Who listens to what on the simulated NATS. Law: those that match a subject come in the order in which they subscribed, since
- * dice are cast for one after the other; what is remembered of a subject is what a search of all would find.
+ * The subscription table of the simulated NATS. Matches are returned in subscription order, because the broker draws
+ * random numbers for them in that order. A cached result always equals the result of a full search.
  */
 import { matches } from "../../lib/wire/subject-pattern.ts";
 
 interface Listening {
-  /** As tokens. */
+  /** The subject, split into tokens. */
   readonly subject: readonly string[];
 }
 
-/** Who is subscribed to a subject. */
+/** The subscriptions that match a subject. */
 export interface Matching<T> {
-  /** The same string for each frame of this subject, so that Node hashes and compares it once. */
+  /** Every frame of this subject shares this string, so that V8 hashes and compares it only once. */
   readonly subject: string;
   readonly tokens: readonly string[];
   all: readonly T[];
 }
 
-/** Subjects of a cluster are used again and again; all others are inboxes, used once. */
+/** Cluster subjects start with this token and are cached. All other subjects are inboxes, which are used once. */
 const LASTING = "graft";
 
 export class Subscriptions<T extends Listening> {
   #all: T[] = [];
-  /** Those that an inbox may match. */
+  /** The subscriptions that an inbox can match. */
   #others: T[] = [];
   readonly #known = new Map<string, Matching<T>>();
 
@@ -54,5 +54,5 @@ export class Subscriptions<T extends Listening> {
   }
 }
 
-/** As a name of a property: only of such strings does Node remember how they are split. */
+/** Interns the string by using it as a property name. V8 caches the result of `split` only for interned strings. */
 const interned = (text: string): string => Object.keys({ [text]: null })[0] ?? text;

@@ -1,18 +1,18 @@
 /**
- * What happened, a line an event. Law: two runs whose traces have the same hash were the same run. The hash is of all that the
- * lines say, and of the exact moment of each; the lines themselves are made only where somebody wants to read them.
+ * The trace of a simulation, with one line for each event. Two runs with the same trace hash were the same run: the
+ * hash covers the content and the exact time of every line. The text of the lines is built only if a caller wants it.
  *
- * Most events are frames that arrive. They are hashed as they are, not as text: a record of fixed length, and the frame.
+ * Most events are frame deliveries. They are hashed in binary form, as a fixed-length header followed by the frame.
  */
 import { createHash, type Hash } from "node:crypto";
 import { crc32 } from "node:zlib";
 import { createCodec } from "../../lib/wire/codec.ts";
 import { messageText } from "./core-text.ts";
 
-/** Hashed at once; a hash costs as much for a few bytes as for a few hundred. */
+/** Records are buffered, because hashing a few bytes costs as much as hashing a few hundred. */
 const BUFFER_BYTES = 64 * 1024;
 
-/** Moment, the names' lengths, and that of what follows. */
+/** The header holds the time, the lengths of the two names and the length of the payload. */
 const RECORD_BYTES = 8 + 1 + 1 + 4;
 
 export class Trace {
@@ -34,20 +34,20 @@ export class Trace {
     this.#keep?.(`${this.#nowMs().toFixed(3)} ${line}`);
   }
 
-  /** A frame arrives. */
+  /** Records the delivery of a frame. */
   frame(from: string, to: string, bytes: Uint8Array): void {
     this.#record(from, to, bytes);
     if (this.#keep === null) return;
     this.#keep(`${this.#nowMs().toFixed(3)} ${from} > ${to} ${this.#frameText(bytes)}`);
   }
 
-  /** In hex; ends the trace. */
+  /** Ends the trace and returns its hash in hex. */
   digest(): string {
     this.#flush();
     return this.#hash.digest("hex").slice(0, 32);
   }
 
-  /** Little-endian, whatever the machine. Names are ASCII. */
+  /** Numbers are little-endian on every host. Names must be ASCII. */
   #record(from: string, to: string, bytes: Uint8Array): void {
     const recordBytes = RECORD_BYTES + from.length + to.length;
     if (this.#length + recordBytes + bytes.length > BUFFER_BYTES) this.#flush();
@@ -67,7 +67,7 @@ export class Trace {
     this.#length += bytes.length;
   }
 
-  /** What the nodes say to each other; of clients' frames and others, how long they are and their checksum. */
+  /** Decodes frames between nodes. Other frames, such as the clients', are shown by length and checksum. */
   #frameText(bytes: Uint8Array): string {
     const decoded = this.#codec.decode(bytes);
     if (!decoded.ok) return `${bytes.length} ${crc32(bytes).toString(16)}`;

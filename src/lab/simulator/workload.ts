@@ -1,7 +1,7 @@
 /**
- * Clients: the production client over a simulated connection, each asking one thing after another and writing down what it
- * was told. Law: every value is written by one call only (`scenario/history`); and nothing that a client was not told is in
- * the history.
+ * A simulated client: the production client on a simulated connection. It makes one call at a time and records each
+ * outcome in the history, exactly as the client saw it. Every written value is unique, as `checkers/history.ts`
+ * requires.
  */
 
 import { type ClientConnection, kvOver } from "../../lib/client/connect.ts";
@@ -28,10 +28,10 @@ export interface SimulatedClientOptions {
   readonly clusterName: string;
   readonly nodes: readonly SimulatedNode[];
   readonly keys: readonly string[];
-  /** Between an answer and the next call, at most. */
+  /** The longest pause between a response and the next call. */
   readonly thinkMs: number;
   readonly callTimeoutMs: number;
-  /** Told what a client threw that no client may throw. */
+  /** Called with any unexpected exception from the client. */
   readonly onBug: (error: unknown) => void;
 }
 
@@ -44,9 +44,9 @@ export class SimulatedClient {
   #count = 0;
   #isEnding = false;
   #isRestartDue = false;
-  /** It has been answered after the end was announced, and asks nothing more. */
+  /** Whether a write has succeeded after `end`. The client then makes no more calls. */
   isDone = false;
-  /** Seen last, by key: what a compare-and-set may hope for. */
+  /** The last value seen for each key, which the next compare-and-set expects. */
   readonly #seen = new Map<string, string | null>();
 
   constructor(options: SimulatedClientOptions) {
@@ -64,7 +64,7 @@ export class SimulatedClient {
     this.#isRestartDue = true;
   }
 
-  /** From now on each write must succeed; the first that does is the last. */
+  /** Makes the client write until one write succeeds, and then stop. */
   end(): void {
     this.#isEnding = true;
   }
@@ -95,7 +95,7 @@ export class SimulatedClient {
     else this.#readFromNode(key, rng.chance(0.3));
   }
 
-  /** The client's process begins anew, with another session. What it had asked for stays unknown. */
+  /** Simulates a restart of the client process, with a new session. Pending calls keep an unknown outcome. */
   #forgetSession(): void {
     this.#isRestartDue = false;
     void this.#connection.close();
@@ -137,7 +137,7 @@ export class SimulatedClient {
     if (outcome.type === "conflict") this.#seen.delete(key);
   }
 
-  /** A program on the node's own machine reads there, whether the node leads or not. */
+  /** Reads as a program on a node's host would, whether or not the node leads. */
   #readFromNode(key: string, isStale: boolean): void {
     const { rng, nodes, history, loop, name } = this.#options;
     const leaders = nodes.filter(({ isLeader }) => isLeader);

@@ -1,9 +1,9 @@
 /**
- * Which states a search has seen, and how it came to each. Law: a state is known by 64 bits of its hash, and nothing is ever
- * taken out. Twenty bytes a state or so, whatever the state is made of.
+ * The set of states that the model checker has visited, with the parent and action that led to each. A state is
+ * identified by a 64-bit hash and is never removed. Each state takes about twenty bytes, whatever its size.
  */
 
-/** Open addressing; two words a place, both 0: free. */
+/** The table uses open addressing, with two 32-bit cells for each slot. A slot of zeros is free. */
 const PLACES_AT_FIRST = 2 ** 16;
 const FULL_SHARE = 0.6;
 
@@ -13,7 +13,10 @@ export class StateTable {
   #actions = new Uint32Array(1024);
   count = 0;
 
-  /** Its number, from 0 in the order of their coming; null: it is known. `parent`: the number of the one that it came from. */
+  /**
+   * Returns the state's number, counted from 0 in insertion order, or null if the state is already known. `parent` is
+   * the number of its predecessor.
+   */
   add(state: Uint32Array, parent: number, action: number): number | null {
     const low = hash(state, 0x9e3779b9) || 1;
     const high = hash(state, 0x85ebca6b);
@@ -29,7 +32,7 @@ export class StateTable {
     return this.count - 1;
   }
 
-  /** From the first state to the one of that number. */
+  /** Returns the actions that lead from the initial state to state `number`. */
   actionsTo(number: number): number[] {
     const actions: number[] = [];
     for (let at = number; at > 0; at = this.#parents[at] ?? 0) actions.push(this.#actions[at] ?? 0);
@@ -46,7 +49,7 @@ export class StateTable {
   }
 }
 
-/** False: it is there. */
+/** Returns false if the hash is already present. */
 function insert(places: Uint32Array, low: number, high: number): boolean {
   const mask = places.length - 1;
   for (let at = (low * 2) & mask & ~1; ; at = (at + 2) & mask) {
@@ -60,7 +63,7 @@ function insert(places: Uint32Array, low: number, high: number): boolean {
   }
 }
 
-/** As MurmurHash3 mixes, a word at a time. */
+/** MurmurHash3 over 32-bit cells. */
 function hash(words: Uint32Array, seed: number): number {
   let mixed = seed;
   for (let at = 0; at < words.length; at++) {

@@ -1,7 +1,7 @@
 /**
- * What a campaign comes to, in a form that can be kept and added up: one object, written as one line of JSON, or told in a few
- * lines. Law: the sum of the summaries of some seeds is the summary of all of them, but for the hash of their traces, which is
- * then one of those hashes in the order of their seeds; and no seed counts twice.
+ * The summary of a simulation campaign, which can be stored as one line of JSON, printed, or added to other summaries.
+ * The sum of several summaries equals the summary of all their seeds, except that its trace hash is a hash of their
+ * hashes in seed order. No seed may count twice.
  */
 import { createHash } from "node:crypto";
 import type { Campaign } from "../../../lab/simulator/campaign.ts";
@@ -10,25 +10,25 @@ export interface Summary {
   readonly seeds: number;
   readonly violations: number;
   readonly simulatedHours: number;
-  /** By kind: how often they struck. */
+  /** The number of injected faults of each kind. */
   readonly faults: Readonly<Record<string, number>>;
   readonly traceHash: string;
   readonly events: number;
   readonly operations: number;
-  /** The longest that a cluster took to be well once nothing went wrong any more. */
+  /** The longest time that a cluster needed to recover after the faults ended. */
   readonly longestOutageMs: number;
-  /** By the clock. */
+  /** The elapsed real time. */
   readonly seconds: number;
-  /** Of the processor, by all threads. */
+  /** The CPU time of all threads. */
   readonly cpuSeconds: number;
-  /** Simulated time for each second of the processor. */
+  /** Simulated seconds for each second of CPU time. */
   readonly timesRealTimePerCore: number;
   readonly firstSeed: number;
-  /** The first that was not run. */
+  /** The first seed that was not run. */
   readonly nextSeed: number;
 }
 
-/** `usedMs`: of the processor. */
+/** `usedMs` is the CPU time. */
 export function summaryOf(campaign: Campaign, tookMs: number, usedMs: number): Summary {
   const { seeds, violations, simulatedMs, faults, traceHash, events, operations, recoveryMsMax } = campaign;
   return {
@@ -48,7 +48,7 @@ export function summaryOf(campaign: Campaign, tookMs: number, usedMs: number): S
   };
 }
 
-/** @throws RangeError of none, or where a seed is in two of them */
+/** @throws RangeError if the list is empty or two summaries share a seed */
 export function summed(unordered: readonly Summary[]): Summary {
   const summaries = [...unordered].sort((a, b) => a.firstSeed - b.firstSeed);
   const [first] = summaries;
@@ -86,7 +86,7 @@ export function summed(unordered: readonly Summary[]): Summary {
   };
 }
 
-/** Kinds in the order of their names. */
+/** Adds up fault counts, and sorts the kinds by name. */
 export function addedUp(counts: readonly Readonly<Record<string, number>>[]): Record<string, number> {
   const sums = new Map<string, number>();
   for (const one of counts)
@@ -120,7 +120,7 @@ export function summaryText(summary: Summary): string {
   ].join("\n");
 }
 
-/** null: that is no summary. */
+/** Returns null if `text` is not a summary. */
 export function parseSummary(text: string): Summary | null {
   let value: unknown;
   try {

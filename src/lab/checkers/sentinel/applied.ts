@@ -1,6 +1,6 @@
 /**
- * What nodes tell of the entries that they have applied. Law: of one block all who have applied it tell the same digest. Of
- * those who differ nobody knows which is right: the first is held against the rest.
+ * Compares the digests that nodes publish for blocks of applied entries. All nodes must publish the same digest for a
+ * block. The sentinel cannot know which digest is right, so it compares the later ones with the first.
  */
 import type { Index, Member } from "../../../lib/core/types.ts";
 import type { AppliedBlock } from "../../../lib/ports/applied.ts";
@@ -23,7 +23,7 @@ export class AppliedEntries {
     return this.#highestIndex;
   }
 
-  /** How often a node's block was held against another's. */
+  /** The number of comparisons between two nodes' digests. */
   get compared(): number {
     return this.#compared;
   }

@@ -1,10 +1,10 @@
 /**
- * What leaders say of the log: the entries that they send, and how far those are committed. Law: an entry counts as committed
- * when the leader that sent it, or one that sent what stands before or behind it, says so of its own log in its own term.
+ * Checks the entries and commit indexes that leaders send. An entry counts as committed when a leader that is known to
+ * hold it sends a commitIndex that covers it.
  *
- * From frames alone it is known what a leader has at an index only where it has sent it, or something that follows it; the
- * rest is not judged. Of old indexes only as much is kept as a late frame may still speak of: what is sent again of those
- * before, to a follower far behind, is not judged either.
+ * Frames reveal a leader's entry at an index only if the leader sent that entry or named it as `prev`. Other indexes
+ * are not checked. Only recent indexes are kept, so older entries that are resent to a lagging follower are not checked
+ * either.
  */
 import { crc32 } from "node:zlib";
 import type { Entry } from "../../../lib/core/entry.ts";
@@ -13,21 +13,21 @@ import type { Index, Term } from "../../../lib/core/types.ts";
 import type { ViolationLog } from "./invariants.ts";
 
 const INDEXES_KEPT = 20_000;
-/** So many more may be held until the oldest are forgotten, all at once. */
+/** Old indexes are dropped in batches of this size. */
 const FORGET_EVERY = 5_000;
 const LEADERS_KEPT = 8;
 
-/** What a leader of a term has told. */
+/** What the frames have revealed about the log of one term's leader. */
 interface LeaderLog {
   readonly by: string;
   commitIndex: Index;
-  /** What it has at an index: the term of the entry there. */
+  /** The term of the leader's entry at each index. */
   readonly terms: Map<Index, Term>;
 }
 
 interface Committed {
   readonly term: Term;
-  /** The leader that said so, and its term. */
+  /** The leader that reported the commit. `inTerm` is that leader's term. */
   readonly by: string;
   readonly inTerm: Term;
 }
@@ -36,17 +36,17 @@ export class Commitments {
   readonly #violations: ViolationLog;
   readonly #leaderLog = new Map<Term, LeaderLog>();
   readonly #committed = new Map<Index, Committed>();
-  /** By index and term of the entry. */
+  /** The content of each entry, by index and term. */
   readonly #contents = new Map<Index, Map<Term, string>>();
   #highestIndex: Index = 0;
-  /** Nothing is held of those before it. */
+  /** Indexes below this one have been dropped. */
   #oldestIndex: Index = 1;
 
   constructor(violations: ViolationLog) {
     this.#violations = violations;
   }
 
-  /** The highest index that a leader has called committed. */
+  /** The highest commitIndex that any leader has sent. */
   get committedIndex(): Index {
     return this.#highestIndex;
   }
@@ -54,7 +54,7 @@ export class Commitments {
   handle({ from, term, body }: Message): void {
     if (body.type !== "heartbeat" && body.type !== "appendEntries") return;
     const leaderLog = this.#of(term, from.id);
-    if (leaderLog.by !== from.id) return; // two lead one term: whose log is whose cannot be told
+    if (leaderLog.by !== from.id) return; // With two leaders in one term, their logs cannot be distinguished.
     if (body.type === "appendEntries") {
       const { prev, entries } = body;
       if (prev.index >= this.#oldestIndex) this.#has(term, leaderLog, prev.index, prev.term);
@@ -125,7 +125,10 @@ export class Commitments {
       );
   }
 
-  /** Goes through what is held, not through all that was committed: nearly all of an old log was never heard of. */
+  /**
+   * Iterates over the stored indexes rather than the whole committed range, because most of an old log was never
+   * observed.
+   */
   #moveOn(commitIndex: Index): void {
     this.#highestIndex = Math.max(this.#highestIndex, commitIndex);
     const oldest = this.#highestIndex - INDEXES_KEPT + 1;

@@ -1,10 +1,11 @@
 /**
- * What the frames of a cluster tell of its elections. Law: only what a node itself said is held against it, and a life, one run
- * of its process, is told apart from the next by the boot in its frames.
+ * Checks elections from the frames of a cluster. A node is checked only against its own messages. The `boot` field of a
+ * frame distinguishes one instance (one run of the node's process) from the next.
  *
- * A request leaves before the term in it is durable, and a crash may take that term back; an answer is a promise, and leaves
- * after: perhaps behind a request of the next term. So within a life no term goes back from one message to the next of its
- * kind, and no life answers in a lower term than an earlier one has answered in.
+ * A request is sent before its term is durable, so a crash may undo that term. A response is sent after its term is
+ * durable, and may therefore follow a request of the next term. Hence two rules hold: within an instance, the term
+ * never decreases between messages of the same kind; and no instance responds in a lower term than an earlier instance
+ * did.
  */
 import type { Message } from "../../../lib/core/message.ts";
 import type { Member, Term } from "../../../lib/core/types.ts";
@@ -17,9 +18,9 @@ type Kind = Message["body"]["type"];
 
 interface Instance {
   readonly boot: string;
-  /** By kind of message: of the last. */
+  /** The term of the latest message of each kind. */
   readonly terms: Map<Kind, Term>;
-  /** The highest that it has answered in; 0: it has not. */
+  /** The highest term in which the instance has responded, or 0. */
   promised: Term;
 }
 
@@ -29,10 +30,10 @@ const keyOf = ({ id, incarnation }: Member): string => `${id}~${incarnation}`;
 
 export class Elections {
   readonly #violations: ViolationLog;
-  /** By member, in the order in which they were first heard. */
+  /** The instances of each member, in the order in which they were first observed. */
   readonly #instances = new Map<string, Instance[]>();
   readonly #leaders = new Map<Term, { readonly from: Member; readonly boot: string }>();
-  /** By member and term: whom it has voted for. */
+  /** The candidate that each member voted for, by term and member. */
   readonly #votes = new Map<Term, Map<string, string>>();
   #highestTerm = 0;
 
@@ -44,7 +45,7 @@ export class Elections {
     return this.#highestTerm;
   }
 
-  /** Of terms in which somebody has led. */
+  /** The number of terms in which a leader was observed. */
   get leaders(): number {
     return this.#leaders.size;
   }
@@ -88,7 +89,7 @@ export class Elections {
     );
   }
 
-  /** Who comes back after a crash must win anew: another life of the same member is another leader. */
+  /** A restarted node must win a new election, so another instance of the same member counts as another leader. */
   #leads(term: Term, from: Member, boot: string): void {
     const before = this.#leaders.get(term);
     if (before === undefined) {
@@ -124,13 +125,13 @@ export class Elections {
   }
 }
 
-/** What only the leader of the message's term says. */
+/** The messages that only the leader of their term sends. */
 const LEADERS_ONLY: ReadonlySet<Kind> = new Set(["heartbeat", "appendEntries", "installSnapshot", "timeoutNow"]);
 
-/** What leaves only once the term in it is durable. */
+/** The messages that are sent only after their term is durable. */
 const PROMISES: ReadonlySet<Kind> = new Set(["voteResponse", "appendAck", "heartbeatAck"]);
 
-/** A map keeps its keys in the order in which they came, which is about that of the terms. */
+/** A Map iterates in insertion order, which is approximately the order of the terms. */
 function forgetOldest<V>(map: Map<Term, V>): void {
   if (map.size <= TERMS_KEPT) return;
   const [oldest] = map.keys();

@@ -1,8 +1,9 @@
 /**
- * The sentinel of protocol `graft`, for clusters of Go nodes, of ours, or mixed ones.
+ * The sentinel for protocol `graft`, in clusters of Go nodes, graft-ts nodes or both. Like `sentinel.ts`, it only
+ * listens.
  *
- * Law: as that of `sentinel`. Votes of Go nodes name no voter, so of those it cannot be told who gave them; and a cluster in which
- * they vote may truly elect two leaders in a term: then that is what is told.
+ * Votes of Go nodes name no voter, so they cannot be attributed. A cluster in which Go nodes vote can really elect two
+ * leaders in one term, and the sentinel then reports that.
  */
 
 import type { ElectionMessage } from "../../../lib/compat/ports.ts";
@@ -14,14 +15,17 @@ const TERMS_KEPT = 1024;
 
 interface InTerm {
   leader: NodeId | null;
-  /** By voter. */
+  /** The candidate that each voter voted for. */
   readonly votes: Map<NodeId, NodeId>;
 }
 
 export class GraftSentinel {
   readonly #violations: ViolationLog;
   readonly #terms = new Map<Term, InTerm>();
-  /** By node and kind of message: the term of the last. A vote may leave later than a request of the next term. */
+  /**
+   * The latest term, by node and message kind. Kinds are kept apart because a vote may be sent after a request of the
+   * next term.
+   */
   readonly #lastTerms = new Map<string, Term>();
   #messages = 0;
   #highestTerm = 0;

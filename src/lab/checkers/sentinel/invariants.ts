@@ -1,21 +1,21 @@
 /**
- * What a sentinel has found. Law: what is told is a proof: of two things that were said, and cannot both be right; each pair is
- * told once, however often it is said again.
+ * The invariants that a sentinel checks, and the log of their violations. Each violation is proved by two observed
+ * messages that contradict each other. It is reported once, however often the messages are repeated.
  */
 export type SentinelInvariant =
-  /** At most one leader in a term (Figure 3, election safety). */
+  /** A term has at most one leader (Figure 3, Election Safety). */
   | "oneLeader"
-  /** A vote is given once in a term. */
+  /** A member votes at most once in a term. */
   | "oneVote"
-  /** A term never goes back: in a life, and of what was promised, over all lives. */
+  /** A term never decreases within an instance, and a promised term never decreases across instances. */
   | "term"
-  /** What a leader says is committed never goes back within its term. */
+  /** A leader's commitIndex never decreases within its term. */
   | "commitIndex"
-  /** What was committed at an index is what every later leader has there (Figure 3, leader completeness). */
+  /** Every later leader holds each committed entry (Figure 3, Leader Completeness). */
   | "committedEntries"
-  /** Entries of one index and term are the same (Figure 3, log matching). */
+  /** Entries with the same index and term are equal (Figure 3, Log Matching). */
   | "logMatching"
-  /** Nodes apply the same entries (Figure 3, state machine safety). */
+  /** All nodes apply the same entries (Figure 3, State Machine Safety). */
   | "appliedEntries";
 
 export interface SentinelViolation {
@@ -23,10 +23,10 @@ export interface SentinelViolation {
   readonly what: string;
 }
 
-/** Told once of each breach. */
+/** Called once for each violation. */
 export type OnViolation = (breach: SentinelViolation) => void;
 
-/** Of all that can be broken in a long run, enough to see what is wrong. */
+/** This many violations are enough for a diagnosis, and the limit bounds memory in a long run. */
 const VIOLATIONS_MAX = 100;
 
 export class ViolationLog {
@@ -37,7 +37,7 @@ export class ViolationLog {
     this.#onViolation = onViolation;
   }
 
-  /** `about`: what is told once under this law. */
+  /** Reports a violation unless one with the same `invariant` and `about` has been reported. */
   report(law: SentinelInvariant, about: string, what: string): void {
     const key = `${law} ${about}`;
     if (this.#known.has(key) || this.#known.size >= VIOLATIONS_MAX) return;

@@ -1,8 +1,9 @@
 /**
- * Listening to a cluster, as nobody of it: a plain connection that subscribes and says nothing.
+ * A NATS connection that subscribes to a cluster's traffic and never publishes.
  *
- * Law: what is handed on was understood as a node would understand it: bounded, verified where the cluster has a key, and said
- * by whom its subject names. The rest is counted. While the connection is away, what is said is missed, and that is counted too.
+ * Frames are validated as a node would validate them: their size is bounded, their signature is verified if the cluster
+ * has a key, and their sender must match the subject. Invalid frames are counted. Frames sent during a disconnection
+ * are missed, and the disconnections are counted too.
  */
 
 import { decodeElection } from "../../../lib/compat/election-codec.ts";
@@ -33,9 +34,9 @@ export interface ObserverLink {
 }
 
 export interface ObserverCounters {
-  /** Not understood, or not signed by the cluster. */
+  /** The number of frames that could not be decoded or were not signed with the cluster key. */
   unreadable: number;
-  /** How often the connection was lost. */
+  /** The number of times that the connection was lost. */
   gaps: number;
 }
 
@@ -44,7 +45,7 @@ export interface ObserverLinkOptions extends NatsOptions {
   readonly clusterKeyFile?: string;
 }
 
-/** Protocol `raft`. @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION */
+/** Observes a cluster of protocol `raft`. @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION */
 export async function observeRaft(options: ObserverLinkOptions, handlers: RaftHandlers): Promise<ObserverLink> {
   const { cluster, clusterKeyFile } = options;
   const keys = clusterKeyFile === undefined ? noKeys : openClusterKeys(clusterKeyFile, realClock, noLog);
@@ -59,7 +60,7 @@ function missed(counters: ObserverCounters): void {
   counters.unreadable += 1;
 }
 
-/** False: not understood. */
+/** Returns false if the frame is invalid. */
 function handleRaftFrame(
   { subject, bytes }: LinkFrame,
   codec: Codec,
@@ -80,7 +81,10 @@ function handleRaftFrame(
   return true;
 }
 
-/** Protocol `graft`. Votes go to the candidate, whatever its cluster: what those of another cluster say is heard as well. */
+/**
+ * Observes a cluster of protocol `graft`. Vote subjects name the candidate but not the cluster, so other clusters'
+ * votes arrive too.
+ */
 export async function observeGraft(
   options: ObserverLinkOptions,
   onMessage: (message: ElectionMessage) => void,
@@ -103,7 +107,7 @@ export async function observeGraft(
 
 type SubjectHandler = readonly [subject: string, hear: (frame: LinkFrame) => void];
 
-/** Resolves once the server has heard of every subscription. */
+/** Resolves once the server has registered every subscription. */
 async function listen(
   options: ObserverLinkOptions,
   counters: ObserverCounters,
@@ -123,7 +127,7 @@ async function listen(
   throw natsRefused(link.servers, "a subscription", refusal);
 }
 
-/** A refusal of a subscription comes before the answer to the flush. */
+/** The server refuses a subscription before it responds to the flush. */
 async function flushed(link: NatsLink): Promise<void> {
   try {
     await link.flush();

@@ -1,8 +1,8 @@
 /**
- * A sentinel: judges a cluster by what its nodes say to each other, and asks nobody.
+ * The sentinel checks a live cluster's safety from the frames that its nodes exchange.
  *
- * Law: it only hears, so it changes nothing; and what it has not heard, it does not judge. Clusters of one name, which
- * differ by their id, are judged each for itself.
+ * It only listens, so it cannot affect the cluster, and it draws no conclusions from frames that it missed. Clusters
+ * that share a name but have different cluster ids are checked separately.
  */
 import type { Index, Term } from "../../../lib/core/types.ts";
 import type { AppliedMessage } from "../../../lib/ports/applied.ts";
@@ -12,15 +12,15 @@ import { Commitments } from "./commitments.ts";
 import { Elections } from "./elections.ts";
 import { type OnViolation, ViolationLog } from "./invariants.ts";
 
-/** What a sentinel has seen, so that a silence can be told from a good run. */
+/** Counts of what a sentinel has observed. They distinguish a clean run from one in which nothing was observed. */
 export interface SentinelStats {
   readonly frames: number;
-  /** The highest. */
+  /** The highest term observed. */
   readonly term: Term;
-  /** Of how many terms somebody was seen to lead. */
+  /** The number of terms in which a leader was observed. */
   readonly leaders: number;
   readonly committedIndex: Index;
-  /** How often what one node had applied was held against another's. */
+  /** The number of comparisons between two nodes' applied entries. */
   readonly comparisons: number;
 }
 
@@ -30,7 +30,7 @@ interface ClusterCheckers {
   readonly applied: AppliedEntries;
 }
 
-/** Whoever invents cluster ids is not believed for ever. */
+/** Bounds the memory that a sender of made-up cluster ids can consume. */
 const CLUSTERS_MAX = 16;
 
 export class Sentinel {

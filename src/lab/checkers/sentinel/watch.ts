@@ -1,6 +1,6 @@
 /**
- * A sentinel at its post: over NATS, beside a cluster that need not know of it. Law: it holds one connection, and lets go of
- * it when it is closed.
+ * Attaches a sentinel to a cluster over NATS, without the cluster's cooperation. It uses one connection, which `close`
+ * releases.
  */
 
 import { GraftSentinel } from "./graft-sentinel.ts";
@@ -12,7 +12,7 @@ export interface WatchOptions extends ObserverLinkOptions {
   readonly protocol: "raft" | "graft";
 }
 
-/** `unreadable`: frames that no node of the cluster would have understood; `gaps`: how often the connection was away. */
+/** `unreadable` counts frames that no node of the cluster would have accepted. `gaps` counts disconnections. */
 export type WatchStats = SentinelStats & { readonly unreadable: number; readonly gaps: number };
 
 export interface Watch {
@@ -20,7 +20,7 @@ export interface Watch {
   close(): Promise<void>;
 }
 
-/** Resolves once everything that is said is heard. @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION */
+/** Resolves once all subscriptions are active. @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION */
 export async function watchCluster({ protocol, ...options }: WatchOptions, onViolation: OnViolation): Promise<Watch> {
   const sentinel = protocol === "raft" ? new Sentinel(onViolation) : new GraftSentinel(onViolation);
   const observer =

@@ -1,25 +1,25 @@
-/** Faults that a running cluster has, and what is asked of one. Law: plain values. */
+/** Plain data types for the faults of a running cluster and the options with which they are injected. */
 import type { NodeId } from "../../../lib/core/types.ts";
 import type { Fault } from "../../scenario/language/syntax.ts";
 
 export interface InjectOptions {
   /**
-   * After so long it heals by itself; null: not before `heal`. Default: what the fault itself says, or else 60 s; for a crash,
-   * a stop, a loss of power and a wiped disk: not before `heal`.
+   * The fault heals itself after this many ms. With null, it lasts until `heal`. Default: the fault's own `forMs`, or
+   * else 60 s. A crash, a stop, a power loss and a wipe last until `heal` by default.
    */
   readonly forMs?: number | null;
-  /** Also where it takes the quorum away. Default false. */
+  /** Injects the fault even if it breaks the quorum. Default: false. */
   readonly force?: boolean;
 }
 
-/** Of faults that name several nodes there is one for each. */
+/** A fault that is in force. A fault that names several nodes becomes one active fault for each node. */
 export interface ActiveFault {
-  /** From 1, in the order in which they began. */
+  /** Active faults are numbered from 1, in the order in which they began. */
   readonly id: number;
   readonly fault: Fault<NodeId>;
-  /** In ms of the calendar. */
+  /** The wall-clock time, in ms since the Unix epoch. */
   readonly beganAtMs: number;
-  /** null: not by itself. */
+  /** null if the fault does not end by itself. */
   readonly endsAtMs: number | null;
 }
 

@@ -1,4 +1,4 @@
-/** Whether a fault makes sense. Law: asked before anything is done; what is refused has changed nothing. */
+/** Validates a fault before it is injected, so that a refused fault changes nothing. */
 import type { NodeId } from "../../../lib/core/types.ts";
 import { type GraftError, invalidOption, isRecord, optionalOptions } from "../../../lib/errors.ts";
 import { unknownNode } from "../../../lib/node/worker/node-handle.ts";
@@ -9,9 +9,12 @@ import type { InjectOptions } from "./active-fault.ts";
 import { checkFaultShape } from "./fault-shape.ts";
 import { isOfBroker, isOfNetwork, isRefused, nodesOf } from "./kinds-of-fault.ts";
 
-/** What leases allow for (DESIGN 4): within it no fault, however odd the clocks, may break a promise. */
+/**
+ * The clock drift that leases tolerate (docs/architecture.md, Leases). Within this limit, no fault may break a
+ * guarantee.
+ */
 const DRIFT_MAX = 0.01;
-/** Of a busy loop. */
+/** The longest period of a `slowLoop` fault. */
 const EVERY_MS_MAX = 60_000;
 
 /**
@@ -33,7 +36,7 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
   if (isRecord(fault) && isRefused(fault))
     throw invalidOption("fault", fault.type, "a fault that a live cluster can have, not only a simulated one");
   checkFaultShape(fault);
-  // A story cuts off who is yet to be added.
+  // A scenario may cut off a node that has not been added yet.
   const mayCome = force && isOfNetwork(fault);
   for (const node of nodesOf(fault)) if (!mayCome && !known.includes(node)) throw unknownNode(node, known);
   switch (fault.type) {
@@ -59,7 +62,7 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
 }
 
 /**
- * Raft, and TCP below it, take it for granted that what is spoilt is noticed; a frame says nothing of that but by its signature.
+ * Raft assumes that corrupted messages are detected, and only a signature reveals a corrupted frame.
  * @throws GraftError INVALID_OPTION
  */
 export function refuseUnsignedCorruption(fault: Fault<NodeId>): void {
@@ -77,7 +80,7 @@ export function checkLifetime(forMs: number | null): void {
   if (forMs !== null) between("forMs", forMs, 1, DURATION_MS_MAX);
 }
 
-/** Nobody is on two sides. */
+/** Checks that there are at least two non-empty sides and that no node is on two of them. */
 function checkSides(sides: readonly (readonly NodeId[])[]): void {
   const all = sides.flat();
   const twice = all.find((node, at) => all.indexOf(node) !== at);

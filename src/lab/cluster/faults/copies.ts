@@ -1,7 +1,7 @@
 /**
- * Whose copy of the log is whole. Law: what was acknowledged is on a majority, so a majority of whole copies has to be left,
- * whatever else is broken: nodes that are down come back with what they had, and a lost copy never does. A node with a new disk
- * has nothing until it votes.
+ * Tracks which nodes have an intact copy of the log. Acknowledged writes are stored on a majority, so a majority of
+ * intact copies must remain, whatever else is broken. A node that is down returns with its data, but a lost copy never
+ * returns. A node with a new disk does not count until it is a voter.
  */
 import type { NodeId } from "../../../lib/core/types.ts";
 import type { QuorumShortage } from "./quorum.ts";
@@ -11,17 +11,19 @@ export class LogCopies {
   readonly #lost = new Set<NodeId>();
   readonly #learning = new Set<NodeId>();
 
-  /** A bit of its files is flipped. */
+  /** Records that a bit in the node's files was flipped. */
   damaged(id: NodeId): void {
     this.#damaged.add(id);
   }
 
-  /** Its disk is gone: it needs another one. */
+  /** Records that the node's disk is gone and must be replaced. */
   lost(id: NodeId): void {
     this.#lost.add(id);
   }
 
-  /** It has a disk with nothing on it. What is returned is called where it has what it had before again. */
+  /**
+   * Records that the node has an empty disk. Returns a function that undoes this, for when the old disk is put back.
+   */
   learning(id: NodeId): () => void {
     const wasLost = this.#lost.delete(id);
     const wasLearning = this.#learning.has(id);
@@ -32,7 +34,7 @@ export class LogCopies {
     };
   }
 
-  /** It votes, so it has caught up. */
+  /** Records that the node is a voter and has therefore caught up. */
   whole(id: NodeId): void {
     this.#damaged.delete(id);
     this.#lost.delete(id);
@@ -47,7 +49,10 @@ export class LogCopies {
     return this.#lost.has(id);
   }
 
-  /** Of those that may have caught up since: nobody tells of that where a change of members ended in doubt, or a bit did no harm. */
+  /**
+   * The nodes that may have caught up unnoticed. No event reports that after an uncertain membership change or a
+   * harmless bit flip.
+   */
   get doubtful(): readonly NodeId[] {
     return [...this.#damaged, ...this.#learning];
   }
@@ -56,7 +61,7 @@ export class LogCopies {
     return ![this.#damaged, this.#lost, this.#learning].some((set) => set.has(id));
   }
 
-  /** Should those be lost as well. null: there are enough. */
+  /** Returns the shortage that would result if the copies on `lost` were lost too, or null if enough would remain. */
   shortageWithout(lost: readonly NodeId[], nodes: readonly NodeId[]): QuorumShortage | null {
     const together = nodes.filter((id) => this.isWhole(id) && !lost.includes(id));
     const needed = Math.floor(nodes.length / 2) + 1;

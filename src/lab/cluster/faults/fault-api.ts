@@ -1,4 +1,4 @@
-/** Faults in few words. Law: what is said here is `Cluster.inject`; nothing has another way. */
+/** Convenience methods for injecting faults. Each one is a shorthand for `Cluster.inject`. */
 import type { NodeId } from "../../../lib/core/types.ts";
 import { invalidOption } from "../../../lib/errors.ts";
 import { type DurationRange, parseDurationRange } from "../../../lib/input/duration.ts";
@@ -7,11 +7,11 @@ import type { Fault, LinkCondition } from "../../scenario/language/syntax.ts";
 import type { InjectOptions } from "./active-fault.ts";
 import { checkedFaultOptions } from "./check-fault.ts";
 
-/** ms, or a text such as "500ms", "3s", "2m". */
+/** A number of ms, or a text such as "500ms", "3s" or "2m". */
 export type Duration = number | string;
 
 export interface FaultOptions {
-  /** As `InjectOptions.forMs`, or a text. */
+  /** Like `InjectOptions.forMs`, but also accepts a text such as "3s". */
   readonly forMs?: Duration | null | undefined;
   readonly force?: boolean;
 }
@@ -47,7 +47,16 @@ export function injectOptions(options?: FaultOptions, lifetime?: Duration | null
 
 type Inject = (fault: Fault<NodeId>, options: InjectOptions) => Promise<void>;
 
-/** What can be done to the messages from one node to another; `null` is anybody. */
+/**
+ * Injects faults into the messages from one node to another. An end of `null` matches any node.
+ *
+ * @example
+ * ```ts
+ * await cluster.link("n1", "n2").drop(0.2, { forMs: "5s" });
+ * await cluster.link("n2", "n3").delay("20ms", "80ms");
+ * await cluster.heal();
+ * ```
+ */
 export class LinkFaults {
   readonly #inject: Inject;
   readonly #links: readonly { readonly from: NodeId | null; readonly to: NodeId | null }[];
@@ -57,37 +66,37 @@ export class LinkFaults {
     this.#links = [{ from, to }, ...(isBothWays ? [{ from: to, to: from }] : [])];
   }
 
-  /** None passes. */
+  /** Drops all messages. */
   cut(options?: FaultOptions): Promise<void> {
     return this.#do({ type: "cut", links: this.#links }, options);
   }
 
-  /** Each is lost by this chance, from 0 to 1. */
+  /** Drops each message with probability `chance`, from 0 to 1. */
   drop(chance: number, options?: FaultOptions): Promise<void> {
     return this.#weather({ type: "drop", chance }, options);
   }
 
-  /** Each comes twice by this chance. */
+  /** Delivers each message twice with probability `chance`. */
   duplicate(chance: number, options?: FaultOptions): Promise<void> {
     return this.#weather({ type: "duplicate", chance }, options);
   }
 
-  /** In each a bit is flipped by this chance. */
+  /** Flips one bit in each message with probability `chance`. */
   corrupt(chance: number, options?: FaultOptions): Promise<void> {
     return this.#weather({ type: "corrupt", chance }, options);
   }
 
-  /** Each takes so many ms longer, and none overtakes another. */
+  /** Delays each message by `minMs` to `maxMs`, and preserves the order of messages. */
   async delay(minMs: Duration, maxMs?: Duration, options?: FaultOptions): Promise<void> {
     return this.#weather({ type: "delay", ...rangeOf(minMs, maxMs) }, options);
   }
 
-  /** Each takes so many ms longer, whatever becomes of the others. */
+  /** Delays each message independently by `minMs` to `maxMs`, so that messages can overtake each other. */
   async reorder(minMs: Duration, maxMs?: Duration, options?: FaultOptions): Promise<void> {
     return this.#weather({ type: "reorder", ...rangeOf(minMs, maxMs) }, options);
   }
 
-  /** None of a kind passes: `AppendEntries`, `RequestVote`, ... as scenarios name them. */
+  /** Drops all messages of one kind, named as in scenarios: `AppendEntries`, `RequestVote` and so on. */
   async block(kind: string, options?: FaultOptions): Promise<void> {
     for (const { from, to } of this.#links) await this.#do({ type: "block", filter: { kind, from, to } }, options);
   }
@@ -101,7 +110,16 @@ export class LinkFaults {
   }
 }
 
-/** What can be done to the broker that the cluster has started; all nodes talk through it, so `force` is needed but to restart it. */
+/**
+ * Injects faults into the broker that the cluster started. All nodes communicate through the broker, so `stop` and
+ * `pause` break the quorum and need `force`.
+ *
+ * @example
+ * ```ts
+ * await cluster.broker.restart("500ms");
+ * await cluster.broker.pause("2s", { force: true });
+ * ```
+ */
 export class BrokerFaults {
   readonly #inject: Inject;
 
@@ -109,17 +127,17 @@ export class BrokerFaults {
     this.#inject = inject;
   }
 
-  /** Its connections end and its port is shut, until the fault ends. Default 60 s. */
+  /** Closes the broker's connections and its port until the fault ends. Default duration: 60 s. */
   async stop(forMs?: Duration, options?: FaultOptions): Promise<void> {
     await this.#inject({ type: "brokerStop", forMs: null }, injectOptions(options, forMs));
   }
 
-  /** Stopped, and started on the same port after `downMs`. Default 100. */
+  /** Stops the broker and starts it on the same port after `downMs`. Default: 100 ms. */
   async restart(downMs: Duration = 100): Promise<void> {
     await this.#inject({ type: "broker", downMs: durationOf("downMs", downMs) }, {});
   }
 
-  /** It stands still, with its connections open. Default 60 s. */
+  /** Freezes the broker and leaves its connections open. Default duration: 60 s. */
   async pause(forMs?: Duration, options?: FaultOptions): Promise<void> {
     await this.#inject({ type: "brokerPause", forMs: null }, injectOptions(options, forMs));
   }

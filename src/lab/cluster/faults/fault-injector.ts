@@ -1,10 +1,12 @@
 /**
- * Faults of a running cluster, on command. Laws: a fault is in force once `inject` has resolved, in every worker that can hear
- * of it (one that stands still hears of it when it thaws); what lasts has an end, at which all is as it was; and none takes
- * the quorum away, at any moment until its end, unless it is forced to (`quorum`).
+ * Injects faults into a running cluster and ends them again.
  *
- * Nodes are told all that is wrong with their surroundings each time that something changes (`node-plan`), so the order in
- * which faults end is of no matter.
+ * When `inject` resolves, the fault is in force in every running worker. A frozen worker receives it when it thaws.
+ * Ending a fault restores the previous conditions. Unless forced, a fault is refused if it would break the quorum at
+ * any time before its end (`quorum.ts`).
+ *
+ * After every change, each node receives its complete set of faults (`node-plan.ts`), so the order in which faults end
+ * does not matter.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import type { NodeId } from "../../../lib/core/types.ts";
@@ -36,7 +38,7 @@ import { planFor } from "./node-plan.ts";
 import { type QuorumShortage, shortageOf } from "./quorum.ts";
 import { Restarts } from "./returns.ts";
 
-/** Of a change of members. */
+/** The errors of a membership change that `heal` does not retry. */
 const NOT_RETRIED: readonly ErrorCode[] = ["UNCERTAIN", "TIMED_OUT"];
 
 export class FaultInjector {
@@ -46,7 +48,7 @@ export class FaultInjector {
   readonly #copies = new LogCopies();
   readonly #restarts: Restarts;
   readonly #ending = new AbortController();
-  /** Faults that come about, or end by themselves. */
+  /** The work of faults that are being activated or are expiring. */
   readonly #underWay = new Set<Promise<void>>();
   #last = 0;
 
@@ -59,7 +61,7 @@ export class FaultInjector {
     return [...this.#active.values()];
   }
 
-  /** Some fault that has not ended does. */
+  /** Returns whether an active fault keeps the node down. */
   holdsDown(id: NodeId): boolean {
     return this.faults.some(({ fault }) => takesDown(fault) && nodesOf(fault).includes(id));
   }
@@ -73,7 +75,7 @@ export class FaultInjector {
     if (!force && !isSigned) refuseUnsignedCorruption(fault);
     checkLifetime(lifetimeMs);
     const lastsMs = isDoneOnce(fault) ? 0 : lifetimeMs;
-    // Only then, since a fault is told of at once.
+    // This awaits only if there is a shortage, so that a fault is normally announced synchronously.
     if (!force && this.#shortageBy(fault, lastsMs) !== null) {
       await this.#refreshCopies();
       this.#ending.signal.throwIfAborted();
@@ -86,20 +88,20 @@ export class FaultInjector {
   }
 
   /**
-   * Ends all of them. Whom a fault is just taking down, or is on its way back from one, is waited for.
-   * @throws what a node that comes back has to say, after all was tried
+   * Ends all faults. Also waits for nodes that a fault is just stopping or restarting.
+   * @throws the error of a node that failed to restart, after all nodes were tried
    */
   async heal(): Promise<void> {
     const [ended] = await Promise.allSettled([this.#endAll(() => true), ...this.#underWay]);
-    // Who is in doubt runs, and stays so; and where nobody leads, whoever asks again at once waits as long again, in vain.
+    // After UNCERTAIN the node is running and stays so. Without a leader, an immediate retry would only time out again.
     if (ended.status === "rejected" && isGraftError(ended.reason) && NOT_RETRIED.includes(ended.reason.code))
       throw ended.reason;
-    // What else has failed so far is tried once more, now that nothing is in its way.
+    // Other failures are retried once, now that no fault is in the way.
     if (this.#cluster.hasBroker) await this.#settleBroker();
     await this.#restarts.tryAgain();
   }
 
-  /** Who heals waits for it. */
+  /** Registers `work` so that `heal` waits for it. */
   #awaited(work: Promise<void>): Promise<void> {
     const awaited = work.finally(() => this.#underWay.delete(awaited));
     this.#underWay.add(awaited);
@@ -116,14 +118,17 @@ export class FaultInjector {
     }
   }
 
-  /** A node has started, by whosever doing: it is neither down nor paused. A new one hears of what there is. */
+  /**
+   * Called whenever a node has started. The node is no longer down or paused, and a new node receives the active
+   * faults.
+   */
   nodeStarted(id: NodeId): void {
     this.#restarts.isBack(id);
     this.#release(id);
     if (this.#active.size > 0) this.#distribute().catch(() => undefined);
   }
 
-  /** It is neither down nor paused any more. */
+  /** Forgets the faults that kept the node down or paused. */
   #release(id: NodeId): void {
     for (const active of this.faults) {
       const { fault } = active;
@@ -131,7 +136,9 @@ export class FaultInjector {
     }
   }
 
-  /** It falls in the middle of a write: that is a crash, after which it comes back when the fault would have ended. */
+  /**
+   * Called when a node tears a write. The fault turns into a crash that ends when the original fault would have ended.
+   */
   writeTorn(id: NodeId): void {
     for (const active of this.faults) {
       const { fault, endsAtMs } = active;
@@ -139,16 +146,19 @@ export class FaultInjector {
       const leftMs = endsAtMs === null ? null : Math.max(1, endsAtMs - Date.now());
       this.#awaited(this.#strike(this.#begin({ type: "crash", nodes: [id] }, leftMs))).catch(() => undefined);
     }
-    // Its next life is not to tear a write as well.
+    // The node's next instance must not tear a write too.
     this.#distribute().catch(() => undefined);
   }
 
-  /** Its folder is a new one: it has nothing until it votes. What is returned takes that back. */
+  /**
+   * Called when a node gets a new data folder, which does not count as a copy until the node votes. Returns an undo
+   * function.
+   */
   nodeIsNew(id: NodeId): () => void {
     return this.#copies.learning(id);
   }
 
-  /** It was removed: what befell it alone is over. */
+  /** Called when a node has been removed. Ends the faults that concerned only that node. */
   nodeIsGone(id: NodeId): void {
     for (const active of this.faults) {
       const nodes = nodesOf(active.fault);
@@ -156,13 +166,13 @@ export class FaultInjector {
     }
   }
 
-  /** It has caught up. */
+  /** Called when a node has caught up and become a voter. */
   nodeVotes(id: NodeId): void {
     this.#copies.whole(id);
     this.#restarts.isBack(id);
   }
 
-  /** Nothing heals any more: the cluster is about to end, for this `reason`. */
+  /** Cancels all expiry timers and thaws all workers, because the cluster is closing for `reason`. */
   close(reason?: GraftError): void {
     for (const timer of this.#timers.values()) clearTimeout(timer);
     this.#timers.clear();
@@ -178,14 +188,17 @@ export class FaultInjector {
     for (const [at, id] of running.entries()) if (found[at] === true) this.#copies.whole(id);
   }
 
-  /** A copy that is damaged or lost is made up for from others, so those are counted besides. */
+  /** A damaged or lost log is rebuilt from other nodes, so the intact copies are counted as well. */
   #shortageBy(fault: Fault<NodeId>, lifetimeMs: number | null): QuorumShortage | null {
     const losesCopies = fault.type === "corrupt" || fault.type === "wipe";
     const copies = losesCopies ? this.#copies.shortageWithout(fault.nodes, this.#cluster.nodeIds) : null;
     return copies ?? (fault.type === "corrupt" ? null : this.#shortageWith(fault, lifetimeMs));
   }
 
-  /** Now, or once others are over that end before it does: what they took away would be there again then. */
+  /**
+   * Checks the quorum now and after the end of each fault that expires before the new one, because the new fault may
+   * break a quorum that would otherwise return.
+   */
   #shortageWith(fault: Fault<NodeId>, lifetimeMs: number | null): QuorumShortage | null {
     const untilMs = lifetimeMs === null ? Infinity : Date.now() + lifetimeMs;
     const endOf = ({ endsAtMs }: ActiveFault): number => endsAtMs ?? Infinity;
@@ -197,7 +210,10 @@ export class FaultInjector {
     return null;
   }
 
-  /** Whom those held down runs again. What there is no quorum for anyway takes none away. */
+  /**
+   * Assumes that the faults in `over` have ended and their nodes run again. A fault that does not worsen an existing
+   * shortage is allowed.
+   */
   #shortageAfter(over: readonly ActiveFault[], fault: Fault<NodeId>): QuorumShortage | null {
     const { nodeIds: nodes } = this.#cluster;
     const back = over.flatMap((active) => (mayTakeDown(active.fault) ? nodesOf(active.fault) : []));
@@ -222,20 +238,20 @@ export class FaultInjector {
     return active;
   }
 
-  /** A timer of ours alone does not keep a process running. */
+  /** The timer is unreferenced, so that it does not keep the process alive. */
   #endAfter(active: ActiveFault, lifetimeMs: number): void {
     const timer = setTimeout(() => void this.#awaited(this.#end(active)).catch(() => undefined), lifetimeMs);
     this.#timers.set(active.id, timer.unref());
   }
 
-  /** What telling the nodes does not do. */
+  /** Applies the effects that the workers cannot apply themselves. */
   async #strike(active: ActiveFault): Promise<void> {
     const { fault } = active;
     if (isOfBroker(fault)) return this.#settleBroker();
     if (fault.type === "pause") return each(fault.nodes, () => this.#refreeze(fault.nodes));
     if (!takesDown(fault)) return;
     await each(nodesOf(fault), (id) => this.#restarts.falls(id, this.#takeDown(id, fault.type)));
-    // A fault that ended while they were still going down found them running.
+    // If the fault ended while the nodes were still stopping, its end found them running and did not restart them.
     if (!this.#active.has(active.id)) await each(nodesOf(fault), (id) => this.#restarts.bringBack(id));
   }
 
@@ -248,7 +264,10 @@ export class FaultInjector {
     await this.#cluster.loseDisk(id);
   }
 
-  /** As long as the longest pause that is left. Once the end has begun nobody is: who stands still would hold it up. */
+  /**
+   * Freezes each node for its longest remaining pause. No node is frozen once the cluster is closing, because that
+   * would delay the close.
+   */
   async #refreeze(nodes: readonly NodeId[]): Promise<void> {
     for (const id of nodes) {
       const ends = this.faults.filter(({ fault }) => fault.type === "pause" && fault.nodes.includes(id));
@@ -258,7 +277,7 @@ export class FaultInjector {
     }
   }
 
-  /** For as long as the nodes that stand still are not awake, they cannot answer. */
+  /** Sends each node its faults. Paused nodes cannot respond, so they are not awaited. */
   async #distribute(): Promise<void> {
     const { nodeIds } = this.#cluster;
     const faults = this.faults.map(({ fault }) => fault);
@@ -289,7 +308,7 @@ export class FaultInjector {
     }
   }
 
-  /** One that runs ends first; one that has lost its disk is given another. */
+  /** Stops a running node first. A node that has lost its disk gets a new one. */
   #restart(nodes: readonly NodeId[]): Promise<void> {
     return each(nodes, async (id) => {
       if (this.#copies.isLost(id)) {
@@ -323,7 +342,10 @@ export class FaultInjector {
     await this.#settleBroker();
   }
 
-  /** As the faults that are left have it: stopped, or standing still for as long as the longest pause, or neither. */
+  /**
+   * Brings the broker into the state that the remaining faults require: stopped, frozen for the longest pause, or
+   * running.
+   */
   async #settleBroker(): Promise<void> {
     const broker = await this.#cluster.faultyBroker();
     if (this.faults.some(({ fault }) => fault.type === "brokerStop")) return broker.stop();
@@ -333,7 +355,7 @@ export class FaultInjector {
     else await broker.freeze(longestMs(pauses));
   }
 
-  /** The broker first, then the network, then nodes: who comes back finds a world that works. */
+  /** Ends the broker and network faults first, so that restarted nodes find a working environment. */
   async #endAll(which: (fault: Fault<NodeId>) => boolean): Promise<void> {
     const ending = this.faults.filter(({ fault }) => which(fault));
     const last = ending.filter(({ fault }) => mayTakeDown(fault));
@@ -350,12 +372,12 @@ export class FaultInjector {
     if (mayTakeDown(fault)) await each(nodesOf(fault), (id) => this.#restarts.bringBack(id));
   }
 
-  /** null: it was removed meanwhile. */
+  /** Returns null if the node has been removed. */
   #nodeOf(id: NodeId): FaultyNode | null {
     return this.#cluster.nodeIds.includes(id) ? this.#cluster.faultyNode(id) : null;
   }
 
-  /** False: it has ended before. */
+  /** Returns false if the fault has already ended. */
   #forget(active: ActiveFault): boolean {
     clearTimeout(this.#timers.get(active.id));
     this.#timers.delete(active.id);

@@ -1,4 +1,6 @@
-/** What of a cluster its faults are done to. Law: nothing is decided here. */
+/**
+ * The operations on a cluster, its nodes and its broker that the fault injector needs. This file makes no decisions.
+ */
 import { join } from "node:path";
 import type { NodeId } from "../../../lib/core/types.ts";
 import { GraftError, isGraftError } from "../../../lib/errors.ts";
@@ -15,26 +17,26 @@ import type { ActiveFault } from "./active-fault.ts";
 import { notOurBroker } from "./check-fault.ts";
 import { flipBit } from "./flip-bit.ts";
 
-/** What a fault is done to. */
+/** A node, as the target of faults. */
 export interface FaultyNode {
   readonly running: boolean;
-  /** How often somebody has asked for its end. */
+  /** The number of times that the node has been requested to stop. */
   readonly dismissals: number;
   crash(): Promise<void>;
-  /** In good order: a leader hands over first. */
+  /** Stops the node gracefully. A leader transfers its leadership first. */
   close(): Promise<void>;
-  /** No effect on one that runs. */
+  /** Has no effect on a running node. */
   restart(): Promise<void>;
-  /** Stands still until then; null: until it is thawed. */
+  /** Freezes the node for `forMs`, or until `thaw` if `forMs` is null. */
   freeze(forMs: number | null): Promise<void>;
   thaw(): void;
-  /** Of its present life and all later ones. Resolves once it knows. */
+  /** Sets the faults of the current instance and all later ones. Resolves once the worker has received them. */
   setFaults(faults: NodeFaults): Promise<void>;
 }
 
 export interface FaultyBroker {
   stop(): Promise<void>;
-  /** Again, on the same port. */
+  /** Starts the broker again on the same port. */
   start(): Promise<void>;
   freeze(forMs: number | null): Promise<void>;
   thaw(): void;
@@ -42,27 +44,30 @@ export interface FaultyBroker {
 
 export interface FaultyCluster {
   readonly nodeIds: readonly NodeId[];
-  /** Nodes sign what they say: what is spoilt is found out. */
+  /** Whether the nodes sign their frames, so that corruption is detected. */
   readonly isSigned: boolean;
-  /** Its own, which may be harmed. */
+  /** Whether the cluster started its own broker. Only such a broker can be given faults. */
   readonly hasBroker: boolean;
   faultyNode(id: NodeId): FaultyNode;
-  /** @throws GraftError INVALID_OPTION where it is not the cluster's own */
+  /** @throws GraftError INVALID_OPTION if the cluster did not start the broker */
   faultyBroker(): Promise<FaultyBroker>;
-  /** Of a node that is down. */
+  /** The node must be down. */
   loseDisk(id: NodeId): Promise<void>;
   replace(id: NodeId): Promise<void>;
-  /** It is a voter, with all that its leader knows to be committed. False also where neither says so soon. */
+  /**
+   * Returns whether the node is a voter and has reached the leader's commitIndex. Returns false if either node does not
+   * respond in time.
+   */
   hasCaughtUp(id: NodeId): Promise<boolean>;
-  /** Of a node that is down. */
+  /** The node must be down. */
   flipBit(id: NodeId, file: "log" | "snapshot"): Promise<void>;
   onBegan(active: ActiveFault): void;
   onEnded(active: ActiveFault): void;
-  /** It was to come back, and is not tried again by itself. */
+  /** Called when a node failed to restart and will not be retried automatically. */
   onStaysDown(id: NodeId, error: unknown): void;
 }
 
-/** As much of a cluster as faults need. */
+/** The subset of a cluster that faults need. */
 interface Nodes {
   readonly nodeIds: readonly NodeId[];
   readonly leader: NodeId | null;
@@ -70,7 +75,7 @@ interface Nodes {
   replace(id: NodeId): Promise<void>;
 }
 
-/** Longer than a node that works takes. */
+/** A healthy node responds well within this time. */
 const REPORT_MS = 500;
 
 export const faultyCluster = (
@@ -111,12 +116,12 @@ export const faultyCluster = (
   onStaysDown(node, reason) {
     const error = isGraftError(reason) ? reason : new GraftError("NODE_STOPPED", String(reason), { node });
     if (error.code === "CLUSTER_STOPPED" || !cluster.nodeIds.includes(node)) return;
-    // In doubt it runs, and may yet vote.
+    // After UNCERTAIN the node is running, and may still become a voter.
     emit({ type: error.code === "UNCERTAIN" ? "nodeReadmitted" : "nodeGivenUp", node, error: plainError(error) });
   },
 });
 
-/** The leader is asked first: what it knows then is what the other has to have. */
+/** The leader reports first, so that the node is compared with a commitIndex that it has had time to reach. */
 async function caughtUp(leader: Pick<NodeHandle, "report">, node: Pick<NodeHandle, "report">): Promise<boolean> {
   const { voters, commitIndex } = await leader.report();
   const report = await node.report();

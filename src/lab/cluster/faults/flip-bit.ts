@@ -1,6 +1,6 @@
 /**
- * Damage at rest: one bit of a node's files is another when it comes back. Law: done to files of a node that is down; in the
- * middle of what is written, where no torn tail explains it.
+ * Simulates corruption at rest by flipping one bit in the files of a stopped node. The bit is in the middle of the
+ * written data, so that recovery cannot mistake the damage for a torn tail.
  */
 import { open, readdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,7 +8,7 @@ import { invalidOption } from "../../../lib/errors.ts";
 
 const FILES = { log: /^segment-.*\.log$/, snapshot: /^snapshot\.dat$/ } as const;
 
-/** @throws GraftError INVALID_OPTION where there is no such file, or nothing in it */
+/** @throws GraftError INVALID_OPTION if the file is missing or empty */
 export async function flipBit(folder: string, file: "log" | "snapshot"): Promise<void> {
   const names = (await readdir(folder).catch(() => [])).sort();
   const name = names.find((one) => FILES[file].test(one));

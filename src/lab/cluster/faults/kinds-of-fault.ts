@@ -1,6 +1,6 @@
 /**
- * How a live cluster takes each fault. Law: a fault either lasts, and then ends; or it is done once; or it is refused, because
- * only virtual time can do it.
+ * Classifies faults for a live cluster. A fault either lasts for a while, or is a one-time action, or is refused
+ * because it needs virtual time.
  */
 import type { NodeId } from "../../../lib/core/types.ts";
 import { type Fault, isSimulatedOnly } from "../../scenario/language/syntax.ts";
@@ -8,36 +8,36 @@ import { LIFETIME_DEFAULT_MS } from "./active-fault.ts";
 
 type Type = Fault<NodeId>["type"];
 
-/** The node is down until it is started again. */
+/** These faults keep a node down until it is restarted. */
 const DOWN: readonly Type[] = ["crash", "stop", "powerLoss", "wipe"];
 const NETWORK: readonly Type[] = ["cut", "partition", "isolate", "link", "block"];
 const ONCE: readonly Type[] = ["restart", "resume", "heal", "corrupt", "broker"];
 
 export const takesDown = ({ type }: Fault<NodeId>): boolean => DOWN.includes(type);
 export const isOfNetwork = ({ type }: Fault<NodeId>): boolean => NETWORK.includes(type);
-/** Lasting ones. */
+/** Matches only the lasting broker faults, not a broker restart. */
 export const isOfBroker = ({ type }: Fault<NodeId>): boolean => type === "brokerStop" || type === "brokerPause";
-/** Clients are no fault of a cluster's: a story has its own. */
+/** `clients` is refused because the clients belong to a scenario, not to the cluster. */
 export const isRefused = (fault: Fault<NodeId>): boolean => isSimulatedOnly(fault) || fault.type === "clients";
 export const isDoneOnce = (fault: Fault<NodeId>): boolean =>
   ONCE.includes(fault.type) || (fault.type === "disk" && fault.how.type === "well");
 
-/** After it the node may be down, and comes back when the fault ends. */
+/** Returns whether the fault can leave a node down. Such a node is restarted when the fault ends. */
 export const mayTakeDown = (fault: Fault<NodeId>): boolean =>
   takesDown(fault) || fault.type === "tornWrite" || (fault.type === "disk" && fault.how.type === "failsFsync");
 
-/** What the fault says of it, or its kind. null: it does not end by itself. */
+/** Returns the fault's own duration or the default for its type. Returns null if the fault does not end by itself. */
 export function lifetimeOf(fault: Fault<NodeId>): number | null {
   if ("forMs" in fault && fault.forMs !== null) return fault.forMs;
   return takesDown(fault) ? null : LIFETIME_DEFAULT_MS;
 }
 
-/** One for each node, so that each can end by itself. */
+/** Splits a fault into one for each node, so that each can end independently. */
 export function split(fault: Fault<NodeId>): readonly Fault<NodeId>[] {
   return "nodes" in fault ? fault.nodes.map((node) => ({ ...fault, nodes: [node] })) : [fault];
 }
 
-/** Whom it names. */
+/** Returns the nodes that the fault names. */
 export function nodesOf(fault: Fault<NodeId>): readonly NodeId[] {
   const named = (...nodes: readonly (NodeId | null)[]): NodeId[] => nodes.flatMap((node) => node ?? []);
   if ("nodes" in fault) return fault.nodes;

@@ -1,4 +1,4 @@
-/** Which links a fault of the network is about. Law: a link is one way, and null stands for anybody. */
+/** Translates a network fault into rules for links. A link has one direction, and an end of null matches any node. */
 import type { NodeId } from "../../../lib/core/types.ts";
 import type { LinkFault } from "../../faults/node-faults.ts";
 import { MESSAGE_KINDS } from "../../scenario/language/kinds.ts";
@@ -31,7 +31,7 @@ export function linkFaults(fault: Fault<NodeId>): readonly LinkFault[] {
   }
 }
 
-/** Nothing passes there that counts: a kind of message that is lost is as bad as all of them. */
+/** Returns whether the link is unusable. Losing all messages of one kind counts the same as losing all messages. */
 export const isBroken = ({ effect }: LinkFault): boolean =>
   effect.type === "cut" || ((effect.type === "drop" || effect.type === "corrupt") && effect.chance >= 1);
 

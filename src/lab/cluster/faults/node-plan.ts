@@ -1,4 +1,7 @@
-/** What of the cluster's faults one node's worker has to know. Law: of two faults of a kind the later one holds; jumps add up. */
+/**
+ * Computes the faults that one node's worker must apply. The later of two faults of one kind wins, except that clock
+ * jumps add up.
+ */
 import type { NodeId } from "../../../lib/core/types.ts";
 import type { BadDisk, NodeFaults } from "../../faults/node-faults.ts";
 import type { DiskFault, Fault } from "../../scenario/language/syntax.ts";

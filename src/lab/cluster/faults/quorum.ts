@@ -1,6 +1,6 @@
 /**
- * Whether a cluster can still decide. Law: it can where some node that works hears, and is heard by, so many others that work
- * that together they are a majority. A node works that is up, awake, connected, and can write.
+ * Decides whether a cluster still has a quorum. It does if some working node has links in both directions to enough
+ * other working nodes to form a majority. A node works if it is running, not paused, connected and able to write.
  */
 import type { NodeId } from "../../../lib/core/types.ts";
 import type { Fault } from "../../scenario/language/syntax.ts";
@@ -9,12 +9,11 @@ import { covers, isBroken, linkFaults } from "./links.ts";
 
 export interface ClusterHealth {
   readonly nodes: readonly NodeId[];
-  /** Those that run. */
   readonly running: readonly NodeId[];
   readonly faults: readonly Fault<NodeId>[];
 }
 
-/** null: it can. Otherwise who works, the largest group that does, and how many are needed. */
+/** Describes a missing quorum: the largest group of nodes that work together, and the number needed. */
 export interface QuorumShortage {
   readonly together: readonly NodeId[];
   readonly needed: number;

@@ -1,10 +1,13 @@
 /**
- * Nodes that come back once nothing holds them down any more.
+ * Restarts nodes once no fault keeps them down.
  *
- * Law: each comes back once, whoever asks for it, and not before it is all the way down. Who could not is tried again when all is healed;
- * and where the reason will pass (no NATS, no leader, another change of members), until it is back or somebody wants it down. For any
- * other reason it stays down, and that is told. A disk that is lost, or that its node will not have because it is damaged, is made up for
- * by an empty one. That is a change of members, of which there is one at a time: each waits for the one before.
+ * A node is restarted once, however many callers request it, and only after it has fully stopped. A failed restart is
+ * retried on `heal`. If the cause is transient (no NATS, no leader, another membership change), the restart is also
+ * retried until it succeeds or the node is requested to stop. For any other cause the node stays down, and that is
+ * reported.
+ *
+ * A disk that is lost, or that the node refuses as damaged, is replaced by an empty one. Replacing a disk is a
+ * membership change, so replacements run one at a time.
  */
 import type { NodeId } from "../../../lib/core/types.ts";
 import { type ErrorCode, isGraftError } from "../../../lib/errors.ts";
@@ -15,15 +18,15 @@ import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
 
 type Nodes = Pick<FaultyCluster, "nodeIds" | "faultyNode" | "replace" | "onStaysDown">;
 
-/** Each try starts a worker. */
+/** The interval is long because each attempt starts a worker. */
 const CHANGE_AGAIN_MS = 2_000;
-/** Of a change of members that surely did not happen. */
+/** After these errors the membership change certainly did not happen, and can be retried. */
 const TRANSIENT: readonly ErrorCode[] = ["CHANGE_UNDER_WAY", "TIMED_OUT"];
 
 const isOf = (error: unknown, ...codes: readonly ErrorCode[]): boolean =>
   isGraftError(error) && codes.includes(error.code);
 
-/** null: it does not pass by itself. */
+/** Returns null if the error is not transient. */
 function triedAgainAfterMs(error: unknown): number | null {
   if (isNatsAway(error)) return NATS_AGAIN_MS;
   return isOf(error, ...TRANSIENT) ? CHANGE_AGAIN_MS : null;
@@ -36,7 +39,7 @@ export class Restarts {
   readonly #falls = new Map<NodeId, Promise<unknown>>();
   readonly #underWay = new Map<NodeId, Promise<void>>();
   readonly #missing = new Set<NodeId>();
-  /** Those of them for whom there is another try soon, and how often somebody had asked for their end by the latest one. */
+  /** The missing nodes that have a retry scheduled, each with its count of stop requests at the latest attempt. */
   readonly #waiting = new Map<NodeId, number>();
   #replacing: Promise<void> = Promise.resolve();
 
@@ -46,13 +49,16 @@ export class Restarts {
     this.#isHeldDown = isHeldDown;
   }
 
-  /** It is being taken down, and its disk perhaps with it. */
+  /** Records that the node is being stopped, and its disk possibly wiped, until `fall` settles. */
   falls(id: NodeId, fall: Promise<void>): Promise<void> {
     this.#falls.set(id, Promise.allSettled([this.#falls.get(id), fall]));
     return fall;
   }
 
-  /** No effect on a node that runs, or was removed; one that is going down is waited for. @throws what it has to say */
+  /**
+   * Restarts the node once it has stopped. Has no effect on a running or removed node. Rejects with the node's start
+   * error.
+   */
   bringBack(id: NodeId): Promise<void> {
     const before = this.#underWay.get(id);
     const returning = (before === undefined ? this.#restored(id) : this.#after(before, id)).finally(() => {
@@ -62,7 +68,7 @@ export class Restarts {
     return returning;
   }
 
-  /** Whoever is missing yet. @throws what one of them has to say, after all were tried */
+  /** Retries all missing nodes. Rejects with one of their errors after all were tried. */
   async tryAgain(): Promise<void> {
     await allOrFirstError([...this.#missing].map((id) => this.bringBack(id)));
   }
@@ -75,7 +81,7 @@ export class Restarts {
     this.#missing.delete(id);
   }
 
-  /** Who was taken down again on its way back is on its way no more. */
+  /** If the node was stopped again during the earlier restart, a new restart is needed. */
   async #after(before: Promise<void>, id: NodeId): Promise<void> {
     try {
       await before;
@@ -102,7 +108,7 @@ export class Restarts {
         });
       this.isBack(id);
     } catch (error) {
-      // Somebody else brings it back.
+      // Another caller is restarting the node.
       if (isOf(error, "NODE_RUNNING")) return this.isBack(id);
       this.#missing.add(id);
       const againMs = triedAgainAfterMs(error);
@@ -112,7 +118,7 @@ export class Restarts {
     }
   }
 
-  /** Unless it is back by then, or somebody has asked for its end. */
+  /** Retries after `waitMs`, unless the node is back by then or has been requested to stop. */
   #tryAfter(waitMs: number, id: NodeId, node: FaultyNode): void {
     const isWaiting = this.#waiting.has(id);
     this.#waiting.set(id, node.dismissals);

@@ -1,10 +1,10 @@
 /**
- * A place in a line of tokens. Law: whatever was asked for at the place where reading stopped is what was expected there, so
- * that no rule of the grammar has to say what it would have taken instead.
+ * A position in a line of tokens. The cursor records every alternative that the parser tried at the current position.
+ * Those alternatives become the "expected" list of a parse error, so no grammar rule needs its own error message.
  */
 import { type Token, type TokenType, tokensOf } from "./tokens.ts";
 
-/** A word or sign of the language as it is written, or a kind of thing. */
+/** A literal keyword or symbol, or a category of token. */
 export type ExpectedToken =
   | { readonly type: "literal"; readonly text: string }
   | { readonly type: "kind"; readonly kind: ExpectedKind };
@@ -32,15 +32,15 @@ export type ExpectedKind =
   | "lease"
   | "size";
 
-/** Where a scenario cannot be understood. */
+/** Describes a syntax error in a scenario. */
 export interface SyntaxProblem {
-  /** From 1, both. */
+  /** Lines and columns are numbered from 1. */
   readonly line: number;
   readonly column: number;
   /** The whole line, as written. */
   readonly text: string;
   readonly expected: readonly ExpectedToken[];
-  /** What stands there; "": nothing. */
+  /** The token that was found, or "" at the end of the line. */
   readonly found: string;
 }
 
@@ -59,7 +59,7 @@ export class Cursor {
   readonly text: string;
   readonly #tokens: readonly Token[];
   #at = 0;
-  /** Asked for where the reading is now. */
+  /** The alternatives tried at the current position. */
   #expected: ExpectedToken[] = [];
 
   constructor(text: string, line: number) {
@@ -78,7 +78,7 @@ export class Cursor {
     return this.#tokens.length === 1;
   }
 
-  /** Takes the word or sign if it is next. */
+  /** Consumes the keyword or symbol if it is next. */
   take(text: string): boolean {
     this.#expected.push({ type: "literal", text });
     const { type } = this.next;
@@ -87,7 +87,7 @@ export class Cursor {
     return true;
   }
 
-  /** All of the words, or none. */
+  /** Consumes all of the keywords, or none. */
   takeAll(...keywords: readonly string[]): boolean {
     const [first = "", ...rest] = keywords;
     const follows = rest.every((keyword, offset) => this.#tokens[this.#at + 1 + offset]?.text === keyword);
@@ -99,7 +99,7 @@ export class Cursor {
     return rest.every((keyword) => this.take(keyword));
   }
 
-  /** Takes a token of one of the types if it is next. */
+  /** Consumes the next token if it has one of the types. */
   takeType(kind: ExpectedKind, ...types: readonly TokenType[]): Token | null {
     this.#expected.push({ type: "kind", kind });
     const { next } = this;
@@ -116,7 +116,7 @@ export class Cursor {
     if (!this.take(text)) this.fail();
   }
 
-  /** Takes whichever of the words is next. */
+  /** Consumes whichever of the keywords is next. */
   takeOneOf<Keyword extends string>(keywords: readonly Keyword[]): Keyword | null {
     return keywords.find((keyword) => this.take(keyword)) ?? null;
   }
@@ -125,12 +125,15 @@ export class Cursor {
     return this.takeOneOf(keywords) ?? this.fail();
   }
 
-  /** There must be no more. */
+  /** Fails unless the line ends here. */
   end(): void {
     if (this.takeType("end", "end") === null) this.fail();
   }
 
-  /** Not what was expected; `kind`: nor anything but this. `token`: there, rather than at what is next. */
+  /**
+   * Throws a ParseError. If given, `kind` replaces the recorded alternatives, and the token replaces the next one as
+   * the location.
+   */
   fail(kind: ExpectedKind | null = null, { column, written }: Token = this.next): never {
     const expected = kind === null ? distinct(this.#expected) : [{ type: "kind", kind } as const];
     throw new ParseError({ line: this.line, column, text: this.text, expected, found: written });

@@ -1,6 +1,6 @@
 /**
- * The small parts that statements and conditions are made of. Law: a node is named by its id, by what it does (`leader`,
- * `follower`), or by a name that a line before has given; any other word is not a node.
+ * Parsers for the elements of statements and conditions: nodes, times, values, filters and links. A node is named by
+ * its id, by its role (`leader`, `follower`), or by a name that an earlier line defined.
  */
 import { parseDurationRange } from "../../../lib/input/duration.ts";
 import type { Cursor } from "./cursor.ts";
@@ -9,19 +9,19 @@ import type { FaultLink, Filter, NodeName } from "./syntax.ts";
 
 export const NODE_ID = /^n[1-9]\d?$/;
 
-/** What lines before have named. */
+/** The names and written values that earlier lines introduced. */
 export class Names {
   readonly #nodes = new Set<string>();
   readonly #terms = new Set<string>();
   readonly #written = new Set<string>();
-  /** The highest number of a node so far. */
+  /** The highest node number seen so far. */
   highest = 0;
 
   give(name: string, what: "node" | "term"): void {
     (what === "node" ? this.#nodes : this.#terms).add(name);
   }
 
-  /** False: `value` has been written to `key` before. */
+  /** Returns false if `value` has been written to `key` before. */
   write(key: string, value: string): boolean {
     const known = this.#written.size;
     return this.#written.add(JSON.stringify([key, value])).size > known;
@@ -41,7 +41,7 @@ export function takeNode(cursor: Cursor, names: Names): NodeName | null {
   return names.isNode(cursor.next.text) ? (cursor.takeType("node", "word")?.text ?? null) : expectNode(cursor);
 }
 
-/** So that a node is among what was expected. */
+/** Adds "node" to the expected alternatives without consuming a token. */
 function expectNode(cursor: Cursor): null {
   cursor.takeType("node");
   return null;
@@ -49,7 +49,7 @@ function expectNode(cursor: Cursor): null {
 
 export const needNode = (cursor: Cursor, names: Names): NodeName => takeNode(cursor, names) ?? cursor.fail();
 
-/** One or more, with or without commas; `all` and `followers` stand for several. */
+/** Parses one or more nodes, with or without commas. `all` and `followers` name several. */
 export function needNodes(cursor: Cursor, names: Names): NodeName[] {
   const nodes = [takeNodeOrGroup(cursor, names) ?? cursor.fail()];
   for (;;) {
@@ -70,20 +70,20 @@ export function needTime(cursor: Cursor): number {
 export const takeTimeAfter = (cursor: Cursor, keyword: string): number | null =>
   cursor.take(keyword) ? needTime(cursor) : null;
 
-/** How long something lasts: `for 3s`, or `3s` alone. */
+/** Parses a duration: `for 3s`, or just `3s`. */
 export function takeLifetime(cursor: Cursor): number | null {
   if (cursor.take("for")) return needTime(cursor);
   const isNext = cursor.next.type === "time";
   return isNext ? needTime(cursor) : expectTime(cursor);
 }
 
-/** So that a time is among what was expected. */
+/** Adds "time" to the expected alternatives without consuming a token. */
 function expectTime(cursor: Cursor): null {
   cursor.takeType("time");
   return null;
 }
 
-/** `20ms-80ms` or `20ms..80ms`; one time alone stands for both. */
+/** Parses `20ms-80ms` or `20ms..80ms`. A single time is used for both ends. */
 export function needTimes(cursor: Cursor): [min: number, max: number] {
   const token = cursor.takeType("time", "range");
   if (token !== null) {
@@ -101,20 +101,20 @@ export function needChance(cursor: Cursor): number {
 
 export const needNumber = (cursor: Cursor): number => cursor.needType("number", "number").value;
 
-/** A word, a number, or anything in quotes. Keys and values stay exactly as they were written. */
+/** Parses a bare name, a number or a quoted text. Keys and values stay exactly as they were written. */
 export function needText(cursor: Cursor, kind: "key" | "value" | "name" | "code"): string {
   const { text, written } = cursor.needType(kind, "word", "number", "text");
   return kind === "key" || kind === "value" ? written : text;
 }
 
-/** Of a write: who reads it is to know which write that was. */
+/** Parses the value of a write. It must be new for the key, so that a read identifies the write. */
 export function needNewValue(cursor: Cursor, names: Names, key: string): string {
   const { next } = cursor;
   const value = needText(cursor, "value");
   return names.write(key, value) ? value : cursor.fail("newValue", next);
 }
 
-/** Of a message: `AppendEntries`, `any`. */
+/** Parses a message kind such as `AppendEntries`. Returns null for `any`. */
 function needKind(cursor: Cursor): string | null {
   if (cursor.take("any")) return null;
   const kind = cursor.next.text;
@@ -122,7 +122,7 @@ function needKind(cursor: Cursor): string | null {
   return Object.hasOwn(MESSAGE_KINDS, kind) ? cursor.needType("messageKind", "word").text : cursor.fail();
 }
 
-/** `RequestVote from n1 to n2`; without from or to: anybody. */
+/** Parses `RequestVote from n1 to n2`. An omitted `from` or `to` matches any node. */
 export function needFilter(cursor: Cursor, names: Names): Filter<NodeName> {
   const kind = needKind(cursor);
   const from = cursor.take("from") ? needNode(cursor, names) : null;
@@ -130,7 +130,7 @@ export function needFilter(cursor: Cursor, names: Names): Filter<NodeName> {
   return { kind, from, to };
 }
 
-/** `n1 > n2` one way, `n1 <> n2` both ways; `all` for anybody. */
+/** Parses `n1 > n2` (one direction) or `n1 <> n2` (both directions). `all` matches any node. */
 export function needLinks(cursor: Cursor, names: Names): FaultLink<NodeName>[] {
   const one = needEnd(cursor, names);
   const both = cursor.needOneOf([">", "<>"]) === "<>";

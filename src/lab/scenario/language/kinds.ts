@@ -1,6 +1,6 @@
 /**
- * What messages are called in a scenario: by the paper's names, an answer by its request's. Law: each message of the core has
- * one name, and a name stands for the same messages wherever a scenario runs.
+ * The names of messages in scenarios. Requests have the Raft paper's names, and a response is named after its request.
+ * Each message of the core has exactly one name, which means the same on every backend.
  */
 import type { Body } from "../../../lib/core/message.ts";
 

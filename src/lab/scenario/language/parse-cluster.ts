@@ -1,7 +1,7 @@
 /**
- * `cluster of 5, election timeout 500ms..1s, heartbeat 100ms, lease 450ms, snapshot every 20 entries, network cloud`
+ * Parses the first line of a scenario. Inconsistent options are refused here, where the error can name a line.
  *
- * Law: options that do not fit together are refused here, where there is a line to name.
+ *   cluster of 5, election timeout 500ms..1s, heartbeat 100ms, lease 450ms, snapshot every 20 entries, network cloud
  */
 import { DEFAULT_TIMING, timingProblem } from "../../../lib/core/types.ts";
 import type { Cursor } from "./cursor.ts";
@@ -9,7 +9,7 @@ import { type Names, needNode, needNumber, needTime, needTimes } from "./keyword
 import { NETWORKS, type ScenarioCluster } from "./syntax.ts";
 
 const SIZE_MAX = 9;
-/** Of the shortest election timeout: a lease runs for so much of it. */
+/** The default lease duration, as a fraction of the minimum election timeout. */
 const LEASE_SHARE = 0.9;
 
 type Draft = { -readonly [Key in keyof ScenarioCluster]: ScenarioCluster[Key] } & { leaseGiven: boolean };
@@ -58,7 +58,7 @@ function needOption(cursor: Cursor, names: Names, draft: Draft): void {
   if (draft.leaseMs >= electionTimeoutMinMs && !isForLater) cursor.fail("lease", next);
 }
 
-/** Small ones, so that a short story meets their ends. */
+/** Parses a size limit. Scenarios set small limits so that a short run reaches them. */
 function needSize(cursor: Cursor, draft: Draft): void {
   if (cursor.takeAll("snapshot", "every")) draft.snapshotEvery = needCount(cursor, "entries");
   else if (cursor.take("keep")) draft.keepEntries = needCount(cursor, "entries");

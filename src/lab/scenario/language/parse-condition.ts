@@ -1,6 +1,6 @@
 /**
- * Conditions: what `wait` waits for and `expect` expects. Law: each is about what can be seen from outside a node, its own
- * report included, so that it has one meaning wherever the scenario runs.
+ * Parses the conditions of `wait` and `expect`. A condition refers only to what is observable from outside a node,
+ * including the node's report, so it means the same on every backend.
  */
 import type { Cursor } from "./cursor.ts";
 import { type Names, needFilter, needNode, needNumber, needText, takeNode } from "./keywords.ts";

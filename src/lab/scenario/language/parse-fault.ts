@@ -1,4 +1,4 @@
-/** What is done to the world. Law: every fault has its opposite in the language: `heal`, `release`, `resume`, `disk n2 well`. */
+/** Parses fault statements, and the statements that undo them: `heal`, `release`, `resume`, `disk n2 well`. */
 import type { Cursor } from "./cursor.ts";
 import {
   type Names,
@@ -21,7 +21,7 @@ const MESSAGES = ["block", "hold"] as const;
 const HELD = ["deliver", "drop", "duplicate"] as const;
 const FOR_A_WHILE = ["pause", "suspend", "clog", "disconnect"] as const;
 
-/** `partition n1 n2 | n3 n4 | n5`; `partition n1 n2`: these two and all others */
+/** Parses `partition n1 n2 | n3 n4 | n5`. A single side, as in `partition n1 n2`, is separated from all other nodes. */
 function partition(cursor: Cursor, names: Names): Fault<NodeName> {
   const sides = [needNodes(cursor, names)];
   while (cursor.take("|")) sides.push(needNodes(cursor, names));
@@ -157,7 +157,7 @@ const FAULTS: Readonly<Record<string, Rule>> = {
 
 export const FAULT_KEYWORDS = Object.keys(FAULTS);
 
-/** null: none is next. */
+/** Returns null if the next token does not begin a fault. */
 export function takeFault(cursor: Cursor, names: Names): Fault<NodeName> | null {
   const keyword = cursor.takeOneOf(FAULT_KEYWORDS);
   return keyword === null ? null : (FAULTS[keyword]?.(cursor, names) ?? null);

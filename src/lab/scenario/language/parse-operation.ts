@@ -1,13 +1,13 @@
 /**
- * What is asked of the cluster: writes, reads, changes of members. Law: unless it says otherwise, what is asked must succeed
- * within ten seconds, and the next line waits for it.
+ * Parses requests to the cluster: writes, reads and membership changes. By default, a request must succeed within ten
+ * seconds, and the next line waits for it.
  */
 import type { Cursor } from "./cursor.ts";
 import { type Names, needNewValue, needNode, needNumber, needText, needTime, takeNode } from "./keywords.ts";
 import type { Operate, ScenarioOperation } from "./syntax.ts";
 
 const OPERATION_MS = 10_000;
-/** Of a value of `write N keys` that does not say how large. */
+/** The default value size of `write N keys`. */
 const VALUE_BYTES = 16;
 
 type Rule = (cursor: Cursor, names: Names) => ScenarioOperation;
@@ -66,7 +66,10 @@ const OPERATIONS: Readonly<Record<string, Rule>> = {
 
 export const OPERATION_KEYWORDS = Object.keys(OPERATIONS);
 
-/** `begin write k = v`, `try add n4`, `write k = v on n1 fails with OVERLOADED within 2s`. null: no operation is next. */
+/**
+ * Parses `begin write k = v`, `try add n4` or `write k = v on n1 fails with OVERLOADED within 2s`. Returns null if no
+ * operation is next.
+ */
 export function takeOperate(cursor: Cursor, names: Names): Operate | null {
   const how = cursor.takeOneOf(["begin", "try"]);
   const keyword = cursor.takeOneOf(OPERATION_KEYWORDS);

@@ -1,5 +1,5 @@
 /**
- * The scenario language: a story of a cluster, one statement a line, that anybody can read.
+ * The parser of the scenario language, which describes a test of a cluster with one statement on each line.
  *
  *     # The leader dies, and another takes its place.
  *     cluster of 3
@@ -11,8 +11,8 @@
  *     expect leader != old
  *     expect no acknowledged write lost
  *
- * Law: a line is either wholly understood or refused, with its line, its column, and what was expected there; nothing runs of
- * a scenario of which one line is not understood. `cluster of` comes first, and once.
+ * A syntax error names the line, the column and what was expected there. A scenario with a syntax error does not run at
+ * all. `cluster of` must be the first statement and may appear only once.
  */
 import { Cursor } from "./cursor.ts";
 import { Names, needTime, takeTimeAfter } from "./keywords.ts";
@@ -32,7 +32,7 @@ import {
 
 const WAIT_MS = 10_000;
 
-/** With which a statement may begin, for who has mistyped one. */
+/** The keywords that can begin a statement, used to suggest corrections. */
 export const STATEMENT_KEYWORDS: readonly string[] = [
   ...["cluster", "at", "after", "wait", "expect", "let", "begin", "try"],
   ...OPERATION_KEYWORDS,
@@ -120,7 +120,7 @@ function give(cursor: Cursor, names: Names): Action {
   return { type: "let", name, value: cursor.needType("node", "word").text };
 }
 
-/** A live cluster has been formed before a story begins. */
+/** A live cluster cannot hold messages, and is already formed when its scenario begins. */
 const SIMULATED_CONDITIONS: readonly Condition["type"][] = ["held", "forming"];
 
 function onlyOf(action: Action): Statement["only"] {

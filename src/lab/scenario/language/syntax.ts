@@ -1,59 +1,62 @@
 /**
- * What a scenario says, as plain values: one statement a line.
+ * The syntax tree of a scenario, as plain data.
  *
- * Law: nothing in here names a simulator or a cluster. What only one of them can do is marked (`only`), so that the other can
- * refuse it before anything has begun.
+ * The types are independent of any backend. A statement that only the simulator can play is marked by `only`, so that a
+ * live backend can refuse the scenario before it starts.
  */
 
-/** `n2`, `leader`, `follower`, `followers`, `all`, or a name that `let` has given. */
+/** `n2`, `leader`, `follower`, `followers`, `all`, or a name defined by `let`. */
 export type NodeName = string;
 
-/** A number, or the one that `let` has given a name to, or the one after that. */
+/** A literal term, or a term named by `let`, plus 1 for `after`. */
 export type TermName = number | { readonly name: string; readonly plus: 0 | 1 };
 
 export interface Statement {
-  /** From 1. */
+  /** Lines are numbered from 1. */
   readonly line: number;
   readonly text: string;
-  /** When it is due: so long after the scenario's beginning, or after the statement before. null: at once. */
+  /**
+   * When the statement is due, counted from the start of the scenario ("at") or the previous statement ("after"). null
+   * means immediately.
+   */
   readonly due: { readonly type: "at" | "after"; readonly ms: number } | null;
   readonly action: Action;
-  /** What only virtual time can do. null: any stage can. */
+  /** "simulator" if the statement needs virtual time, or null if any backend can play it. */
   readonly only: "simulator" | null;
 }
 
-/** What a place cannot play, and where it stands. */
+/** A line that a backend cannot play. */
 export type Unfit = Pick<Statement, "line" | "text">;
 
 export interface Scenario {
   readonly cluster: ScenarioCluster;
-  /** The first line that only the simulator can play; null: there is none. */
+  /** The first line that only the simulator can play, or null. */
   readonly simulatorOnly: Unfit | null;
   readonly statements: readonly Statement[];
-  /** The highest number of a node that is named: those beyond the cluster's size stand ready to be added. */
+  /** The highest node number in the scenario. Nodes beyond the cluster's size are available to be added. */
   readonly nodes: number;
 }
 
 export interface ScenarioCluster {
   readonly size: number;
-  /** By words between processes of their own, all of which start at once; otherwise it is there from the beginning. */
+  /** If true, the nodes start together and run the formation protocol. Otherwise the cluster starts out formed. */
   readonly isSelfFormed: boolean;
   readonly electionTimeoutMs: readonly [min: number, max: number];
   readonly heartbeatMs: number;
-  /** 0: nobody takes a lease. */
+  /** 0 disables leases. */
   readonly leaseMs: number;
-  /** Entries between two snapshots. */
+  /** The number of entries between two snapshots. */
   readonly snapshotEvery: number;
-  /** Entries kept behind a snapshot. null: as usual. */
+  /** The number of entries kept behind a snapshot, or null for the default. */
   readonly keepEntries: number | null;
-  /** In one AppendEntries, at most. null: as usual. */
+  /** The maximum number of entries in one AppendEntries, or null for the default. */
   readonly batchEntries: number | null;
-  /** Bytes of a log segment. null: as usual. */
+  /** The size of a log segment, or null for the default. */
   readonly segmentBytes: number | null;
-  /** Bytes of a piece of a snapshot. null: as usual. */
+  /** The size of a snapshot chunk, or null for the default. */
   readonly pieceBytes: number | null;
   readonly network: Network;
-  /** How much a node would rather lead than others. Those that are not here: 0. */
+  /** The leadership priority of each node. Unlisted nodes have priority 0. */
   readonly priorities: ReadonlyMap<NodeName, number>;
 }
 
@@ -64,32 +67,35 @@ export type Action =
   | { readonly type: "let"; readonly name: string; readonly value: NodeName | "term" }
   | { readonly type: "pass"; readonly forMs: number }
   | { readonly type: "wait"; readonly condition: Condition; readonly withinMs: number }
-  /** `forMs` null: now. Otherwise at every moment of that time. */
+  /** The condition must hold now and, unless `forMs` is null, throughout `forMs`. */
   | { readonly type: "expect"; readonly condition: Condition; readonly forMs: number | null }
   | { readonly type: "audit" }
   | Operate
   | Fault<NodeName>;
 
-/** What is asked of the cluster, and answered. */
+/** A request to the cluster, with the expected kind of answer. */
 export interface Operate {
   readonly type: "operate";
   readonly operation: ScenarioOperation;
-  /** must: succeeds; begin: is not waited for; try: either way, or no answer; fail: is refused, or has no answer. */
+  /**
+   * "must" has to succeed, "begin" is not awaited, "try" accepts any result, and "fail" has to be refused or stay
+   * unanswered.
+   */
   readonly how: "must" | "begin" | "try" | "fail";
-  /** Of a failure; null: any. */
+  /** The expected error code of a failure, or null for any. */
   readonly code: string | null;
   readonly withinMs: number;
 }
 
 export type ScenarioOperation =
-  /** `on`: asked of that node itself; null: over NATS, of whoever leads. */
+  /** `on` is the node that receives the write directly. With null, the write goes to the leader over NATS. */
   | { readonly type: "write"; readonly key: string; readonly value: string; readonly on: NodeName | null }
   | {
       readonly type: "writeMany";
       readonly count: number;
       readonly bytes: number;
       readonly on: NodeName | null;
-      /** Each only once the one before is answered. */
+      /** Whether each write waits for the answer to the previous one. */
       readonly oneByOne: boolean;
     }
   | { readonly type: "delete"; readonly key: string }
@@ -99,23 +105,23 @@ export type ScenarioOperation =
       readonly key: string;
       readonly from: NodeName | null;
       readonly isStale: boolean;
-      /** What must be there: undefined: anything, null: nothing. */
+      /** The expected value. undefined accepts any value, and null expects the key to be absent. */
       readonly value?: string | null;
     }
   | { readonly type: "add" | "remove" | "replace" | "snapshot"; readonly node: NodeName }
-  /** null: whom it likes. */
+  /** With a `node` of null, the leader chooses its successor. */
   | { readonly type: "transfer"; readonly node: NodeName | null };
 
 export type Compare = "=" | "!=" | ">" | "<" | ">=" | "<=";
 
 export type Condition =
-  /** Somebody leads, or nobody. */
+  /** Whether the cluster has a leader. */
   | { readonly type: "led"; readonly is: boolean }
   | { readonly type: "leader"; readonly compare: "=" | "!="; readonly node: NodeName }
-  /** Of the cluster: the highest that a running node is in; or of one node. */
+  /** Compares the term of `node` or, if `node` is null, the highest term of any running node. */
   | { readonly type: "term"; readonly node: NodeName | null; readonly compare: Compare; readonly term: TermName }
   | { readonly type: "role"; readonly node: NodeName; readonly role: ScenarioRole; readonly is: boolean }
-  /** All that is committed is applied: on all voters that run, or on one node. */
+  /** All committed entries are applied on `node` or, if `node` is null, on all running voters. */
   | { readonly type: "applied"; readonly node: NodeName | null }
   | { readonly type: "stopped"; readonly node: NodeName; readonly code: string | null }
   | {
@@ -124,7 +130,7 @@ export type Condition =
       readonly as: "voter" | "learner" | "member";
       readonly is: boolean;
     }
-  /** `voter` has said to vote for `candidate` (null: for anybody) in `term`. */
+  /** `voter` has granted its vote in `term` to `candidate`, or to any node if `candidate` is null. */
   | {
       readonly type: "vote";
       readonly voter: NodeName;
@@ -132,31 +138,31 @@ export type Condition =
       readonly term: TermName;
       readonly is: boolean;
     }
-  /** How many hold a lease now. */
+  /** The number of nodes that currently hold a lease. */
   | { readonly type: "leases"; readonly count: 0 | 1 }
   | { readonly type: "lease"; readonly node: NodeName; readonly is: boolean }
-  /** `node` has, or has not, a snapshot. */
+  /** Whether `node` has a snapshot. */
   | { readonly type: "snapshot"; readonly node: NodeName; readonly is: boolean }
-  /** While a cluster is being formed: it has said yes to a proposal of `other`; or it waits for `other`. */
+  /** During formation, `node` has accepted the proposal of `other` ("bound") or is waiting for `other` ("waits"). */
   | { readonly type: "forming"; readonly node: NodeName; readonly how: "bound" | "waits"; readonly other: NodeName }
-  /** It has heard of another cluster of its name, and counted that. */
+  /** Whether `node` has counted frames from another cluster of the same name. */
   | { readonly type: "crossed"; readonly node: NodeName; readonly is: boolean }
-  /** Something that matches is held. */
+  /** Whether a matching message is being held. */
   | { readonly type: "held"; readonly filter: Filter<NodeName>; readonly is: boolean }
-  /** The last write to `key` that was begun. */
+  /** The answer to the most recently started write to `key`. */
   | { readonly type: "answered"; readonly key: string; readonly answer: WriteAnswer };
 
 export const ROLES = ["leading", "following", "campaigning", "running", "down"] as const;
-/** campaigning: also while it only asks whether it should. */
+/** "campaigning" includes the PreVote phase. */
 export type ScenarioRole = (typeof ROLES)[number];
 
 export const WRITE_ANSWERS = ["acknowledged", "refused", "unknown", "unanswered", "unacknowledged"] as const;
-/** unacknowledged: any but the first. */
+/** "unacknowledged" matches everything except "acknowledged". */
 export type WriteAnswer = (typeof WRITE_ANSWERS)[number];
 
-/** Which messages. null: any. */
+/** Selects messages. A field of null matches anything. */
 export interface Filter<Node> {
-  /** A name of MESSAGE_KINDS. */
+  /** A message name as scenarios write it, such as `AppendEntries` or `RequestVote`. */
   readonly kind: string | null;
   readonly from: Node | null;
   readonly to: Node | null;
@@ -164,16 +170,16 @@ export interface Filter<Node> {
 
 export const NODE_FAULTS = ["crash", "restart", "stop", "wipe", "resume"] as const;
 
-/** What is done to the world. `forMs` null: until it is taken back. */
+/** A fault to inject. Where `forMs` is null, the fault sets no duration of its own. */
 export type Fault<Node> =
-  /** crash: the process; stop: in good order; wipe: it crashes, and its disk is lost. */
+  /** "crash" kills the process, "stop" closes it gracefully, and "wipe" kills it and erases its disk. */
   | { readonly type: (typeof NODE_FAULTS)[number]; readonly nodes: readonly Node[] }
   | {
       readonly type: "pause" | "suspend" | "clog" | "disconnect";
       readonly nodes: readonly Node[];
       readonly forMs: number | null;
     }
-  /** Its event loop is busy for `busyMs` out of every `everyMs`. */
+  /** The node's event loop is blocked for `busyMs` out of every `everyMs`. */
   | {
       readonly type: "slowLoop";
       readonly nodes: readonly Node[];
@@ -181,53 +187,53 @@ export type Fault<Node> =
       readonly everyMs: number;
       readonly forMs: number | null;
     }
-  /** It crashes in the middle of its next write to the log, half of which is there afterwards. */
+  /** The node crashes during its next log write, and half of that write reaches the disk. */
   | { readonly type: "tornWrite"; readonly nodes: readonly Node[] }
-  /** The machines': all that was not synced is lost. */
+  /** The host loses power, and with it all data that was not synced. */
   | { readonly type: "powerLoss"; readonly nodes: readonly Node[] }
-  /** A second process of that id, on a copy of its data folder. */
+  /** Starts a second process with the same id on a copy of the node's data folder. */
   | { readonly type: "copy"; readonly node: Node; readonly as: string }
-  /** Another cluster of the same name and ids on the same NATS; its processes have these names. */
+  /** Starts another cluster with the same name and ids on the same NATS. `as` names its processes. */
   | { readonly type: "rival"; readonly as: readonly string[] }
   | { readonly type: "cut"; readonly links: readonly FaultLink<Node>[] }
-  /** One side alone: from all others. */
+  /** Separates the sides from each other. In a scenario, a single side is separated from all other nodes. */
   | { readonly type: "partition"; readonly sides: readonly (readonly Node[])[] }
-  /** From all others. */
+  /** Separates each of the nodes from all others. */
   | { readonly type: "isolate"; readonly nodes: readonly Node[] }
-  /** Links, partitions, weather and blocked messages are as new; what is held stays held. */
+  /** Removes all cuts, partitions, link conditions and blocks. Held messages stay held. */
   | { readonly type: "heal" }
   | { readonly type: "link"; readonly links: readonly FaultLink<Node>[]; readonly weather: LinkCondition }
-  /** From now on, until `heal`: lost as they are sent. */
+  /** Drops matching messages until `heal`. */
   | { readonly type: "block"; readonly filter: Filter<Node> }
-  /** From now on, until `release`: kept on their way. */
+  /** Holds matching messages in transit until `release`. */
   | { readonly type: "hold"; readonly filter: Filter<Node> }
-  /** With what is held already: nothing more is held, and what was arrives. */
+  /** Stops holding messages and delivers those that are held. */
   | { readonly type: "release" }
   | { readonly type: "deliver" | "drop" | "duplicate"; readonly filter: Filter<Node> }
   | { readonly type: "drift"; readonly node: Node; readonly rate: number }
   | { readonly type: "jump"; readonly node: Node; readonly ms: number }
   | { readonly type: "disk"; readonly nodes: readonly Node[]; readonly how: DiskFault }
-  /** A bit is flipped while the node is down. */
+  /** Flips one bit of the file while the node is down. */
   | { readonly type: "corrupt"; readonly nodes: readonly Node[]; readonly file: "log" | "snapshot" }
   | { readonly type: "broker"; readonly downMs: number }
-  /** stop: its connections end, and its port is shut; pause: they stay open, and nothing passes. */
+  /** "brokerStop" closes the connections and the port. "brokerPause" leaves them open but forwards nothing. */
   | { readonly type: "brokerStop" | "brokerPause"; readonly forMs: number | null }
-  /** So many clients write and read until the end, or until there are 0. */
+  /** Runs `count` clients that write and read until the scenario ends or the count changes. */
   | { readonly type: "clients"; readonly count: number };
 
-/** Messages that are held are a matter of virtual time, and a second process of one id is of two machines. */
+/** Holding messages and suspending a host need virtual time, and a second process with one id needs a second host. */
 const SIMULATED: readonly Fault<NodeName>["type"][] = [
   ...(["hold", "release", "deliver", "drop", "duplicate"] as const),
   ...(["suspend", "copy", "rival"] as const),
 ];
 
-/** What statements of that kind begin with. */
+/** The keywords that begin a statement that only the simulator can play. */
 export const SIMULATED_KEYWORDS: readonly string[] = SIMULATED;
 
 export const isSimulatedOnly = ({ type }: Fault<NodeName>): boolean => SIMULATED.includes(type);
 
 export interface FaultLink<Node> {
-  /** null: anybody. */
+  /** An end of null matches any node. */
   readonly from: Node | null;
   readonly to: Node | null;
 }
@@ -235,12 +241,12 @@ export interface FaultLink<Node> {
 export type LinkCondition =
   | { readonly type: "drop"; readonly chance: number }
   | { readonly type: "duplicate"; readonly chance: number }
-  /** A bit of the frame is flipped. */
+  /** Flips one bit of the frame. */
   | { readonly type: "corrupt"; readonly chance: number }
   | { readonly type: "delay"; readonly minMs: number; readonly maxMs: number }
   | { readonly type: "reorder"; readonly minMs: number; readonly maxMs: number };
 
 export type DiskFault =
   | { readonly type: "slow"; readonly ms: number }
-  /** stuck: answers no more; full: refuses writes; fails: a sync is an error; well: none of these. */
+  /** "stuck" never responds, "full" refuses writes, "failsFsync" fails each sync, and "well" ends any disk fault. */
   | { readonly type: "stuck" | "full" | "failsFsync" | "well" };

@@ -13,9 +13,9 @@ export interface Token {
   readonly text: string;
   /** As written, without quotes. Keys, values and error messages use this form. */
   readonly written: string;
-  /** From 1. */
+  /** Columns are numbered from 1. */
   readonly column: number;
-  /** A number as it is, a time in ms, a percentage as a fraction of 1; otherwise NaN. */
+  /** The value of a number, a time in ms, or a percentage as a fraction of 1. NaN for other tokens. */
   readonly value: number;
 }
 

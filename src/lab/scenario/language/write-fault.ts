@@ -1,6 +1,6 @@
 /**
- * A fault as the scenario language writes it. Law: what is written here is read back as the same fault (`parse-fault`), so a
- * line of a log or of a timeline can be put into a scenario.
+ * Formats a fault in the scenario language. `parse-fault.ts` reads the text back as the same fault, so a line from a
+ * log or a timeline can be pasted into a scenario.
  */
 import type { DiskFault, Fault, FaultLink, Filter, LinkCondition, NodeName } from "./syntax.ts";
 
@@ -12,7 +12,10 @@ const percent = (part: number): string => `${Number((part * 100).toFixed(6))}%`;
 const filterText = ({ kind, from, to }: Filter<NodeName>): string =>
   `${kind ?? "any"}${from === null ? "" : ` from ${from}`}${to === null ? "" : ` to ${to}`}`;
 
-/** Both ways where the two are each other's opposite; else what the language says in one line: the first. */
+/**
+ * Writes `<>` if the first two links are opposites. Otherwise writes only the first link, because a line can name no
+ * more.
+ */
 function linksText([one, other]: readonly FaultLink<NodeName>[]): string {
   if (one === undefined) return "all > all";
   const isBoth = other !== undefined && other.from === one.to && other.to === one.from;

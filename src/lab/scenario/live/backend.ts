@@ -1,8 +1,9 @@
 /**
- * A real cluster as a stage for scenarios: worker threads, and whatever NATS they are given. Law: time is real, and nothing is
- * known of a node but what it says; what a story has begun is ended with it, however it ends.
+ * Plays scenarios on a real cluster of worker threads, over an embedded or external NATS. Time is real, and a node's
+ * state is known only from its events and reports. Everything that a scenario starts is shut down when the scenario
+ * ends, even after a failure.
  *
- * Of the cluster's options only `network` counts for nothing here: messages take as long as they take.
+ * The cluster option `network` is ignored here, because latencies are real.
  */
 import { randomBytes } from "node:crypto";
 import { type CheckedOptions, checkOptions } from "../../../lib/node/options.ts";
@@ -25,24 +26,24 @@ import { LiveRequests } from "./queries.ts";
 import { LiveView } from "./view.ts";
 
 export interface LiveOptions extends PlayHandlers {
-  /** null: a broker is started. */
+  /** With null, the cluster starts its own broker. */
   readonly nats: NatsAccess | null;
   readonly broker: "embedded" | "nats-server";
-  /** Decides what the clients of a load do. */
+  /** Determines the calls of the load clients. */
   readonly seed: number;
 }
 
 export interface LiveVerdict {
   readonly seed: number;
-  /** null: all came out as the scenario says. */
+  /** null if the scenario passed. */
   readonly failure: Failure | null;
   readonly elapsedMs: number;
 }
 
-/** A node that hangs is not waited for. */
+/** A refresh waits at most this long for a node that hangs. */
 const FRESH_MS = 100;
 
-/** Plays `scenario` on a cluster of its own. @throws GraftError where that cannot be started */
+/** Plays `scenario` on a new cluster. @throws GraftError if the cluster cannot be started */
 export async function playLive(scenario: Scenario, options: LiveOptions): Promise<LiveVerdict> {
   const backend = new LiveBackend(options);
   try {
@@ -117,7 +118,7 @@ class LiveBackend implements Backend {
     return this.#seen.view();
   }
 
-  /** What is shown is as of now, as far as nodes answer. */
+  /** Updates the view from the nodes that respond in time. */
   async refresh(): Promise<void> {
     await settledWithin(FRESH_MS, this.#seen.poll());
   }
@@ -183,7 +184,7 @@ class LiveBackend implements Backend {
     for (const wake of [...this.#wakes]) wake();
   }
 
-  /** Something was seen, or the time is over. */
+  /** Resolves when the view changes or `withinMs` has passed. */
   #change(withinMs: number): Promise<void> {
     return new Promise((resolve) => {
       const wake = (): void => {
@@ -203,17 +204,17 @@ class LiveBackend implements Backend {
     const checked = checkOptions({
       size,
       leaseMs,
-      // Several stories may be played on one server, at once or one after the other.
+      // The name is unique because several scenarios may share one server, concurrently or in sequence.
       name: `story-${randomBytes(6).toString("hex")}`,
       timing: { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs },
       priorities: Object.fromEntries(priorities),
       ...(nats === null ? { broker } : { nats }),
-      // Who comes back, and when, is for the story to say.
+      // Only the scenario restarts nodes.
       restart: false,
       logLevel: "silent",
       onEvent,
     });
-    // Smaller than what a user is well advised with, so that a short story meets its end.
+    // These sizes may be below the limits for users, so that a short scenario reaches them.
     return { ...checked, snapshotEvery, sizes: sizesOf(options) };
   }
 }

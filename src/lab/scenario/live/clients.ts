@@ -1,6 +1,7 @@
 /**
- * The clients of a scenario on a cluster that lives: what the story asks, and a load beside it. Law: all of it goes by the
- * production client or to a node itself, is written into the history, and nothing is written there that was not told.
+ * The clients of a live scenario: one for the scenario's own requests, and others for background load. Every call goes
+ * through the production client or directly to a node, and is recorded in the history with the outcome that the caller
+ * saw.
  */
 
 import { type ClientConnection, connectKv } from "../../../lib/client/connect.ts";
@@ -17,12 +18,12 @@ export interface LiveClientsOptions {
   readonly cluster: string;
   readonly history: History;
   readonly nowMs: () => number;
-  /** From 0 to 1, exclusive. */
+  /** Returns a number in [0, 1). */
   readonly random: () => number;
 }
 
 const CALL_TIMEOUT_MS = 9_000;
-/** Who must not wait behind another: a story may begin many things. */
+/** A scenario may begin many requests, and they must not queue behind each other. */
 const CONCURRENCY = 256;
 const LOAD_CALL_TIMEOUT_MS = 3_000;
 const LOAD_KEYS = 5;
@@ -58,14 +59,14 @@ export class LiveClients {
     );
   }
 
-  /** `node` null: over NATS, of whoever leads. Never rejects. */
+  /** Sends the call to `node`, or to the leader over NATS if `node` is null. Never rejects. */
   async perform(key: string, call: Call, node: NodeRequester | null, isStale: boolean): Promise<ScenarioAnswer> {
     const { client } = this.#scenarioConnection;
     const perform = node === null ? () => callKv(client, key, call) : () => callNode(node, key, call, isStale);
     return answerOf(await this.#noted("scenario", key, call, isStale, perform));
   }
 
-  /** From now on so many ask one thing after another; those of before ask nothing more. */
+  /** Replaces the load with `count` clients that each make one call at a time. */
   load(count: number): void {
     this.#load += 1;
     for (let client = 1; client <= count; client++) void this.#runLoadClient(`load${this.#load}-${client}`, this.#load);

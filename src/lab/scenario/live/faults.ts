@@ -1,6 +1,6 @@
 /**
- * What a scenario does to a cluster that lives. Law: a story says what it does, so nothing is refused for what it would cost;
- * what cannot be done to real workers is refused, with the reason.
+ * Injects a scenario's faults into a live cluster. Faults are forced, because a scenario may break the quorum on
+ * purpose. A fault that cannot be applied to real workers is refused with a reason.
  */
 import type { NodeId } from "../../../lib/core/types.ts";
 import { isGraftError } from "../../../lib/errors.ts";
@@ -16,11 +16,11 @@ export interface LiveFaultsDeps {
   readonly cluster: Cluster;
   readonly view: LiveView;
   readonly clients: LiveClients;
-  /** What a new folder is told. */
+  /** The formation with which a new data folder is initialized. */
   readonly formation: Formation;
 }
 
-/** As in the simulator. */
+/** The simulator uses the same default. */
 const CONNECTION_LOST_MS = 1_000;
 const AT_ONCE_MS = 50;
 
@@ -32,14 +32,14 @@ export class LiveFaults {
     this.#deps = deps;
   }
 
-  /** Resolves once it is in force. @throws Refusal */
+  /** Resolves once the fault is in force. @throws UnsupportedAction */
   async perform(fault: Fault<string>): Promise<void> {
     const { clients } = this.#deps;
     if (fault.type === "clients") return clients.load(fault.count);
     if (fault.type === "restart") return this.#restart(fault.nodes);
     if (fault.type === "wipe") for (const id of fault.nodes) this.#wiped.add(id);
     const injected = this.#inject(fault);
-    // It takes as long as the broker is away, and the story goes on meanwhile.
+    // A broker restart resolves only when the broker is back, and the scenario continues meanwhile.
     if (fault.type === "broker") await withinMs(AT_ONCE_MS, injected);
     else await injected;
   }
@@ -60,7 +60,7 @@ export class LiveFaults {
     }
   }
 
-  /** A node that is down, on whatever is on its disk. Why it refuses is shown. */
+  /** Starts a stopped node on its current disk. If the node refuses to start, the view shows the error code. */
   async start(id: NodeId): Promise<void> {
     const { cluster, view, formation } = this.#deps;
     const node = cluster.node(id);
@@ -75,7 +75,10 @@ export class LiveFaults {
   }
 }
 
-/** As long as it says; without that, until the story takes it back. */
+/**
+ * Returns the fault's own duration. Without one, a clog or a disconnect gets a default, and other faults last until
+ * they are undone.
+ */
 function lifetimeMs(fault: Fault<string>): number | null {
   const forMs = "forMs" in fault ? fault.forMs : null;
   return forMs ?? (fault.type === "clog" || fault.type === "disconnect" ? CONNECTION_LOST_MS : null);

@@ -1,6 +1,6 @@
 /**
- * What a scenario asks of a cluster that lives. Law: an answer is true: who is surely refused is told so, and where it may yet
- * come about, that.
+ * Performs a scenario's requests on a live cluster. A request is answered as refused only if it certainly was not
+ * executed, and as unknown if it may still take effect.
  */
 import type { MemberChange } from "../../../lib/core/event.ts";
 import type { NodeId } from "../../../lib/core/types.ts";
@@ -74,7 +74,7 @@ export class LiveRequests {
     return DONE;
   }
 
-  /** It is started first where it does not run; a node that never was gets the next id, which must be this. */
+  /** Starts the node if necessary and adds it. A brand-new node gets the cluster's next id, which must equal `id`. */
   async #admit(id: NodeId): Promise<ScenarioAnswer> {
     const { cluster, faults } = this.#deps;
     if (!cluster.nodeIds.includes(id)) {
@@ -87,7 +87,7 @@ export class LiveRequests {
     return this.#change({ type: "add", member: { id, incarnation } });
   }
 
-  /** Done once one is durable that holds all that was applied when it was asked for. */
+  /** Succeeds once a durable snapshot covers everything that was applied at the time of the request. */
   async #snapshot(id: NodeId): Promise<ScenarioAnswer> {
     const { cluster, view } = this.#deps;
     if (!view.isRunning(id)) return refused("NODE_STOPPED");

@@ -1,9 +1,9 @@
 /**
- * What can be seen of a cluster that lives, as a scenario looks at it: roles and terms as the nodes tell of them, at once;
- * the rest from reports that are asked for again and again. Law: a node that does not answer is shown as it was last seen,
- * and one that is down as down; an answer that something has overtaken is not believed.
+ * A scenario's view of a live cluster. Roles and terms come from the nodes' events, and everything else from polled
+ * reports. An unresponsive node is shown as it was last seen, and a stopped node as down. A report that an event has
+ * overtaken is discarded.
  *
- * One checker looks here too: no two nodes hold the lease at once. The lease words are read without asking anybody.
+ * The view also checks that no two nodes hold the lease at once, by reading the shared lease cells directly.
  */
 import type { RoleName } from "../../../lib/core/effect.ts";
 import type { Index, NodeId, Term } from "../../../lib/core/types.ts";
@@ -12,7 +12,7 @@ import { LeaseWatch } from "../../chaos/lease-watch.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
 import type { ClusterView, Finding, GrantedVote, NodeView } from "../backend.ts";
 
-/** As much of a node as is looked at. */
+/** The subset of a node that the view needs. */
 export interface SeenNode {
   readonly id: NodeId;
   isLeader(): boolean;
@@ -25,7 +25,7 @@ interface ObservedNode {
   term: Term;
   report: NodeReport | null;
   stopCode: string | null;
-  /** Counts what it has told. */
+  /** Counts the node's events, to detect a report that an event has overtaken. */
   told: number;
   isAsked: boolean;
 }
@@ -35,7 +35,7 @@ const POLL_MS = 20;
 export class LiveView {
   readonly found: Finding[] = [];
   readonly #nodes: () => readonly SeenNode[];
-  /** Those that stand ready to be added as well. */
+  /** Includes the nodes that are available to be added. */
   readonly #ids: readonly NodeId[];
   readonly #onChange: () => void;
   readonly #observedNodes = new Map<NodeId, ObservedNode>();
@@ -67,13 +67,13 @@ export class LiveView {
     this.#onChange();
   }
 
-  /** It did not start, and says why. */
+  /** Records that the node refused to start with `code`. */
   refused(node: NodeId, code: string): void {
     this.#gone(node, code);
     this.#onChange();
   }
 
-  /** It is being started: what it stopped with before counts no more. */
+  /** Records that the node is starting, and clears its previous stop code. */
   starting(node: NodeId): void {
     this.#sight(node).stopCode = null;
   }
@@ -82,12 +82,12 @@ export class LiveView {
     return this.#observedNodes.get(node)?.isRunning === true;
   }
 
-  /** Of its present or latest life. */
+  /** Returns the report of the node's current or latest instance. */
   report(node: NodeId): NodeReport | null {
     return this.#observedNodes.get(node)?.report ?? null;
   }
 
-  /** Asks all that run and are not being asked; resolves with the last answer. */
+  /** Requests a report from each running node that has no request pending. Resolves when all have responded. */
   async poll(): Promise<void> {
     this.#leases.poll(this.#nodes());
     const due = this.#nodes().filter(({ id }) => this.isRunning(id) && !this.#sight(id).isAsked);
@@ -126,7 +126,7 @@ export class LiveView {
     };
   }
 
-  /** As the one of the newest term knows it, a leader first. */
+  /** Uses the report of the node with the highest term, and prefers a leader. */
   #membershipOf(id: NodeId): NodeView["membership"] {
     const rank = ({ isRunning, role, term }: ObservedNode): number =>
       isRunning ? 2 * term + (role === "leader" ? 1 : 0) : -1;

@@ -1,7 +1,7 @@
 /**
- * Disks: slow, failing, full, lost, or with a bit that is not what was written. Law: no more copies are lost or damaged at a
- * time than the others can make good; a node that refuses to start for it comes back as documented, by a new folder and a
- * change of members.
+ * Disk faults: a disk is slow, failing, full, lost or corrupted. No more copies are lost or damaged at a time than the
+ * other nodes can restore. A node that refuses to start returns by the documented procedure, with a new folder and a
+ * membership change.
  */
 import { decodeSegmentHeader, findBatches } from "../../../lib/storage/segment.ts";
 import { isSegmentName } from "../../../lib/storage/segment-file.ts";
@@ -10,7 +10,7 @@ import { type FaultTable, type FaultTools, mendDisk } from "./tools.ts";
 
 interface Place {
   readonly path: string;
-  /** Any of these, from the beginning of the file. */
+  /** The prefix of the file in which any byte may be damaged. */
   readonly bytes: Buffer;
 }
 
@@ -36,7 +36,10 @@ export function diskFaults(tools: FaultTools): FaultTable {
     return victim.id;
   }
 
-  /** No new file finds room, or nothing that is written at all, of which a part may land; nobody stops for it. */
+  /**
+   * Fails either the writes to new files or all writes with ENOSPC. Part of a failed write may reach the disk. The node
+   * should keep running.
+   */
   function fillDisk(): string | null {
     const victim = tools.victim();
     if (victim === null) return null;
@@ -45,7 +48,8 @@ export function diskFaults(tools: FaultTools): FaultTable {
     failDisk(victim, ({ type, path }) => {
       if (type !== "write" || !(isHard || path.endsWith(".new"))) return null;
       victim.metFullDisk = true;
-      // Where even what is set aside finds no room, a segment may not be ended: then the node stops, as for a disk that fails.
+      // If even preallocated space cannot be written, the node may be unable to finish a segment. It then stops, as for
+      // a failing disk.
       victim.mayFail ||= !path.endsWith(".new");
       return failure("ENOSPC");
     });
@@ -61,8 +65,8 @@ export function diskFaults(tools: FaultTools): FaultTable {
   }
 
   /**
-   * A voter that can be spared loses its power, and a bit of what then lies on its disk is another. `placeOf`: where that may be;
-   * null: nowhere.
+   * Cuts the power of an expendable voter and flips one bit on its disk. `placeOf` returns where the bit may be, or
+   * null if there is nothing to damage.
    */
   function flipBit(placeOf: (victim: SimulatedNode) => Place | null): string | null {
     if (!cluster.canSpareADisk()) return null;
@@ -83,8 +87,8 @@ export function diskFaults(tools: FaultTools): FaultTable {
   };
 
   /**
-   * A segment up to its last batch: damage to that one cannot be told from a write that was cut short (`storage/recovery.ts`),
-   * and what it promised would be forgotten without a word.
+   * Picks a segment, without its last batch. Damage to the last batch cannot be distinguished from a torn write
+   * (`storage/recovery.ts`), so its acknowledged entries would be lost silently.
    */
   const segmentOf = ({ id, files }: SimulatedNode): Place | null => {
     const found = files.names(`/data/${id}`).flatMap((name) => {
@@ -111,7 +115,10 @@ export function diskFaults(tools: FaultTools): FaultTable {
   };
 }
 
-/** Where the last batch of the segment's present life begins; null: it has but one, or none. */
+/**
+ * Returns the offset of the last batch of the segment's current generation, or null if there are fewer than two
+ * batches.
+ */
 function lastBatchAt(segment: Buffer): number | null {
   const header = decodeSegmentHeader(segment);
   if (header.type !== "valid") return null;

@@ -1,4 +1,7 @@
-/** Machines and processes: they die, stop for a while, or sleep; and their clocks are set. Law: what survives is the disk. */
+/**
+ * Host and process faults: kills, power losses, pauses, suspensions and wall clock jumps. Only the disk survives a
+ * crash.
+ */
 import type { SimulatedNode } from "../node.ts";
 import type { FaultTable, FaultTools } from "./tools.ts";
 
@@ -18,7 +21,8 @@ export function machineFaults(tools: FaultTools): FaultTable {
     close: () => onVictim((victim) => victim.close()),
     pause: () => onVictim((victim) => tools.pause(victim, tools.durationMs())),
     suspend: () => onVictim((victim) => tools.suspend(victim, tools.durationMs())),
-    // Forward: back, and then asleep for as long, would be more than the model promises anything for.
+    // The clock only jumps forward. A backward jump followed by an equally long suspension is outside the lease's fault
+    // model.
     wallJump: () => onVictim((victim) => victim.setWall(rng.scaled(1, 100_000))),
   };
 }

@@ -1,4 +1,7 @@
-/** What operators ask for: members come and go, the lead is handed over, and the lease duration changes. Law: nobody is removed while a disk is replaced. */
+/**
+ * Operator actions: membership changes, leadership transfers and changes of the lease duration. No member is removed
+ * while a disk is being replaced.
+ */
 import type { FaultTable, FaultTools } from "./tools.ts";
 
 export function memberFaults({ cluster, rng, timing }: FaultTools): FaultTable {

@@ -1,8 +1,8 @@
-/** The network and the broker. Law: what is cut is cut for a while; a connection that is lost comes back. */
+/** Network and broker faults. Every cut ends after a while, and every lost connection is re-established. */
 import { cutLink, type LinkRule } from "../link-conditions.ts";
 import type { FaultTable, FaultTools } from "./tools.ts";
 
-/** Heartbeats, votes and answers pass; a batch of entries does not. */
+/** These size limits let heartbeats, votes and responses pass, but not a batch of entries. */
 const SMALL_FRAME_BYTES = [200, 250, 300, 500] as const;
 
 const bothWays = (one: string, other: string): LinkRule[] => [cutLink(one, other), cutLink(other, one)];
@@ -28,7 +28,7 @@ export function networkFaults(tools: FaultTools): FaultTable {
     return `${side.map(({ id }) => id).join()} | ${rest.map(({ id }) => id).join()}`;
   }
 
-  /** To all at once: it hears nobody, or nobody hears it. */
+  /** Cuts all of a node's incoming links, or all of its outgoing links. */
   function deafOrMute(): string | null {
     const victim = tools.victim();
     if (victim === null) return null;
@@ -46,7 +46,7 @@ export function networkFaults(tools: FaultTools): FaultTable {
     return `loss ${loss.toFixed(3)}`;
   }
 
-  /** As where a path takes no large packets: what is said of the log does not arrive, that there is a leader does. */
+  /** Simulates a path that drops large packets: heartbeats arrive, but entries do not. */
   function blackHole(): string | null {
     const victim = tools.victim();
     if (victim === null) return null;
@@ -56,7 +56,9 @@ export function networkFaults(tools: FaultTools): FaultTable {
     return `${direction.from ?? "all"} > ${direction.to ?? "all"} above ${overBytes} bytes`;
   }
 
-  /** The broker says of a connection that it has ended, and it has not: another's event, or a lie. */
+  /**
+   * The broker publishes a disconnect event for a connection that is still alive, as with a mistaken or forged event.
+   */
   function falseHint(): string | null {
     const leader = cluster.nodes.find((node) => node.isLeader);
     const victim = leader ?? tools.victim();

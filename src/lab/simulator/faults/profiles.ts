@@ -1,15 +1,18 @@
 /**
- * Which faults a run knows, and how often it meets each. Law: the seed decides, unless a profile is asked for. Some runs know
- * nothing but crashes, others all at once; either finds what the other hides (swarm testing, Groce and others, 2012).
+ * Chooses the kinds of fault in a run and their frequencies. The seed decides unless a profile is requested. Some runs
+ * have only a few kinds and others have all, because each mix finds bugs that the other hides (swarm testing, Groce et
+ * al., 2012).
  */
 import type { Rng } from "../../scenario/rng.ts";
 
 interface Profile {
-  /** What these runs are about; the other kinds happen there as well, but less. Empty: anything. */
+  /** The kinds that the profile emphasizes. Other kinds occur less often. An empty list emphasizes none. */
   readonly kinds: readonly string[];
-  /** Clocks as far off, and leases as long, as is promised for at all; elections that are hardly spread. */
+  /** Uses the maximum supported clock drift and lease duration, and election timeouts with little spread. */
   readonly isTight: boolean;
-  /** Snapshots after few entries, and none kept behind them: who lags at all needs one. */
+  /**
+   * Takes snapshots after few entries and keeps no entries behind them, so that any lagging follower needs a snapshot.
+   */
   readonly isShort: boolean;
 }
 
@@ -65,7 +68,7 @@ export const profileNamed = (name: string): Profile => PROFILES[name] ?? about()
 
 export const drawProfile = (rng: Rng): string => (rng.chance(0.2) ? "any" : rng.pick(Object.keys(PROFILES)));
 
-/** How often each kind is drawn, in proportion; a kind that is not in it never happens. */
+/** Returns the relative frequency of each kind. A kind that is missing from the map never occurs. */
 export function drawWeights(rng: Rng, profile: string, kinds: readonly string[]): Map<string, number> {
   const { kinds: main } = profileNamed(profile);
   const mood = rng.between(0.15, 0.9);

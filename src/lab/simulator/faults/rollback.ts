@@ -1,10 +1,10 @@
 /**
- * The restore from a backup: all nodes are stopped and their folders are copied, the cluster runs on for a while, and then all
- * folders are put back. The clients keep running throughout.
+ * The restore from a backup: all nodes are stopped and their folders are copied, the cluster runs on for a while, and
+ * then all folders are put back. The clients keep running throughout.
  *
- * What happens between the backup and the restore is meant to be lost, so the checkers must not see it. The nodes spend that time
- * on copies of their disks, and report to a judge that nobody listens to. To the real judge the fault is one long outage, in which
- * the outcome of every call is unknown.
+ * What happens between the backup and the restore is meant to be lost, so the checkers must not see it. The nodes spend
+ * that time on copies of their disks, and report to a second set of checkers whose findings are ignored. To the real
+ * checkers the fault is one long outage, in which the outcome of every call is unknown.
  */
 
 import { featureLevelOf } from "../../../lib/core/types.ts";

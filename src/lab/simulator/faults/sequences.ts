@@ -1,6 +1,6 @@
 /**
- * Several faults in a row that each would be rare and harmless alone: each plot leads the cluster to where a certain kind of
- * bug shows. Law: a plot only makes its moment likelier; all that it does could happen by itself.
+ * Sequences of faults that steer the cluster into a situation in which a certain class of bug appears. A sequence only
+ * makes that situation more likely. Each of its steps could also happen by chance.
  */
 import type { Body } from "../../../lib/core/message.ts";
 import type { NodeId } from "../../../lib/core/types.ts";
@@ -26,7 +26,7 @@ const cutOff = (one: SimulatedNode, from: readonly SimulatedNode[]): LinkRule[] 
 export function faultSequences(tools: FaultTools): FaultTable {
   const { rng, cluster, loop, timing } = tools;
 
-  /** Somebody, and perhaps others with it, is struck in the middle of what it has begun to say. */
+  /** Crashes, pauses or suspends a node, and possibly others, right after the node sends a certain type of message. */
   function faultAfterMessage(): string | null {
     const node = tools.victim();
     if (node === null) return null;
@@ -47,8 +47,8 @@ export function faultSequences(tools: FaultTools): FaultTable {
   }
 
   /**
-   * The leader dies, and whoever is about to be elected in its place, or whoever votes for it, or both, lose their power in the
-   * middle of it. Who comes back first finds a term that may be in use already, and promises that may not be remembered.
+   * Kills the leader, then cuts the power of a candidate, a voter or both during the next election. The first node to
+   * return may meet a term that is already in use and votes that may have been forgotten.
    */
   function brokenElection(): string | null {
     const { leader } = cluster;
@@ -65,7 +65,10 @@ export function faultSequences(tools: FaultTools): FaultTable {
     return `${leader.id}, and who says ${said}${alone ? "" : " and to whom"}`;
   }
 
-  /** Commands that nobody waits for, each an entry of its own: to register sessions changes nothing that anybody reads. */
+  /**
+   * Appends entries that no client waits for. They register sessions, which does not change any value that a client
+   * reads.
+   */
   function flood(node: SimulatedNode, forMs: number): void {
     for (let left = rng.chance(0.6) ? rng.below(20) : 0; left > 0; left--)
       tools.later(rng.unit() * forMs, () =>
@@ -74,8 +77,8 @@ export function faultSequences(tools: FaultTools): FaultTable {
   }
 
   /**
-   * From the other nodes, not from the clients: it believes in itself for a while, and takes commands that nobody else gets.
-   * Sometimes who leads by then dies at the very moment at which it comes back.
+   * Cuts the leader off from the other nodes but not from the clients, so it accepts commands that it cannot replicate.
+   * Sometimes the new leader dies at the moment when the old one returns.
    */
   function isolatedLeader(): string | null {
     const { leader, nodes } = cluster;
@@ -90,7 +93,10 @@ export function faultSequences(tools: FaultTools): FaultTable {
     return leader.id;
   }
 
-  /** It stops, for long enough to be replaced, and goes on without hearing of that: with what was asked of it meanwhile. */
+  /**
+   * Pauses the leader long enough to be replaced. It resumes cut off from the other nodes, with the client requests
+   * that queued up meanwhile.
+   */
   function comatoseLeader(): string | null {
     const { leader, nodes } = cluster;
     if (leader === null) return null;
@@ -100,7 +106,10 @@ export function faultSequences(tools: FaultTools): FaultTable {
     return leader.id;
   }
 
-  /** The same, asleep: as it wakes, the answers to what it said before it slept are there, and nothing that was said since. */
+  /**
+   * Like `comatoseLeader`, but suspends the host. On waking, the leader receives the responses to its last heartbeat
+   * and nothing newer.
+   */
   function sleepingLeader(): string | null {
     const { leader, nodes } = cluster;
     if (leader === null) return null;
@@ -116,8 +125,8 @@ export function faultSequences(tools: FaultTools): FaultTable {
   }
 
   /**
-   * Of all the others the leader reaches but a few. What it appends is in their logs alone, or, where their disks are stuck, on
-   * its way there; then it loses those as well, or its life.
+   * Lets the leader reach only a few followers. Its new entries exist only in their logs, or wait for their stalled
+   * disks. Then the leader dies or loses those followers too.
    */
   function favourite(): string | null {
     const { leader } = cluster;
@@ -138,8 +147,8 @@ export function faultSequences(tools: FaultTools): FaultTable {
   }
 
   /**
-   * A bare majority still hears the leader; of it, all but the leader begin a new life while the leader is cut off. Those who
-   * were not heard for long, and those who have just started, may elect another at once.
+   * Leaves the leader a bare majority, then cuts it off and restarts the other members of that majority. The nodes that
+   * were cut off earlier and the freshly started ones can elect a new leader at once.
    */
   function restartedMajority(): string | null {
     const { leader } = cluster;
@@ -161,8 +170,8 @@ export function faultSequences(tools: FaultTools): FaultTable {
   }
 
   /**
-   * Somebody is away until the others' logs have gone on without it, and slow to take up the snapshot that it is sent; who
-   * sends it gives up the lead or dies meanwhile, and in the end its own power fails.
+   * Cuts a follower off until it needs a snapshot, and makes it slow to install the snapshot. Meanwhile the sender
+   * transfers its leadership or dies, and finally the follower loses power.
    */
   function laggard(): string | null {
     const { leader, nodes } = cluster;
@@ -187,7 +196,7 @@ export function faultSequences(tools: FaultTools): FaultTable {
     return absent.id;
   }
 
-  /** The lead changes hands again and again, with all clocks running. */
+  /** Transfers the leadership several times in quick succession, while all clocks keep running. */
   function repeatedTransfers(): string | null {
     if (cluster.leader === null) return null;
     let times = 2 + rng.below(4);

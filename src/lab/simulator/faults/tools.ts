@@ -1,6 +1,6 @@
 /**
- * What all faults need: dice, time, somebody to strike, and a trap for who says a certain word. Law: once it is calm nothing
- * that was set out to happen happens any more, and what was begun ends.
+ * Helpers shared by all simulated faults: random durations, the choice of a victim, and traps that a message triggers.
+ * After `calm`, no scheduled fault fires and all active faults end.
  */
 import type { Body, Message } from "../../../lib/core/message.ts";
 import { leaseMarginMs, type NodeId, type Timing } from "../../../lib/core/types.ts";
@@ -26,15 +26,18 @@ export interface FaultDeps {
   readonly history: History;
 }
 
-/** Each says what it did; null: there was nothing to do it to. */
+/**
+ * The faults by kind. Each function injects its fault and describes it, or returns null if there was no suitable
+ * target.
+ */
 export type FaultTable = Readonly<Record<string, () => string | null>>;
 
-/** Something happens soon after a node has next said this. */
+/** An action that runs shortly after a node next sends a message of the given type. */
 export interface Trap {
-  /** null: any. */
+  /** null matches any node. */
   readonly node: SimulatedNode | null;
   readonly said: Body["type"];
-  /** In least election timeouts: how soon at most. Default 0.1. */
+  /** The maximum delay, in minimum election timeouts. Default: 0.1. */
   readonly within?: number;
   readonly run: (sender: SimulatedNode, to: NodeId | null) => void;
 }
@@ -64,7 +67,10 @@ export class FaultTools {
     this.timing = timing;
   }
 
-  /** Nothing that was planned happens any more; what sleeps, is paused or stuck goes on, and the sky is clear. */
+  /**
+   * Cancels scheduled faults, resumes all paused or suspended nodes, repairs their disks and clears the link
+   * conditions.
+   */
   calm(): void {
     this.#endExclusive?.();
     this.isCalm = true;
@@ -91,7 +97,7 @@ export class FaultTools {
     this.later(forMs, this.#endExclusive);
   }
 
-  /** After `delayMs`, unless it is calm by then. */
+  /** Calls `run` after `delayMs`, unless the faults have ended by then. */
   later(delayMs: number, run: () => void): void {
     this.loop.after(delayMs, () => {
       if (!this.isCalm) run();
@@ -103,12 +109,12 @@ export class FaultTools {
     return this.rng.scaled(electionTimeoutMinMs / 8, electionTimeoutMaxMs * 8);
   }
 
-  /** So many longest election timeouts, from `min` to `max`. */
+  /** Returns a random duration of `min` to `max` maximum election timeouts. */
   timeoutsMs(min: number, max: number): number {
     return this.timing.electionTimeoutMaxMs * this.rng.between(min, max);
   }
 
-  /** The leader more often than its share. */
+  /** Picks a running node, with a bias towards the leader. */
   victim(): SimulatedNode | null {
     const { leader, nodes } = this.cluster;
     if (leader !== null && this.rng.chance(0.4)) return leader;
@@ -116,7 +122,7 @@ export class FaultTools {
     return up.length === 0 ? null : this.rng.pick(up);
   }
 
-  /** The nodes that run, but for this one, in any order. */
+  /** Returns the other running nodes in random order. */
   othersThan(node: SimulatedNode): SimulatedNode[] {
     return this.rng.shuffled(this.cluster.nodes.filter((other) => other !== node && other.driver !== null));
   }
@@ -125,7 +131,7 @@ export class FaultTools {
     this.#traps.push(trap);
   }
 
-  /** To be told of all that nodes say. */
+  /** Must be called for every message that a node sends. */
   said(node: SimulatedNode, { to, body }: Message): void {
     if (this.#traps.length === 0 || (body.type === "voteResponse" && !body.granted)) return;
     const trap = this.#traps.find((one) => (one.node ?? node) === node && one.said === body.type);
@@ -135,7 +141,7 @@ export class FaultTools {
     this.later(this.rng.scaled(withinMs / 10_000, withinMs), () => trap.run(node, to));
   }
 
-  /** While the storms last. */
+  /** Applies the link rules for `forMs`. */
   storms(storms: readonly LinkRule[], forMs: number): void {
     for (const storm of storms) this.weather.begin(storm);
     this.loop.after(forMs, () => {
@@ -150,7 +156,7 @@ export class FaultTools {
     return true;
   }
 
-  /** Longer than what no calendar could tell. */
+  /** A suspension of at least this length is long enough to be detected from the wall clock. */
   get noticedSleepMs(): number {
     return 2 * leaseMarginMs(this.timing.electionTimeoutMinMs) + 5;
   }
