@@ -94,7 +94,7 @@ describe("a cluster that records", () => {
     const again = cluster.node(leader).dumpRecording(named);
     await expect(again).rejects.toMatchObject({ code: "RECORDING_NOT_WRITTEN", values: { file: named } });
     const trace = await simulate("--replay", named, "--trace", "--lang", "en");
-    expect(trace.stdout).toContain(`${leader} is asked to hand over to anybody`);
+    expect(trace.stdout).toContain(`${leader} receives a request to transfer leadership to any node`);
     expect(trace.stdout).toContain("the same, bit for bit");
     const chinese = await simulate("--replay", named, "--trace", "--lang", "zh");
     expect(chinese.stdout).toContain(`${leader} 被要求把领导权交给任一节点`);
@@ -140,7 +140,7 @@ describe("a cluster that records", () => {
     });
     const told = await simulate("--replay", file, "--trace", "--lang", "en");
     expect(told.code).toBe(0);
-    expect(told.stdout).toContain(`${victim} hears n9: t${term} heartbeat`);
+    expect(told.stdout).toContain(`${victim} receives from n9: t${term} heartbeat`);
     expect(told.stdout).toMatch(/throws: invariant electionSafety is broken/);
   });
 

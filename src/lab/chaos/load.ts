@@ -65,15 +65,17 @@ export class ChaosLoad {
   async #readBack(deadlineMs: number): Promise<void> {
     const connection = await this.#connect("reader").catch(() => null);
     const missing =
-      connection === null ? "no key" : await this.#firstUnread(connection.client, deadlineMs).finally(connection.close);
-    if (missing !== null) this.#options.report("recovery", `${missing} could be read when all faults were healed`);
+      connection === null
+        ? "the keys"
+        : await this.#firstUnread(connection.client, deadlineMs).finally(connection.close);
+    if (missing !== null) this.#options.report("recovery", `${missing} could not be read after all faults were healed`);
   }
 
-  /** Describes the first key that could not be read by the deadline. Returns null if all keys were read. */
+  /** Returns the first key that could not be read by the deadline. Returns null if all keys were read. */
   async #firstUnread(client: KvClient, deadlineMs: number): Promise<string | null> {
     for (const key of this.history.keys) {
       while (!(await this.#isRead(client, key))) {
-        if (this.#options.nowMs() > deadlineMs) return `not even ${key}`;
+        if (this.#options.nowMs() > deadlineMs) return key;
         await pause(100);
       }
     }

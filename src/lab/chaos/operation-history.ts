@@ -141,10 +141,7 @@ export class OperationHistory {
     const expected = this.#expected.get(key);
     for (const { outcome } of operations)
       if (expected !== undefined && outcome.type === "read" && !expected.has(outcome.value))
-        report(
-          "acknowledged",
-          `${key} is ${outcome.value ?? "absent"} in the end: ${namesOf(expected)} was to be there`,
-        );
+        report("acknowledged", `${key} is ${outcome.value ?? "absent"} at the end, but should be ${namesOf(expected)}`);
     if (expected !== undefined) return;
     const violation = linearizabilityViolation(operations);
     if (violation !== null) report("linearizability", violation);

@@ -18,15 +18,15 @@ import type { Fault } from "../scenario/language/syntax.ts";
 import { faultText } from "../scenario/language/write-fault.ts";
 import { resolvedFault } from "../scenario/resolve.ts";
 import { Rng } from "../scenario/rng.ts";
-import { healAndVerify } from "./calm-end.ts";
 import { HistoryFile } from "./history-file.ts";
 import { historyLine } from "./history-line.ts";
 import { LeaseWatch } from "./lease-watch.ts";
 import { ChaosLoad } from "./load.ts";
-import { MembershipChurn } from "./members.ts";
+import { MembershipChurn } from "./membership-churn.ts";
 import type { Outage } from "./operation-history.ts";
 import { type ChaosOptions, checkChaosOptions } from "./options.ts";
 import { chaosPlan, type Planned, type PlannedFault } from "./plan.ts";
+import { healAndVerify } from "./recovery.ts";
 import { type ChaosReport, Findings } from "./report.ts";
 
 export type { ChaosOptions } from "./options.ts";
@@ -66,7 +66,7 @@ export async function runChaos(cluster: Cluster, given: ChaosOptions): Promise<C
   const { nats, clusterKeyFile, timing, stateMachine } = await cluster.access();
   if (stateMachine !== null)
     throw invalidOption("stateMachine", stateMachine, "the key-value store, where chaos is to write");
-  const sink: { report: (law: string, what: string) => void } = { report: () => undefined };
+  const sink: { report: (checker: string, what: string) => void } = { report: () => undefined };
   const access = { ...nats, ...(clusterKeyFile === null ? {} : { clusterKeyFile }) };
   const watch = await watchCluster(
     { ...access, name: "graft-sentinel", cluster: cluster.name, protocol: "raft" },
@@ -75,7 +75,7 @@ export async function runChaos(cluster: Cluster, given: ChaosOptions): Promise<C
   try {
     const history = options.historyFile === undefined ? null : await HistoryFile.open(options.historyFile);
     const chaos = new Chaos(cluster, options, { watch, history, electionTimeoutMs: timing.electionTimeoutMaxMs });
-    sink.report = (law, what) => chaos.findings.violated(law, what);
+    sink.report = (checker, what) => chaos.findings.violated(checker, what);
     return await chaos.run({ cluster: cluster.name, nats });
   } finally {
     await watch.close();
@@ -123,13 +123,13 @@ class Chaos {
     });
   }
 
-  async run(asked: Pick<ConstructorParameters<typeof ChaosLoad>[0], "cluster" | "nats">): Promise<ChaosReport> {
+  async run(target: Pick<ConstructorParameters<typeof ChaosLoad>[0], "cluster" | "nats">): Promise<ChaosReport> {
     const { history } = this.#deps;
     const rng = new Rng(`chaos ${this.#seed}`);
     const forget = this.#cluster.observe((event) => this.#handle(event));
     const polling = setInterval(() => this.#pollLeases(), LEASE_POLL_MS);
     const load = new ChaosLoad({
-      ...asked,
+      ...target,
       // The run id is not derived from the seed, because the same seed may be run twice on one cluster.
       run: randomBytes(6).toString("hex"),
       clients: this.#options.clients ?? CLIENTS_DEFAULT,
@@ -167,8 +167,8 @@ class Chaos {
 
   /** Executes the plan until the duration has passed or the signal is aborted. */
   async #disturb(rng: Rng): Promise<void> {
-    const { level, signal: asked, durationMs = asked === undefined ? DURATION_DEFAULT_MS : Infinity } = this.#options;
-    const signal = AbortSignal.any([this.#closed.signal, ...(asked === undefined ? [] : [asked])]);
+    const { level, signal: given, durationMs = given === undefined ? DURATION_DEFAULT_MS : Infinity } = this.#options;
+    const signal = AbortSignal.any([this.#closed.signal, ...(given === undefined ? [] : [given])]);
     const { electionTimeoutMs } = this.#deps;
     for (const planned of chaosPlan({ level, rng, nodes: this.#cluster.nodeIds, electionTimeoutMs })) {
       await until(Math.min(planned.atMs, durationMs) - this.#nowMs(), signal);

@@ -59,7 +59,8 @@ export function linearizabilityViolation(operations: readonly KvOperation[]): st
   for (const [key, ofKey] of byKey(operations)) {
     const problem = problemOf(ofKey);
     const stuck = search(problem);
-    if (stuck !== null) return `no order explains what was read of ${key}:\n${explain(problem.steps, stuck)}`;
+    if (stuck !== null)
+      return `no order of the operations on ${key} explains their results:\n${explain(problem.steps, stuck)}`;
   }
   return null;
 }
@@ -295,7 +296,7 @@ function explain(steps: readonly Step[], { first, ahead, state }: Point): string
   const before = steps.slice(Math.max(0, first - 4), first).map(({ operation }) => operationText(operation));
   return [
     ...before,
-    `... ${state ?? "nothing"} is there, and none of these can come next:`,
+    `... the key holds ${state ?? "nothing"}, and none of these can come next:`,
     ...rest.slice(0, SHOWN),
   ].join("\n");
 }

@@ -6,14 +6,14 @@ import type { Message } from "../../lib/core/message.ts";
 import type { ServerState } from "../../lib/core/state.ts";
 import { type Member, type NodeId, sameMember, type Term, type Timing } from "../../lib/core/types.ts";
 import { ByMember } from "./by-member.ts";
-import { isMajority } from "./durable.ts";
+import { isMajority } from "./durable-state.ts";
 import type { ReportViolation } from "./server-view.ts";
 
 interface Leadership {
   /** The time of each voter's latest response. */
   readonly answeredMs: ByMember<number>;
   readonly electedMs: number;
-  unheard: number;
+  heartbeatsWithoutQuorum: number;
   lastMs: number;
 }
 
@@ -44,12 +44,12 @@ export class QuorumContact {
       configuration,
       (voter) => sameMember(voter, self) || nowMs - lastAckMs(voter) <= electionTimeoutMaxMs,
     );
-    if (hasQuorum) led.unheard = 0;
-    else if (nowMs - led.lastMs >= heartbeatMs / 2) led.unheard += 1;
+    if (hasQuorum) led.heartbeatsWithoutQuorum = 0;
+    else if (nowMs - led.lastMs >= heartbeatMs / 2) led.heartbeatsWithoutQuorum += 1;
     led.lastMs = nowMs;
-    if (led.unheard <= 2 * (electionTimeoutMaxMs / heartbeatMs) + 4) return;
-    led.unheard = 0;
-    this.#report(`${instance} still leads term ${term}, and has long heard no majority`);
+    if (led.heartbeatsWithoutQuorum <= 2 * (electionTimeoutMaxMs / heartbeatMs) + 4) return;
+    led.heartbeatsWithoutQuorum = 0;
+    this.#report(`${instance} still leads term ${term}, although no majority has responded for a long time`);
   }
 
   /** Creates the record if it does not exist yet. */
@@ -58,7 +58,7 @@ export class QuorumContact {
     this.#led.set(leader, terms);
     const known = terms.get(term);
     if (known !== undefined) return known;
-    const led = { answeredMs: new ByMember<number>(), electedMs: nowMs, unheard: 0, lastMs: nowMs };
+    const led = { answeredMs: new ByMember<number>(), electedMs: nowMs, heartbeatsWithoutQuorum: 0, lastMs: nowMs };
     terms.set(term, led);
     return led;
   }

@@ -23,7 +23,7 @@ export class Reads {
     return (appliedIndex) => {
       if (appliedIndex < lastIndex)
         this.#report(
-          `${instance} serves a read of ${appliedIndex}, and ${lastIndex} was committed before it was asked`,
+          `${instance} serves a read at index ${appliedIndex}, but index ${lastIndex} was committed before the read was requested`,
         );
     };
   }

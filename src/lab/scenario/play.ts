@@ -187,9 +187,9 @@ class Play {
 
   async #operate({ operation, how, code, withinMs }: Operate): Promise<void> {
     if (operation.type === "writeMany") return this.#writeMany(operation, how, withinMs);
-    const asked = this.#send(this.#asked(operation));
+    const pending = this.#send(this.#resolved(operation));
     if (how === "begin") return;
-    const answer = await this.#answerOf([asked], withinMs).then(([first = null]) => first);
+    const answer = await this.#answerOf([pending], withinMs).then(([first = null]) => first);
     if (how === "try") return;
     if (how === "fail") return failed(answer, code);
     if (answer?.type !== "done") throw new Failed({ type: "answer", withinMs, answer });
@@ -204,13 +204,13 @@ class Play {
     withinMs: number,
   ): Promise<void> {
     const node = on === null ? null : this.#node(on, this.#backend.currentView());
-    const asked: { readonly answer: ScenarioAnswer | null }[] = [];
+    const pending: { readonly answer: ScenarioAnswer | null }[] = [];
     for (let written = 0; written < count; written++) {
-      asked.push(this.#writeNext(bytes, node));
-      if (oneByOne && how !== "begin") await this.#answerOf(asked.slice(-1), withinMs);
+      pending.push(this.#writeNext(bytes, node));
+      if (oneByOne && how !== "begin") await this.#answerOf(pending.slice(-1), withinMs);
     }
     if (how === "begin") return;
-    const answers = await this.#answerOf(asked, withinMs);
+    const answers = await this.#answerOf(pending, withinMs);
     const bad = answers.find((answer) => answer?.type !== "done");
     if (bad !== undefined && how === "must") throw new Failed({ type: "answer", withinMs, answer: bad });
     if (bad === undefined && how === "fail") throw new Failed({ type: "noFailure", code: null, answer: DONE });
@@ -223,32 +223,33 @@ class Play {
   }
 
   async #answerOf(
-    asked: readonly { readonly answer: ScenarioAnswer | null }[],
+    pending: readonly { readonly answer: ScenarioAnswer | null }[],
     withinMs: number,
   ): Promise<(ScenarioAnswer | null)[]> {
-    await this.#backend.until(() => asked.every(({ answer }) => answer !== null), withinMs);
-    return asked.map(({ answer }) => answer);
+    await this.#backend.until(() => pending.every(({ answer }) => answer !== null), withinMs);
+    return pending.map(({ answer }) => answer);
   }
 
-  #send(asked: ScenarioRequest): { readonly answer: ScenarioAnswer | null } {
+  #send(request: ScenarioRequest): { readonly answer: ScenarioAnswer | null } {
     const backend = this.#backend;
-    const recordAnswer = this.#recordWrite(asked);
+    const recordAnswer = this.#recordWrite(request);
     const box: { answer: ScenarioAnswer | null } = { answer: null };
-    void backend.request(asked).then((answer) => {
+    void backend.request(request).then((answer) => {
       box.answer = answer;
       recordAnswer(answer, backend.nowMs);
     });
     return box;
   }
 
-  #recordWrite(asked: ScenarioRequest): (answer: ScenarioAnswer, nowMs: number) => void {
+  #recordWrite(request: ScenarioRequest): (answer: ScenarioAnswer, nowMs: number) => void {
     const { nowMs } = this.#backend;
-    if (asked.type === "write" || asked.type === "cas") return this.#writes.begin(asked.key, asked.value, nowMs);
-    return asked.type === "delete" ? this.#writes.begin(asked.key, null, nowMs) : () => undefined;
+    if (request.type === "write" || request.type === "cas")
+      return this.#writes.begin(request.key, request.value, nowMs);
+    return request.type === "delete" ? this.#writes.begin(request.key, null, nowMs) : () => undefined;
   }
 
   /** Replaces the node names in the operation with ids. */
-  #asked(operation: ScenarioRequest): ScenarioRequest {
+  #resolved(operation: ScenarioRequest): ScenarioRequest {
     const view = this.#backend.currentView();
     const idOf = (name: NodeName | null): string | null => (name === null ? null : this.#node(name, view));
     if (operation.type === "write") return { ...operation, on: idOf(operation.on) };
@@ -261,8 +262,8 @@ class Play {
   /** Checks that no acknowledged write was lost. */
   async #audit(): Promise<void> {
     const keys = this.#writes.keys();
-    const asked = keys.map((key) => this.#send({ type: "read", key, from: null, isStale: false }));
-    const answers = await this.#answerOf(asked, AUDIT_MS);
+    const pending = keys.map((key) => this.#send({ type: "read", key, from: null, isStale: false }));
+    const answers = await this.#answerOf(pending, AUDIT_MS);
     for (const [at, key] of keys.entries()) {
       const answer = answers[at] ?? null;
       if (answer?.type !== "done") throw new Failed({ type: "answer", withinMs: AUDIT_MS, answer });

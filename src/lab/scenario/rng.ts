@@ -72,7 +72,7 @@ export class Rng {
   /** @throws RangeError if the list is empty */
   pick<T>(from: readonly T[]): T {
     const picked = from[this.below(from.length)];
-    if (picked === undefined) throw new RangeError("nothing to pick from");
+    if (picked === undefined) throw new RangeError("cannot pick from an empty list");
     return picked;
   }
 

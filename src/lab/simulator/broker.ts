@@ -14,7 +14,7 @@ import type { LinkFrame } from "../../lib/node/open-node.ts";
 import type { Rng } from "../scenario/rng.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { Host } from "./host.ts";
-import { SimulatedLink } from "./link.ts";
+import { type LinkServer, SimulatedLink, type SimulatedSubscription } from "./link.ts";
 import type { LinkConditions } from "./link-conditions.ts";
 import { Subscriptions } from "./subscriptions.ts";
 
@@ -38,13 +38,6 @@ export interface InTransit {
   readonly frame: LinkFrame;
 }
 
-export interface SimulatedSubscription {
-  readonly link: SimulatedLink;
-  readonly subject: readonly string[];
-  readonly queue: string | null;
-  readonly onFrame: (frame: LinkFrame) => void;
-}
-
 const EMPTY = new Uint8Array();
 
 /** Whether and how late the server publishes disconnect events. Not every server publishes them. */
@@ -56,7 +49,7 @@ export interface EndedEvents {
 const SERVER_ID = "SIM";
 const DISCONNECTS = "graft.disconnect";
 
-export class SimulatedBroker {
+export class SimulatedBroker implements LinkServer {
   readonly options: SimulatedBrokerOptions;
   readonly #subscriptions = new Subscriptions<SimulatedSubscription>();
   readonly #links = new Set<SimulatedLink>();

@@ -5,7 +5,7 @@
  */
 import { createHash } from "node:crypto";
 import { Piscina } from "piscina";
-import { addedUp } from "../../cli/commands/simulate/summary.ts";
+import { addedUp } from "./fault-counts.ts";
 import { simulate, type Verdict } from "./run.ts";
 
 export interface SeedsTask {

@@ -8,9 +8,9 @@ import type { Index, LogPosition, Member, Timing } from "../../lib/core/types.ts
 import { textOf } from "../../lib/kv/bytes.ts";
 import { decodeCommand, decodeResult } from "../../lib/kv/format.ts";
 import type { Recovered } from "../../lib/ports/storage.ts";
-import { MajorityBacking } from "../checkers/backed.ts";
+import { ClientOutcomes, type ExecutedWrite } from "../checkers/client-outcomes.ts";
 import { Commitment } from "../checkers/commitment.ts";
-import { DurableState } from "../checkers/durable.ts";
+import { DurableState } from "../checkers/durable-state.ts";
 import { ElectionSafety } from "../checkers/election-safety.ts";
 import type { KvOperation } from "../checkers/history.ts";
 import { LastChecked } from "../checkers/last-checked.ts";
@@ -20,18 +20,18 @@ import { Leases } from "../checkers/leases.ts";
 import { Ledger } from "../checkers/ledger.ts";
 import { linearizabilityViolation } from "../checkers/linearizability.ts";
 import { LogMatching } from "../checkers/log-matching.ts";
+import { MajorityBacking } from "../checkers/majority-backing.ts";
 import { OneChange } from "../checkers/one-change.ts";
 import { OneVote } from "../checkers/one-vote.ts";
 import { OwnCommitFirst } from "../checkers/own-commit-first.ts";
-import { PersistBeforeReply } from "../checkers/promises.ts";
+import { PersistBeforeReply } from "../checkers/persist-before-reply.ts";
 import { QuorumContact } from "../checkers/quorum-contact.ts";
 import { Reads } from "../checkers/reads.ts";
-import { RestartMemory } from "../checkers/remembers.ts";
-import { SameMachines } from "../checkers/same-machines.ts";
+import { RestartMemory } from "../checkers/restart-memory.ts";
 import type { ReportViolation, ServerView } from "../checkers/server-view.ts";
 import { Snapshots } from "../checkers/snapshots.ts";
-import { ClientOutcomes, type ExecutedWrite } from "../checkers/told-truth.ts";
-import { VerifiedIndex } from "../checkers/verified.ts";
+import { StateMachineSafety } from "../checkers/state-machine-safety.ts";
+import { VerifiedIndex } from "../checkers/verified-index.ts";
 
 export interface Violation {
   readonly checker: string;
@@ -54,12 +54,12 @@ export class Checkers {
   readonly #completeness = new LeaderCompleteness(this.#as("leader completeness"), this.ledger);
   readonly #oneChange = new OneChange(this.#as("one change"), this.ledger);
   readonly #ownCommitFirst = new OwnCommitFirst(this.#as("own commit first"));
-  readonly #remembers = new RestartMemory(this.#as("remembers"));
-  readonly #machines = new SameMachines(this.#as("same machines"));
+  readonly #restartMemory = new RestartMemory(this.#as("remembers"));
+  readonly #machines = new StateMachineSafety(this.#as("same machines"));
   readonly #leases = new Leases(this.#as("leases"));
-  readonly #truth = new ClientOutcomes(this.#as("told truth"));
-  readonly #backed = new MajorityBacking(this.#as("backed"), this.durable);
-  readonly #promises = new PersistBeforeReply(this.#as("promises"), this.durable);
+  readonly #clientOutcomes = new ClientOutcomes(this.#as("told truth"));
+  readonly #majorityBacking = new MajorityBacking(this.#as("backed"), this.durable);
+  readonly #persistBeforeReply = new PersistBeforeReply(this.#as("promises"), this.durable);
   readonly #verified = new VerifiedIndex(this.#as("verified"));
   readonly #snapshots = new Snapshots(this.#as("snapshots"), this.ledger);
   readonly #reads = new Reads(this.#as("reads"), this.ledger);
@@ -79,13 +79,13 @@ export class Checkers {
    * before its commits enter the ledger.
    */
   check(view: ServerView): void {
-    this.#promises.check(view);
+    this.#persistBeforeReply.check(view);
     if (!this.#lastChecked.isNew(view)) return;
     this.#election.check(view);
     this.#appendOnly.check(view);
     this.#matching.check(view);
     this.#completeness.check(view);
-    this.#backed.check(view);
+    this.#majorityBacking.check(view);
     this.#verified.check(view);
     this.#commitment.check(view);
     this.#snapshots.check(view);
@@ -96,11 +96,11 @@ export class Checkers {
 
   /** `state` is the sender's current state, or null if the sender has none yet. */
   onSend(instance: string, message: Message, state: ServerState | null): void {
-    this.#promises.onSend(instance, message, state);
+    this.#persistBeforeReply.onSend(instance, message, state);
     this.durable.onSend(message);
     this.#quorumContact.onSend(instance, message, state, this.#nowMs());
     this.#oneVote.onSend(message);
-    this.#remembers.onSend(message);
+    this.#restartMemory.onSend(message);
   }
 
   /** Called with what a new instance recovered from its disk. */
@@ -115,7 +115,7 @@ export class Checkers {
   }
 
   starts(instance: string, state: ServerState): void {
-    this.#remembers.starts(instance, state);
+    this.#restartMemory.starts(instance, state);
   }
 
   leads(instance: string, term: ServerState["term"]): void {
@@ -136,7 +136,7 @@ export class Checkers {
 
   /** Runs the checks that need the complete history. */
   finish(operations: readonly KvOperation[]): void {
-    this.#truth.finish(operations, this.#writes());
+    this.#clientOutcomes.finish(operations, this.#writes());
     const problem = linearizabilityViolation(operations);
     if (problem !== null) this.report("linearizability", problem);
   }

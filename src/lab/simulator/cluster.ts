@@ -18,7 +18,7 @@ const CLUSTER_ID_BYTES = 16;
 
 export class SimulatedCluster {
   readonly nodes: readonly SimulatedNode[];
-  readonly #around: NodeSurroundings;
+  readonly #surroundings: NodeSurroundings;
   readonly #rng: Rng;
   #formation: Formation | null = null;
   readonly #restarting = new Set<SimulatedNode>();
@@ -40,15 +40,15 @@ export class SimulatedCluster {
   constructor(
     ids: readonly string[],
     rng: Rng,
-    around: NodeSurroundings,
+    surroundings: NodeSurroundings,
     syncMs: readonly [number, number],
     nameOf: (id: string, at: number) => string = (id) => id,
   ) {
-    this.#around = around;
+    this.#surroundings = surroundings;
     this.#rng = rng.fork("operator");
     this.nodes = ids.map((id, at) => {
       const name = nameOf(id, at);
-      return new SimulatedNode(id, rng.fork(name), around, { syncMs, stuckUntilMs: 0 }, name);
+      return new SimulatedNode(id, rng.fork(name), surroundings, { syncMs, stuckUntilMs: 0 }, name);
     });
     for (const node of this.nodes) node.onTurn = () => this.#touched.push(node);
   }
@@ -99,7 +99,10 @@ export class SimulatedCluster {
     this.#formation ??= formation;
     const { clusterId } = this.#formation;
     if (clusterId === formation.clusterId) return;
-    this.#around.checkers.report("formation", `${node.name} is of ${formation.clusterId}, and others of ${clusterId}`);
+    this.#surroundings.checkers.report(
+      "formation",
+      `${node.name} belongs to cluster ${formation.clusterId}, but other nodes belong to ${clusterId}`,
+    );
   }
 
   /** Checks the nodes that have run. Called after every event. */
@@ -117,7 +120,7 @@ export class SimulatedCluster {
   #restartLater(node: SimulatedNode, soon: boolean): void {
     if (this.#restarting.has(node)) return;
     this.#restarting.add(node);
-    this.#around.loop.after(soon ? 1 : this.#rng.scaled(5, 4_000), () => {
+    this.#surroundings.loop.after(soon ? 1 : this.#rng.scaled(5, 4_000), () => {
       this.#restarting.delete(node);
       if (node.isUp) return;
       if (node.hasRefused) this.replaceDisk(node);
@@ -147,7 +150,7 @@ export class SimulatedCluster {
 
   /** Gives `node` an empty disk. The node must be down. */
   replaceDisk(node: SimulatedNode): void {
-    this.#around.trace.write(`${node.id} gets a new disk`);
+    this.#surroundings.trace.write(`${node.id} gets a new disk`);
     node.replaceDisk();
     this.#replaced.add(node);
   }
@@ -178,7 +181,7 @@ export class SimulatedCluster {
 
   /** Returns the latest committed configuration. */
   configuration(): Configuration {
-    const { ledger } = this.#around.checkers;
+    const { ledger } = this.#surroundings.checkers;
     return ledger.configurationAt(ledger.lastIndex) ?? this.#formation?.configuration ?? configurationOfVoters([]);
   }
 
@@ -201,7 +204,7 @@ export class SimulatedCluster {
     if (this.nodes.some((node) => node.isDamaged || this.#pendingChanges.get(node) === node.instance)) return false;
     const running = this.voters();
     if (running.length < voters.length) return false;
-    const { lastIndex } = this.#around.checkers.ledger;
+    const { lastIndex } = this.#surroundings.checkers.ledger;
     return running.every(({ state, driver }) => {
       const latest = state?.log.configurations.at(-1);
       if (driver === null || latest === undefined || latest.index > lastIndex) return false;

@@ -75,8 +75,8 @@ export class Faults {
   }
 
   /** Must be called for every message that a node sends, because messages trigger some faults. */
-  said(node: SimulatedNode, message: Message): void {
-    this.#tools.said(node, message);
+  onSend(node: SimulatedNode, message: Message): void {
+    this.#tools.onSend(node, message);
   }
 
   /** Fires a fault, and often schedules another shortly after. `then` makes the remaining draws of this instant. */

@@ -44,23 +44,23 @@ const IN_ORDER: readonly Copy[] = [{ extraMs: null }];
 export class LinkConditions {
   readonly #rng: Rng;
   readonly #latency: Latency;
-  readonly #storms = new Set<LinkRule>();
+  readonly #rules = new Set<LinkRule>();
 
   constructor(rng: Rng, latency: Latency) {
     this.#rng = rng;
     this.#latency = latency;
   }
 
-  begin(storm: LinkRule): void {
-    this.#storms.add(storm);
+  begin(rule: LinkRule): void {
+    this.#rules.add(rule);
   }
 
-  end(storm: LinkRule): void {
-    this.#storms.delete(storm);
+  end(rule: LinkRule): void {
+    this.#rules.delete(rule);
   }
 
   clear(): void {
-    this.#storms.clear();
+    this.#rules.clear();
   }
 
   hopMs(): number {
@@ -71,11 +71,11 @@ export class LinkConditions {
 
   /** Returns the copies of a frame that arrive. An empty list means that the frame is lost. */
   copies(from: string, to: string, bytes: number): readonly Copy[] {
-    if (this.#storms.size === 0) return IN_ORDER;
+    if (this.#rules.size === 0) return IN_ORDER;
     let copies: readonly Copy[] = IN_ORDER;
-    for (const storm of this.#storms) {
-      if ((storm.from ?? from) !== from || (storm.to ?? to) !== to || bytes <= (storm.overBytes ?? 0)) continue;
-      copies = copies.flatMap((copy) => this.#through(storm, copy));
+    for (const rule of this.#rules) {
+      if ((rule.from ?? from) !== from || (rule.to ?? to) !== to || bytes <= (rule.overBytes ?? 0)) continue;
+      copies = copies.flatMap((copy) => this.#through(rule, copy));
     }
     return copies;
   }

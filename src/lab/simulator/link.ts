@@ -7,8 +7,31 @@
  * nothing until it has reconnected and subscribed again.
  */
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/node/open-node.ts";
-import type { SimulatedBroker, SimulatedSubscription } from "./broker.ts";
+import type { Rng } from "../scenario/rng.ts";
+import type { EventLoop } from "./event-loop.ts";
 import type { Host } from "./host.ts";
+import type { LinkConditions } from "./link-conditions.ts";
+
+export interface SimulatedSubscription {
+  readonly link: SimulatedLink;
+  readonly subject: readonly string[];
+  readonly queue: string | null;
+  readonly onFrame: (frame: LinkFrame) => void;
+}
+
+/** What a connection needs from the server. `broker.ts` implements and documents these members. */
+export interface LinkServer {
+  readonly options: { readonly loop: EventLoop; readonly rng: Rng; readonly conditions: LinkConditions };
+  readonly isUp: boolean;
+  newConnection(): string;
+  newInbox(): string;
+  publish(from: SimulatedLink, subject: string, bytes: Uint8Array, reply: string): void;
+  subscribe(subscription: SimulatedSubscription): void;
+  unsubscribe(subscription: SimulatedSubscription): void;
+  forget(link: SimulatedLink): void;
+  remove(link: SimulatedLink): void;
+  emitDisconnect(connection: string): void;
+}
 
 const PAYLOAD_BYTES_MAX = 1024 * 1024;
 
@@ -16,7 +39,7 @@ export class SimulatedLink implements NatsLink {
   readonly servers = ["nats://simulated"];
   readonly payloadBytesMax = PAYLOAD_BYTES_MAX;
   readonly name: string;
-  readonly #broker: SimulatedBroker;
+  readonly #broker: LinkServer;
   readonly #host: Host;
   readonly #watchers: LinkWatcher[] = [];
   readonly #subscriptions = new Set<SimulatedSubscription>();
@@ -31,7 +54,7 @@ export class SimulatedLink implements NatsLink {
   #lastToBrokerMs = 0;
   #lastToClientMs = 0;
 
-  constructor(broker: SimulatedBroker, name: string, host: Host) {
+  constructor(broker: LinkServer, name: string, host: Host) {
     this.#broker = broker;
     this.name = name;
     this.#host = host;

@@ -93,7 +93,7 @@ export class Catalogue {
     if (code === 1) return { type: "sync" };
     if (code < RECEIVE) return { type: "crash", kept: code - CRASH };
     const message = this.message((code - RECEIVE) >> 1);
-    return { type: "hear", message, leaderIsFresh: (code - RECEIVE) % 2 === 0 };
+    return { type: "receive", message, leaderIsFresh: (code - RECEIVE) % 2 === 0 };
   }
 
   nodeImage(permutation: number, number: number): number {
@@ -121,7 +121,8 @@ export class Catalogue {
     const known = this.#messageNumbers.get(key);
     if (known !== undefined) return known;
     const number = this.messages.length;
-    if (number >= MESSAGE_CELLS * 32) throw new RangeError(`more than ${MESSAGE_CELLS * 32} messages: raise WORDS`);
+    if (number >= MESSAGE_CELLS * 32)
+      throw new RangeError(`more than ${MESSAGE_CELLS * 32} messages: raise MESSAGE_CELLS`);
     this.#messageNumbers.set(key, number);
     this.#conflicts.push([]);
     this.messages.forEach((other, place) => {

@@ -21,7 +21,6 @@
  * of a collision is about n^2 / 2^65.
  */
 
-import { StateTable } from "../../cli/commands/simulate/model-table.ts";
 import type { NodeId } from "../../lib/core/types.ts";
 import { Catalogue, CRASH, PERMUTATIONS, RECEIVE } from "./model-catalogue.ts";
 import { conflictText } from "./model-invariants.ts";
@@ -37,6 +36,7 @@ import {
   type Transition,
 } from "./model-node.ts";
 import { add, has, Level, RECORD, SERVERS } from "./model-state.ts";
+import { StateTable } from "./model-table.ts";
 
 export interface ModelOptions {
   /** The maximum number of events from the initial state. */
@@ -257,7 +257,7 @@ class ModelSearch {
       const server = names[action & ((1 << SERVER_BITS) - 1)] ?? 0;
       const event = this.#catalogue.event((action >> SERVER_BITS) & ((1 << EVENT_BITS) - 1));
       const named: ModelEvent =
-        event.type === "hear" ? { ...event, message: renamedMessage(event.message, names) } : event;
+        event.type === "receive" ? { ...event, message: renamedMessage(event.message, names) } : event;
       const node = nodes[server];
       const transition = node === undefined ? null : attempt(() => happen(node, named));
       if (transition !== null) nodes[server] = transition.node;

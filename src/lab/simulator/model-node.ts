@@ -51,7 +51,7 @@ export type ModelEvent =
   /** The server's deadline expires. A leader then finds that it has lost contact with the majority. */
   | { readonly type: "deadline" }
   /** `leaderIsFresh` says whether the server received a message from its leader within the minimum election timeout. */
-  | { readonly type: "hear"; readonly message: Message; readonly leaderIsFresh: boolean }
+  | { readonly type: "receive"; readonly message: Message; readonly leaderIsFresh: boolean }
   /** The oldest write becomes durable, the messages that it held are sent, and the server is notified. */
   | { readonly type: "sync" }
   /**
@@ -101,7 +101,7 @@ export function happen(node: ModelNode, event: ModelEvent): Transition {
   switch (event.type) {
     case "deadline":
       return advanced(copy, { type: "wake" }, LATE_MS);
-    case "hear": {
+    case "receive": {
       const { message, leaderIsFresh } = event;
       return advanced(copy, { type: "receive", message }, leaderIsFresh ? SOON_MS : LATE_MS);
     }

@@ -54,9 +54,9 @@ export class SimulatedNode {
   readonly #snapshotEvery: number;
   files = new MemoryFileSystem();
   readonly #rng: Rng;
-  #around: NodeSurroundings;
+  #surroundings: NodeSurroundings;
   /** What `runOnCopy` has set aside. */
-  #original: { readonly files: MemoryFileSystem; readonly around: NodeSurroundings } | null = null;
+  #original: { readonly files: MemoryFileSystem; readonly surroundings: NodeSurroundings } | null = null;
   #preferences: Preferences = { featureLevel: FEATURE_LEVEL_MAX, leaseMs: 0 };
   #instanceCount = 0;
   #instance: NodeInstance | null = null;
@@ -75,13 +75,13 @@ export class SimulatedNode {
   /** The error code with which the latest instance stopped or refused to start, or null. */
   stopCode: string | null = null;
 
-  constructor(id: string, rng: Rng, around: NodeSurroundings, disk: DiskState, name = id) {
+  constructor(id: string, rng: Rng, surroundings: NodeSurroundings, disk: DiskState, name = id) {
     this.id = id;
     this.name = name;
     this.#rng = rng;
-    this.#around = around;
+    this.#surroundings = surroundings;
     this.disk = disk;
-    const { scripted, snapshotEvery } = around;
+    const { scripted, snapshotEvery } = surroundings;
     this.priority = scripted?.priorityOf(id) ?? rng.fork("priority").pick([0, 0, 1, 2]);
     const times = scripted === undefined ? rng.fork("snapshots").pick([0.5, 1, 1, 3]) : 1;
     this.#snapshotEvery = Math.ceil(snapshotEvery * times);
@@ -142,11 +142,11 @@ export class SimulatedNode {
     this.#instanceCount += 1;
     this.mayFail = false;
     this.metFullDisk = false;
-    const { clusterName, timing, sizes, trace, onSend } = this.#around;
+    const { clusterName, timing, sizes, trace, onSend } = this.#surroundings;
     const rng = this.#rng.fork(this.#instanceCount);
     const name = `${this.name}#${this.#instanceCount}`;
     this.stopCode = null;
-    const instance: NodeInstance = createInstance(name, rng, this.#around, () => this.#turn(instance));
+    const instance: NodeInstance = createInstance(name, rng, this.#surroundings, () => this.#turn(instance));
     this.#instance = instance;
     trace.write(`${name} starts`);
     const node = await openNode(
@@ -167,7 +167,7 @@ export class SimulatedNode {
           onStopped: (error) => this.#stopped(instance, error),
         },
       },
-      environmentOf(instance, this, rng, this.#around, (message) => onSend(this, message)),
+      environmentOf(instance, this, rng, this.#surroundings, (message) => onSend(this, message)),
     );
     instance.node = node;
     if (instance === this.#instance) this.isDamaged = false;
@@ -219,7 +219,7 @@ export class SimulatedNode {
     if (instance === null || instance.driver === null) return false;
     const { driver, host, name } = instance;
     host.input(() => {
-      const served = this.#around.checkers.reads(name);
+      const served = this.#surroundings.checkers.reads(name);
       driver.request({ type: "read", consistency, query }, (response) => {
         if (response.type === "ok" && consistency === "linearizable") served(response.index);
         respond(response);
@@ -272,13 +272,13 @@ export class SimulatedNode {
   }
 
   /** `survives` chooses how much of the unsynced data survives a power loss. Default: a random amount. */
-  die(death: CrashKind, survives: Choose = (bound) => this.#rng.below(bound)): void {
+  die(kind: CrashKind, survives: Choose = (bound) => this.#rng.below(bound)): void {
     const instance = this.#instance;
     if (instance === null) return;
-    this.#around.trace.write(`${instance.name} dies: ${death}`);
-    if (death === "kill") this.#end(instance, 0.1);
+    this.#surroundings.trace.write(`${instance.name} dies: ${kind}`);
+    if (kind === "kill") this.#end(instance, 0.1);
     else this.#end(instance, this.#rng.scaled(100, 5_000), true);
-    if (death === "power") this.files.crash(survives);
+    if (kind === "power") this.files.crash(survives);
     else this.files.kill();
   }
 
@@ -294,16 +294,16 @@ export class SimulatedNode {
    * down.
    */
   runOnCopy(checkers: Checkers): void {
-    this.#original = { files: this.files, around: this.#around };
+    this.#original = { files: this.files, surroundings: this.#surroundings };
     this.files = this.files.copy();
-    this.#around = { ...this.#around, checkers };
+    this.#surroundings = { ...this.#surroundings, checkers };
   }
 
   /** Returns to the disk and the checkers that `runOnCopy` set aside. The node must be down. */
   discardCopy(): void {
     if (this.#original === null) return;
     this.files = this.#original.files;
-    this.#around = this.#original.around;
+    this.#surroundings = this.#original.surroundings;
     this.#original = null;
   }
 
@@ -317,7 +317,7 @@ export class SimulatedNode {
       incarnation: this.#identity.incarnation,
       state: instance.state,
     };
-    this.#around.checkers.check(instance.view);
+    this.#surroundings.checkers.check(instance.view);
   }
 
   onTurn: () => void = () => undefined;
@@ -327,18 +327,18 @@ export class SimulatedNode {
   }
 
   #announced(instance: NodeInstance, { to, cause }: Announcement): void {
-    const { trace, checkers } = this.#around;
+    const { trace, checkers } = this.#surroundings;
     trace.write(`${instance.name} is ${to.role} in term ${to.term}: ${cause}`);
     if (to.role === "leader") checkers.leads(instance.name, to.term);
   }
 
   #stopped(instance: NodeInstance, error: unknown): void {
-    const { trace, checkers } = this.#around;
+    const { trace, checkers } = this.#surroundings;
     const code = isGraftError(error) ? error.code : "none";
     trace.write(`${instance.name} has stopped: ${code}`);
     if (instance === this.#instance && error !== null) this.stopCode = code;
     const isExpected = error === null || (code === "STORAGE_FAILED" && this.mayFail);
-    if (!isExpected && this.#around.scripted?.mayStopWith.has(code) !== true)
+    if (!isExpected && this.#surroundings.scripted?.mayStopWith.has(code) !== true)
       checkers.report("stopped", `${instance.name} stops: ${String(error)}`);
     if (instance !== this.#instance) return;
     this.#end(instance, 0.1);
@@ -346,12 +346,12 @@ export class SimulatedNode {
   }
 
   #refused(instance: NodeInstance, error: unknown): void {
-    const { trace, checkers } = this.#around;
+    const { trace, checkers } = this.#surroundings;
     const code = isGraftError(error) ? error.code : "none";
     trace.write(`${instance.name} does not start: ${code}`);
     this.stopCode = code;
     if (this.isDamaged && code === "LOG_DAMAGED") this.hasRefused = true;
-    else if (this.#around.scripted?.mayStopWith.has(code) === true) this.hasRefused = true;
+    else if (this.#surroundings.scripted?.mayStopWith.has(code) === true) this.hasRefused = true;
     else if (!this.mayFail && !this.metFullDisk)
       checkers.report("start", `${instance.name} does not start: ${String(error)}`);
     this.#end(instance, 0.1);

@@ -11,10 +11,10 @@ import { Rng } from "../scenario/rng.ts";
 import { SimulatedBroker } from "./broker.ts";
 import { Checkers, type Violation } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
+import { forbidNondeterminism } from "./determinism-guard.ts";
 import { EventLoop } from "./event-loop.ts";
 import { drawProfile, profileNamed } from "./faults/profiles.ts";
 import { Faults, type RecordedFault } from "./faults.ts";
-import { forbidNondeterminism } from "./guard.ts";
 import { LATENCIES, LinkConditions } from "./link-conditions.ts";
 import { LocalReader } from "./reader.ts";
 import { Trace } from "./trace.ts";
@@ -48,35 +48,35 @@ export interface Verdict {
   readonly traceHash: string;
 }
 
-const TIMINGS: readonly { readonly timing: Timing; readonly climates: readonly string[] }[] = [
-  { timing: DEFAULT_TIMING, climates: ["machine", "lan", "cloud"] },
-  { timing: DEFAULT_TIMING, climates: ["lan", "cloud"] },
+const TIMINGS: readonly { readonly timing: Timing; readonly networks: readonly string[] }[] = [
+  { timing: DEFAULT_TIMING, networks: ["machine", "lan", "cloud"] },
+  { timing: DEFAULT_TIMING, networks: ["lan", "cloud"] },
   // Longer timeouts, as users choose on a slower network.
   {
     timing: { electionTimeoutMinMs: 1_000, electionTimeoutMaxMs: 2_000, heartbeatMs: 200, earlyStartStepMs: 20 },
-    climates: ["lan", "cloud"],
+    networks: ["lan", "cloud"],
   },
   {
     timing: { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 6_000, heartbeatMs: 1_000, earlyStartStepMs: 50 },
-    climates: ["cloud", "wan"],
+    networks: ["cloud", "wan"],
   },
   // The timeouts of NATS's own Raft.
   {
     timing: { electionTimeoutMinMs: 4_000, electionTimeoutMaxMs: 9_000, heartbeatMs: 1_000, earlyStartStepMs: 50 },
-    climates: ["lan", "cloud", "wan"],
+    networks: ["lan", "cloud", "wan"],
   },
   {
     timing: { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 50, earlyStartStepMs: 5 },
-    climates: ["machine", "lan"],
+    networks: ["machine", "lan"],
   },
   {
     timing: { electionTimeoutMinMs: 50, electionTimeoutMaxMs: 100, heartbeatMs: 15, earlyStartStepMs: 2 },
-    climates: ["machine"],
+    networks: ["machine"],
   },
   // There is hardly any randomization, so votes split repeatedly.
   {
     timing: { electionTimeoutMinMs: 200, electionTimeoutMaxMs: 208, heartbeatMs: 40, earlyStartStepMs: 1 },
-    climates: ["machine", "lan"],
+    networks: ["machine", "lan"],
   },
 ];
 
@@ -85,7 +85,7 @@ const HARDLY_SPREAD: typeof TIMINGS = [
   ...TIMINGS.slice(-1),
   {
     timing: { electionTimeoutMinMs: 2_000, electionTimeoutMaxMs: 2_040, heartbeatMs: 300, earlyStartStepMs: 1 },
-    climates: ["machine", "lan"],
+    networks: ["machine", "lan"],
   },
 ];
 
@@ -110,11 +110,11 @@ const TEND_MS = 100;
 export async function simulate(options: SimulationOptions): Promise<Verdict> {
   const guard = forbidNondeterminism();
   try {
-    const environment = new SeedRun(options);
-    await environment.live();
-    options.onPlan?.(environment.drawn, environment.voters);
-    for (const name of new Set(guard.caught)) environment.checkers.report("real world", `${name} was called`);
-    return environment.verdict();
+    const seedRun = new SeedRun(options);
+    await seedRun.run();
+    options.onPlan?.(seedRun.drawn, seedRun.voters);
+    for (const name of new Set(guard.caught)) seedRun.checkers.report("real world", `${name} was called`);
+    return seedRun.verdict();
   } finally {
     guard.lift();
   }
@@ -146,11 +146,11 @@ class SeedRun {
     const scale = rng.fork("scale");
     const about = profile ?? drawProfile(rng.fork("profile"));
     const { isTight, isShort } = profileNamed(about);
-    const { timing, climates } = scale.pick(isTight && scale.chance(0.8) ? HARDLY_SPREAD : TIMINGS);
+    const { timing, networks } = scale.pick(isTight && scale.chance(0.8) ? HARDLY_SPREAD : TIMINGS);
     const checkers = new Checkers(() => loop.nowMs, timing);
     this.checkers = checkers;
-    const latency = LATENCIES[scale.pick(climates)];
-    if (latency === undefined) throw new RangeError("no such climate");
+    const latency = LATENCIES[scale.pick(networks)];
+    if (latency === undefined) throw new RangeError("the network has no latency profile");
     const conditions = new LinkConditions(rng.fork("weather"), latency);
     const onDelivery = (from: string, to: string, bytes: Uint8Array): void => trace.frame(from, to, bytes);
     const broker = new SimulatedBroker({ loop, rng: rng.fork("broker"), conditions, onDelivery });
@@ -177,7 +177,7 @@ class SeedRun {
           chunkBytes: scale.pick([100, 1_000, 262_144]),
         },
         driftMax: isTight ? DRIFT_MAX : scale.pick([0, 0.001, DRIFT_MAX]),
-        onSend: (node, message) => this.#faults.said(node, message),
+        onSend: (node, message) => this.#faults.onSend(node, message),
       },
       scaledBy(timing.electionTimeoutMinMs, scale.pick(isTight ? QUICK_SYNCS : SYNCS)),
     );
@@ -193,7 +193,7 @@ class SeedRun {
     const targets = {
       cluster: this.#cluster,
       broker,
-      weather: conditions,
+      conditions,
       clients: this.#clients,
       history: this.#history,
     };
@@ -213,7 +213,7 @@ class SeedRun {
     return this.#faults.drawn;
   }
 
-  async live(): Promise<void> {
+  async run(): Promise<void> {
     await this.#form();
     this.#tend(false);
     for (const client of this.#clients) client.start();

@@ -46,7 +46,7 @@ export class ScriptEnvironment {
   readonly interceptor: MessageInterceptor;
   readonly cluster: SimulatedCluster;
   readonly options: ScenarioCluster;
-  readonly #around: NodeSurroundings;
+  readonly #surroundings: NodeSurroundings;
   readonly #copies: SimulatedNode[] = [];
   readonly #rivals: { readonly cluster: SimulatedCluster; readonly checkers: Checkers }[] = [];
   readonly #votes: GrantedVote[] = [];
@@ -76,7 +76,7 @@ export class ScriptEnvironment {
       intercept: (transit) => interceptor.intercept(transit),
     });
     interceptor.broker = this.broker;
-    this.#around = {
+    this.#surroundings = {
       loop,
       broker: this.broker,
       checkers: this.checkers,
@@ -89,7 +89,7 @@ export class ScriptEnvironment {
         segmentBytesMax: options.segmentBytes ?? SEGMENT_BYTES,
         batchEntries: options.batchEntries ?? BATCH_ENTRIES_MAX,
         trailingEntries: options.keepEntries ?? TRAILING_ENTRIES,
-        chunkBytes: options.pieceBytes ?? SNAPSHOT_CHUNK_BYTES,
+        chunkBytes: options.chunkBytes ?? SNAPSHOT_CHUNK_BYTES,
       },
       driftMax: 0,
       onSend: ({ name }, { to, term, body }) => {
@@ -99,7 +99,7 @@ export class ScriptEnvironment {
       scripted: { priorityOf: (id) => options.priorities.get(id) ?? 0, mayStopWith: MAY_STOP_WITH },
     };
     const ids = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
-    this.cluster = new SimulatedCluster(ids, this.rng.fork("nodes"), this.#around, SYNC_MS);
+    this.cluster = new SimulatedCluster(ids, this.rng.fork("nodes"), this.#surroundings, SYNC_MS);
     loop.afterEvent = () => {
       this.cluster.check();
       for (const copy of this.#copies) copy.check();
@@ -143,7 +143,7 @@ export class ScriptEnvironment {
   /** Creates a second process with the id of `node` and a copy of its current disk. */
   async copy(node: SimulatedNode, name: string): Promise<SimulatedNode> {
     const disk = { syncMs: SYNC_MS, stuckUntilMs: 0 };
-    const copy = new SimulatedNode(node.id, this.rng.fork(name), this.#around, disk, name);
+    const copy = new SimulatedNode(node.id, this.rng.fork(name), this.#surroundings, disk, name);
     const folder = `/data/${node.id}`;
     await copy.files.makeFolder(folder);
     for (const file of await node.files.list(folder)) {
@@ -161,10 +161,16 @@ export class ScriptEnvironment {
    */
   async addRival(names: readonly string[]): Promise<void> {
     const { loop, options } = this;
-    const checkers = new Checkers(() => loop.nowMs, this.#around.timing);
-    const around = { ...this.#around, checkers, onSend: () => undefined };
+    const checkers = new Checkers(() => loop.nowMs, this.#surroundings.timing);
+    const surroundings = { ...this.#surroundings, checkers, onSend: () => undefined };
     const ids = names.map((_, at) => `n${at + 1}`);
-    const cluster = new SimulatedCluster(ids, this.rng.fork("rival"), around, SYNC_MS, (id, at) => names[at] ?? id);
+    const cluster = new SimulatedCluster(
+      ids,
+      this.rng.fork("rival"),
+      surroundings,
+      SYNC_MS,
+      (id, at) => names[at] ?? id,
+    );
     this.#rivals.push({ cluster, checkers });
     let isFormed = false;
     cluster.form(names.length, options.leaseMs).then(

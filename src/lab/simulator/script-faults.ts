@@ -50,7 +50,7 @@ export class ScriptFaults {
       case "tornWrite":
       case "brokerStop":
       case "brokerPause":
-        throw new UnsupportedAction(`the simulator does not know ${fault.type}`);
+        throw new UnsupportedAction(`the simulator does not support ${fault.type}`);
       case "clients":
         return this.#load(fault.count);
       case "cut":
@@ -126,7 +126,7 @@ export class ScriptFaults {
   async #corrupt(names: readonly string[], file: "log" | "snapshot"): Promise<void> {
     for (const name of names) {
       const node = this.#node(name);
-      if (node.isUp) throw new UnsupportedAction(`${name} runs: a bit is flipped while it is down`);
+      if (node.isUp) throw new UnsupportedAction(`${name} is running, and a bit can be flipped only while it is down`);
       const path = await pathOf(node, file);
       if (path === null) throw new UnsupportedAction(`${name} has no ${file}`);
       const bytes = node.files.contents(path);
@@ -180,7 +180,7 @@ export class ScriptFaults {
 
   #setCondition(pairs: readonly Pair[], how: LinkCondition): void {
     const { interceptor, conditions: setCondition } = this.#environment;
-    if (how.type === "corrupt") throw new UnsupportedAction("the simulator does not know corrupted frames");
+    if (how.type === "corrupt") throw new UnsupportedAction("the simulator does not support corrupted frames");
     for (const [from, to] of pairs) {
       const usual = { from, to, loss: 0, duplication: 0, reordering: 0, reorderMs: 0 };
       if (how.type === "delay") interceptor.delay({ from, to, minMs: how.minMs, maxMs: how.maxMs });
@@ -204,7 +204,7 @@ export class ScriptFaults {
     const { interceptor } = this.#environment;
     if (fault.type === "release") return interceptor.release();
     if (fault.type === "block" || fault.type === "hold") return interceptor[fault.type](fault.filter);
-    if (interceptor[fault.type](fault.filter) === 0) throw new UnsupportedAction("nothing of the kind is held");
+    if (interceptor[fault.type](fault.filter) === 0) throw new UnsupportedAction("no matching message is held");
   }
 }
 

@@ -6,10 +6,10 @@
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../scenario/backend.ts";
 import type { Fault, Scenario, ScenarioCluster } from "../scenario/language/syntax.ts";
 import { type Failure, type PlayHandlers, play } from "../scenario/play.ts";
-import { forbidNondeterminism } from "./guard.ts";
+import { forbidNondeterminism } from "./determinism-guard.ts";
 import { ScriptEnvironment } from "./script-environment.ts";
 import { ScriptFaults } from "./script-faults.ts";
-import { ScriptRequests } from "./script-queries.ts";
+import { ScriptRequests } from "./script-requests.ts";
 
 export interface ScriptOptions extends PlayHandlers {
   readonly seed: number;

@@ -51,7 +51,7 @@ describe("a book of operations", () => {
     book.begin("c1", 0, put("b"))(done(2));
     book.begin("c2", 0, get)(read("a", 1));
     book.finish();
-    expect(found).toEqual(["linearizability: no order explains what was read of chaos-r1-0.0:"]);
+    expect(found).toEqual(["linearizability: no order of the operations on chaos-r1-0.0 explains their results:"]);
   });
 
   test("tells of an acknowledged write that is not there in the end", () => {
@@ -59,7 +59,7 @@ describe("a book of operations", () => {
     book.begin("c1", 0, put("a"))(done(1));
     book.readBack("reader", book.key(0))(read(null));
     book.finish();
-    expect(found).toEqual(["linearizability: no order explains what was read of chaos-r1-0.0:"]);
+    expect(found).toEqual(["linearizability: no order of the operations on chaos-r1-0.0 explains their results:"]);
   });
 
   test("closes a key after a while, judges it at once, and still knows what is to be read there", () => {
@@ -68,7 +68,7 @@ describe("a book of operations", () => {
     expect(made.book.key(0)).not.toBe(key);
     made.book.readBack("reader", key)(read("a-3", 4));
     made.book.finish();
-    expect(made.found).toEqual([`acknowledged: ${key} is a-3 in the end: a-199 was to be there`]);
+    expect(made.found).toEqual([`acknowledged: ${key} is a-3 at the end, but should be a-199`]);
     expect(made.book.keys).toEqual([key]);
   });
 
@@ -80,7 +80,7 @@ describe("a book of operations", () => {
     late({ type: "unknown" });
     made.book.readBack("reader", key)(read("late", 999));
     made.book.finish();
-    expect(made.found).toEqual(["linearizability: no order explains what was read of chaos-r1-0.1:"]);
+    expect(made.found).toEqual(["linearizability: no order of the operations on chaos-r1-0.1 explains their results:"]);
   });
 
   test("measures the longest time in which no write was acknowledged", () => {

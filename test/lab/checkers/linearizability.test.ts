@@ -82,7 +82,7 @@ describe("bad histories", () => {
 
   test("what is told names the key and what could not come next", () => {
     const history = [op("a", 0, 1, put("x"), done(1)), op("b", 2, 3, GET, read(null, null))];
-    expect(linearizabilityViolation(history)).toMatch(/k:.*b get k/s);
+    expect(linearizabilityViolation(history)).toMatch(/on k explains.*b get k/s);
   });
 });
 

@@ -1,5 +1,6 @@
 /** Each checker, against a cluster that keeps its law and one that breaks it. */
 import { beforeEach, describe, expect, test } from "vitest";
+import { ClientOutcomes } from "../../../src/lab/checkers/client-outcomes.ts";
 import { Commitment } from "../../../src/lab/checkers/commitment.ts";
 import { ElectionSafety } from "../../../src/lab/checkers/election-safety.ts";
 import type { KvOperation, KvOutcome } from "../../../src/lab/checkers/history.ts";
@@ -10,10 +11,9 @@ import { Ledger } from "../../../src/lab/checkers/ledger.ts";
 import { LogMatching } from "../../../src/lab/checkers/log-matching.ts";
 import { OneChange } from "../../../src/lab/checkers/one-change.ts";
 import { OneVote } from "../../../src/lab/checkers/one-vote.ts";
-import { RestartMemory } from "../../../src/lab/checkers/remembers.ts";
-import { SameMachines } from "../../../src/lab/checkers/same-machines.ts";
+import { RestartMemory } from "../../../src/lab/checkers/restart-memory.ts";
 import type { ServerView } from "../../../src/lab/checkers/server-view.ts";
-import { ClientOutcomes } from "../../../src/lab/checkers/told-truth.ts";
+import { StateMachineSafety } from "../../../src/lab/checkers/state-machine-safety.ts";
 import type { Entry } from "../../../src/lib/core/entry.ts";
 import { append, compactTo } from "../../../src/lib/core/log.ts";
 import type { Message } from "../../../src/lib/core/message.ts";
@@ -273,10 +273,10 @@ describe("remembers", () => {
   });
 
   test.each([
-    ["its term", 2, null, [entry(1, 1), entry(2, 3)], "n1#2 starts in term 2, and has spoken in 3"],
+    ["its term", 2, null, [entry(1, 1), entry(2, 3)], "n1#2 starts in term 2, but has responded in term 3"],
     ["its vote", 3, null, [entry(1, 1), entry(2, 3)], "n1#2 starts in term 3 without its vote for n2"],
     ["for whom it was", 3, "n3", [entry(1, 1), entry(2, 3)], "n1#2 starts in term 3 without its vote for n2"],
-    ["an entry", 3, "n2", [entry(1, 1)], "n1#2 starts with a log up to 1, and has acknowledged 2 in this term"],
+    ["an entry", 3, "n2", [entry(1, 1)], "n1#2 starts with a log up to 1, but has acknowledged 2 in this term"],
   ] as const)("or it has forgotten %s", (_what, term, votedFor, entries, problem) => {
     expect(startsWith([vote(3), ack(3, 2)], term, votedFor, [...entries])).toEqual([problem]);
   });
@@ -286,7 +286,7 @@ describe("same machines", () => {
   const bytes = (text: string): Uint8Array => Buffer.from(text);
 
   test("the same at the same places, and after a snapshot from there on", () => {
-    const checker = new SameMachines(report);
+    const checker = new StateMachineSafety(report);
     checker.executes("n1#1", 2, bytes("a"), bytes("r"));
     checker.applied("n1#1", 3);
     checker.executes("n1#1", 4, bytes("b"), bytes("r"));
@@ -296,14 +296,14 @@ describe("same machines", () => {
     expect([...checker.commands()].map(({ index }) => index)).toEqual([2, 4]);
   });
 
-  test.each<[string, (checker: SameMachines) => void]>([
+  test.each<[string, (checker: StateMachineSafety) => void]>([
     ["another command", (checker) => checker.executes("n2#1", 2, bytes("b"), bytes("r"))],
     ["another result", (checker) => checker.executes("n2#1", 2, bytes("a"), bytes("s"))],
     ["nothing", (checker) => checker.applied("n2#1", 2)],
     ["a command where others executed none", (checker) => checker.executes("n2#1", 1, bytes("a"), bytes("r"))],
     ["one a second time", (checker) => checker.executes("n1#1", 2, bytes("a"), bytes("r"))],
   ])("%s is seen", (_, breaks) => {
-    const checker = new SameMachines(report);
+    const checker = new StateMachineSafety(report);
     checker.executes("n1#1", 2, bytes("a"), bytes("r"));
     breaks(checker);
     expect(found.length).toBeGreaterThan(0);
@@ -365,9 +365,9 @@ describe("told truth", () => {
   });
 
   test.each<[string, KvOutcome, (typeof executed)[], string]>([
-    ["acknowledged and lost", { type: "done", revision: 5 }, [], "acknowledged, and not in the log"],
-    ["acknowledged elsewhere", { type: "done", revision: 4 }, [executed], "acknowledged, and not in the log"],
-    ["refused and executed", { type: "refused", code: "NO_LEADER" }, [executed], "said not to be executed"],
+    ["acknowledged and lost", { type: "done", revision: 5 }, [], "an acknowledged write is not in"],
+    ["acknowledged elsewhere", { type: "done", revision: 4 }, [executed], "an acknowledged write is not in"],
+    ["refused and executed", { type: "refused", code: "NO_LEADER" }, [executed], "a refused write was executed"],
     ["executed twice", { type: "unknown" }, [executed, { ...executed, revision: 9 }], "executed 2 times: at 5, 9"],
   ])("%s", (_, outcome, writes, what) => {
     new ClientOutcomes(report).finish([put(outcome)], writes);
@@ -377,6 +377,6 @@ describe("told truth", () => {
   test("a stale read of what nobody wrote", () => {
     const read = { type: "read", value: "y", revision: 3 } as const;
     new ClientOutcomes(report).finish([{ ...put(read), call: { type: "get" }, isStale: true }], [executed]);
-    expect(found).toEqual([expect.stringContaining("nobody wrote what was read")]);
+    expect(found).toEqual([expect.stringContaining("a value that was never written")]);
   });
 });

@@ -1,14 +1,14 @@
 /** The checkers that compare what servers say, believe and decide with what disks have confirmed, and with one another. */
 import { beforeEach, describe, expect, test } from "vitest";
-import { MajorityBacking } from "../../../src/lab/checkers/backed.ts";
-import { DurableState, isMajority } from "../../../src/lab/checkers/durable.ts";
+import { DurableState, isMajority } from "../../../src/lab/checkers/durable-state.ts";
 import { Ledger } from "../../../src/lab/checkers/ledger.ts";
+import { MajorityBacking } from "../../../src/lab/checkers/majority-backing.ts";
 import { OwnCommitFirst } from "../../../src/lab/checkers/own-commit-first.ts";
-import { PersistBeforeReply } from "../../../src/lab/checkers/promises.ts";
+import { PersistBeforeReply } from "../../../src/lab/checkers/persist-before-reply.ts";
 import { QuorumContact } from "../../../src/lab/checkers/quorum-contact.ts";
 import { Reads } from "../../../src/lab/checkers/reads.ts";
 import { Snapshots } from "../../../src/lab/checkers/snapshots.ts";
-import { VerifiedIndex } from "../../../src/lab/checkers/verified.ts";
+import { VerifiedIndex } from "../../../src/lab/checkers/verified-index.ts";
 import type { Entry } from "../../../src/lib/core/entry.ts";
 import { append } from "../../../src/lib/core/log.ts";
 import type { Body, Message } from "../../../src/lib/core/message.ts";
@@ -215,7 +215,7 @@ describe("promises", () => {
     new PersistBeforeReply(report, disks({ n1: [log(entry(1, 1), entry(2, 2))] })).check(
       view("n1#1", { term: 3, entries: [entry(1, 1), entry(2, 3)] }),
     );
-    expect(found).toEqual(["n1#1 takes 2:t3 for durable, and its disk has not confirmed it"]);
+    expect(found).toEqual(["n1#1 treats 2:t3 as durable, but its disk has not confirmed it"]);
   });
 });
 
@@ -280,7 +280,7 @@ describe("reads", () => {
     served(1);
     expect(found).toEqual([]);
     served(0);
-    expect(found).toEqual(["n2#1 serves a read of 0, and 1 was committed before it was asked"]);
+    expect(found).toEqual(["n2#1 serves a read at index 0, but index 1 was committed before the read was requested"]);
   });
 });
 
@@ -335,6 +335,8 @@ describe("quorum contact", () => {
   });
 
   test("one that leads on without", () => {
-    expect(lead(50, (count) => count < 5)).toEqual(["n1#1 still leads term 3, and has long heard no majority"]);
+    expect(lead(50, (count) => count < 5)).toEqual([
+      "n1#1 still leads term 3, although no majority has responded for a long time",
+    ]);
   });
 });

@@ -200,7 +200,7 @@ describe("a cluster", () => {
         keepEntries: 0,
         batchEntries: 1,
         segmentBytes: 4_096,
-        pieceBytes: 100,
+        chunkBytes: 100,
         network: "wan",
         priorities: new Map([["n2", 5]]),
       },

@@ -6,7 +6,6 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test, vi } from "vitest";
 import { runModelCommand } from "../../../src/cli/commands/simulate/model-command.ts";
-import { StateTable } from "../../../src/cli/commands/simulate/model-table.ts";
 import { checkModel, type ModelOptions } from "../../../src/lab/simulator/model-check.ts";
 import {
   dependsOnFreshness,
@@ -20,6 +19,7 @@ import {
   renamedMessage,
   renamedNode,
 } from "../../../src/lab/simulator/model-node.ts";
+import { StateTable } from "../../../src/lab/simulator/model-table.ts";
 import type { Message } from "../../../src/lib/core/message.ts";
 import { nextRandom } from "../../../src/lib/core/random.ts";
 
@@ -41,7 +41,7 @@ describe("the election of three servers", () => {
     vi.resetModules();
     vi.doMock("../../../src/lab/simulator/model-node.ts", async (original) => ({
       ...(await original<object>()),
-      asksForFreshness: () => false,
+      dependsOnFreshness: () => false,
     }));
     const { checkModel: checkFresh } = await import("../../../src/lab/simulator/model-check.ts");
     vi.doUnmock("../../../src/lab/simulator/model-node.ts");
@@ -88,8 +88,8 @@ function eventsOf({ nodes, messages }: World): (readonly [number, ModelEvent])[]
     for (const message of messages.values()) {
       const { id } = node.state.self;
       if (message.from.id === id || (message.to !== null && message.to !== id)) continue;
-      events.push({ type: "hear", message, leaderIsFresh: true });
-      if (dependsOnFreshness(node, message)) events.push({ type: "hear", message, leaderIsFresh: false });
+      events.push({ type: "receive", message, leaderIsFresh: true });
+      if (dependsOnFreshness(node, message)) events.push({ type: "receive", message, leaderIsFresh: false });
     }
     return events.map((event) => [place, event] as const);
   });
@@ -150,13 +150,13 @@ describe("the search", () => {
         const { node: next, sent } = happen(node, event);
         for (const permutation of PERMUTATIONS) {
           const named =
-            event.type === "hear" ? { ...event, message: renamedMessage(event.message, permutation) } : event;
+            event.type === "receive" ? { ...event, message: renamedMessage(event.message, permutation) } : event;
           const other = happen(renamedNode(node, permutation), named);
           expect(other.node).toEqual(renamedNode(next, permutation));
           const expected = sent.map((message) => keyOf(renamedMessage(message, permutation)));
           expect(other.sent.map(keyOf).sort()).toEqual(expected.sort());
         }
-        if (event.type === "hear") heard.add(event.message.body.type);
+        if (event.type === "receive") heard.add(event.message.body.type);
         const messages = new Map([...world.messages, ...sent.map((message) => [keyOf(message), message] as const)]);
         world = { nodes: world.nodes.with(place, next), messages };
       }

@@ -5,6 +5,7 @@
  */
 import { createHash } from "node:crypto";
 import type { Campaign } from "../../../lab/simulator/campaign.ts";
+import { addedUp } from "../../../lab/simulator/fault-counts.ts";
 
 export interface Summary {
   readonly seeds: number;
@@ -84,14 +85,6 @@ export function summed(unordered: readonly Summary[]): Summary {
     firstSeed: first.firstSeed,
     nextSeed: max(({ nextSeed }) => nextSeed),
   };
-}
-
-/** Adds up fault counts, and sorts the kinds by name. */
-export function addedUp(counts: readonly Readonly<Record<string, number>>[]): Record<string, number> {
-  const sums = new Map<string, number>();
-  for (const one of counts)
-    for (const [kind, count] of Object.entries(one)) sums.set(kind, (sums.get(kind) ?? 0) + count);
-  return Object.fromEntries([...sums].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 function refuseTwice(summaries: readonly Summary[]): void {

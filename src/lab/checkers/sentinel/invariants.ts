@@ -19,6 +19,7 @@ export type SentinelInvariant =
   | "appliedEntries";
 
 export interface SentinelViolation {
+  /** The invariant that was violated. The name of this field is part of the JSON output. */
   readonly law: SentinelInvariant;
   readonly what: string;
 }
@@ -38,10 +39,10 @@ export class ViolationLog {
   }
 
   /** Reports a violation unless one with the same `invariant` and `about` has been reported. */
-  report(law: SentinelInvariant, about: string, what: string): void {
-    const key = `${law} ${about}`;
+  report(invariant: SentinelInvariant, about: string, what: string): void {
+    const key = `${invariant} ${about}`;
     if (this.#known.has(key) || this.#known.size >= VIOLATIONS_MAX) return;
     this.#known.add(key);
-    this.#onViolation({ law, what });
+    this.#onViolation({ law: invariant, what });
   }
 }

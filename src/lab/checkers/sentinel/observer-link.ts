@@ -25,7 +25,7 @@ import { type KeySource, noKeys } from "../../../lib/wire/signature.ts";
 
 export interface RaftHandlers {
   onFrame(frame: Frame): void;
-  onApplied(word: AppliedMessage): void;
+  onApplied(message: AppliedMessage): void;
 }
 
 export interface ObserverLink {
@@ -105,7 +105,7 @@ export async function observeGraft(
   ]);
 }
 
-type SubjectHandler = readonly [subject: string, hear: (frame: LinkFrame) => void];
+type SubjectHandler = readonly [subject: string, handle: (frame: LinkFrame) => void];
 
 /** Resolves once the server has registered every subscription. */
 async function listen(

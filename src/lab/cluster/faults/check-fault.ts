@@ -89,10 +89,10 @@ function checkSides(sides: readonly (readonly NodeId[])[]): void {
     throw invalidOption("sides", sides.length, "two or more, of one node or more each");
 }
 
-function checkLinkCondition(weather: LinkCondition): void {
-  if ("chance" in weather) return between("chance", weather.chance, 0, 1);
-  between("minMs", weather.minMs, 0, DURATION_MS_MAX);
-  between("maxMs", weather.maxMs, weather.minMs, DURATION_MS_MAX);
+function checkLinkCondition(condition: LinkCondition): void {
+  if ("chance" in condition) return between("chance", condition.chance, 0, 1);
+  between("minMs", condition.minMs, 0, DURATION_MS_MAX);
+  between("maxMs", condition.maxMs, condition.minMs, DURATION_MS_MAX);
 }
 
 function checkKind(kind: string | null): void {

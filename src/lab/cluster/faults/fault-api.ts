@@ -73,27 +73,27 @@ export class LinkFaults {
 
   /** Drops each message with probability `chance`, from 0 to 1. */
   drop(chance: number, options?: FaultOptions): Promise<void> {
-    return this.#weather({ type: "drop", chance }, options);
+    return this.#setCondition({ type: "drop", chance }, options);
   }
 
   /** Delivers each message twice with probability `chance`. */
   duplicate(chance: number, options?: FaultOptions): Promise<void> {
-    return this.#weather({ type: "duplicate", chance }, options);
+    return this.#setCondition({ type: "duplicate", chance }, options);
   }
 
   /** Flips one bit in each message with probability `chance`. */
   corrupt(chance: number, options?: FaultOptions): Promise<void> {
-    return this.#weather({ type: "corrupt", chance }, options);
+    return this.#setCondition({ type: "corrupt", chance }, options);
   }
 
   /** Delays each message by `minMs` to `maxMs`, and preserves the order of messages. */
   async delay(minMs: Duration, maxMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#weather({ type: "delay", ...rangeOf(minMs, maxMs) }, options);
+    return this.#setCondition({ type: "delay", ...rangeOf(minMs, maxMs) }, options);
   }
 
   /** Delays each message independently by `minMs` to `maxMs`, so that messages can overtake each other. */
   async reorder(minMs: Duration, maxMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#weather({ type: "reorder", ...rangeOf(minMs, maxMs) }, options);
+    return this.#setCondition({ type: "reorder", ...rangeOf(minMs, maxMs) }, options);
   }
 
   /** Drops all messages of one kind, named as in scenarios: `AppendEntries`, `RequestVote` and so on. */
@@ -101,8 +101,8 @@ export class LinkFaults {
     for (const { from, to } of this.#links) await this.#do({ type: "block", filter: { kind, from, to } }, options);
   }
 
-  #weather(weather: LinkCondition, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "link", links: this.#links, weather }, options);
+  #setCondition(condition: LinkCondition, options?: FaultOptions): Promise<void> {
+    return this.#do({ type: "link", links: this.#links, weather: condition }, options);
   }
 
   async #do(fault: Fault<NodeId>, options?: FaultOptions): Promise<void> {

@@ -22,7 +22,6 @@ import {
   refuseOthersBroker,
   refuseUnsignedCorruption,
 } from "./check-fault.ts";
-import { LogCopies } from "./copies.ts";
 import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
 import {
   isDoneOnce,
@@ -34,9 +33,10 @@ import {
   split,
   takesDown,
 } from "./kinds-of-fault.ts";
+import { LogCopies } from "./log-copies.ts";
 import { planFor } from "./node-plan.ts";
 import { type QuorumShortage, shortageOf } from "./quorum.ts";
-import { Restarts } from "./returns.ts";
+import { Restarts } from "./restarts.ts";
 
 /** The errors of a membership change that `heal` does not retry. */
 const NOT_RETRIED: readonly ErrorCode[] = ["UNCERTAIN", "TIMED_OUT"];
@@ -327,7 +327,9 @@ export class FaultInjector {
   async #flip(nodes: readonly NodeId[], file: "log" | "snapshot"): Promise<void> {
     for (const id of nodes)
       if (this.#cluster.faultyNode(id).running)
-        throw new GraftError("NODE_RUNNING", `${id} runs: a bit is flipped while it is down`, { node: id });
+        throw new GraftError("NODE_RUNNING", `${id} is running, and a bit can be flipped only while it is down`, {
+          node: id,
+        });
     for (const id of nodes) {
       await this.#cluster.flipBit(id, file);
       this.#copies.damaged(id);

@@ -10,7 +10,6 @@ import type { NodeHandle } from "../../../lib/node/worker/node-handle.ts";
 import { withinMs } from "../../../lib/platform/within.ts";
 import type { NodeFaults } from "../../faults/node-faults.ts";
 import { faultText } from "../../scenario/language/write-fault.ts";
-import type { BrokerHandle } from "../broker-handle.ts";
 import type { DataFolder } from "../data-folder.ts";
 import type { ClusterEvent } from "../events.ts";
 import type { ActiveFault } from "./active-fault.ts";
@@ -81,7 +80,7 @@ const REPORT_MS = 500;
 export const faultyCluster = (
   cluster: Nodes,
   data: DataFolder,
-  broker: Promise<BrokerHandle>,
+  broker: Promise<{ readonly faults: FaultyBroker | null }>,
   { nats, clusterKeyFile }: Pick<CheckedOptions, "nats" | "clusterKeyFile">,
   emit: (event: ClusterEvent) => void,
 ): FaultyCluster => ({

@@ -70,7 +70,7 @@ export class Cursor {
 
   get next(): Token {
     const token = this.#tokens[this.#at] ?? this.#tokens.at(-1);
-    if (token === undefined) throw new RangeError("a line has an end at least");
+    if (token === undefined) throw new RangeError("a line must have an end token");
     return token;
   }
 

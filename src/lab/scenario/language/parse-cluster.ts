@@ -25,7 +25,7 @@ const draftOf = (size: number): Draft => ({
   keepEntries: null,
   batchEntries: null,
   segmentBytes: null,
-  pieceBytes: null,
+  chunkBytes: null,
   network: "lan",
   priorities: new Map(),
 });
@@ -64,7 +64,7 @@ function needSize(cursor: Cursor, draft: Draft): void {
   else if (cursor.take("keep")) draft.keepEntries = needCount(cursor, "entries");
   else if (cursor.take("batches")) draft.batchEntries = needCountOf(cursor, "entries");
   else if (cursor.take("segments")) draft.segmentBytes = needCountOf(cursor, "bytes");
-  else if (cursor.take("pieces")) draft.pieceBytes = needCountOf(cursor, "bytes");
+  else if (cursor.take("pieces")) draft.chunkBytes = needCountOf(cursor, "bytes");
   else cursor.fail();
 }
 

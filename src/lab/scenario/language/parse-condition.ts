@@ -54,7 +54,7 @@ function takeOfNode(cursor: Cursor, names: Names, node: NodeName): Condition | n
   return takeRole(cursor, node) ?? takeMember(cursor, node) ?? takeDoing(cursor, names, node);
 }
 
-const ROLE_KEYWORDS: readonly (readonly [word: string, role: ScenarioRole])[] = [
+const ROLE_KEYWORDS: readonly (readonly [keyword: string, role: ScenarioRole])[] = [
   ["leader", "leading"],
   ["follower", "following"],
   ["candidate", "campaigning"],

@@ -54,7 +54,7 @@ export interface ScenarioCluster {
   /** The size of a log segment, or null for the default. */
   readonly segmentBytes: number | null;
   /** The size of a snapshot chunk, or null for the default. */
-  readonly pieceBytes: number | null;
+  readonly chunkBytes: number | null;
   readonly network: Network;
   /** The leadership priority of each node. Unlisted nodes have priority 0. */
   readonly priorities: ReadonlyMap<NodeName, number>;

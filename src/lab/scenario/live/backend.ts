@@ -22,7 +22,7 @@ import { type Failure, type PlayHandlers, play } from "../play.ts";
 import { Rng } from "../rng.ts";
 import { LiveClients } from "./clients.ts";
 import { LiveFaults } from "./faults.ts";
-import { LiveRequests } from "./queries.ts";
+import { LiveRequests } from "./requests.ts";
 import { LiveView } from "./view.ts";
 
 export interface LiveOptions extends PlayHandlers {
@@ -219,11 +219,11 @@ class LiveBackend implements Backend {
   }
 }
 
-function sizesOf({ keepEntries, batchEntries, segmentBytes, pieceBytes }: ScenarioCluster): NodeSizes {
+function sizesOf({ keepEntries, batchEntries, segmentBytes, chunkBytes }: ScenarioCluster): NodeSizes {
   return {
     ...(segmentBytes === null ? {} : { segmentBytes, segmentBytesMax: segmentBytes }),
     ...(keepEntries === null ? {} : { trailingEntries: keepEntries }),
     ...(batchEntries === null ? {} : { batchEntries }),
-    ...(pieceBytes === null ? {} : { chunkBytes: pieceBytes }),
+    ...(chunkBytes === null ? {} : { chunkBytes }),
   };
 }

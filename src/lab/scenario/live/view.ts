@@ -26,8 +26,8 @@ interface ObservedNode {
   report: NodeReport | null;
   stopCode: string | null;
   /** Counts the node's events, to detect a report that an event has overtaken. */
-  told: number;
-  isAsked: boolean;
+  eventCount: number;
+  isPolling: boolean;
 }
 
 const POLL_MS = 20;
@@ -75,7 +75,7 @@ export class LiveView {
 
   /** Records that the node is starting, and clears its previous stop code. */
   starting(node: NodeId): void {
-    this.#sight(node).stopCode = null;
+    this.#observed(node).stopCode = null;
   }
 
   isRunning(node: NodeId): boolean {
@@ -90,7 +90,7 @@ export class LiveView {
   /** Requests a report from each running node that has no request pending. Resolves when all have responded. */
   async poll(): Promise<void> {
     this.#leases.poll(this.#nodes());
-    const due = this.#nodes().filter(({ id }) => this.isRunning(id) && !this.#sight(id).isAsked);
+    const due = this.#nodes().filter(({ id }) => this.isRunning(id) && !this.#observed(id).isPolling);
     await Promise.all(due.map((node) => this.#pollNode(node)));
   }
 
@@ -106,7 +106,7 @@ export class LiveView {
   }
 
   #viewOf(id: NodeId): NodeView {
-    const { isRunning, role, term, report, stopCode } = this.#sight(id);
+    const { isRunning, role, term, report, stopCode } = this.#observed(id);
     const node = this.#nodes().find((one) => one.id === id);
     return {
       id,
@@ -140,41 +140,47 @@ export class LiveView {
     return knowing?.report?.learners.some(isSuch) ? "learner" : "none";
   }
 
-  #sight(node: NodeId): ObservedNode {
+  #observed(node: NodeId): ObservedNode {
     const known = this.#observedNodes.get(node);
     if (known !== undefined) return known;
-    const sight: ObservedNode = {
+    const observed: ObservedNode = {
       ...{ isRunning: false, role: "follower", term: 0 },
-      ...{ report: null, stopCode: null, told: 0, isAsked: false },
+      ...{ report: null, stopCode: null, eventCount: 0, isPolling: false },
     };
-    this.#observedNodes.set(node, sight);
-    return sight;
+    this.#observedNodes.set(node, observed);
+    return observed;
   }
 
   #started(node: NodeId): void {
-    const sight = this.#sight(node);
-    Object.assign(sight, { isRunning: true, role: "follower", stopCode: null, report: null, told: sight.told + 1 });
+    const observed = this.#observed(node);
+    Object.assign(observed, {
+      isRunning: true,
+      role: "follower",
+      stopCode: null,
+      report: null,
+      eventCount: observed.eventCount + 1,
+    });
     void this.poll();
   }
 
   #gone(node: NodeId, code: string | null): void {
-    const sight = this.#sight(node);
-    Object.assign(sight, { isRunning: false, stopCode: code, told: sight.told + 1 });
+    const observed = this.#observed(node);
+    Object.assign(observed, { isRunning: false, stopCode: code, eventCount: observed.eventCount + 1 });
   }
 
   #setRole(node: NodeId, role: RoleName, term: Term): void {
-    const sight = this.#sight(node);
-    Object.assign(sight, { role, term, told: sight.told + 1 });
+    const observed = this.#observed(node);
+    Object.assign(observed, { role, term, eventCount: observed.eventCount + 1 });
   }
 
   async #pollNode(node: SeenNode): Promise<void> {
-    const sight = this.#sight(node.id);
-    const { told } = sight;
-    sight.isAsked = true;
+    const observed = this.#observed(node.id);
+    const { eventCount } = observed;
+    observed.isPolling = true;
     const report = await node.report().catch(() => null);
-    sight.isAsked = false;
-    if (report === null || sight.told !== told || !sight.isRunning) return;
-    Object.assign(sight, { role: report.role, term: report.term, report });
+    observed.isPolling = false;
+    if (report === null || observed.eventCount !== eventCount || !observed.isRunning) return;
+    Object.assign(observed, { role: report.role, term: report.term, report });
     this.#learn(report);
     this.#onChange();
   }

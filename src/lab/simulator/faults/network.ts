@@ -13,7 +13,7 @@ export function networkFaults(tools: FaultTools): FaultTable {
   function cut(isBothWays: boolean): string | null {
     const [one, other] = rng.shuffled(cluster.nodes);
     if (one === undefined || other === undefined) return null;
-    tools.storms(isBothWays ? bothWays(one.id, other.id) : [cutLink(one.id, other.id)], tools.durationMs());
+    tools.applyRules(isBothWays ? bothWays(one.id, other.id) : [cutLink(one.id, other.id)], tools.durationMs());
     return `${one.id} ${isBothWays ? "<>" : ">"} ${other.id}`;
   }
 
@@ -21,7 +21,7 @@ export function networkFaults(tools: FaultTools): FaultTable {
     const shuffled = rng.shuffled(cluster.nodes);
     const side = shuffled.slice(0, 1 + rng.below(shuffled.length - 1));
     const rest = shuffled.filter((node) => !side.includes(node));
-    tools.storms(
+    tools.applyRules(
       side.flatMap((a) => rest.flatMap((b) => bothWays(a.id, b.id))),
       tools.durationMs(),
     );
@@ -33,7 +33,7 @@ export function networkFaults(tools: FaultTools): FaultTable {
     const victim = tools.victim();
     if (victim === null) return null;
     const isDeaf = rng.chance(0.5);
-    tools.storms([isDeaf ? cutLink(null, victim.id) : cutLink(victim.id, null)], tools.durationMs());
+    tools.applyRules([isDeaf ? cutLink(null, victim.id) : cutLink(victim.id, null)], tools.durationMs());
     return `${victim.id} is ${isDeaf ? "deaf" : "mute"}`;
   }
 
@@ -42,7 +42,7 @@ export function networkFaults(tools: FaultTools): FaultTable {
     const loss = chance(0.4);
     const reorderMs = rng.scaled(1, timing.electionTimeoutMaxMs * 2);
     const one = { from: null, to: null, loss, duplication: chance(0.3), reordering: chance(1), reorderMs };
-    tools.storms([one], tools.durationMs());
+    tools.applyRules([one], tools.durationMs());
     return `loss ${loss.toFixed(3)}`;
   }
 
@@ -52,7 +52,7 @@ export function networkFaults(tools: FaultTools): FaultTable {
     if (victim === null) return null;
     const overBytes = rng.pick(SMALL_FRAME_BYTES);
     const direction = rng.chance(0.5) ? cutLink(victim.id, null) : cutLink(null, victim.id);
-    tools.storms([{ ...direction, overBytes }], tools.durationMs());
+    tools.applyRules([{ ...direction, overBytes }], tools.durationMs());
     return `${direction.from ?? "all"} > ${direction.to ?? "all"} above ${overBytes} bytes`;
   }
 

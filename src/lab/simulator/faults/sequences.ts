@@ -30,10 +30,10 @@ export function faultSequences(tools: FaultTools): FaultTable {
   function faultAfterMessage(): string | null {
     const node = tools.victim();
     if (node === null) return null;
-    const said = rng.pick(MESSAGE_TYPES);
+    const messageType = rng.pick(MESSAGE_TYPES);
     const all = cluster.nodes;
     const others = rng.shuffled(all).slice(0, rng.chance(0.5) ? rng.below(all.length + 1) : 0);
-    const [blow, strike] = rng.pick([
+    const [effect, strike] = rng.pick([
       ["dies", (struck: SimulatedNode) => struck.die("power")],
       ["dies", (struck: SimulatedNode) => struck.die("power")],
       ["pauses", (struck: SimulatedNode) => tools.pause(struck, tools.durationMs())],
@@ -42,8 +42,8 @@ export function faultSequences(tools: FaultTools): FaultTable {
     const run = (): void => {
       for (const struck of new Set([node, ...others])) strike(struck);
     };
-    tools.set({ node, said, run });
-    return `${node.id} ${blow} after ${said}`;
+    tools.set({ node, messageType, run });
+    return `${node.id} ${effect} after ${messageType}`;
   }
 
   /**
@@ -55,14 +55,14 @@ export function faultSequences(tools: FaultTools): FaultTable {
     if (leader === null) return null;
     if (rng.chance(0.5)) for (const node of cluster.nodes) tools.stickDisk(node, tools.durationMs() / 4);
     leader.die("kill");
-    const said = rng.pick(["voteResponse", "voteResponse", "voteRequest", "heartbeat", "appendAck"] as const);
+    const messageType = rng.pick(["voteResponse", "voteResponse", "voteRequest", "heartbeat", "appendAck"] as const);
     const alone = rng.chance(0.4);
     const run = (sender: SimulatedNode, to: NodeId | null): void => {
       sender.die("power");
       if (!alone) cluster.nodes.find(({ id }) => id === to)?.die("power");
     };
-    tools.set({ node: null, said, run });
-    return `${leader.id}, and who says ${said}${alone ? "" : " and to whom"}`;
+    tools.set({ node: null, messageType, run });
+    return `${leader.id}, and who says ${messageType}${alone ? "" : " and to whom"}`;
   }
 
   /**
@@ -84,7 +84,7 @@ export function faultSequences(tools: FaultTools): FaultTable {
     const { leader, nodes } = cluster;
     if (leader === null) return null;
     const forMs = tools.timeoutsMs(0.5, 4);
-    tools.storms(cutOff(leader, nodes), forMs);
+    tools.applyRules(cutOff(leader, nodes), forMs);
     flood(leader, forMs);
     if (rng.chance(0.5))
       tools.later(forMs, () => {
@@ -102,7 +102,7 @@ export function faultSequences(tools: FaultTools): FaultTable {
     if (leader === null) return null;
     const forMs = tools.timeoutsMs(0.8, 3);
     if (!tools.pause(leader, forMs)) return null;
-    tools.storms(cutOff(leader, nodes), forMs + tools.timeoutsMs(0.1, 1));
+    tools.applyRules(cutOff(leader, nodes), forMs + tools.timeoutsMs(0.1, 1));
     return leader.id;
   }
 
@@ -117,10 +117,10 @@ export function faultSequences(tools: FaultTools): FaultTable {
       const forMs = tools.timeoutsMs(0.8, 3);
       if (!tools.suspend(sender, forMs)) return;
       tools.later(rng.scaled(timing.heartbeatMs / 100, timing.heartbeatMs), () =>
-        tools.storms(cutOff(sender, nodes), tools.noticedSleepMs + forMs + tools.timeoutsMs(0.2, 1)),
+        tools.applyRules(cutOff(sender, nodes), tools.noticedSleepMs + forMs + tools.timeoutsMs(0.2, 1)),
       );
     };
-    tools.set({ node: leader, said: "heartbeat", within: 0.02, run });
+    tools.set({ node: leader, messageType: "heartbeat", within: 0.02, run });
     return leader.id;
   }
 
@@ -136,12 +136,12 @@ export function faultSequences(tools: FaultTools): FaultTable {
     const spurned = cluster.nodes.filter((node) => node !== leader && !favoured.includes(node));
     const forMs = tools.timeoutsMs(0.1, 1.5);
     const afterMs = tools.timeoutsMs(0, 3);
-    tools.storms(cutOff(leader, spurned), forMs + afterMs);
+    tools.applyRules(cutOff(leader, spurned), forMs + afterMs);
     flood(leader, forMs);
     if (rng.chance(0.5)) for (const node of favoured) tools.stickDisk(node, forMs + tools.timeoutsMs(0, 3));
     tools.later(forMs, () => {
       if (rng.chance(0.5)) leader.die(rng.pick(["kill", "power"]));
-      else tools.storms(cutOff(leader, favoured), afterMs);
+      else tools.applyRules(cutOff(leader, favoured), afterMs);
     });
     return `${leader.id} reaches ${favoured.map(({ id }) => id).join() || "nobody"}`;
   }
@@ -156,11 +156,11 @@ export function faultSequences(tools: FaultTools): FaultTable {
     const voters = cluster.voters().filter((node) => node !== leader);
     const supporters = rng.shuffled(voters).slice(0, Math.floor((voters.length + 1) / 2));
     const cutOffNodes = cluster.nodes.filter((node) => node !== leader && !supporters.includes(node));
-    const estrangedMs = tools.timeoutsMs(1, 2);
+    const cutOffMs = tools.timeoutsMs(1, 2);
     const forMs = tools.timeoutsMs(1, 2);
-    tools.storms(cutOff(leader, cutOffNodes), estrangedMs + forMs);
-    tools.later(estrangedMs, () => {
-      tools.storms(cutOff(leader, supporters), forMs);
+    tools.applyRules(cutOff(leader, cutOffNodes), cutOffMs + forMs);
+    tools.later(cutOffMs, () => {
+      tools.applyRules(cutOff(leader, supporters), forMs);
       for (const supporter of supporters) supporter.die("kill");
       tools.later(1, () => {
         for (const supporter of supporters) cluster.restart(supporter);
@@ -178,11 +178,11 @@ export function faultSequences(tools: FaultTools): FaultTable {
     const [absent] = leader === null ? [] : tools.othersThan(leader);
     if (absent === undefined) return null;
     const awayMs = tools.timeoutsMs(2, 8);
-    tools.storms(cutOff(absent, nodes), awayMs);
+    tools.applyRules(cutOff(absent, nodes), awayMs);
     tools.later(awayMs, () => {
       const reorderMs = timing.electionTimeoutMaxMs * rng.scaled(0.01, 1);
-      const storm = { from: null, to: absent.id, loss: 0, duplication: 0.3, reordering: 0.5, reorderMs };
-      if (rng.chance(0.5)) tools.storms([storm], tools.timeoutsMs(0.5, 3));
+      const rule = { from: null, to: absent.id, loss: 0, duplication: 0.3, reordering: 0.5, reorderMs };
+      if (rng.chance(0.5)) tools.applyRules([rule], tools.timeoutsMs(0.5, 3));
       if (rng.chance(0.7)) tools.stickDisk(absent, tools.timeoutsMs(0.05, 2));
     });
     const change = (sender: SimulatedNode): void => {
@@ -192,7 +192,7 @@ export function faultSequences(tools: FaultTools): FaultTable {
       else sender.host?.input(() => void sender.driver?.transferLeadership(successor.id).catch(() => undefined));
       tools.later(tools.timeoutsMs(0.05, 3), () => absent.die("power"));
     };
-    tools.set({ node: null, said: rng.pick(["installSnapshot", "snapshotAck"] as const), run: change });
+    tools.set({ node: null, messageType: rng.pick(["installSnapshot", "snapshotAck"] as const), run: change });
     return absent.id;
   }
 

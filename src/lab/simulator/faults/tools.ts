@@ -19,7 +19,7 @@ export interface FaultDeps {
   readonly loop: EventLoop;
   readonly cluster: SimulatedCluster;
   readonly broker: SimulatedBroker;
-  readonly weather: LinkConditions;
+  readonly conditions: LinkConditions;
   readonly timing: Timing;
   readonly trace: Trace;
   readonly clients: readonly SimulatedClient[];
@@ -36,7 +36,7 @@ export type FaultTable = Readonly<Record<string, () => string | null>>;
 export interface Trap {
   /** null matches any node. */
   readonly node: SimulatedNode | null;
-  readonly said: Body["type"];
+  readonly messageType: Body["type"];
   /** The maximum delay, in minimum election timeouts. Default: 0.1. */
   readonly within?: number;
   readonly run: (sender: SimulatedNode, to: NodeId | null) => void;
@@ -47,7 +47,7 @@ export class FaultTools {
   readonly loop: EventLoop;
   readonly cluster: SimulatedCluster;
   readonly broker: SimulatedBroker;
-  readonly weather: LinkConditions;
+  readonly conditions: LinkConditions;
   readonly timing: Timing;
   readonly clients: readonly SimulatedClient[];
   readonly history: History;
@@ -56,14 +56,14 @@ export class FaultTools {
   /** Ends the fault that runs alone; null if there is none. */
   #endExclusive: (() => void) | null = null;
 
-  constructor({ rng, loop, cluster, broker, weather, timing, clients, history }: FaultDeps) {
+  constructor({ rng, loop, cluster, broker, conditions, timing, clients, history }: FaultDeps) {
     this.clients = clients;
     this.history = history;
     this.rng = rng;
     this.loop = loop;
     this.cluster = cluster;
     this.broker = broker;
-    this.weather = weather;
+    this.conditions = conditions;
     this.timing = timing;
   }
 
@@ -75,7 +75,7 @@ export class FaultTools {
     this.#endExclusive?.();
     this.isCalm = true;
     this.#traps = [];
-    this.weather.clear();
+    this.conditions.clear();
     for (const node of this.cluster.nodes) {
       if (node.host?.isSuspended === true) this.loop.after(this.noticedSleepMs, () => node.resume());
       else node.resume();
@@ -132,9 +132,9 @@ export class FaultTools {
   }
 
   /** Must be called for every message that a node sends. */
-  said(node: SimulatedNode, { to, body }: Message): void {
+  onSend(node: SimulatedNode, { to, body }: Message): void {
     if (this.#traps.length === 0 || (body.type === "voteResponse" && !body.granted)) return;
-    const trap = this.#traps.find((one) => (one.node ?? node) === node && one.said === body.type);
+    const trap = this.#traps.find((one) => (one.node ?? node) === node && one.messageType === body.type);
     if (trap === undefined) return;
     this.#traps = this.#traps.filter((one) => one !== trap);
     const withinMs = this.timing.electionTimeoutMinMs * (trap.within ?? 0.1);
@@ -142,10 +142,10 @@ export class FaultTools {
   }
 
   /** Applies the link rules for `forMs`. */
-  storms(storms: readonly LinkRule[], forMs: number): void {
-    for (const storm of storms) this.weather.begin(storm);
+  applyRules(rules: readonly LinkRule[], forMs: number): void {
+    for (const rule of rules) this.conditions.begin(rule);
     this.loop.after(forMs, () => {
-      for (const storm of storms) this.weather.end(storm);
+      for (const rule of rules) this.conditions.end(rule);
     });
   }
 

@@ -5,7 +5,7 @@
 import type { Body, Message } from "../../lib/core/message.ts";
 import type { ServerState } from "../../lib/core/state.ts";
 import type { Index } from "../../lib/core/types.ts";
-import type { DurableState } from "./durable.ts";
+import type { DurableState } from "./durable-state.ts";
 import { findTerm, type ReportViolation, type ServerView } from "./server-view.ts";
 
 const ANSWERS: ReadonlySet<Body["type"]> = new Set([
@@ -37,7 +37,7 @@ export class PersistBeforeReply {
     const { durableIndex } = log;
     const own = findTerm(log, durableIndex);
     if (own !== null && !this.#durable.holds({ id, incarnation }, durableIndex, own))
-      this.#report(`${instance} takes ${durableIndex}:t${own} for durable, and its disk has not confirmed it`);
+      this.#report(`${instance} treats ${durableIndex}:t${own} as durable, but its disk has not confirmed it`);
   }
 
   /** `state` is the sender's current state. */
@@ -45,9 +45,9 @@ export class PersistBeforeReply {
     if (!ANSWERS.has(body.type)) return;
     const { term: durableTerm, votedFor } = this.#durable.hardState(from);
     if (durableTerm < term)
-      return this.#report(`${instance} says ${body.type} in term ${term}, and its disk has ${durableTerm}`);
+      return this.#report(`${instance} sends ${body.type} in term ${term}, but its disk has ${durableTerm}`);
     if (body.type === "voteResponse" && body.granted && durableTerm === term && votedFor?.id !== to)
-      this.#report(`${instance} grants ${to} its vote in term ${term}, and its disk has ${votedFor?.id ?? "none"}`);
+      this.#report(`${instance} grants ${to} its vote in term ${term}, but its disk has ${votedFor?.id ?? "none"}`);
     // If the sender has moved to a later term, the entries may have been overwritten while this response waited for the
     // disk.
     const index = matchIndexOf(body);
@@ -56,7 +56,7 @@ export class PersistBeforeReply {
     const own = findTerm(state.log, index);
     if (held === "inSnapshot" || (held !== null && (own === null || own === held))) return;
     this.#report(
-      `${instance} says ${body.type} up to ${index}:t${own}, and its disk has ${held === null ? "less" : `t${held}`}`,
+      `${instance} sends ${body.type} up to ${index}:t${own}, but its disk has ${held === null ? "less" : `t${held}`}`,
     );
   }
 }

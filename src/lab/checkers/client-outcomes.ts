@@ -44,13 +44,13 @@ export class ClientOutcomes {
     if (outcome.type === "read" && outcome.value !== null) {
       const writes = byName.get(nameOf(operation.key, outcome.value)) ?? [];
       const written = writes.some(({ revision }) => revision === outcome.revision);
-      if (!written) this.#report(`nobody wrote what was read: ${operationText(operation)}`);
+      if (!written) this.#report(`a read returned a value that was never written: ${operationText(operation)}`);
     }
     if (!("value" in call)) return;
     const writes = byName.get(nameOf(operation.key, call.value)) ?? [];
     if (outcome.type === "refused" && writes.length > 0)
-      this.#report(`said not to be executed, and executed at ${writes[0]?.revision}: ${operationText(operation)}`);
+      this.#report(`a refused write was executed at ${writes[0]?.revision}: ${operationText(operation)}`);
     if (outcome.type === "done" && !writes.some(({ revision }) => revision === outcome.revision))
-      this.#report(`acknowledged, and not in the log of the cluster: ${operationText(operation)}`);
+      this.#report(`an acknowledged write is not in the cluster's log: ${operationText(operation)}`);
   }
 }

@@ -4,7 +4,7 @@
  * configuration in the leader's log, so it catches a miscount whatever the cause.
  */
 import type { Index, Term } from "../../lib/core/types.ts";
-import { type DurableState, isMajority } from "./durable.ts";
+import { type DurableState, isMajority } from "./durable-state.ts";
 import { findTerm, type ReportViolation, type ServerView } from "./server-view.ts";
 
 interface Leadership {

@@ -133,7 +133,7 @@ export class MembershipChurn {
     const { isOver, refuse } = this.#deps;
     try {
       return await this.#serialized(() => {
-        if (this.#lost.size > 0) throw new GraftError("CHANGE_UNDER_WAY", "a disk is lost, and not yet made up for");
+        if (this.#lost.size > 0) throw new GraftError("CHANGE_UNDER_WAY", "a lost disk has not been replaced yet");
         return change();
       });
     } catch (error) {

@@ -9,7 +9,7 @@ import type { Call } from "../../checkers/history.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { changeThroughLeader } from "../../cluster/member-change.ts";
 import type { ScenarioAnswer, ScenarioRequest } from "../backend.ts";
-import { dispatchRequest, type RequestTarget } from "../queries.ts";
+import { dispatchRequest, type RequestTarget } from "../requests.ts";
 import type { LiveClients } from "./clients.ts";
 import type { LiveFaults } from "./faults.ts";
 import type { LiveView } from "./view.ts";

@@ -7,7 +7,7 @@ import { reasonOf } from "../../lib/errors.ts";
 import { withinMs } from "../../lib/platform/within.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ChaosLoad } from "./load.ts";
-import type { MembershipChurn } from "./members.ts";
+import type { MembershipChurn } from "./membership-churn.ts";
 import type { Findings } from "./report.ts";
 
 const RECOVERY_MS = 60_000;
@@ -32,7 +32,7 @@ export async function healAndVerify(
   await withinMs(RECOVERY_MS, healed(cluster));
   await withinMs(RECOVERY_MS, members.settle(deadlineMs, closed));
   const down = await untilAllRun(cluster, deadlineMs, closed);
-  if (down !== null) findings.violated("recovery", `${down} when all faults were healed`);
+  if (down !== null) findings.violated("recovery", `${down} after all faults were healed`);
   await load.end(RECOVERY_MS);
   const differs = await untilEqual(cluster, performance.now() + RECOVERY_MS, closed);
   if (differs !== null) findings.violated("machines", differs);
@@ -70,7 +70,7 @@ async function untilEqual(cluster: Cluster, deadlineMs: number, closed: AbortSig
       const isThere = states.every(({ appliedIndex }) => appliedIndex === end);
       if (isThere && hashes.size === 1) return null;
       if (isThere)
-        return `the machines differ at ${end}: ${states.map(({ id, hash }) => `${id} ${hash.slice(0, 8)}`).join(", ")}`;
+        return `the state machines differ at index ${end}: ${states.map(({ id, hash }) => `${id} ${hash.slice(0, 8)}`).join(", ")}`;
       if (performance.now() > deadlineMs)
         return `${states.map((one) => `${one.id} applied ${one.appliedIndex}`).join(", ")} of ${end}`;
     } else if (performance.now() > deadlineMs) return "not all nodes answer";

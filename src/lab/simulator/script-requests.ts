@@ -13,7 +13,7 @@ import type { Call, KvOutcome } from "../checkers/history.ts";
 import type { ScenarioAnswer, ScenarioRequest } from "../scenario/backend.ts";
 import { callKv, outcomeOfError, readOutcome } from "../scenario/client-call.ts";
 import { answerOf, writeOutcome } from "../scenario/node-call.ts";
-import { dispatchRequest, type RequestTarget } from "../scenario/queries.ts";
+import { dispatchRequest, type RequestTarget } from "../scenario/requests.ts";
 import { Host } from "./host.ts";
 import type { SimulatedNode } from "./node.ts";
 import { CLUSTER_NAME, type ScriptEnvironment } from "./script-environment.ts";

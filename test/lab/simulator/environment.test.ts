@@ -3,8 +3,8 @@ import { createHash, randomBytes } from "node:crypto";
 import { afterEach, describe, expect, test } from "vitest";
 import { Rng } from "../../../src/lab/scenario/rng.ts";
 import { SimulatedBroker } from "../../../src/lab/simulator/broker.ts";
+import { type DeterminismGuard, forbidNondeterminism } from "../../../src/lab/simulator/determinism-guard.ts";
 import { EventLoop } from "../../../src/lab/simulator/event-loop.ts";
-import { type DeterminismGuard, forbidNondeterminism } from "../../../src/lab/simulator/guard.ts";
 import { Host } from "../../../src/lab/simulator/host.ts";
 import { cutLink, LATENCIES, LinkConditions } from "../../../src/lab/simulator/link-conditions.ts";
 import { matches } from "../../../src/lib/wire/subject-pattern.ts";
@@ -113,7 +113,7 @@ describe("the wall around it", () => {
     ["randomBytes", () => randomBytes(1)],
   ])("%s cannot be reached", (name, reach) => {
     guard = forbidNondeterminism();
-    expect(reach).toThrow("real world");
+    expect(reach).toThrow("not deterministic");
     expect(guard.caught).toEqual([name]);
     guard.lift();
     expect(reach).not.toThrow();

@@ -13,8 +13,8 @@ import type { NodeId } from "../../../lib/core/types.ts";
 import { type ErrorCode, isGraftError } from "../../../lib/errors.ts";
 import { allOrFirstError } from "../all.ts";
 import { isNatsAway, NATS_AGAIN_MS } from "../restarts.ts";
-import type { LogCopies } from "./copies.ts";
 import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
+import type { LogCopies } from "./log-copies.ts";
 
 type Nodes = Pick<FaultyCluster, "nodeIds" | "faultyNode" | "replace" | "onStaysDown">;
 

@@ -35,7 +35,7 @@ export function forbidNondeterminism(): DeterminismGuard {
     const before = Object.getOwnPropertyDescriptor(owner, name);
     const trap = (): never => {
       caught.push(name);
-      throw new Error(`${name} is of the real world, and was called in a simulated one`);
+      throw new Error(`${name} is not deterministic and must not be called during a simulation`);
     };
     Object.defineProperty(owner, name, { value: trap, configurable: true, writable: true });
     return (): void => {

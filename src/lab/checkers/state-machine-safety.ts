@@ -17,7 +17,7 @@ interface Executed {
   readonly by: string;
 }
 
-export class SameMachines {
+export class StateMachineSafety {
   readonly #report: ReportViolation;
   /** executed[i] is what was executed at index i. */
   readonly #executed: (Executed | undefined)[] = [];

@@ -38,13 +38,13 @@ export class RestartMemory {
     const promised = this.#promised.get(self);
     if (promised === undefined || term > promised.term) return;
     if (term < promised.term)
-      return this.#report(`${instance} starts in term ${term}, and has spoken in ${promised.term}`);
+      return this.#report(`${instance} starts in term ${term}, but has responded in term ${promised.term}`);
     if (promised.votedFor !== null && votedFor?.id !== promised.votedFor)
       this.#report(`${instance} starts in term ${term} without its vote for ${promised.votedFor}`);
     const { index } = lastOf(log);
     if (index < promised.matchIndex)
       this.#report(
-        `${instance} starts with a log up to ${index}, and has acknowledged ${promised.matchIndex} in this term`,
+        `${instance} starts with a log up to ${index}, but has acknowledged ${promised.matchIndex} in this term`,
       );
   }
 
