@@ -64,12 +64,12 @@ function insert(places: Uint32Array, low: number, high: number): boolean {
 }
 
 /** MurmurHash3 over 32-bit cells. */
-function hash(words: Uint32Array, seed: number): number {
+function hash(cells: Uint32Array, seed: number): number {
   let mixed = seed;
-  for (let at = 0; at < words.length; at++) {
-    let word = Math.imul(words[at] ?? 0, 0xcc9e2d51);
-    word = (word << 15) | (word >>> 17);
-    mixed ^= Math.imul(word, 0x1b873593);
+  for (let at = 0; at < cells.length; at++) {
+    let cell = Math.imul(cells[at] ?? 0, 0xcc9e2d51);
+    cell = (cell << 15) | (cell >>> 17);
+    mixed ^= Math.imul(cell, 0x1b873593);
     mixed = (mixed << 13) | (mixed >>> 19);
     mixed = (Math.imul(mixed, 5) + 0xe6546b64) | 0;
   }
