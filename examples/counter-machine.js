@@ -1,16 +1,18 @@
 /**
- * A state machine of one's own: a counter. Each node loads this module in its worker and applies the same commands in the same
- * order. A command is a number in decimal digits, and its result is the sum; a query is empty.
+ * A custom state machine: a counter. Each node loads this module in its worker and applies the same commands in the
+ * same order. A command is a number in decimal digits, and its result is the new sum. A query is empty and returns the
+ * sum.
  *
- * `startCluster({ size: 3, stateMachine: "examples/counter-machine.js" })`, then
- * `const { client } = await connectClient({ servers: [url], name: "me", cluster: "graft" })`:
- * `(await client.execute(bytes)).result`, `(await client.query(bytes, "linearizable")).result`.
+ *     const cluster = await startCluster({ size: 3, stateMachine: "examples/counter-machine.js" });
+ *     const { nats } = await cluster.access();
+ *     const { client } = await connectClient({ servers: nats.servers, name: "me", cluster: "graft" });
+ *     const { result } = await client.execute(Buffer.from("5"));
  */
 class Counter {
   #sum = 0;
 
   apply(command) {
-    // What is not understood changes nothing: it is in the log, and every node must come to the same result.
+    // An invalid command is ignored. It is already in the log, and every node must reach the same result.
     const text = Buffer.from(command).toString();
     if (/^-?[0-9]{1,9}$/.test(text)) this.#sum += Number(text);
     return Buffer.from(String(this.#sum));

@@ -1,11 +1,13 @@
 /**
- * Leader election among three processes, as the example of nats-io/graft has it; Go nodes may take the place of some.
+ * Leader election among three processes, as in the example of nats-io/graft. Go nodes can replace some of the
+ * processes.
  *
  *     nats-server                                  in one terminal
  *     node dist/examples/graft-example.js 1        in three others, with 1, 2 and 3
  *
- * Each writes to `graft-<n>.log` in the temporary folder: its id, its changes of state, errors, and once a second who leads in
- * which term. Ctrl-C ends one in good order; its vote stays in `graft-example-<n>` beside the log, so that it cannot vote twice.
+ * Each process logs its id, state changes and errors to `graft-<n>.log` in the temporary folder, and the leader and
+ * term once a second. Ctrl-C stops a process gracefully. Its vote stays in `graft-example-<n>` beside the log, so that
+ * it cannot vote twice.
  */
 import { appendFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,6 @@
 /**
- * Several processes, one of which works at a time; where it ends, another goes on. With a nats-server running, in three terminals:
+ * Three processes, of which one works at a time. If that process stops, another takes over. Start a nats-server, then
+ * run this in three terminals:
  *
  *     node examples/one-at-a-time.js n1        then with n2, and with n3
  */

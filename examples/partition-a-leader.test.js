@@ -1,6 +1,6 @@
 /**
- * A test of your own against a cluster that is broken on purpose. After `npm ci`:
- * `node --test examples/partition-a-leader.test.js`
+ * Shows how to test against a cluster with injected faults. After `npm ci`, run `node --test
+ * examples/partition-a-leader.test.js`.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -24,7 +24,7 @@ test("a leader that is parted from the others is replaced, and nothing that was 
       [leader],
       cluster.nodeIds.filter((id) => id !== leader),
     );
-    await client.put("parted", Buffer.from("yes")); // waits until the others have a leader
+    await client.put("parted", Buffer.from("yes")); // This waits until the majority has elected a leader.
     const next = await cluster.waitForLeader();
     assert.notEqual(next, leader);
 

@@ -1,6 +1,6 @@
 /**
- * The broker in a worker of its own, so that no node's work delays another's messages. `broker/protocol.ts` says what it and
- * its supervisor tell each other.
+ * Runs the embedded broker in a worker of its own, so that no node's work delays the messages of another node.
+ * `src/lab/broker/protocol.ts` defines the messages between this worker and its parent.
  */
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
 import type { BrokerMessage, BrokerRequest, BrokerWorkerData } from "../src/lab/broker/protocol.ts";
@@ -13,7 +13,7 @@ async function run(port: MessagePort, { options, freeze }: BrokerWorkerData): Pr
   try {
     const broker = await startBroker(options);
     const freezeCell = freeze === undefined ? null : new FreezeCell(freeze);
-    // Registered before "ready" leaves; with the port closed, nothing keeps the worker running.
+    // The listener is registered before "ready" is sent. Once the port is closed, nothing keeps the worker alive.
     port.on("message", async ({ type }: BrokerRequest) => {
       if (type === "freeze") return freezeCell?.freeze(() => emit({ type: "freezing" }));
       await broker.close();

@@ -1,4 +1,4 @@
-/** The workers that tests start are the built ones: build them from the sources under test. */
+/** Builds the bundles before the tests run, because the workers that tests start are loaded from dist/. */
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 

@@ -1,4 +1,7 @@
-/** What tests of the supervisor share: folders that go with the test, and a NATS server that never answers. */
+/**
+ * Helpers for tests with real workers: timings, folders that are removed after the test, and a NATS server that never
+ * answers.
+ */
 
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { type AddressInfo, createServer, type Socket } from "node:net";
@@ -15,7 +18,7 @@ export const QUICK: Timing = {
   earlyStartStepMs: 10,
 };
 
-/** For tests that harm no leader: one that loses the lead because the machine is busy is none of their concern. */
+/** For tests that do not disturb the leader. The long timeouts prevent elections on a busy host. */
 export const STEADY: Timing = {
   electionTimeoutMinMs: 1_500,
   electionTimeoutMaxMs: 3_000,
@@ -29,7 +32,7 @@ export async function testFolder(): Promise<string> {
   return folder;
 }
 
-/** The folder in which this process makes its temporary ones, for the length of a test. */
+/** Points TMPDIR to a new folder until the test ends, and returns that folder. */
 export async function ownTemporaryFolder(): Promise<string> {
   const folder = join(await testFolder(), "tmp");
   await mkdir(folder);
@@ -42,7 +45,7 @@ export async function ownTemporaryFolder(): Promise<string> {
   return folder;
 }
 
-/** The address of a server that takes connections and says nothing. */
+/** Returns the address of a server that accepts connections and never answers. */
 export async function silentServer(): Promise<string> {
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {
@@ -58,7 +61,7 @@ export async function silentServer(): Promise<string> {
   return `nats://127.0.0.1:${port}`;
 }
 
-/** A loopback address where nobody listens: the port was free a moment ago. */
+/** Returns a loopback address without a listener. The port was free a moment ago. */
 export async function nobodysAddress(): Promise<string> {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -67,7 +70,7 @@ export async function nobodysAddress(): Promise<string> {
   return `nats://127.0.0.1:${port}`;
 }
 
-/** Of a worker that nobody has wishes about. */
+/** Returns default options for a node worker. */
 export const workerOptions = (folder: string, given: Partial<NodeWorkerOptions> = {}): NodeWorkerOptions => ({
   nodeId: "n1",
   clusterName: "c",

@@ -1,4 +1,7 @@
-/** Waits for all, also where one fails: nothing goes on behind the back of whoever then cleans up. @throws the first failure */
+/**
+ * Like `Promise.all`, but waits for every promise before it throws the first error, so that no work overlaps the
+ * caller's cleanup.
+ */
 export async function allOrFirstError<T>(work: readonly Promise<T>[]): Promise<T[]> {
   const results = await Promise.allSettled(work);
   const failed = results.find((result) => result.status === "rejected");

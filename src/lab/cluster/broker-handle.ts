@@ -1,7 +1,8 @@
 /**
- * The NATS that a cluster uses: one that is there, a nats-server of our own, or the embedded broker in its own worker. Laws:
- * what was started here is ended here, and nothing else is; what has died by itself is started again, what was taken away is
- * not; and what is started again is where it was before.
+ * Provides NATS for a cluster: existing servers, a nats-server child process, or the embedded broker in a worker.
+ *
+ * Only a broker that was started here is stopped here. A broker that dies is restarted on the same port, but one that
+ * was stopped by a fault is not.
  */
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
@@ -17,15 +18,15 @@ import { threadStarts, WORKER_LIMITS } from "./memory.ts";
 export interface BrokerHandle {
   /** Addresses for the `nats` client. */
   readonly servers: readonly string[];
-  /** null: it is not ours to break. */
+  /** Null for external servers, into which no fault can be injected. */
   readonly faults: FaultyBroker | null;
   close(): Promise<void>;
-  /** At once. */
+  /** Ends the broker at once. */
   kill(): void;
 }
 
 const CLOSE_MS = 2_000;
-/** A port that has just been given up may be busy for a moment yet. */
+/** A port that was just released may stay busy for a moment. */
 const START_TRIES = 20;
 const TRY_AGAIN_MS = 50;
 
@@ -38,11 +39,11 @@ const usingServers = (servers: readonly string[]): BrokerHandle => ({
 
 export type OnBrokerDied = (reason: string) => void;
 
-/** A broker as it runs, until it ends. */
+/** One run of a broker. */
 export interface RunningBroker {
   readonly url: string;
   readonly port: number;
-  /** Resolves once it has ended, whoever ended it: to what is known of why. */
+  /** Resolves to the reason once the broker has ended, whatever ended it. */
   readonly ended: Promise<string>;
   freeze(forMs: number | null): Promise<void>;
   thaw(): void;
@@ -50,7 +51,7 @@ export interface RunningBroker {
   kill(): Promise<void>;
 }
 
-/** The next one. @throws where the worker ends before it says anything */
+/** Returns the worker's next message, or throws if the worker exits first. */
 async function nextMessage(worker: Worker): Promise<BrokerMessage> {
   const settled = new AbortController();
   const { signal } = settled;
@@ -90,7 +91,7 @@ async function startEmbedded(port: number): Promise<RunningBroker> {
       if (isFrozen) return;
       const frozen = nextMessage(worker);
       send("freeze");
-      await frozen.catch(() => undefined); // it has been stopped meanwhile
+      await frozen.catch(() => undefined); // The broker was stopped meanwhile.
     },
     thaw: () => cell.thaw(),
     async close() {
@@ -103,7 +104,10 @@ async function startEmbedded(port: number): Promise<RunningBroker> {
   };
 }
 
-/** Never rejects: an error that nobody listens for would end the application. */
+/**
+ * Resolves to the reason of the worker's exit. It also handles the `error` event, which would otherwise end the
+ * application.
+ */
 const endOf = (worker: Worker): Promise<string> =>
   new Promise((resolve) => {
     let reason = "its thread has ended";
@@ -140,7 +144,7 @@ async function startReal(port: number): Promise<RunningBroker> {
   };
 }
 
-/** One that has gone meanwhile needs none. */
+/** Sends a signal to the server, unless its process has already exited. */
 function signal({ pid }: NatsServer, name: "SIGSTOP" | "SIGCONT"): void {
   try {
     process.kill(pid, name);
@@ -149,15 +153,15 @@ function signal({ pid }: NatsServer, name: "SIGSTOP" | "SIGCONT"): void {
   }
 }
 
-/** A broker that can be taken away, and put back where it was. */
+/** A broker that can be stopped, frozen and restarted on the same port. */
 export class ManagedBroker implements BrokerHandle, FaultyBroker {
   readonly servers: readonly string[];
   readonly #start: (port: number) => Promise<RunningBroker>;
   readonly #port: number;
   readonly #onDied: OnBrokerDied;
-  /** null: it is stopped. */
+  /** Null while the broker is stopped. */
   #running: RunningBroker | null;
-  /** One thing after the other. */
+  /** Serializes starts and stops. */
   #turn: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 
@@ -181,7 +185,7 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
     });
   }
 
-  /** Where it cannot, that is told as well: it may be that nobody waits for it. */
+  /** A failure is also reported to `onDied`, because no caller may be waiting for the start. */
   start(): Promise<void> {
     return this.#inTurn(async () => {
       if (this.#isClosed) return;
@@ -208,7 +212,7 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
     });
   }
 
-  /** Also one that is just being started again. */
+  /** Also ends a broker that is being restarted. */
   kill(): void {
     this.#isClosed = true;
     void this.#running?.kill();
@@ -220,7 +224,7 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
       if (this.#running !== running || this.#isClosed) return;
       this.#running = null;
       this.#onDied(reason);
-      void running.kill(); // what it leaves behind
+      void running.kill(); // This cleans up after the dead broker.
       this.start().catch(() => undefined);
     });
     return running;
@@ -245,8 +249,9 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
 }
 
 /**
- * `onDied`: told of a broker that was started here, and has died by itself; and once more where it cannot be started again.
- * @throws GraftError NATS_SERVER_NOT_FOUND, or NATS_UNREACHABLE where a broker does not come up.
+ * Uses `servers` if there are any, and otherwise starts a broker. `onDied` is called when that broker dies, and again
+ * if it cannot be restarted.
+ * @throws GraftError NATS_SERVER_NOT_FOUND; NATS_UNREACHABLE if the broker does not come up
  */
 export async function openBroker(
   servers: readonly string[],

@@ -1,8 +1,8 @@
 /**
- * A node of a cluster in this process: its handle, and what can be done to it on purpose. Law: all of that is `Cluster.inject`
- * in fewer words, with the same refusals and lifetimes.
+ * A node of an in-process cluster: a `NodeHandle` with methods that inject faults.
  *
- * Times are in ms, or as `parseDuration` reads them ("500ms", "3s", "2m").
+ * Each fault method is a shorthand for `Cluster.inject`, with the same errors and lifetimes. Durations are
+ * milliseconds, or strings such as "500ms", "3s" and "2m".
  */
 import type { NodeId } from "../../lib/core/types.ts";
 import { GraftError, invalidOption, isGraftError, isRecord, optionalOptions } from "../../lib/errors.ts";
@@ -21,14 +21,14 @@ export type Inject = (fault: Fault<NodeId>, options?: InjectOptions) => Promise<
 export type DiskFaultKind = "slow" | "stuck" | "full" | "failsFsync" | "well";
 
 export interface ClockFaultOptions extends FaultOptions {
-  /** How fast it runs: 1.01 gains a hundredth. Beyond 0.99 to 1.01, which leases allow for, by `force` only. */
+  /** The clock's speed: 1.01 runs 1% fast. Leases tolerate 0.99 to 1.01, and other values need `force`. */
   readonly rate?: number;
-  /** By so much its calendar leaps ahead, or back where it is below 0. */
+  /** How far the wall clock jumps ahead. A negative value jumps back. */
   readonly jumpMs?: Duration;
 }
 
 const SLOW_DISK_MS = 50;
-/** Longer than a node that works takes, however busy it is. */
+/** A healthy worker acknowledges new faults within this time, even when it is busy. */
 const ACKNOWLEDGE_MS = 2_000;
 
 export class ClusterNode extends NodeHandle implements FaultyNode {
@@ -46,7 +46,7 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
     this.#isDiskFull = hooks.isDiskFull;
   }
 
-  /** As of any node; and where the heir has no room on its disk, the TIMED_OUT says so. */
+  /** See `NodeHandle.transferLeadership`. If the successor's disk is full, the TIMED_OUT error says so. */
   override async transferLeadership(to: NodeId | null = null): Promise<void> {
     try {
       await super.transferLeadership(to);
@@ -58,17 +58,26 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
     }
   }
 
-  /** Its thread stands still, with its sockets open; not even its timers run. Default 60 s. */
+  /**
+   * Freezes the node's thread, including its timers. Its sockets stay open. Default: 60 s.
+   * @example await cluster.node("n1").pause("3s");
+   */
   pause(forMs?: Duration, options?: FaultOptions): Promise<void> {
     return this.#do({ type: "pause", nodes: [this.id], forMs: null }, options, forMs);
   }
 
-  /** Ends its pauses. */
+  /**
+   * Ends all pauses of this node.
+   * @example await cluster.node("n1").resume();
+   */
   resume(): Promise<void> {
     return this.#inject({ type: "resume", nodes: [this.id] });
   }
 
-  /** Its event loop is busy for `busyMs` out of every `everyMs`. Defaults: 50 of 100, 60 s. */
+  /**
+   * Blocks the node's event loop for `busyMs` out of every `everyMs`. Defaults: 50 out of 100 ms, for 60 s.
+   * @example await cluster.node("n1").slow({ busyMs: 80, everyMs: 100, forMs: "10s" });
+   */
   async slow(
     load?: FaultOptions & { readonly busyMs?: Duration; readonly everyMs?: Duration },
     options?: FaultOptions,
@@ -80,15 +89,24 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
   }
 
   /**
-   * slow: a sync takes `ms` longer (default 50); stuck: nothing is answered any more; full: there is no room for more; failsFsync:
-   * a sync is an error, and so the end of the node, which comes back when the fault ends; well: ends them all.
+   * Injects a disk fault.
+   * - `slow`: each sync takes `ms` longer (default 50).
+   * - `stuck`: no disk operation completes.
+   * - `full`: the disk has no free space.
+   * - `failsFsync`: a sync fails, which stops the node. The node is restarted when the fault ends.
+   * - `well`: ends all disk faults.
+   * @example await cluster.node("n1").disk("slow", { ms: 200, forMs: "10s" });
    */
   async disk(how: DiskFaultKind, options?: FaultOptions & { readonly ms?: Duration }): Promise<void> {
     const fault = how === "slow" ? { type: how, ms: durationOf("ms", options?.ms ?? SLOW_DISK_MS) } : { type: how };
     await this.#do({ type: "disk", nodes: [this.id], how: fault }, options);
   }
 
-  /** Both can be given; what ends is that it gains or loses: no clock is put back. A calendar that has leapt leaps back. */
+  /**
+   * Makes the node's clock drift, its wall clock jump, or both. When the fault ends, the drift stops without setting
+   * the clock back, and a jump is reversed.
+   * @example await cluster.node("n1").clock({ rate: 1.01, jumpMs: "2m" });
+   */
   async clock(fault: ClockFaultOptions): Promise<void> {
     if (!isRecord(fault)) throw invalidOption("clock", fault, "an object with rate, jumpMs or both");
     const { rate, jumpMs, ...options }: ClockFaultOptions = fault;
@@ -99,37 +117,56 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
     if (ms !== null) await this.#do({ type: "jump", node: this.id, ms }, options);
   }
 
-  /** Its connection to NATS is ended, and it gets none. Default 60 s. */
+  /**
+   * Closes the node's NATS connection and prevents reconnects. Default: 60 s.
+   * @example await cluster.node("n1").disconnect("5s");
+   */
   disconnect(forMs?: Duration, options?: FaultOptions): Promise<void> {
     return this.#do({ type: "disconnect", nodes: [this.id], forMs: null }, options, forMs);
   }
 
-  /** Nothing passes between it and NATS; then all of it does, at once. Default 60 s. */
+  /**
+   * Holds back all traffic between the node and NATS, and delivers it at once when the fault ends. Default: 60 s.
+   * @example await cluster.node("n1").clog("2s");
+   */
   clog(forMs?: Duration, options?: FaultOptions): Promise<void> {
     return this.#do({ type: "clog", nodes: [this.id], forMs: null }, options, forMs);
   }
 
-  /** No message passes between it and any other node; clients still reach it. Default 60 s. */
+  /**
+   * Drops all messages between this node and the other nodes. Clients still reach the node. Default: 60 s.
+   * @example await cluster.node("n1").isolate("5s");
+   */
   isolate(forMs?: Duration, options?: FaultOptions): Promise<void> {
     return this.#do({ type: "isolate", nodes: [this.id] }, options, forMs);
   }
 
-  /** It crashes in the middle of its next write to the log, and is started again when the fault ends. */
+  /**
+   * Crashes the node in the middle of its next log write. The node is restarted when the fault ends.
+   * @example await cluster.node("n1").tearNextWrite({ forMs: "5s" });
+   */
   tearNextWrite(options?: FaultOptions): Promise<void> {
     return this.#do({ type: "tornWrite", nodes: [this.id] }, options);
   }
 
-  /** It crashes, and its disk is lost; `Cluster.replace`, or the end of the fault, brings it back with an empty one. */
+  /**
+   * Crashes the node and discards its data. `Cluster.replace`, or the end of the fault, brings the node back with an
+   * empty folder.
+   * @example await cluster.node("n1").wipe({ forMs: "5s" });
+   */
   wipe(options?: FaultOptions): Promise<void> {
     return this.#do({ type: "wipe", nodes: [this.id] }, options);
   }
 
-  /** Flips a bit in the middle of its log, or of its snapshot, while it is down. */
+  /**
+   * Flips a bit in the middle of the node's log or snapshot. The node must be down.
+   * @example await cluster.node("n1").crash(); await cluster.node("n1").corrupt("log");
+   */
   corrupt(file: "log" | "snapshot", options?: Pick<FaultOptions, "force">): Promise<void> {
     return this.#do({ type: "corrupt", nodes: [this.id], file }, options);
   }
 
-  /** For the desk. @internal */
+  /** For the fault injector. @internal */
   freeze(forMs: number | null): Promise<void> {
     return this.worker.freeze(forMs);
   }
@@ -146,12 +183,12 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
     await this.#sendFaults();
   }
 
-  /** A worker hears of them before it is asked for anything else. */
+  /** A new worker receives the active faults before any other call. @internal */
   protected override onRespawn(): void {
     if (this.#faults !== NO_FAULTS) void this.#sendFaults();
   }
 
-  /** One that hangs hears of them as soon as it hears anything. */
+  /** The wait is bounded. A worker that hangs receives the faults as soon as it resumes. */
   async #sendFaults(): Promise<void> {
     const faults = this.#faults;
     if (!this.running) return;

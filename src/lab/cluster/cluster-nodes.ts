@@ -1,19 +1,21 @@
 /**
- * The nodes that a cluster has. Law: no id is given a second time, since the others may still know who had it; and whoever is dropped is
- * never started again, not even by those who still have a handle of it: the end of the cluster would pass it by.
+ * The set of nodes of a cluster.
+ *
+ * An id is never reused, because the other nodes may remember its former owner. A dropped node can never be restarted,
+ * even through an old handle, because closing the cluster would not stop it.
  */
 import type { NodeId } from "../../lib/core/types.ts";
 import { unknownNode } from "../../lib/node/worker/node-handle.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { byNumber } from "./formation.ts";
 
-/** Of a new cluster. */
+/** Returns the node ids of a new cluster. */
 export const firstIds = (size: number): readonly NodeId[] => Array.from({ length: size }, (_, at) => `n${at + 1}`);
 
 export class ClusterNodes {
   readonly #make: (id: NodeId) => ClusterNode;
   readonly #nodes = new Map<NodeId, ClusterNode>();
-  /** The highest number that a node of this cluster has had. */
+  /** The highest number that a node id of this cluster has had. */
   #lastNumber = 0;
 
   /** `make` spawns the node's worker. */
@@ -21,7 +23,7 @@ export class ClusterNodes {
     this.#make = make;
   }
 
-  /** n2 before n10. */
+  /** The ids in numeric order, so n2 comes before n10. */
   get ids(): readonly NodeId[] {
     return [...this.#nodes.keys()].sort(byNumber);
   }
@@ -30,7 +32,7 @@ export class ClusterNodes {
     return [...this.#nodes.values()];
   }
 
-  /** Of the node that would be added next. */
+  /** The id of the next node to be added. */
   get nextId(): NodeId {
     return `n${this.#lastNumber + 1}`;
   }
@@ -53,7 +55,7 @@ export class ClusterNodes {
     return node;
   }
 
-  /** Ends it, for good. False: somebody else has dropped it meanwhile. */
+  /** Stops the node for good. Returns false if another caller has dropped the node meanwhile. */
   async drop(node: ClusterNode): Promise<boolean> {
     const others = this.ids.filter((id) => id !== node.id);
     node.retire(unknownNode(node.id, others));

@@ -1,7 +1,8 @@
 /**
- * A cluster in one process: each node in its own worker thread, talking over NATS and nothing else. Law: the supervisor
- * takes no part in Raft; it starts, watches and ends. What it made (workers, a broker, a temporary folder) it removes, also
- * where a start fails half-way.
+ * Runs a whole cluster in one process. Each node has a worker thread, and the nodes communicate only over NATS.
+ *
+ * The supervisor takes no part in Raft: it starts, monitors and stops the nodes. It removes the workers, broker and
+ * temporary folder that it created, even if a start fails half-way.
  */
 import { join } from "node:path";
 import type { NodeId, Timing } from "../../lib/core/types.ts";
@@ -40,15 +41,18 @@ import { WorkerMonitor } from "./worker-monitor.ts";
 export type { ClusterOptions } from "../../lib/node/options.ts";
 
 const WAIT_FOR_LEADER_MS = 10_000;
-/** Longer than a node that works takes. */
+/** A healthy node returns its report within this time. */
 const REPORT_MS = 500;
 
 export interface ClusterAccess {
   readonly nats: NatsAccess & { readonly servers: readonly string[] };
-  /** null: frames are not signed. */
+  /** Null if frames are not signed. */
   readonly clusterKeyFile: string | null;
   readonly timing: Timing;
-  /** Its URL. null: the key-value store; another may take that store's commands for nonsense, and stop its nodes. */
+  /**
+   * The URL of the state machine module, or null for the key-value store. Key-value commands may stop a node with
+   * another state machine.
+   */
   readonly stateMachine: string | null;
 }
 
@@ -64,10 +68,10 @@ export class Cluster {
   readonly #faults: FaultInjector;
   readonly #membership: MembershipManager;
   #closing: Promise<void> | null = null;
-  /** Aborted when the end begins: from then on nobody is started, nor waited for. */
+  /** Aborted when the cluster starts to close. No node is started and no leader is awaited after that. */
   readonly #ending = new AbortController();
 
-  /** Use `startCluster`. */
+  /** Use `startCluster`. @internal */
   constructor(options: CheckedOptions, data: DataFolder) {
     this.name = options.name;
     this.#options = options;
@@ -96,34 +100,45 @@ export class Cluster {
     return this.#nodes.ids;
   }
 
-  /** @throws GraftError UNKNOWN_NODE */
+  /**
+   * Returns the handle of a node.
+   * @throws GraftError UNKNOWN_NODE
+   * @example await cluster.node("n1").crash();
+   */
   node(id: NodeId): ClusterNode {
     return this.#nodes.get(id);
   }
 
-  /** The node that leads in the newest term that any node has told of, or null. */
+  /** The node that leads in the highest term that any node has announced, or null. */
   get leader(): NodeId | null {
     return this.#leaders.leader;
   }
 
-  /** Why the lead has passed on since the start; latest first, 32 at most. A record that is not `final` may yet say more. */
+  /**
+   * The explanations of the last 32 leader changes, newest first. An explanation that is not `final` may still be
+   * refined.
+   */
   get whys(): readonly Why[] {
     return this.#monitor.whys;
   }
 
-  /** The latest of `whys`; null: nobody has led yet. */
+  /**
+   * Returns the newest of `whys`, or null if no node has led yet.
+   * @example console.log(cluster.why()?.cause);
+   */
   why(): Why | null {
     return this.#monitor.whys[0] ?? null;
   }
 
-  /** Those that live and do not answer. */
+  /** The nodes whose workers are alive but do not answer. */
   get hungNodes(): readonly NodeId[] {
     return this.nodeIds.filter((id) => this.#monitor.isHung(id));
   }
 
   /**
-   * Resolves to the leader's id, at once where there is one. `timeoutMs`: default 10,000.
+   * Resolves to the leader's id, at once if there is a leader. `timeoutMs` defaults to 10,000.
    * @throws GraftError TIMED_OUT, CLUSTER_STOPPED
+   * @example const leader = await cluster.waitForLeader({ timeoutMs: 5_000 });
    */
   async waitForLeader(options: { readonly timeoutMs?: number } = {}): Promise<NodeId> {
     // JavaScript callers also pass the time by itself, or as a string from the environment.
@@ -133,9 +148,10 @@ export class Cluster {
     return this.#leaders.wait(timeoutMs);
   }
 
-  /** Opens all nodes; forms a new cluster, or finds out which one they are; starts its members. `startCluster` does it. @internal */
+  /** Opens all nodes, forms a new cluster or finds the existing one, and starts its members. @internal */
   async start(): Promise<void> {
-    // All workers at once, while the broker comes up. Where the system allows no more threads, `close` ends those that there are.
+    // All workers are spawned while the broker starts. If the system runs out of threads, `close` ends those that
+    // exist.
     const known = this.#data.nodeNames().sort(byNumber);
     for (const id of known.length > 0 ? known : firstIds(this.#options.size ?? SIZE_DEFAULT)) this.#nodes.spawn(id);
     const { servers } = await this.#broker;
@@ -144,114 +160,146 @@ export class Cluster {
     void this.#membership.readmit(wiped);
   }
 
-  /** Of the node that would be added next. */
+  /** The id of the next node to be added. */
   get nextId(): NodeId {
     return this.#nodes.nextId;
   }
 
   /**
-   * Adds a node with an empty folder, under the next id that no node has had; resolves to that id once it votes.
-   * @throws GraftError CHANGE_UNDER_WAY, TIMED_OUT where nobody leads, INVALID_OPTION where there are 99 nodes already:
-   * nothing was changed; UNCERTAIN: the node runs, and may yet become a voter.
+   * Adds a node with an empty folder and the next unused id. Resolves to that id once the node votes.
+   * @throws GraftError CHANGE_UNDER_WAY, TIMED_OUT (no leader) or INVALID_OPTION (99 nodes already) if nothing was
+   * changed; UNCERTAIN if the node runs and may still become a voter
+   * @example const id = await cluster.add(); // "n4"
    */
   add(): Promise<NodeId> {
     return this.#membership.add();
   }
 
   /**
-   * Takes a member out of the cluster, then ends its worker; its folder is kept. A leader first drains its `lead()` work.
-   * @throws GraftError UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, CHANGE_UNDER_WAY, TIMED_OUT where nobody leads: nothing was
-   * changed; UNCERTAIN: it runs still, and may yet be removed.
+   * Removes a member from the cluster, then stops its worker. Its folder is kept. A leader first drains its `lead()`
+   * work.
+   * @throws GraftError UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, CHANGE_UNDER_WAY or TIMED_OUT (no leader) if nothing
+   * was changed; UNCERTAIN if the node still runs and may still be removed
+   * @example await cluster.remove("n3");
    */
   remove(id: NodeId): Promise<void> {
     return this.#membership.remove(id);
   }
 
   /**
-   * Brings back a node that is down and whose disk is lost or damaged: what is left of its folder is moved aside, and it
-   * returns with an empty one as another incarnation. Resolves once that has caught up and votes.
-   * @throws GraftError UNKNOWN_NODE, NODE_RUNNING, CHANGE_UNDER_WAY, LAST_VOTER, TIMED_OUT where nobody leads: nothing was
-   * changed; UNCERTAIN: the node runs, and may yet become a voter.
+   * Brings back a stopped node whose data is lost or damaged. The old folder is moved aside, and the node returns as a
+   * new incarnation with an empty folder. Resolves once the node has caught up and votes.
+   * @throws GraftError UNKNOWN_NODE, NODE_RUNNING, CHANGE_UNDER_WAY, LAST_VOTER or TIMED_OUT (no leader) if nothing was
+   * changed; UNCERTAIN if the node runs and may still become a voter
+   * @example await cluster.node("n2").wipe(); await cluster.replace("n2");
    */
   replace(id: NodeId): Promise<void> {
     return this.#membership.replace(id);
   }
 
   /**
-   * Does harm on purpose, for as long as `forMs` says; resolves once it is done. `docs/faults.md` lists what there is; the
-   * simulator takes the same faults.
-   * @throws GraftError INVALID_OPTION, UNKNOWN_NODE, NODE_RUNNING, CLUSTER_STOPPED; FAULT_BREAKS_QUORUM where it would leave no
-   * majority that works together, and is not forced: nothing was changed
+   * Injects a fault that lasts for `forMs`, and resolves once the fault is in effect. `docs/faults.md` lists the
+   * faults, which are the same as in the simulator.
+   * @throws GraftError INVALID_OPTION, UNKNOWN_NODE, NODE_RUNNING, CLUSTER_STOPPED; FAULT_BREAKS_QUORUM if no working
+   * majority would remain and `force` is not set. Nothing was changed in these cases.
+   * @example await cluster.inject({ type: "isolate", nodes: ["n1"] }, { forMs: 5_000 });
    */
   async inject(fault: Fault<NodeId>, options: InjectOptions = {}): Promise<void> {
     this.#ending.signal.throwIfAborted();
     await this.#faults.inject(fault, options);
   }
 
-  /** Ends all faults; nodes that they took down are started again. @throws what one of those has to say, after all was tried */
+  /**
+   * Ends all faults, and restarts the nodes that they stopped.
+   * @throws the error of a node that cannot be restarted, after all nodes were tried
+   * @example await cluster.heal();
+   */
   heal(): Promise<void> {
     return this.#faults.heal();
   }
 
-  /** Those that have not ended. */
+  /** The faults that have not ended. */
   get faults(): readonly ActiveFault[] {
     return this.#faults.faults;
   }
 
-  /** No message passes between nodes of different sides; those that are on none talk to all. Default 60 s. */
+  /**
+   * Drops all messages between nodes on different sides, for 60 s. A node that is on no side reaches all nodes.
+   * @example await cluster.partition(["n1"], ["n2", "n3"]);
+   */
   partition(...sides: readonly (readonly NodeId[])[]): Promise<void> {
     return this.inject({ type: "partition", sides });
   }
 
-  /** The messages from one node to another, one way. null: anybody. */
+  /**
+   * Returns the fault methods for messages from one node to another. Null stands for any node.
+   * @example await cluster.link("n1", "n2").drop(0.5);
+   */
   link(from: NodeId | null, to: NodeId | null): LinkFaults {
     return new LinkFaults((fault, options) => this.inject(fault, options), from, to);
   }
 
-  /** The messages between two nodes, both ways. */
+  /**
+   * Returns the fault methods for messages between two nodes, in both directions.
+   * @example await cluster.links("n1", "n2").delay("50ms");
+   */
   links(one: NodeId | null, other: NodeId | null): LinkFaults {
     return new LinkFaults((fault, options) => this.inject(fault, options), one, other, true);
   }
 
-  /** The broker that this cluster has started. */
+  /** The fault methods for the broker that this cluster started. */
   get broker(): BrokerFaults {
     return new BrokerFaults((fault, options) => this.inject(fault, options));
   }
 
-  /** Tells `listener` of everything from now on, until what is returned is called. */
+  /**
+   * Calls `listener` for every event from now on. Returns a function that removes the listener.
+   * @example const stop = cluster.observe((event) => console.log(event.type));
+   */
   observe(listener: (event: ClusterEvent) => void): () => void {
     checkFunction("listener", listener);
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** How others reach it, as the nodes do. */
+  /**
+   * Returns the servers, credentials and settings with which a client can reach the cluster.
+   * @example const { nats } = await cluster.access(); const { client } = await connectKv({ ...nats, name: "test",
+   * cluster: cluster.name });
+   */
   async access(): Promise<ClusterAccess> {
     const { servers } = await this.#broker;
     const { security, clusterKeyFile = null, fullTiming, stateMachine = null } = this.#options;
     return { nats: { ...security, servers }, clusterKeyFile, timing: fullTiming, stateMachine };
   }
 
-  /** Drains all `lead()` work, stops the nodes and then the broker, and removes the temporary folder. May be called more than once. */
+  /**
+   * Drains all `lead()` work, stops the nodes and then the broker, and removes the temporary folder. May be called more
+   * than once.
+   * @example await cluster.close();
+   */
   close(): Promise<void> {
-    // On every call, because the caller may be work that an earlier call is waiting for.
+    // Every call drains, because the caller may be work that an earlier call is waiting for.
     const drained = Promise.all(this.#nodes.all.map((node) => node.drain()));
     this.#closing ??= this.#close(drained);
     return this.#closing;
   }
 
-  /** The same at once: workers are terminated where they stand. */
+  /**
+   * Ends the cluster at once, by terminating its workers.
+   * @example process.once("SIGINT", () => cluster.kill());
+   */
   kill(): void {
     this.#beginEnd();
     const ended = this.#nodes.all.map((node) => node.crash());
     void this.#broker.then((broker) => broker.kill()).catch(() => undefined);
-    // What cannot be removed yet is when the process ends.
+    // A folder that cannot be removed yet is removed when the process exits.
     void Promise.allSettled(ended)
       .then(() => this.#data.remove())
       .catch(() => undefined);
   }
 
-  /** Those who follow go first, so that none of them starts an election that the leader's end would call for. */
+  /** Followers are stopped first, so that the leader's stop causes no election. */
   async #close(drained: Promise<unknown>): Promise<void> {
     this.#beginEnd();
     // The leader needs its followers for its lease and its writes until the work has returned.
@@ -265,7 +313,7 @@ export class Cluster {
     this.#emit({ type: "clusterStopped" });
   }
 
-  /** Whoever is about to start a node, or waits for a leader, is told so at once, and so is who comes later. */
+  /** Rejects all current and future attempts to start a node or to wait for a leader. */
   #beginEnd(): void {
     const { name } = this;
     const reason = new GraftError("CLUSTER_STOPPED", `the cluster ${name} has been closed`, { name });
@@ -304,7 +352,7 @@ export class Cluster {
     return new ClusterNode(options, servers, hooks);
   }
 
-  /** As far as it says so soon. */
+  /** Returns false if the node does not answer in time. */
   async #isDiskFull(id: NodeId): Promise<boolean> {
     const report = this.#nodes.find(id)?.report();
     const answer = await withinMs(REPORT_MS, report ?? Promise.resolve(null)).catch(() => null);
@@ -317,7 +365,8 @@ export class Cluster {
     if (event.type === "torn") this.#faults.writeTorn(node);
     if (event.type === "started") {
       this.#monitor.started(node);
-      // Before it is told: whoever hears of the start may do harm to the node at once. Who is being taken down is not up for that.
+      // The injector is updated before the event is emitted, because a listener may inject a fault at once. A node that
+      // is being stopped does not count as started.
       if (this.#nodes.find(node)?.isDismissed !== true) this.#faults.nodeStarted(node);
       this.#emit({ type: "nodeStarted", node });
     }
@@ -332,7 +381,7 @@ export class Cluster {
   #stopped(node: NodeId, error: PlainError | null, end: WorkerExit): void {
     this.#leaders.forget(node);
     this.#emit({ type: "nodeStopped", node, error });
-    // Whom a fault holds down comes back when that ends, and not before.
+    // A node that a fault keeps down is restarted when the fault ends, and not by the monitor.
     this.#monitor.ended(node, error, this.#faults.holdsDown(node) ? { ...end, how: "terminated" } : end);
   }
 
@@ -342,16 +391,11 @@ export class Cluster {
   };
 }
 
-/**
- * Starts a cluster of `size` nodes in this process and resolves once all of them hear each other; `waitForLeader` tells when
- * they have elected one.
- * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, LOG_DAMAGED; CLUSTER_EXISTS where it would be new, and another of its
- * name answers on the servers given: then nothing is left running or lying about.
- */
+/** Starts a cluster in this process. The public `startCluster` in `src/index.ts` has the documentation. */
 export const startCluster = async (options: ClusterOptions = {}): Promise<Cluster> =>
   startChecked(checkOptions(options));
 
-/** The same of options that are understood already; a story makes some of them smaller than a user may. */
+/** Starts a cluster from checked options. Scenarios use this to set limits below those that users may set. */
 export async function startChecked(checked: CheckedOptions): Promise<Cluster> {
   const cluster = new Cluster(checked, await openDataFolder(checked.dataDir));
   try {

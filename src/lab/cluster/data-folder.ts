@@ -1,6 +1,8 @@
 /**
- * Where the nodes of a cluster keep their folders. Law: a folder that was named is never removed, nor what a node has ever
- * kept in it; a temporary one always is, at the latest when the process exits. (One that a signal ends by itself has no say in that.)
+ * The folder that holds the data folders of a cluster's nodes.
+ *
+ * A folder that the user named is never removed, nor is any data that a member kept in it. A temporary folder is
+ * removed at the latest when the process exits, unless an unhandled signal ends the process.
  */
 import { existsSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
@@ -8,13 +10,16 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { codeOf, GraftError, reasonOf } from "../../lib/errors.ts";
 
-/** Workers that are being terminated may still be writing. */
+/** Removal is retried, because workers that are being terminated may still be writing. */
 const REMOVAL = { recursive: true, force: true, maxRetries: 10, retryDelay: 20 } as const;
 
 const NODE_NAME = /^n[1-9][0-9]*$/;
 const SEGMENT_NAME = /^segment-\d+\.log$/;
 
-/** Temporary ones that are there. One listener sees to all: from eleven on, Node warns of a leak. */
+/**
+ * The temporary folders that exist. They share one exit listener, because Node warns of a leak from eleven listeners
+ * on.
+ */
 const temporary = new Set<string>();
 
 function removeTemporary(): void {
@@ -22,7 +27,7 @@ function removeTemporary(): void {
     try {
       rmSync(path, REMOVAL);
     } catch {
-      // the others are to go all the same
+      // The remaining folders are still removed.
     }
 }
 
@@ -46,7 +51,7 @@ export class DataFolder {
     if (isTemporary) willGo(path);
   }
 
-  /** Of the nodes that have a folder here; none where there is no folder to look into. */
+  /** Returns the ids of the nodes that have a folder here, or none if this folder cannot be read. */
   nodeNames(): string[] {
     try {
       return readdirSync(this.path).filter((name) => NODE_NAME.test(name));
@@ -56,8 +61,9 @@ export class DataFolder {
   }
 
   /**
-   * Gives the folder of a node that is down another name, which is no node's, and gives back that; null: it has none.
-   * @throws GraftError DATA_FOLDER_UNREADABLE: it is where it was
+   * Renames the folder of a stopped node to a name that no node uses. Returns that name, or null if the node has no
+   * folder.
+   * @throws GraftError DATA_FOLDER_UNREADABLE, and the folder keeps its name
    */
   moveAside(node: string): string | null {
     if (!existsSync(join(this.path, node))) return null;
@@ -73,8 +79,8 @@ export class DataFolder {
   }
 
   /**
-   * Gives a node the folder back that it had before, in place of one in which it has never taken part. At once: whoever starts it
-   * meanwhile finds what it had, and not what is being removed.
+   * Undoes `moveAside`, and removes the node's new folder, with which it never became a member. The renames are
+   * synchronous, so a concurrent start finds the old data and not a half-removed folder.
    */
   async moveBack(aside: string | null, node: string): Promise<void> {
     const unused = this.moveAside(node);
@@ -82,12 +88,12 @@ export class DataFolder {
     if (unused !== null) await this.removeNode(unused);
   }
 
-  /** Of a node that has never taken part. */
+  /** Removes the folder of a node that never became a member. */
   async removeNode(node: string): Promise<void> {
     await rm(join(this.path, node), REMOVAL);
   }
 
-  /** Of a temporary folder; otherwise nothing. */
+  /** Removes this folder if it is temporary. */
   async remove(): Promise<void> {
     if (!this.#isTemporary) return;
     await rm(this.path, REMOVAL);
@@ -95,7 +101,10 @@ export class DataFolder {
   }
 }
 
-/** The folder that the user named, or a new temporary one. @throws GraftError DATA_FOLDER_UNREADABLE where none can be made */
+/**
+ * Returns the folder that the user named, or a new temporary folder.
+ * @throws GraftError DATA_FOLDER_UNREADABLE if no temporary folder can be created
+ */
 export async function openDataFolder(named: string | undefined): Promise<DataFolder> {
   if (named !== undefined) return new DataFolder(named, false);
   const made = await mkdtemp(join(tmpdir(), "graft-")).catch((error: unknown) => {

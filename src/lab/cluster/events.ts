@@ -1,4 +1,4 @@
-/** What a cluster tells whoever watches it. Law: plain values, in the order in which the supervisor learnt of them. */
+/** The events of a cluster. They are plain values, emitted in the order in which the supervisor learns of them. */
 import type { Cause, RoleName } from "../../lib/core/effect.ts";
 import type { NodeId, Term } from "../../lib/core/types.ts";
 import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
@@ -9,12 +9,12 @@ export interface EventError {
   readonly code: ErrorCode;
   readonly message: string;
   readonly values: ErrorValues;
-  /** Where it was thrown, where a worker died of it. */
+  /** The stack of the exception, if a worker died of one. */
   readonly stack?: string;
 }
 
 export type ClusterEvent =
-  /** `nats`: the address that the nodes use. */
+  /** `nats` is the address that the nodes use. */
   | { readonly type: "clusterStarted"; readonly size: number; readonly name: string; readonly nats: string }
   | { readonly type: "nodeStarted"; readonly node: NodeId }
   | {
@@ -25,28 +25,34 @@ export type ClusterEvent =
       readonly term: Term;
       readonly cause: Cause;
     }
-  /** `node` leads from now on: once per term, when the leader itself says so. */
+  /** `node` has announced that it leads. This is emitted once per term. */
   | { readonly type: "leaderChange"; readonly node: NodeId; readonly term: Term }
-  /** Why the lead has passed on. `refined`: told before, and known better now. */
+  /** Explains a leader change. `refined` is true if the event improves an earlier explanation. */
   | { readonly type: "why"; readonly why: Why; readonly refined: boolean }
-  /** It has not answered for `silentMs`, though its worker is there. */
+  /** The node's worker is alive, but has not answered for `silentMs`. */
   | { readonly type: "nodeHung"; readonly node: NodeId; readonly silentMs: number }
-  /** It answers again. */
+  /** A hung node answers again. */
   | { readonly type: "nodeAnswers"; readonly node: NodeId; readonly hungMs: number }
-  /** It is not started again: it has died by itself too often (RESTARTS_EXHAUSTED), or cannot come back when a fault has ended. */
+  /**
+   * The node is not restarted any more. It has died too often (RESTARTS_EXHAUSTED), or it cannot start after a fault
+   * has ended.
+   */
   | { readonly type: "nodeGivenUp"; readonly node: NodeId; readonly error: EventError }
-  /** `error` null: it was closed or crashed on request. */
+  /** `error` is null if the node was closed or crashed on request. */
   | {
       readonly type: "nodeStopped";
       readonly node: NodeId;
       readonly error: EventError | null;
     }
-  /** It is not a member, or not any more, and does not run. Also said of a folder of such a node when the cluster comes back. */
+  /**
+   * The node is no longer a member and does not run. A restarted cluster also emits this for each folder of a
+   * non-member.
+   */
   | { readonly type: "nodeRemoved"; readonly node: NodeId }
-  /** It came back with an empty folder, and votes again; `error`: why it does not, or not yet. */
+  /** A member that restarted with an empty folder votes again. Otherwise `error` says why it does not, or not yet. */
   | { readonly type: "nodeReadmitted"; readonly node: NodeId; readonly error: EventError | null }
-  /** `statement`: the fault as the scenario language writes it. */
+  /** `statement` is the fault in the scenario language. */
   | { readonly type: "faultBegan" | "faultEnded"; readonly statement: string; readonly active: ActiveFault }
-  /** The NATS server that this cluster has started: it is started again. */
+  /** The broker that this cluster started has died, and is being restarted. */
   | { readonly type: "brokerDied"; readonly reason: string }
   | { readonly type: "clusterStopped" };

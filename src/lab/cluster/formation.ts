@@ -1,8 +1,10 @@
 /**
- * Which cluster the opened nodes are, and who of them belongs to it. Laws: a first configuration comes only from nodes that
- * have all shown empty folders; a cluster that has one keeps it, and completes a formation that a crash cut short (DESIGN 4).
- * Who the members are is said by the log that is the most up to date (§5.4.1), not by how many folders there are: whatever was
- * committed is in it, or in the log of a member that it names.
+ * Determines from the opened nodes which cluster they belong to and who its members are.
+ *
+ * A first configuration is created only if all folders are empty. An existing cluster keeps its configuration, and
+ * completes a formation that a crash interrupted (docs/architecture.md, Formation). The members come from the most
+ * up-to-date log (Raft paper §5.4.1), not from the number of folders: every committed change is in that log, or in the
+ * log of a member that it names.
  */
 import {
   type Configuration,
@@ -17,17 +19,17 @@ import type { OpenedNode } from "../../lib/node/worker/protocol.ts";
 import type { Formation } from "../../lib/ports/storage.ts";
 
 export interface Roster {
-  /** For members whose folder is empty: the cluster's id and its latest configuration. */
+  /** The cluster's id and latest configuration, for members whose folder is empty. */
   readonly formation: Formation;
-  /** By number: n2 before n10. */
+  /** In numeric order, so n2 comes before n10. */
   readonly members: readonly NodeId[];
-  /** Of the nodes that were opened, those who are not members (any more). */
+  /** The opened nodes that are not members, or are no longer members. */
   readonly nonMembers: readonly NodeId[];
 }
 
 /**
- * The cluster that the `nodes` are of; null: of none, all of them are new.
- * @throws GraftError DATA_FOLDER_OF_ANOTHER where they are of two
+ * Returns the cluster that the nodes belong to, or null if all of them are new.
+ * @throws GraftError DATA_FOLDER_OF_ANOTHER if the nodes belong to two clusters
  */
 export function rosterOf(folder: string, nodes: ReadonlyMap<NodeId, OpenedNode>): Roster | null {
   const formed = [...nodes.values()].flatMap(({ formation, latest }) =>
@@ -47,10 +49,13 @@ const isNewer = (a: LogPosition, b: LogPosition): boolean =>
 
 const membersOf = ({ voters, outgoing, learners }: Configuration): Member[] => [...voters, ...outgoing, ...learners];
 
-/** n2 before n10. A collator of `Intl` would know that too, and takes 10 ms to make. */
+/** Sorts n2 before n10. An `Intl.Collator` would do the same, but is slow to create. */
 export const byNumber = (a: NodeId, b: NodeId): number => a.length - b.length || (a < b ? -1 : 1);
 
-/** @throws GraftError CLUSTER_SIZE_DIFFERS: to be asked before new folders are made beside the old */
+/**
+ * Call this before any new folder is created beside the existing ones.
+ * @throws GraftError CLUSTER_SIZE_DIFFERS
+ */
 export function refuseOtherSize(folder: string, { members }: Roster, size: number): void {
   if (members.length === size) return;
   throw new GraftError("CLUSTER_SIZE_DIFFERS", `${folder} holds a cluster of ${members.length} nodes`, {
@@ -60,7 +65,7 @@ export function refuseOtherSize(folder: string, { members }: Roster, size: numbe
   });
 }
 
-/** Whom the configuration names, but by another folder than the one that was opened. */
+/** Returns the nodes that the configuration names with another incarnation than that of their folder. */
 export function wipedMembers({ configuration }: Formation, opened: ReadonlyMap<NodeId, OpenedNode>): Member[] {
   const members = membersOf(configuration);
   return [...opened].flatMap(([id, { incarnation }]) => {

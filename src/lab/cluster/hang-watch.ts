@@ -1,14 +1,16 @@
 /**
- * Finds workers that live and do not answer. Law: one question to a node is open at a time, so a hung node costs nothing; it is told of
- * as hung once per silence, and as answering once it does; a node that is down is not hung. Who has waited for something to do since
- * the last look does not hang, and is not asked: a question would wake it up.
+ * Detects workers that are alive but do not answer.
+ *
+ * A worker whose event loop was idle since the last poll is healthy, and is not probed, because a probe would wake it.
+ * A node has at most one open probe, so a hung node costs nothing. Each hang is reported once, and so is its end. A
+ * stopped node is not hung.
  */
 import type { NodeId } from "../../lib/core/types.ts";
 
 export interface WatchedNode {
   readonly id: NodeId;
   readonly running: boolean;
-  /** For how long, in all its life, its thread has waited for something to do. Known without asking it. */
+  /** The total idle time of the worker's event loop. Reading it does not wake the worker. */
   readonly idleMs: number;
   report(): Promise<unknown>;
 }
@@ -18,19 +20,19 @@ export interface HangHooks {
   onAnswers(node: NodeId, hungMs: number): void;
 }
 
-/** The last sign of life: it had waited for something to do, or answered. */
+/** The last sign of health: the worker was idle, or it answered a probe. */
 interface Activity {
   readonly idleMs: number;
   readonly atMs: number;
 }
 
 interface Probe {
-  /** When the last sign of life was seen. */
+  /** The time of the last sign of health. */
   readonly sinceMs: number;
   isHung: boolean;
 }
 
-/** Within the time after which a node counts as hung it is looked at so often. */
+/** The number of polls within `hungAfterMs`. */
 const POLLS_PER_TIMEOUT = 4;
 
 export class HangWatch {
@@ -53,7 +55,7 @@ export class HangWatch {
     return this.#probes.get(node)?.isHung ?? false;
   }
 
-  /** Its worker is gone. */
+  /** Called when the node's worker has exited. */
   forget(node: NodeId): void {
     this.#probes.delete(node);
     this.#activity.delete(node);

@@ -1,6 +1,6 @@
 /**
- * Who leads, as far as the nodes have told. Law: of those who have said that they lead, the one of the newest term that any node
- * has told of; a node that is gone has said nothing.
+ * Tracks the leader from the nodes' announcements. The leader is the node that claims leadership in the highest term
+ * that any running node has announced.
  */
 import type { RoleStatus } from "../../lib/core/effect.ts";
 import type { NodeId, Term } from "../../lib/core/types.ts";
@@ -25,7 +25,7 @@ export class LeaderWatch {
     this.#check();
   }
 
-  /** null: none is known. */
+  /** Null if no leader is known. */
   get leader(): NodeId | null {
     let newest: { id: NodeId; term: Term } | null = null;
     let term = 0;
@@ -36,13 +36,16 @@ export class LeaderWatch {
     return newest !== null && newest.term === term ? newest.id : null;
   }
 
-  /** Nobody is waited for any more: who does gets `reason`, now and later. */
+  /** Rejects all current and future waits with `reason`. */
   close(reason: GraftError): void {
     this.#closedFor = reason;
     this.#check();
   }
 
-  /** Resolves at once where there is one. @throws GraftError TIMED_OUT, or why it was closed */
+  /**
+   * Resolves to the leader, at once if there is one.
+   * @throws GraftError TIMED_OUT, or the reason that was given to `close`
+   */
   wait(timeoutMs: number): Promise<NodeId> {
     return new Promise((resolve, reject) => {
       const check = (): void => {

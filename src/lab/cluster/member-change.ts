@@ -1,10 +1,10 @@
 /**
- * A change of members, put to whoever leads.
+ * Submits a membership change to the current leader, and retries it across leader changes.
  *
- * Law: what the caller is told is true (DESIGN 3.10). A leader that is lost on the way leaves the change in doubt; the next
- * one is then asked for it again, and its refusal ("a member already", "no such member") says that it was done before. That
- * a change is under way says nothing then: it may be this very one, which the new leader completes. Without such a doubt a
- * refusal is passed on: nothing was changed.
+ * The outcome that the caller receives is true (docs/architecture.md, rule 10). If a leader is lost during the change,
+ * the change is in doubt and is submitted to the next leader. ALREADY_MEMBER or UNKNOWN_NODE then means that the first
+ * attempt succeeded. CHANGE_UNDER_WAY then proves nothing, because the new leader may be completing this very change.
+ * Without such doubt, a refusal is passed on and means that nothing was changed.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import type { MemberChange } from "../../lib/core/event.ts";
@@ -15,26 +15,27 @@ import { withinMs } from "../../lib/platform/within.ts";
 import type { Formation } from "../../lib/ports/storage.ts";
 import { noLeader } from "./leader-watch.ts";
 
-/** As much of a cluster as a change needs. */
+/** The part of a cluster that a change needs. */
 export interface Leaders {
   waitForLeader(options: { readonly timeoutMs: number }): Promise<NodeId>;
   node(id: NodeId): Pick<NodeHandle, "changeMembers" | "formation" | "report">;
 }
 
 const PAUSE_MS = 50;
-/** A leader that gives up in time says so by then; one whose thread hangs says nothing. */
+/** How long to wait for the leader's answer before checking whether the leader hangs and has been replaced. */
 const ANSWER_MS = 500;
 
-/** The leader asked may lead no more, or may have gone: another one will do. */
+/** After these errors the change is submitted again, because the node may have lost leadership or stopped. */
 const ANOTHER_LEADER: readonly ErrorCode[] = ["NOT_LEADER", "NODE_STOPPED", "UNCERTAIN"];
-/** Of those, the ones that leave open whether the change was taken. */
+/** These errors leave open whether the leader accepted the change. */
 const DOUBT: readonly ErrorCode[] = ["NODE_STOPPED", "UNCERTAIN"];
-/** What a second asking is told where the first was heard. */
+/** The error that a retry gets if the first attempt succeeded. */
 const DONE_BEFORE = { add: "ALREADY_MEMBER", remove: "UNKNOWN_NODE" } as const satisfies Record<string, ErrorCode>;
 
 /**
- * Resolves once the change is committed, and an added member votes.
- * @throws GraftError as `NodeHandle.changeMembers`; UNCERTAIN where it may yet commit, TIMED_OUT where nobody leads
+ * Resolves once the change is committed and an added member votes.
+ * @throws GraftError as `NodeHandle.changeMembers` does; UNCERTAIN if the change may still commit; TIMED_OUT if there
+ * is no leader
  */
 export async function changeThroughLeader(leaders: Leaders, change: MemberChange, timeoutMs: number): Promise<void> {
   const deadlineMs = performance.now() + timeoutMs;
@@ -56,8 +57,8 @@ export async function changeThroughLeader(leaders: Leaders, change: MemberChange
 }
 
 /**
- * The `answer` of `asked`. One that hangs gives none, and the others replace it: the next leader is to be asked then.
- * @throws GraftError as `answer`; UNCERTAIN where it gives none
+ * Waits for the `answer` of `target`. A hung leader never answers, so the wait also ends when another node leads.
+ * @throws GraftError the error of `answer`; UNCERTAIN if there is no answer
  */
 async function answerOf(leaders: Leaders, target: NodeId, answer: Promise<void>, deadlineMs: number): Promise<void> {
   while ((await withinMs(ANSWER_MS, answer)) === "late") {
@@ -69,8 +70,8 @@ async function answerOf(leaders: Leaders, target: NodeId, answer: Promise<void>,
 }
 
 /**
- * What a new member has to know: the cluster's id, and whom it may hear from. The log will tell the rest.
- * @throws GraftError TIMED_OUT where nobody leads, or who does hangs
+ * Returns what a new member needs to start: the cluster's id and the current members. The rest comes with the log.
+ * @throws GraftError TIMED_OUT if there is no leader or the leader hangs
  */
 export async function formationByLeader(leaders: Leaders, timeoutMs: number): Promise<Formation> {
   const deadlineMs = performance.now() + timeoutMs;
@@ -90,11 +91,14 @@ export async function formationByLeader(leaders: Leaders, timeoutMs: number): Pr
 const uncertain = (last: Error): GraftError =>
   new GraftError("UNCERTAIN", `the change of members may yet commit: ${last.message}`, { reason: last.message });
 
-/** For a change that may have been taken. @throws GraftError UNCERTAIN where nobody leads */
+/**
+ * Waits for a leader while a change is in doubt.
+ * @throws GraftError UNCERTAIN if there is no leader
+ */
 const leaderWithin = (leaders: Leaders, timeoutMs: number): Promise<NodeId> =>
   leaders.waitForLeader({ timeoutMs }).catch((error: Error) => Promise.reject(uncertain(error)));
 
-/** The change is in the log. An added member is promoted by whoever leads. */
+/** Waits until an added member votes. The change is already in the log, so any leader promotes the member. */
 async function untilPromoted(leaders: Leaders, change: MemberChange, deadlineMs: number): Promise<void> {
   if (change.type === "remove") return;
   const { id, incarnation } = change.member;

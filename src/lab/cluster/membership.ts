@@ -1,9 +1,10 @@
 /**
- * Who comes to a cluster that runs, and who goes: the change of members, and what has to be done for it to workers and folders.
+ * Adds, removes and replaces the nodes of a running cluster: the membership change, and the matching work on workers
+ * and folders.
  *
- * Law: what surely has not come about is undone, and the end of the cluster waits for that; a node that may yet become a member is left
- * running. Nothing is done to anybody before there is a leader who could change anything. Of one node there is one change at a time: who is
- * being removed and comes back at once would be a member whom nobody runs.
+ * No node is touched before there is a leader. A change that certainly failed is undone, and closing the cluster waits
+ * for that. A node that may still become a member keeps running. Each node has at most one change at a time, because a
+ * node that is removed and re-added concurrently could become a member without a worker.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import type { Member, NodeId } from "../../lib/core/types.ts";
@@ -28,23 +29,23 @@ export interface MembershipDeps {
   readonly nodes: ClusterNodes;
   readonly leaders: Leaders;
   readonly data: DataFolder;
-  /** Are told whose copy of the log is whole. */
+  /** The injector must know which nodes have a complete log, to protect the quorum. */
   readonly faults: Pick<FaultInjector, "nodeIsNew" | "nodeVotes" | "nodeIsGone">;
   readonly emit: (event: ClusterEvent) => void;
   /** The removal of a leader may take this much longer, because it drains its work first. Default 0. */
   readonly drainMs?: number;
-  /** Aborted when the end of the cluster begins. */
+  /** Aborted when the cluster starts to close. */
   readonly ending: AbortSignal;
 }
 
 export class MembershipManager {
   readonly #deps: MembershipDeps;
   readonly #admissions = new Set<Promise<void>>();
-  /** Nodes that are no members yet. */
+  /** Nodes that are not members yet. */
   readonly #arriving = new Set<NodeId>();
   /** Nodes that are being removed, replaced or readmitted. */
   readonly #changing = new Set<NodeId>();
-  /** Nodes that have another folder than the one they came back with. */
+  /** Nodes that were replaced since the cluster started. `readmit` skips them. */
   readonly #replaced = new Set<NodeId>();
 
   constructor(deps: MembershipDeps) {
@@ -73,7 +74,10 @@ export class MembershipManager {
     return this.#alone(id, () => this.#replace(id));
   }
 
-  /** @throws GraftError CHANGE_UNDER_WAY */
+  /**
+   * Runs `change` as the only change of this node.
+   * @throws GraftError CHANGE_UNDER_WAY
+   */
   async #alone(id: NodeId, change: () => Promise<void>): Promise<void> {
     if (this.#changing.has(id))
       throw new GraftError("CHANGE_UNDER_WAY", `${id} is being removed, or made a member anew`);
@@ -85,7 +89,8 @@ export class MembershipManager {
     const { nodes, leaders, drainMs = 0 } = this.#deps;
     const node = nodes.get(id);
     await changeThroughLeader(leaders, { type: "remove", id }, CHANGE_MEMBERS_MS + drainMs).catch((error: unknown) => {
-      // Of an earlier removal that ended in doubt, or with the cluster: what is left is to let go of the node.
+      // An earlier removal succeeded although it ended in doubt or was interrupted. Only the worker remains to be
+      // stopped.
       const isGone = isGraftError(error) && error.code === "UNKNOWN_NODE" && !this.#arriving.has(id);
       if (!isGone) throw error;
     });
@@ -97,7 +102,7 @@ export class MembershipManager {
     const node = nodes.get(id);
     refuseRunning(node);
     const formation = await formationByLeader(leaders, WAIT_FOR_LEADER_MS);
-    // Somebody may have started it meanwhile; from here until it is started anew nobody else has a turn.
+    // The node may have been started during the wait. No other code runs between this check and the node's new start.
     refuseRunning(node);
     const aside = data.moveAside(id);
     const isAsBefore = faults.nodeIsNew(id);
@@ -109,7 +114,7 @@ export class MembershipManager {
     });
   }
 
-  /** Members that came back with an empty folder, as other incarnations: one after the other they become members again. */
+  /** Re-adds, one at a time, the members that restarted with an empty folder and so have a new incarnation. */
   async readmit(members: readonly Member[]): Promise<void> {
     const { faults, emit, ending } = this.#deps;
     for (const { id } of members) faults.nodeIsNew(id);
@@ -122,8 +127,8 @@ export class MembershipManager {
   }
 
   /**
-   * null: it votes. "gone": the cluster ends, or somebody has removed or replaced it meanwhile, and it must not push out who came in
-   * its place.
+   * Returns null once the member votes. Returns "gone" if the cluster is closing, or if the node was removed or
+   * replaced meanwhile, because this incarnation must not displace its replacement.
    */
   async #readmitted(member: Member): Promise<PlainError | null | "gone"> {
     const { nodes, leaders, ending } = this.#deps;
@@ -134,14 +139,14 @@ export class MembershipManager {
         return null;
       } catch (reason) {
         const error = isGraftError(reason) ? reason : unexpected(member.id, reason);
-        // Somebody else's, which will be done.
+        // Another caller's change will finish, so CHANGE_UNDER_WAY is retried.
         if (error.code !== "CHANGE_UNDER_WAY") return plainError(error);
       }
       await pause(CHANGE_AGAIN_MS, undefined, { signal: ending }).catch(() => undefined);
     }
   }
 
-  /** Once the end has begun: resolves when all is undone that has to be. */
+  /** Resolves when all pending additions have finished or have been undone. The cluster calls this while it closes. */
   async settled(): Promise<void> {
     await Promise.allSettled(this.#admissions);
   }
@@ -156,7 +161,10 @@ export class MembershipManager {
     return admission;
   }
 
-  /** Starts a node on its empty folder and makes it a member. Where that surely did not happen, the node is ended. */
+  /**
+   * Starts a node on its empty folder and makes it a member. If that certainly failed, the node is stopped and `undo`
+   * is called.
+   */
   async #tryToAdmit(node: ClusterNode, formation: Formation, undo: () => Promise<void>): Promise<void> {
     const { leaders, faults } = this.#deps;
     try {
@@ -165,7 +173,7 @@ export class MembershipManager {
       faults.nodeVotes(node.id);
     } catch (error) {
       if (isGraftError(error) && error.code === "UNCERTAIN") throw error;
-      // One that did not start is down by itself: nobody wants it so.
+      // A node that failed to start is already down, and `crash` would mark it as stopped on request.
       if (node.running) await node.crash();
       await undo();
       throw error;

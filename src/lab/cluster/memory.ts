@@ -1,20 +1,19 @@
 /**
- * How much memory the threads of a cluster take beyond what lives in them.
+ * Tunes garbage collection for a process that runs a whole cluster. No setting here limits how much a node may hold.
  *
- * Law: nothing here bounds what a node may hold; it only says when garbage is looked for. Most of what a node allocates
- * lives until the next snapshot cuts the log, and so is looked at by the collector of the old generation alone. On a
- * machine with much memory V8 lets a heap grow to four times what was found alive before it looks again, in each thread.
+ * Most of a node's allocations live until the next snapshot compacts the log, so only the old-generation collector
+ * frees them. On a host with much memory, V8 lets the heap of each thread grow to four times its live size between two
+ * collections.
  */
 import { availableParallelism } from "node:os";
 import { setFlagsFromString } from "node:v8";
 import type { ResourceLimits } from "node:worker_threads";
 
-/** V8 makes two halves of 4 MB of it, used in turn. What outlives them is the log, whatever their size. */
 export const WORKER_LIMITS: ResourceLimits = { maxYoungGenerationSizeMb: 12 };
 
-/** By how much a heap grows beyond what was alive, in percent, before it is collected again. */
+/** How far a heap may grow beyond its live size before the next collection. */
 const HEAP_GROWTH_PERCENT = 80;
-/** V8 decides. */
+/** This value leaves the choice to V8. */
 const HEAP_GROWTH_DEFAULT = 0;
 
 let isTuned = false;
@@ -26,10 +25,10 @@ function setHeapGrowth(): void {
 }
 
 /**
- * To be called before a thread is spawned, and what is returned once that has started, or ended; again does no harm.
+ * Call this before spawning a thread. Call the returned function, once or more, when the thread has started or ended.
  *
- * What was compiled before is taken by V8 only under the flags that it was compiled under. Node brings its own modules so, and
- * a thread that starts under another flag compiles them all: 20 ms of a core, in each.
+ * V8 accepts cached code only under the flags that it was compiled with. Node ships its own modules as cached code, so
+ * a thread that starts under other flags compiles all of them again. The flag is therefore reset while a thread starts.
  */
 export function threadStarts(): () => void {
   let isStarting = true;
@@ -43,11 +42,11 @@ export function threadStarts(): () => void {
 }
 
 /**
- * For all threads of this process, so it is for its owner to call, before workers are spawned: a program, not a library.
+ * Sets V8 flags for all threads of the process. Only a program should call this, before it spawns workers. A library
+ * must not.
  *
- * A cluster in one process has a thread for each node, the broker's and its own. Where these are more than the cores, V8's
- * helpers for each one's collection take from the nodes more than they give: three nodes on two cores commit about a tenth
- * more without (bench commit, 1024 outstanding).
+ * A cluster has one thread per node, plus the broker's thread and the main thread. If there are more threads than
+ * cores, V8's parallel scavenger takes more time from the nodes than it saves.
  */
 export function tuneGarbageCollection(nodes: number): void {
   isTuned = true;

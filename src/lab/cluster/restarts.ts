@@ -1,14 +1,14 @@
 /**
- * How often a node may die by itself before it is given up. Law: more than `max` restarts within any `withinMs` is too often; a
- * node that dies again and again is a fault that starting it anew only hides. That NATS is away says nothing against a node.
+ * Limits how often a node that dies is restarted: at most `max` times within any `withinMs`. Further restarts would
+ * only hide the defect. Attempts that fail because NATS is unreachable do not count.
  */
 import { GraftError, isGraftError } from "../../lib/errors.ts";
 import type { RestartOptions } from "../../lib/node/options.ts";
 
-/** Before the second restart within the time; doubled for each after it. */
+/** The pause before the second restart within `withinMs`. It doubles for each further restart. */
 const PAUSE_MS = 50;
 const PAUSE_MS_MAX = 5_000;
-/** Between two tries to start a node while NATS is away. */
+/** The pause between two attempts to start a node while NATS is unreachable. */
 export const NATS_AGAIN_MS = 500;
 
 export const isNatsAway = (error: unknown): boolean => isGraftError(error) && error.code === "NATS_UNREACHABLE";
@@ -21,7 +21,7 @@ export class Restarts {
     this.#options = options;
   }
 
-  /** How long to wait before the node is started again; null: it is given up. */
+  /** Returns the pause before the node's next restart, or null if the limit is reached. */
   next(node: string, nowMs: number): number | null {
     const { max, withinMs } = this.#options;
     const recent = (this.#atMs.get(node) ?? []).filter((atMs) => nowMs - atMs < withinMs);

@@ -1,6 +1,7 @@
 /**
- * How a cluster starts: all nodes are opened, and their folders say what it is. Law: nobody is started before all are known to be of one
- * cluster, new or old (`formation`), and nobody ever who is no member of it.
+ * Starts the nodes of a cluster. All nodes are opened first, and their folders determine the cluster (`formation.ts`).
+ *
+ * No node starts before all are known to belong to one cluster, and a non-member never starts.
  */
 import { randomBytes } from "node:crypto";
 import {
@@ -23,25 +24,25 @@ import type { ClusterEvent } from "./events.ts";
 import { newFormation, refuseOtherSize, rosterOf, wipedMembers } from "./formation.ts";
 
 export interface StartDeps {
-  /** As many as have a folder; or, where none has, as a new cluster needs. */
+  /** One node for each existing folder, or the nodes of a new cluster if there are no folders. */
   readonly nodes: ClusterNodes;
-  /** Where their folders are. */
+  /** The parent of the nodes' folders. */
   readonly folder: string;
   readonly options: CheckedOptions;
-  /** Of NATS, as the nodes use them. */
+  /** The NATS addresses that the nodes use. */
   readonly servers: readonly string[];
   readonly emit: (event: ClusterEvent) => void;
 }
 
 type Opened = Map<NodeId, OpenedNode>;
 
-/** Resolves once all members run: to those that have come back with an empty folder, and are none until they are admitted anew. */
+/** Resolves once all members run. Returns the members that restarted with an empty folder and must be re-added. */
 export async function startNodes({ nodes, folder, options, servers, emit }: StartDeps): Promise<readonly Member[]> {
   const { name, size } = options;
   const opened = await openAll(nodes.all);
   const roster = rosterOf(folder, opened);
   if (roster !== null) refuseOtherSize(folder, roster, size ?? roster.members.length);
-  // Of folders that a start before this one left unformed, those within the size are used, and the rest left alone.
+  // An earlier start may have left unformed folders. Those within the size are used, and the others are left alone.
   await keepOnly(roster?.members ?? firstIds(size ?? SIZE_DEFAULT), nodes, opened);
   if (roster === null) await refuseSecond(nodes, options);
   emit({ type: "clusterStarted", size: nodes.all.length, name, nats: servers.map(withoutCredentials).join(",") });
@@ -55,7 +56,7 @@ export async function startNodes({ nodes, folder, options, servers, emit }: Star
   return wipedMembers(formation, opened);
 }
 
-/** All nodes ask for the same lease, so the cluster changes to it, unless the feature level is held at 1. */
+/** All nodes request the same lease, so the cluster changes to it, unless the feature level is held at 1. */
 function warnOfOverridden(options: CheckedOptions, configuration: Configuration): void {
   const { name: cluster, logLevel, onLog, leaseMs, featureLevel } = options;
   const log = jsonLog({ cluster }, logLevel, (line) => callIsolated(() => (onLog ?? toStderr)(line)));
@@ -67,7 +68,7 @@ function warnOfOverridden(options: CheckedOptions, configuration: Configuration)
 const openAll = async (nodes: readonly ClusterNode[]): Promise<Opened> =>
   new Map(await allOrFirstError(nodes.map(async (node) => [node.id, await node.open()] as const)));
 
-/** Those that have no folder, or none any more, get an empty one; whoever is not `wanted` is not started. */
+/** Drops the nodes that are not `wanted`, and opens an empty folder for each wanted node that has none. */
 async function keepOnly(wanted: readonly NodeId[], nodes: ClusterNodes, opened: Opened): Promise<void> {
   const surplus = nodes.all.filter(({ id }) => !wanted.includes(id));
   await Promise.all(surplus.map((node) => nodes.drop(node)));
@@ -76,7 +77,10 @@ async function keepOnly(wanted: readonly NodeId[], nodes: ClusterNodes, opened: 
   for (const [id, node] of await openAll(missing)) opened.set(id, node);
 }
 
-/** On servers that others use too there may be a cluster of this name. On a broker of its own there is none, and nobody is asked. */
+/**
+ * External servers may already carry a cluster of this name. A broker that this cluster started cannot, so the check is
+ * skipped.
+ */
 async function refuseSecond(nodes: ClusterNodes, { nats, leaseMs }: CheckedOptions): Promise<void> {
   const [first] = nodes.all;
   if (nats.length > 0) await first?.refuseSecondCluster(nodes.all.length, leaseMs);

@@ -1,6 +1,9 @@
 /**
- * Watches over the workers of a cluster: knows why the lead has passed on, starts those again that died by themselves, and finds those
- * that hang. Law: it tells, and starts; it ends nobody, and starts nobody whom somebody wants down, nor anybody once it is closed.
+ * Monitors the workers of a cluster: explains leader changes, restarts workers that died, and detects workers that
+ * hang.
+ *
+ * The monitor never stops a node. It does not restart a node that was stopped on request, and restarts no node after
+ * `close`.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import type { NodeId } from "../../lib/core/types.ts";
@@ -16,11 +19,11 @@ import type { ClusterEvent } from "./events.ts";
 import { HangWatch, type WatchedNode } from "./hang-watch.ts";
 import { isNatsAway, NATS_AGAIN_MS, Restarts } from "./restarts.ts";
 
-/** In place of a life of its own, in what is said of workers. */
+/** The boot id of the observations that the supervisor makes about workers. */
 const SUPERVISOR = "supervisor";
 
 export interface MonitoredNode extends WatchedNode {
-  /** Whoever asked for its end wants it down. */
+  /** Whether the node was stopped on request. */
   readonly isDismissed: boolean;
   restart(): Promise<void>;
 }
@@ -94,7 +97,10 @@ export class WorkerMonitor {
     }
   }
 
-  /** What it dies of while it starts counts as well. That NATS is away does not: the others wait for it too. */
+  /**
+   * Restarts a node. A death during the start counts towards the limit. Unreachable NATS does not, because it affects
+   * all nodes.
+   */
   async #revive(id: NodeId, restarts: Restarts): Promise<void> {
     let waitMs = restarts.next(id, performance.now());
     while (waitMs !== null) {

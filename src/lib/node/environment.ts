@@ -1,6 +1,8 @@
 /**
- * What a node is put together from: its world, and what its user chooses. Law: all that a node has of the outside comes from its
- * `World`: the machine's own, unless a simulator hands in another.
+ * The inputs of `openNode`: the options of one node, and the environment that it runs in.
+ *
+ * A node reaches the disk, the clock, NATS and randomness only through its `NodeEnvironment`, so the simulator can
+ * replace them all.
  */
 import { randomBytes, randomInt } from "node:crypto";
 import type { ServerState } from "../core/state.ts";
@@ -27,32 +29,35 @@ import type { NatsLink } from "../transport/link-transport.ts";
 import { createCodec } from "../wire/codec.ts";
 import type { KeySource } from "../wire/signature.ts";
 
-/** What a node has of the outside. */
+/** Everything that a node uses outside its own memory. */
 export interface NodeEnvironment {
   readonly fileSystem: FileSystem;
   readonly clock: Clock & WallClock;
   connect(options: NatsOptions): Promise<NatsLink>;
   createCodec(keys: KeySource): Codec;
   createStateMachine(): StateMachine;
-  /** 16 random bytes in hex. */
+  /** Returns 16 random bytes in hex. */
   randomHex(): string;
-  /** 32 random bits. */
+  /** Returns 32 random bits. */
   randomSeed(): number;
-  /** Handed the storage once it is open; gives back what the node is to use in its place. */
+  /** Receives the storage once it is open, and returns the storage that the node uses in its place. */
   watchStorage?(storage: Storage): Storage;
-  /** The version as which the node answers as a NATS micro service; none: it does not. */
+  /** The version that the node reports as a NATS micro service. Without a version, the service is not started. */
   readonly serviceVersion?: string;
-  /** What is known of the thread that the node runs in; none: nobody measures, nor says why the lead has changed. */
+  /** Starts measuring the node's thread. Without this method, the node does not explain leader changes. */
   openThreadMeter?(): ThreadMeter;
-  /** A node that comes back asks whether another runs on its data before it takes part (`double-check`). Default: it finds out then. */
+  /**
+   * Whether a restarting node checks for another process on the same data before it repairs its log. Default: false,
+   * and a duplicate node is detected only after the start.
+   */
   readonly checksForDuplicate?: boolean;
-  /** Nodes tell what they have applied (`AppliedBlock`), for whoever listens. Default: they do not. */
+  /** Whether the node publishes digests of the entries that it has applied (`AppliedBlock`). Default: false. */
   readonly publishesApplied?: boolean;
-  /** Handed the state that the node is going to live in. */
+  /** Receives the core's state object, which the node then mutates for as long as it runs. */
   onState?(state: ServerState): void;
 }
 
-/** Put there by the bundler. */
+/** The bundler defines this constant. */
 declare const __GRAFT_VERSION__: string | undefined;
 
 export const realEnvironment: NodeEnvironment = {
@@ -71,20 +76,20 @@ export const realEnvironment: NodeEnvironment = {
 
 export { hasEcho } from "../nats/clients.ts";
 export type { Nats2Connection } from "../nats/login.ts";
-/** A connection that the application holds: used, and left open. */
+/** A connection that the application owns. The node uses the connection and leaves it open. */
 export type { NatsClientConnection as NatsConnection } from "../ports/nats-connection.ts";
 
-/** Sizes that a user need not know of; a simulator makes them small, so that their edges are met often. */
+/** Internal size limits. The simulator and scenarios make them small, so that boundary cases occur often. */
 export interface NodeSizes {
-  /** Of a log segment. */
+  /** The size of a log segment. */
   readonly segmentBytes?: number;
-  /** To which segments grow. */
+  /** The size up to which log segments grow. */
   readonly segmentBytesMax?: number;
-  /** Entries kept behind a snapshot. */
+  /** The number of entries that stay in the log behind a snapshot. */
   readonly trailingEntries?: number;
-  /** Entries in one AppendEntries, at most. */
+  /** The maximum number of entries in one AppendEntries message. */
   readonly batchEntries?: number;
-  /** Of a piece of a snapshot, as it is sent. */
+  /** The maximum size of a snapshot chunk on the wire. */
   readonly chunkBytes?: number;
 }
 
@@ -93,31 +98,31 @@ export interface NodeOptions {
   readonly clusterName: string;
   readonly folder: string;
   readonly natsServers: readonly string[];
-  /** `{node}` in it is replaced by `nodeId`. Default: nothing is proven to the servers but what their URLs say. */
+  /** NATS credentials, in which `{node}` is replaced by `nodeId`. Default: only the credentials in the server URLs. */
   readonly security?: NatsSecurity;
-  /** The keys that sign frames, one a line in hex. Default: frames are not signed. */
+  /** A file with the keys that sign frames, one per line in hex. Default: frames are not signed. */
   readonly clusterKeyFile?: string;
   readonly timing: Timing;
-  /** Entries between two snapshots. */
+  /** The number of entries between two snapshots. */
   readonly snapshotEvery: number;
-  /** Default: that of the key-value store. */
+  /** Default: the built-in key-value store. */
   readonly createStateMachine?: StateMachineFactory;
-  /** How much this node would rather lead than others; a whole number from 0. */
+  /** A whole number from 0. Leadership moves to the caught-up voter with the highest priority. */
   readonly priority: number;
-  /** The cluster-wide settings that this node asks for. Without them it behaves like a node of version 0.1. */
+  /** The cluster-wide settings that this node requests. Without them, the node behaves like version 0.1. */
   readonly preferences?: Preferences;
   readonly sizes?: NodeSizes;
-  /** By what it may learn that a leader is gone. Default: all that there is. */
+  /** The sources from which the node may learn that a leader is gone. Default: all sources. */
   readonly hints?: HintSources;
-  /** Its last events are kept, so many bytes of them; `folder` null: its own. Default: they are not. */
+  /** Default: no events are recorded. */
   readonly recording?: { readonly bytes: number; readonly folder: string | null } | null;
   readonly log: Logger;
   readonly observer: NodeObserver;
 }
 
 export interface NodeObserver extends DriverObserver {
-  /** Of what this node has measured when a lead began or ended. */
+  /** Receives what this node measured when a leadership began or ended. */
   onObservation?(observation: Observation): void;
-  /** Why the lead has changed, as far as this node has heard. */
+  /** Receives the explanation of a leader change, based on the observations that have reached this node. */
   onWhy?(update: WhyUpdate): void;
 }

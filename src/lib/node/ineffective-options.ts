@@ -1,4 +1,4 @@
-/** Warns of options that the cluster overrides. The node starts all the same. */
+/** Logs a warning for each option that the existing cluster overrides. The node still starts. */
 import { LEASE_CHANGE_LEVEL } from "../core/types.ts";
 import type { NodeReport } from "../driver/report.ts";
 import type { Logger } from "../ports/log.ts";

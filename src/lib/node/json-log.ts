@@ -4,7 +4,7 @@ import { LOG_LEVELS, type LogLevel } from "./worker/protocol.ts";
 
 export const toStderr = (line: string): void => void process.stderr.write(`${line}\n`);
 
-/** `base` holds the fields of every line. */
+/** Returns a logger that adds the fields of `base` to every line. */
 export function jsonLog(base: object, level: LogLevel, write: (line: string) => void): Logger {
   const at = (name: "debug" | "info" | "warn" | "error") => {
     const number = 10 * (LOG_LEVELS.indexOf(name) + 1);

@@ -1,12 +1,12 @@
 /**
- * A node's lease, in memory that threads share: the node's own thread writes it, every other reads it without asking.
+ * Holds a node's lease in shared memory. The Raft thread writes the cell, and other threads read it synchronously.
  *
- * Law: it fails closed. A deadline that is not renewed passes by itself, also where the writer hangs or is gone; a word that is
- * being written, or never was written to the end, holds no lease; and so does one whose reader finds that the wall clock
- * has outrun the monotonic one since it was written, for then the machine has slept, and nobody knows how long.
+ * Invariant: the cell fails closed. A deadline that is not renewed expires even if the writer hangs or has died. A cell
+ * that is being written, or whose write never finished, holds no lease. A reader also finds no lease if the wall clock
+ * has outrun the monotonic clock since the write, because the host was then suspended for an unknown time.
  *
- * The threads of a process share the clock of `hrtime`, but not the origin of `performance.now`, so deadlines are kept by
- * the former. What could be measured in between only shortens the lease.
+ * Deadlines use `hrtime`, because the threads of a process share that clock but not the origin of `performance.now`.
+ * Any delay during the conversion only shortens the lease.
  */
 import type { Lease } from "../core/effect.ts";
 import type { LeaderWork } from "../driver/driver-deps.ts";
@@ -26,16 +26,19 @@ type Values = readonly (readonly [word: number, value: bigint])[];
 const NO_LEASE: Values = [[UNTIL_NS, 0n]];
 
 const READ_TRIES = 100;
-/** By so much at most, between two looks at a clock, a reader may find a lease over before its writer does. */
+/**
+ * A reader may see a lease expire up to this long before the writer does, because they read their clocks at different
+ * moments.
+ */
 const CLOCK_SKEW_MS = 5;
-/** Looks at both clocks that nothing came between take less. */
+/** Reading both clocks takes less than this unless the thread is interrupted. */
 const UNDISTURBED_NS = 1_000_000n;
 const CLOCK_ATTEMPTS_MAX = 10;
-/** The wall clock is read in whole ms, twice. */
+/** The wall clock is read twice, each time in whole milliseconds. */
 const WALL_STEP_MS = 2;
 
 export interface SharedClocks {
-  /** The same for all threads of the process. */
+  /** Returns a time that is comparable between all threads of the process. */
   monotonicNs(): bigint;
   wallMs(): number;
 }
@@ -45,19 +48,22 @@ const CLOCKS: SharedClocks = { monotonicNs: () => process.hrtime.bigint(), wallM
 export const newLeaseBuffer = (): SharedArrayBuffer =>
   new SharedArrayBuffer(SLOT_COUNT * BigInt64Array.BYTES_PER_ELEMENT);
 
-/** What stands in the word, as of now. */
+/** The lease in the cell, relative to the moment of reading. */
 export interface LeaseReading {
   readonly term: number;
-  /** 0: it has begun. */
+  /** 0 if the lease has begun. */
   readonly beginsInMs: number;
-  /** Above 0. */
+  /** Always above 0. */
   readonly endsInMs: number;
 }
 
 const nsOf = (ms: number): bigint => BigInt(Math.floor(ms * 1e6));
 const msOf = (ns: bigint): number => Number(ns) / 1e6;
 
-/** A thread that is kept from its core between the looks would find the machine to have slept, now or at the next look: it looks again. */
+/**
+ * Returns how far the wall clock is ahead of the monotonic clock. An interrupted reading is repeated, because it would
+ * look like a suspended host, now or at the next reading.
+ */
 function wallAheadUs({ monotonicNs, wallMs }: SharedClocks): bigint {
   for (let attempts = 1; ; attempts += 1) {
     const beforeNs = monotonicNs();
@@ -91,7 +97,10 @@ export class SharedWork {
     Atomics.store(this.#slots, JOBS_AWAITED, BigInt(awaited));
   }
 
-  /** Returns the Raft thread's side. `notify` tells the application's thread that the drain flag has changed. */
+  /**
+   * Returns the Raft thread's side. `notify` must wake the application's thread, and is called when the drain flag
+   * changes.
+   */
   forDriver(drainMs: number, notify: () => void): LeaderWork {
     return {
       drainMs,
@@ -109,7 +118,7 @@ export class LeaseCell {
   readonly work: SharedWork;
   readonly #slots: BigInt64Array;
   readonly #clocks: SharedClocks;
-  /** By this side. */
+  /** The last lease that this object wrote. */
   #written: Lease | null = null;
 
   constructor(buffer: SharedArrayBuffer, clocks: SharedClocks = CLOCKS) {
@@ -119,14 +128,14 @@ export class LeaseCell {
   }
 
   /**
-   * `nowMs`: the clock that the lease is told by. True: a reader may have found none where there is one now, or the reverse, and
-   * has to be told. A lease that is renewed too late has lapsed meanwhile, and who found that out waits for a word.
+   * Stores `lease`, whose times refer to the clock `nowMs`. Returns true if readers must be notified, because the lease
+   * has begun or ended. A late renewal also returns true: a reader that saw the lease expire has stopped polling.
    */
   write(lease: Lease | null, nowMs: () => number): boolean {
     const before = this.#written;
     const wasHeld = this.read() !== null;
     this.#written = lease;
-    // Made before: while the word is being written nobody holds the lease.
+    // The values are computed first, because readers find no lease while the cell is being written.
     const values = lease === null ? NO_LEASE : this.#valuesOf(lease, nowMs);
     Atomics.add(this.#slots, VERSION, 1n);
     for (const [slot, value] of values) Atomics.store(this.#slots, slot, value);
@@ -135,17 +144,21 @@ export class LeaseCell {
     return !wasHeld || before.untilMs - CLOCK_SKEW_MS <= nowMs();
   }
 
-  /** null: none, now or later. One that is yet to begin may have to be renewed before it does. */
+  /** Returns the current or upcoming lease, or null. An upcoming lease may need a renewal before it begins. */
   read(): LeaseReading | null {
     const found = this.poll();
     return found === "beingWritten" ? null : found;
   }
 
-  /** As `read`. A word that is being written holds nothing either, but is worth another look: nobody tells of a renewal. */
+  /**
+   * Like `read`, but reports a write in progress. The caller should then poll again, because renewals send no
+   * notification.
+   */
   poll(): LeaseReading | "beingWritten" | null {
     for (let tries = 0; tries < READ_TRIES; tries += 1) {
       const version = Atomics.load(this.#slots, VERSION);
-      // The clocks too are read under that version, or a lease that was renewed meanwhile would seem to be over.
+      // The clocks are read under the same version. Otherwise a lease that was renewed meanwhile would seem to have
+      // expired.
       const lease = this.#leaseNow();
       if (version % 2n === 0n && version === Atomics.load(this.#slots, VERSION)) return lease;
     }

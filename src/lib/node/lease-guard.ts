@@ -12,7 +12,7 @@ import { withinMs } from "../platform/within.ts";
 import { checkFunction, signalOf } from "./arguments.ts";
 import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
 
-/** What the work of `lead()` and `run()` receives. */
+/** The argument that `lead()` and `run()` pass to the work. */
 export interface Lead {
   /**
    * Aborted when the work should stop: before a planned hand-over, while the lease is still held, or when the lease is lost. Its
@@ -167,7 +167,10 @@ export class LeaseGuard {
     if (held !== null && !isDraining) for (const { begin } of [...this.#waiting]) begin(held);
   }
 
-  /** The node has stopped, on request or because of `failure`. */
+  /**
+   * Ends all work and rejects all waiting callers. It is called when the node has stopped, on request or because of
+   * `failure`.
+   */
   close(failure: GraftError | null = null): void {
     this.#isClosed = true;
     this.#onStopped(this.#drained === null ? failure : null);
@@ -300,7 +303,7 @@ export class LeaseGuard {
     stop.abort(reason);
   }
 
-  /** Sets the timer for the next `look`. With null, only a notification causes one. */
+  /** Sets the timer for the next `poll`. With null, only a notification causes a poll. */
   #schedulePoll(ms: number | null): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     const isWanted = ms !== null && this.#waiting.size + this.#jobs.size > 0;
@@ -315,7 +318,7 @@ const handingOver = (node: string): GraftError =>
 
 const begun = (lease: LeaseReading | null): LeaseReading | null => (lease?.beginsInMs === 0 ? lease : null);
 
-/** The time until a lease begins for the callers that wait, or may have ended for the work that runs. */
+/** Returns the time until the lease begins, for waiting callers, or until it may end, for running work. */
 function nextPollMs(found: LeaseReading | "beingWritten"): number {
   if (found === "beingWritten") return RETRY_MS;
   return Math.ceil(found.beginsInMs > 0 ? found.beginsInMs : found.endsInMs);

@@ -1,8 +1,8 @@
 /**
- * Puts a node together from its parts. Law: nothing decides here; a part that fails to open takes down those opened before
- * it, and leaves nothing behind. What it is put together from is in `compose-world.ts`.
+ * Assembles a node from its storage, NATS connection, state machine and driver. No Raft decision is made here.
  *
- * A node is opened (its folder locked and read, its connection made), then formed where its folder is new, then started.
+ * A node is first opened (its folder is locked and read, and it connects), then formed if its folder is new, and then
+ * started. If one resource fails to open, the others are closed again.
  */
 
 import { AbortableFormation } from "../bootstrap/abortable-formation.ts";
@@ -61,10 +61,15 @@ import {
 
 export type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../transport/link-transport.ts";
 
-/** What a frame holds besides: its envelope, and a joint configuration of the largest cluster beside a piece of a snapshot. */
+/**
+ * Space for a frame's envelope, and for the joint configuration of the largest cluster, which travels with a snapshot
+ * chunk.
+ */
 const FRAME_OVERHEAD_BYTES = 64 * 1024;
 
-/** The largest that a node sends: a batch, a command that exceeds one by itself, or a piece of a snapshot. */
+/**
+ * The largest frame that a node sends. It holds a batch, one command that is larger than a batch, or a snapshot chunk.
+ */
 export const FRAME_BYTES_SENT_MAX =
   Math.max(BATCH_BYTES_MAX, ENVELOPE_BYTES_MAX, SNAPSHOT_CHUNK_BYTES) + FRAME_OVERHEAD_BYTES;
 
@@ -75,14 +80,14 @@ interface NodeResources {
   readonly keys: KeySource;
 }
 
-/** The machine as the latest snapshot has it. */
+/** Creates the state machine and restores the latest snapshot into it. */
 async function restored({ snapshots }: Storage, create: StateMachineFactory): Promise<Sessions> {
   const machine = new Sessions(create());
   if (snapshots.latest !== null) await machine.restore(latestChunks(snapshots));
   return machine;
 }
 
-/** Where the log ends, and the newest configuration in it or before it, committed or not. */
+/** Returns the last position of the log and the newest configuration, whether committed or not. */
 function latestOf({ recovered, snapshots }: Storage): { last: LogPosition; configuration: Configuration } {
   const { base, entries, formation } = recovered;
   const { index, term } = entries.at(-1) ?? base;
@@ -91,15 +96,15 @@ function latestOf({ recovered, snapshots }: Storage): { last: LogPosition; confi
   return { last: { index, term }, configuration: entry?.type === "configuration" ? entry.configuration : before };
 }
 
-/** Of a node that is formed: its log says so. */
+/** A node that belongs to a cluster needs no formation file, because its log records the formation. */
 const NO_RECORD: FormationFile = { record: { type: "free" }, save: async () => undefined };
 
-/** What is ready to start, or to be formed first. */
+/** A node whose resources are open. It can be started once it belongs to a cluster. */
 export class OpenNode {
   readonly identity: Identity;
   readonly #self: Member;
   formation: Formation | null;
-  /** Its folder was made for this start. */
+  /** True if the folder belonged to no cluster when it was opened. */
   readonly #isNew: boolean;
   latest: { readonly last: LogPosition; readonly configuration: Configuration };
   readonly #options: NodeOptions;
@@ -109,9 +114,9 @@ export class OpenNode {
   readonly #machine: Sessions;
   readonly #keys: KeySource;
   readonly #warn: TransportLog;
-  /** It is of processes that come and go by themselves; false: one program says who the members are. */
+  /** True if independent processes join and leave the cluster. False if one supervisor decides who the members are. */
   #isSelfManaged = false;
-  /** A member has said so. */
+  /** True once a member has reported that this node was removed. */
   #isRemoved = false;
   #hasStarted = false;
   #driver: Driver | null = null;
@@ -138,8 +143,8 @@ export class OpenNode {
   }
 
   /**
-   * Keeps `formation`, durably.
-   * @throws GraftError DATA_FOLDER_OF_ANOTHER where the folder is not empty, but belongs to a cluster already.
+   * Writes `formation` to the log and syncs it.
+   * @throws GraftError DATA_FOLDER_OF_ANOTHER if the folder already belongs to a cluster.
    */
   async form(formation: Formation): Promise<void> {
     if (this.formation !== null) throw this.#formedAlready(this.formation, formation);
@@ -155,9 +160,10 @@ export class OpenNode {
   }
 
   /**
-   * What agrees with other processes on being a cluster: it is run before this is started, and answers them for as long as it is
-   * open. Who is formed needs the record of its formation no more: neither damage to that nor a full disk keeps it from starting.
-   * @throws GraftError LOG_DAMAGED, STORAGE_FAILED where the record of a formation under way cannot be read
+   * Returns the driver that forms or joins a cluster with other processes. The caller runs it before `start`, and it
+   * then answers other processes until it is closed. A node that is already formed does not open the formation file, so
+   * neither damage to that file nor a full disk prevents its start.
+   * @throws GraftError LOG_DAMAGED or STORAGE_FAILED if the file of an unfinished formation cannot be read.
    */
   async openFormation(request: FormationRequest & Pick<FormationDeps, "onWait">): Promise<FormationDriver> {
     const { clusterName, folder } = this.#options;
@@ -181,13 +187,16 @@ export class OpenNode {
     return new AbortableFormation(deps, this.#folderLost.signal);
   }
 
-  /** Who starts it hears of that from `start`. */
+  /** During a start, `start` reports the removal to its caller. */
   #removed(): void {
     this.#isRemoved = true;
     if (this.#hasStarted) this.#driver?.end(nodeRemoved(this.#options));
   }
 
-  /** Before a cluster is formed by `form`, where others may have one. @throws GraftError CLUSTER_EXISTS, NATS_* */
+  /**
+   * Checks that no other cluster has this name. A supervisor calls this before `form` on shared servers.
+   * @throws GraftError CLUSTER_EXISTS, NATS_*
+   */
   refuseSecondCluster(size: number, leaseMs: number): Promise<void> {
     const { clusterName } = this.#options;
     const { clock } = this.#environment;
@@ -208,8 +217,9 @@ export class OpenNode {
   }
 
   /**
-   * @throws GraftError INVALID_OPTION where it was never formed, or its election timeout is not above the cluster's lease; NODE_REMOVED;
-   * DATA_FOLDER_LOST
+   * Starts the driver.
+   * @throws GraftError INVALID_OPTION if the node is not formed, or if its election timeout is not above the cluster's
+   * lease; NODE_REMOVED; DATA_FOLDER_LOST
    */
   async start(): Promise<Driver> {
     const { formation } = this;
@@ -226,7 +236,7 @@ export class OpenNode {
     return driver;
   }
 
-  /** Also while it starts. */
+  /** Closes all resources. It may be called during `start`. */
   async close(): Promise<void> {
     if (this.#driver !== null) return this.#driver.close();
     await Promise.allSettled([this.#link.close(), this.#storage.close()]);
@@ -266,7 +276,6 @@ export class OpenNode {
     });
   }
 
-  /** Of what was found in the folder. */
   #logRecoveryWarnings(): void {
     const { log } = this.#options;
     const { id: nodeId, incarnation } = this.#self;
@@ -281,7 +290,7 @@ export class OpenNode {
     if (tornBytes > 0) log.warn({ tornBytes }, "cut a write that was not finished from the end of the log");
   }
 
-  /** `first`: the configuration that the cluster was formed with. */
+  /** `first` is the configuration that the cluster was formed with. */
   #stateOf(first: Configuration): ServerState {
     const { timing, priority, preferences, sizes = {} } = this.#options;
     const { hardState, base, entries } = this.#storage.recovered;
@@ -317,7 +326,7 @@ export class OpenNode {
     };
   }
 
-  /** Where clients come in; and, beside it, where tools ask how that goes, and whoever looks after the cluster for its members. */
+  /** Opens the client listener, together with the NATS micro service and the listener for member administration. */
   #openService(): ClientListener {
     const { clusterName, nodeId } = this.#options;
     const { clock, serviceVersion: version } = this.#environment;
@@ -396,7 +405,10 @@ const coreSizes = ({ trailingEntries, batchEntries }: NodeSizes) => ({
   ...(batchEntries === undefined ? {} : { batchEntries }),
 });
 
-/** On a shared folder each machine has the lock to itself, and what looks like a torn write to one may be the other's next. */
+/**
+ * Refuses to start if another process runs on the same data. On a network folder each host can hold the lock, and what
+ * looks like a torn write to one process may be the other's write in progress.
+ */
 async function refuseDuplicateNode(
   { identity, formation }: LogState,
   { clock, randomHex, createCodec }: NodeEnvironment,
@@ -406,7 +418,7 @@ async function refuseDuplicateNode(
   if (formation === null) return;
   const deps = { link: await connecting, codec: createCodec(keys), clock, boot: randomHex() };
   const probing = hasDuplicate(deps, { ...identity, clusterId: formation.clusterId });
-  // What is wrong with a connection that was made is for the start to say.
+  // If the connection fails here, the start reports that later.
   if (await probing.catch(() => false)) throw duplicateId(identity.nodeId);
 }
 
@@ -429,7 +441,7 @@ function openFolder(
   });
 }
 
-/** Where a transport says something, it is a warning of the node's. */
+/** Logs the messages of a transport as warnings of the node. */
 const warningsOf =
   ({ log }: NodeOptions): TransportLog =>
   (message, values) =>
@@ -438,7 +450,10 @@ const warningsOf =
 const keysOf = (options: NodeOptions, { clock }: NodeEnvironment): KeySource =>
   options.clusterKeyFile === undefined ? noKeys : openClusterKeys(options.clusterKeyFile, clock, warningsOf(options));
 
-/** @throws GraftError of the storage (DATA_FOLDER_*, LOG_DAMAGED) or of the connection (NATS_*); DUPLICATE_ID */
+/**
+ * Locks and reads the node's folder, connects to NATS and restores the state machine.
+ * @throws GraftError DATA_FOLDER_*, LOG_DAMAGED, NATS_*, DUPLICATE_ID
+ */
 export async function openNode(
   options: NodeOptions,
   environment: NodeEnvironment = realEnvironment,
@@ -462,7 +477,6 @@ export async function openNode(
   throw storage.status === "rejected" ? storage.reason : link.status === "rejected" ? link.reason : new Error();
 }
 
-/** The same over a connection that the application holds. */
 export const openNodeOver = (options: NodeOptions, connection: NatsConnection): Promise<OpenNode> =>
   openNode(options, { ...realEnvironment, connect: async () => adoptNats(connection) });
 

@@ -1,9 +1,9 @@
 /**
- * A node of protocol `raft` as an application holds it. Law: what is read without waiting (`state`, `leader`, `term`) is what
- * the node announced last, and is about the past; `isLeader()` looks at the lease itself, and fails closed.
+ * `RaftNode`, the object that `startNode` returns for protocol `raft`.
  *
- * Where the node runs, in a worker or in this thread, is its engine's affair. Commands and reads go over NATS to whoever
- * leads, by a session of their own, as any other client's do.
+ * `state`, `leader` and `term` repeat the node's last announcement, so they may be out of date. `isLeader()` reads the
+ * lease itself and fails closed. A `NodeEngine` hides whether Raft runs in a worker or in this thread. Commands and
+ * reads go to the leader over NATS in a session of their own, like those of any other client.
  */
 import { resolve } from "node:path";
 import { type ClientConnection, commandsOver } from "../client/connect.ts";
@@ -28,10 +28,12 @@ import type { Formation } from "../ports/storage.ts";
 import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
 import type { NatsConnection } from "./environment.ts";
 
-/** Servers to connect to, or an application's connection, without `noEcho`, with `maxReconnectAttempts: -1`; it is left open. */
+/**
+ * The servers to connect to, or a connection of the application, which the node leaves open. Such a connection must not
+ * use `noEcho`, and needs `maxReconnectAttempts: -1`.
+ */
 export type RaftNats = NatsAccess | { readonly connection: NatsConnection };
 
-/** What `lead` gives to the work that it is handed. */
 interface Leading {
   /** Aborted when the work should stop: before a planned hand-over, or when the lease is lost. */
   readonly signal: AbortSignal;
@@ -43,9 +45,12 @@ interface Leading {
 
 type Work<T> = (lead: Leading) => Promise<T> | T;
 
-/** The node itself, wherever it runs. */
+/** Controls the node's runtime, in a worker (`NodeHandle`) or in the caller's thread (`SameThreadEngine`). */
 export interface NodeEngine {
-  /** `latest`: the newest configuration in its log. @throws GraftError of the folder or of NATS */
+  /**
+   * Opens the folder and the connection. `latest` holds the newest configuration in the log.
+   * @throws GraftError DATA_FOLDER_*, LOG_DAMAGED, NATS_*
+   */
   open(): Promise<{
     readonly formation: Formation | null;
     readonly latest: { readonly configuration: Configuration };
@@ -64,14 +69,16 @@ export interface NodeEngine {
   dumpRecording(file: string | null): Promise<string>;
   /** Drains, then removes this node from its cluster. The node keeps running until `close`. */
   leave(timeoutMs: number): Promise<void>;
-  /** A leader hands over first. */
+  /** Stops the node. A leader hands over first. */
   close(): Promise<void>;
-  /** Without a hand-over; also of one that never started. */
+  /** Stops the node without a hand-over, even if it never started. */
   stop(): Promise<void>;
 }
 
 export interface RaftNodeEvents extends GraftNodeEvents {
-  /** Why the lead has passed on; again, `refined`, where a later word tells more. */
+  /**
+   * Explains a leader change. The event is repeated with `refined: true` if later observations improve the explanation.
+   */
   readonly why: { readonly why: Why; readonly refined: boolean };
 }
 
@@ -102,7 +109,7 @@ export class RaftNode {
   /** The error that stopped the node. */
   #failure: GraftError | null = null;
   #closing: Promise<void> | null = null;
-  /** The removal that the first `close` asked for. */
+  /** The removal that the first `close` requested. */
   #leaving: Promise<void> | null = null;
   #client: Promise<ClientConnection<ProposalClient>> | null = null;
   #clientClosed: Promise<void> = Promise.resolve();
@@ -114,7 +121,7 @@ export class RaftNode {
     stopped: new Listeners(),
   };
 
-  /** Use `startNode`. */
+  /** Use `startNode`. @internal */
   constructor(deps: RaftNodeDeps) {
     this.id = deps.id;
     this.#deps = deps;
@@ -124,7 +131,7 @@ export class RaftNode {
     return this.#status.role;
   }
 
-  /** null: none is known. */
+  /** The id of the leader, or null if this node knows none. */
   get leader(): NodeId | null {
     return this.#status.leader;
   }
@@ -133,17 +140,23 @@ export class RaftNode {
     return this.#status.term;
   }
 
-  /** Whether this node holds the lease of the lead at this moment: then no other does. */
+  /**
+   * Reports whether this node holds the lease at this moment. If it does, no other node does.
+   * @example if (node.isLeader()) showLeaderBadge();
+   */
   isLeader(): boolean {
     return this.#deps.engine.isLeader();
   }
 
-  /** Why the lead has passed on, as far as this node has heard since its start; latest first, 32 at most. */
+  /** The explanations of the last 32 leader changes that this node has seen since its start, newest first. */
   get whys(): readonly Why[] {
     return this.#whys;
   }
 
-  /** The latest of `whys`; null: the lead has not passed on since this node's start. */
+  /**
+   * Returns the newest of `whys`, or null if the leader has not changed since this node started.
+   * @example console.log(node.why()?.cause);
+   */
   why(): Why | null {
     return this.#whys[0] ?? null;
   }
@@ -176,9 +189,10 @@ export class RaftNode {
   }
 
   /**
-   * Has the cluster execute a command, exactly once, whoever leads; those of one node in the order of the calls. Its bytes may
-   * be changed as soon as this has returned.
-   * @throws GraftError UNCERTAIN: it may have been executed; any other code: it surely was not
+   * Executes a command exactly once, whichever node leads. The commands of one node are executed in the order of the
+   * calls. The bytes are copied, so the caller may reuse them at once.
+   * @throws GraftError UNCERTAIN if the command may have been executed. Any other code means that it was not.
+   * @example const { result } = await node.propose(Buffer.from("5"));
    */
   async propose(command: Uint8Array): Promise<Outcome> {
     const proposal = proposalOf(command);
@@ -186,8 +200,11 @@ export class RaftNode {
   }
 
   /**
-   * @throws GraftError NO_LEADER, OVERLOADED, TIMED_OUT, TOO_LARGE, INVALID_REQUEST, INVALID_OPTION; NATS_* where its connection
-   * is yet to be made, and cannot be; NODE_STOPPED or CLIENT_CLOSED where the node is closed before, or meanwhile
+   * Queries the state machine. A linearizable read sees every write that completed before the call. A stale read may
+   * not.
+   * @throws GraftError NO_LEADER, OVERLOADED, TIMED_OUT, TOO_LARGE, INVALID_REQUEST, INVALID_OPTION; NATS_* if the
+   * client cannot connect; NODE_STOPPED or CLIENT_CLOSED if the node is closed before or during the call
+   * @example const { result } = await node.read(Buffer.from("sum"));
    */
   async read(query: Uint8Array, consistency: Consistency = "linearizable"): Promise<Outcome> {
     if (consistency !== "linearizable" && consistency !== "stale")
@@ -197,41 +214,62 @@ export class RaftNode {
   }
 
   /**
-   * Drains the `lead()` work for up to `drainMs`, then hands leadership to `to`, or to the best-placed voter. Resolves once this node
-   * has stepped down. A transfer that is refused does not abort the work, and work can start again after one that fails.
-   * @throws GraftError INVALID_OPTION, NOT_LEADER, UNKNOWN_NODE, NOT_A_VOTER, NODE_STOPPED; TIMED_OUT if no node took over, in which
-   * case this node may still lead
+   * Drains the `lead()` work for up to `drainMs`, then hands leadership to `to`, or to the best-placed voter. Resolves
+   * once this node has stepped down. A transfer that is refused does not abort the work, and work can start again after
+   * one that fails.
+   * @throws GraftError INVALID_OPTION, NOT_LEADER, UNKNOWN_NODE, NOT_A_VOTER, NODE_STOPPED; TIMED_OUT if no node took
+   * over, in which case this node may still lead
+   * @example if (node.state === "leader") await node.transferLeadership("n2");
    */
   transferLeadership(to: NodeId | null = null): Promise<void> {
     return this.#deps.engine.transferLeadership(to);
   }
 
   /**
-   * Changes the members of the cluster that this node leads. A leader that removes itself drains its `lead()` work first.
-   * `timeoutMs` (default 60,000) counts from the end of that drain.
-   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, INVALID_OPTION:
-   * nothing was changed; UNCERTAIN or NODE_STOPPED: it may yet commit
+   * Changes the members of the cluster that this node leads. A leader that removes itself drains its `lead()` work
+   * first. `timeoutMs` (default 60,000) counts from the end of that drain.
+   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS or
+   * INVALID_OPTION if nothing was changed; UNCERTAIN or NODE_STOPPED if the change may still commit
+   * @example await node.changeMembers({ type: "remove", id: "n3" });
    */
   changeMembers(change: MemberChange, timeoutMs?: number): Promise<void> {
     return this.#deps.engine.changeMembers(change, timeoutMs);
   }
 
-  /** @throws GraftError NODE_STOPPED */
+  /**
+   * Returns the node's role, log positions, members and counters.
+   * @throws GraftError NODE_STOPPED
+   * @example const { commitIndex, appliedIndex } = await node.report();
+   */
   report(): Promise<NodeReport> {
     return this.#deps.engine.report();
   }
 
-  /** What its state machine holds, as one value. @throws GraftError NODE_STOPPED */
+  /**
+   * Returns a hash of the state machine's content. Nodes that have applied the same entries return the same hash.
+   * @throws GraftError NODE_STOPPED
+   * @example console.log(await node.stateHash());
+   */
   stateHash(): Promise<StateHash> {
     return this.#deps.engine.stateHash();
   }
 
-  /** As `NodeHandle.dumpRecording`. @throws GraftError NOT_RECORDING, RECORDING_NOT_WRITTEN, NODE_STOPPED */
+  /**
+   * Writes the node's recent events to `file`, which must not exist yet, and resolves to the path. Without `file`, the
+   * node chooses a name in `record.folder` or in its data folder. The node must have been started with the option
+   * `record`.
+   * @throws GraftError NOT_RECORDING, RECORDING_NOT_WRITTEN, NODE_STOPPED
+   * @example const path = await node.dumpRecording();
+   */
   dumpRecording(file: string | null = null): Promise<string> {
     return this.#deps.engine.dumpRecording(typeof file === "string" && file !== "" ? resolve(file) : file);
   }
 
-  /** Listeners are called after the fact, each in order; none holds up the node. An `error` nobody listens for is a warning. */
+  /**
+   * Adds a listener. Listeners are called in order after the event, and cannot delay the node. An `error` event without
+   * a listener becomes a process warning.
+   * @example node.on("leaderChange", ({ leader, term }) => console.log(`${leader} leads in term ${term}`));
+   */
   on<Type extends keyof RaftNodeEvents>(type: Type, listener: Listener<RaftNodeEvents[Type]>): this {
     const listeners = this.#listenersOf(type);
     if (typeof listener !== "function") throw invalidOption("listener", listener, "a function");
@@ -269,7 +307,7 @@ export class RaftNode {
     });
   }
 
-  /** For the engine, and nobody else. */
+  /** Receives a change of role, term or leader from the engine. @internal */
   hear(from: RoleStatus, to: RoleStatus, cause: Cause): void {
     this.#status = to;
     const { stateChange, leaderChange } = this.#listeners;
@@ -277,19 +315,19 @@ export class RaftNode {
     if (from.leader !== to.leader) leaderChange.emit({ leader: to.leader, term: to.term, cause });
   }
 
-  /** For the engine, and nobody else. */
+  /** Receives the explanation of a leader change from the engine. @internal */
   hearWhy({ why, refined }: WhyUpdate): void {
     const others = this.#whys.filter(({ term }) => term !== why.term);
     this.#whys = [why, ...others].sort((a, b) => b.term - a.term).slice(0, WHYS_MAX);
     this.#listeners.why.emit({ why, refined });
   }
 
-  /** For the engine, and nobody else. */
+  /** Receives the node's stop from the engine. @internal */
   stopped(error: GraftError | null): void {
     if (this.#isStopped) return;
     this.#isStopped = true;
     this.#failure = error;
-    // A thread that dies has not said that it leads no more.
+    // A worker that dies has not announced that it no longer leads.
     const { role, term } = this.#status;
     if (role !== "stopped") this.hear(this.#status, { role: "stopped", term, leader: null }, "closed");
     if (error !== null && this.#listeners.error.count === 0) process.emitWarning(error);
@@ -304,7 +342,7 @@ export class RaftNode {
     return this.#listeners[type];
   }
 
-  /** Its client goes last: work under `lead` may use it for as long as the node leads. */
+  /** The client is closed last, because `lead()` work may use it for as long as the node leads. */
   async #close(): Promise<void> {
     if (this.#leaving !== null) await this.#leaving.catch(() => undefined);
     await this.#deps.engine.close();
@@ -312,7 +350,7 @@ export class RaftNode {
     await this.#clientClosed;
   }
 
-  /** Its connection would keep the process running that a node which stops by itself may be all of. */
+  /** The client's open connection would keep the process alive after the node has stopped by itself. */
   async #closeClient(): Promise<void> {
     const opened = this.#client;
     this.#client = null;

@@ -1,4 +1,4 @@
-/** What `startNode` waits for after the node has started, so that a resolved start can serve as a readiness signal. */
+/** The waits of `startNode` after the node has started, which let a resolved start serve as a readiness signal. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { sameMember } from "../core/types.ts";
 import type { NodeReport } from "../driver/report.ts";
@@ -7,7 +7,10 @@ import type { FormationWait } from "../ports/formation.ts";
 const POLL_MS = 10;
 const CATCH_UP_POLL_MS = 50;
 
-/** How long a restarted node waits to hear from a leader, at least. The members also have this long to say that it was removed. */
+/**
+ * A restarted node waits at least this long for a leader. The members also have this long to report that the node was
+ * removed.
+ */
 const CONTACT_MS_MIN = 250;
 const CONTACT_HEARTBEATS = 2.5;
 

@@ -1,6 +1,6 @@
 /**
- * `startNode`: one node by itself. Law: nothing decides here but which protocol is asked for; each has an overload of its own,
- * so that what it gives is known by what is asked.
+ * The public `startNode`. It only selects the protocol. Each protocol has an overload, so the result type follows from
+ * the options.
  */
 import { type GraftNode, type GraftNodeEvents, type GraftNodeOptions, startGraftNode } from "../compat/graft-node.ts";
 import { invalidOption, isRecord } from "../errors.ts";
@@ -8,21 +8,31 @@ import type { Listener } from "../platform/listeners.ts";
 import type { RaftNode } from "./raft-node.ts";
 import { type RaftNodeOptions, startRaftNode } from "./start-raft-node.ts";
 
-/** What every node of whatever protocol offers; all but `close` is synchronous. */
+/** The members that nodes of both protocols have. All but `close` are synchronous. */
 export interface ElectedNode extends Pick<GraftNode, "id" | "state" | "leader" | "term" | "isLeader" | "close"> {
   on<Type extends keyof GraftNodeEvents>(type: Type, listener: Listener<GraftNodeEvents[Type]>): this;
   off<Type extends keyof GraftNodeEvents>(type: Type, listener: Listener<GraftNodeEvents[Type]>): this;
 }
 
-/** Where a node of protocol `graft` runs: in the caller's thread. Default, and all there is. */
+/** A node of protocol `graft` always runs in the caller's thread. */
 export interface InThread {
   readonly thread?: "same";
 }
 
 /**
- * Starts one node and resolves once it hears others, and, under protocol `raft`, is of a cluster; closing it is `node.close()`.
- * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, STATE_*, LOG_DAMAGED, STORAGE_FAILED, CLUSTER_FULL,
- * CLUSTER_SUPERVISED, NODE_REMOVED, DUPLICATE_ID: then nothing is left open.
+ * Starts a node of protocol `graft`, which takes part in the elections of nats-io/graft and has no log. Resolves once
+ * the node receives messages. Stop the node with `node.close()`.
+ * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, STATE_*, STORAGE_FAILED. Nothing stays open after a failed
+ * start.
+ * @example
+ * ```ts
+ * const node = await startNode({
+ *   protocol: "graft",
+ *   cluster: { name: "zy_cluster", size: 3 },
+ *   nats: { servers: "nats://127.0.0.1:4222" },
+ *   dataDir: "data/n1",
+ * });
+ * ```
  */
 export function startNode(options: GraftNodeOptions & InThread): Promise<GraftNode>;
 export function startNode(options: RaftNodeOptions): Promise<RaftNode>;

@@ -1,7 +1,9 @@
 /**
- * How one node of protocol `raft` is started by itself. Law: all is checked before anything is started, and a start that fails,
- * or is given up, leaves nothing running. The first start needs to know of how many nodes the cluster is to be; afterwards the
- * folder knows to which it belongs.
+ * Starts one node of protocol `raft`: checks the options, creates the engine, forms or joins the cluster and waits
+ * until the node is ready.
+ *
+ * A start that fails or is aborted leaves nothing running. Only the first start needs the cluster's size, because the
+ * data folder records the cluster afterwards.
  */
 import { basename, resolve } from "node:path";
 import { type Configuration, type NodeId, sameMember, type Timing } from "../core/types.ts";
@@ -104,8 +106,9 @@ interface StartRequest {
 }
 
 /**
- * Resolves once the node is in a cluster and hears the others. A restarted node also replays its log first, and a joining node
- * catches up and votes. `defaultSize` stands in for a `cluster.size` that is not given, and causes no warning where it has no effect.
+ * Resolves once the node is in a cluster and receives its messages. A restarted node also replays its log first, and a
+ * joining node catches up and becomes a voter. `defaultSize` stands in for a missing `cluster.size`, and causes no
+ * warning if it has no effect.
  */
 export async function startRaftNode(options: RaftNodeOptions, defaultSize: number | null = null): Promise<RaftNode> {
   const request = check(options);
@@ -129,7 +132,7 @@ export async function startRaftNode(options: RaftNodeOptions, defaultSize: numbe
   failed.catch(() => undefined);
   node.on("error", fail);
   try {
-    // It may have been given up while the engine was made, and again while the last step was taken.
+    // The signal may abort while the engine is created, and again during the last step of `begin`.
     options.signal?.throwIfAborted();
     await Promise.race([begin(engine, request, defaultSize), failed]);
     options.signal?.throwIfAborted();
@@ -164,7 +167,10 @@ async function begin(engine: NodeEngine, request: StartRequest, defaultSize: num
   warnOfIneffectiveOptions(logOf(request), given, { voters, leaseMs: clusterLeaseMs, featureLevel });
 }
 
-/** It was taken in, and has not voted before it went down. Its log may be of times before it came, and know its id as another's. */
+/**
+ * Reports whether a joining node was stopped before it became a voter. The incarnations are compared, because the log
+ * may still name an earlier member with the same id.
+ */
 function isLearning(id: NodeId, { configuration: first }: Formation, { voters, outgoing }: Configuration): boolean {
   const self = first.learners.find((learner) => learner.id === id);
   return self !== undefined && ![...voters, ...outgoing].some((voter) => sameMember(voter, self));
@@ -188,7 +194,7 @@ function ownOptions({ options: { priority = 0 }, checked, id, folder }: StartReq
   };
 }
 
-/** Not started by anybody else than this process, and not started again: who ends is seen by whoever runs the process. */
+/** The worker is not restarted if it dies. The node emits `stopped`, and the application decides what to do. */
 function ownWorker(request: StartRequest, hooks: EngineHooks): NodeEngine {
   const onLog = request.options.onLog ?? toStderr;
   const { clusterKeyFile = null, stateMachine = null, logLevel, nats: servers } = request.checked;

@@ -1,9 +1,9 @@
 /**
- * The user's state machine, as a module that each node's worker loads for itself: a machine is no value that could be handed
- * from thread to thread.
+ * Loads the user's state machine. It is given as a module that each worker imports, because an object with methods
+ * cannot be passed between threads.
  *
- * Laws: whatever the module does wrong before the first command, the node does not start, and the error names the file. What the
- * machine is asked is its own: a plain Uint8Array, wherever the log has it from, which it may keep or change.
+ * If the module fails before the first command, the node does not start and the error names the file. The state machine
+ * receives each command and query as a plain Uint8Array of its own, which it may keep or change.
  */
 import { existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -11,7 +11,6 @@ import { pathToFileURL } from "node:url";
 import { GraftError, invalidOption, reasonOf } from "../errors.ts";
 import type { StateMachine, StateMachineFactory } from "../ports/state-machine.ts";
 
-/** Put there by `program.ts`: code that V8 had compiled before may not import by itself. */
 declare const __import: ((url: string) => Promise<Readonly<Record<string, unknown>>>) | undefined;
 
 const importModule = typeof __import === "undefined" ? (url: string) => import(url) : __import;
@@ -30,7 +29,11 @@ export function machineUrl(module: string | URL): string {
   return pathToFileURL(resolve(module)).href;
 }
 
-/** @throws GraftError MACHINE_UNUSABLE where it cannot be loaded, or exports no `createStateMachine` that gives a machine. */
+/**
+ * Imports the module and returns a factory for its state machine.
+ * @throws GraftError MACHINE_UNUSABLE if the module cannot be loaded or exports no `createStateMachine`. The factory
+ * throws the same code if that function returns no state machine.
+ */
 export async function loadMachine(url: string): Promise<StateMachineFactory> {
   let create: unknown;
   try {
@@ -47,7 +50,7 @@ export async function loadMachine(url: string): Promise<StateMachineFactory> {
       throw unusable(url, `createStateMachine threw: ${reasonOf(cause)}`, cause);
     }
     if (machine instanceof Promise) {
-      machine.catch(() => undefined); // Nobody awaits it, and its rejection must not end the process.
+      machine.catch(() => undefined); // Nothing awaits the promise, and its rejection must not end the process.
       throw unusable(url, "createStateMachine returns a promise, but it must return the state machine itself");
     }
     if (!isMachine(machine)) throw unusable(url, `createStateMachine gives nothing with ${METHODS.join(", ")}`);
@@ -55,14 +58,14 @@ export async function loadMachine(url: string): Promise<StateMachineFactory> {
   };
 }
 
-/** Marks in the data folder of a node: whose machine it was written with, the user's or ours. One of before there were marks has none. */
+/** Marker files that record which kind of state machine wrote a data folder. Folders of older versions have neither. */
 const OWN_MACHINE = "own-machine";
 const KEY_VALUE_STORE = "key-value-store";
 
 /**
- * `open`s a node's folder, unless it was written with the other kind of machine: that would apply commands that are not its own, leave
- * some of its own behind, and in time replace the state by a snapshot of something else.
- * @throws GraftError INVALID_OPTION, before anything was touched
+ * Calls `open`, unless the folder was written with the other kind of state machine. The wrong state machine would
+ * misread the commands in the log, and would later replace the state with a snapshot of its own.
+ * @throws GraftError INVALID_OPTION, before the folder is changed
  */
 export async function openWithMachineCheck<Node>(
   folder: string,
@@ -75,7 +78,7 @@ export async function openWithMachineCheck<Node>(
   try {
     if (!existsSync(join(folder, mark))) writeFileSync(join(folder, mark), "");
   } catch {
-    // The node can do without; the next start tries again.
+    // The node works without the marker, and the next start tries again.
   }
   return node;
 }
@@ -91,8 +94,9 @@ function machineOfAnother(folder: string): GraftError {
 }
 
 /**
- * The log holds Buffers where it was read back from the disk, and plain arrays elsewhere: `String(command)` would differ from node to
- * node. It holds many commands in one page of memory, and sends that page to others.
+ * Copies each command and query. Entries that were read from disk are Buffers and others are plain arrays, so
+ * `String(command)` would differ between nodes. Commands also share memory with the log, which the node sends to its
+ * peers.
  */
 const withCopiedInputs = (machine: StateMachine): StateMachine => ({
   apply: (command, index) => machine.apply(new Uint8Array(command), index),

@@ -1,6 +1,6 @@
 /**
- * Errors across threads. Law: an error keeps its class, code, values, message, stack and cause on its way through Comlink, which
- * by itself keeps only name, message and stack. Both sides install this before their first call.
+ * Carries errors between threads. Comlink alone keeps only an error's name, message and stack. This handler also keeps
+ * the cause, and the class, code and values of a GraftError. Both threads install it before their first call.
  */
 import { transferHandlers } from "comlink";
 import { GraftError, isGraftError } from "../../errors.ts";
@@ -35,7 +35,7 @@ type Packed = { readonly error: WireError } | { readonly value: unknown };
 
 const packThrown = (value: unknown): Packed => (value instanceof Error ? { error: pack(value) } : { value });
 
-/** Replaces Comlink's handling of what a call throws, in this thread. */
+/** Replaces Comlink's handler for thrown values in this thread. */
 export function installErrorTransfer(): void {
   const original = transferHandlers.get("throw");
   if (original === undefined) throw new Error("this Comlink has no handler for what is thrown");

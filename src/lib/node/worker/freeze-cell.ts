@@ -1,10 +1,10 @@
 /**
- * Freezes a thread with its sockets open, by one word of shared memory: until when, by the clock that all threads share. Law: it
- * thaws by itself at that moment, also where whoever froze it has forgotten it; and earlier where it is told so.
+ * Freezes a thread while its sockets stay open. A shared cell holds the time at which the thread resumes, so the freeze
+ * ends even if no other thread ends it. `thaw` ends it earlier.
  */
 const UNTIL_NS = 0;
 const AWAKE = 0n;
-/** Longer than any process lives. */
+/** This is longer than any process runs. */
 const FOR_EVER_MS = 1e12;
 
 export const newFreezeBuffer = (): SharedArrayBuffer => new SharedArrayBuffer(BigInt64Array.BYTES_PER_ELEMENT);
@@ -20,7 +20,7 @@ export class FreezeCell {
     return leftMs(this.#untilNs) > 0;
   }
 
-  /** What `freeze` waits for, from now on. null: for ever. */
+  /** Sets how long `freeze` blocks, counted from now. With null, it blocks until `thaw`. */
   set(forMs: number | null): void {
     const untilNs = process.hrtime.bigint() + BigInt(Math.round((forMs ?? FOR_EVER_MS) * 1e6));
     this.#put(untilNs);
@@ -31,8 +31,8 @@ export class FreezeCell {
   }
 
   /**
-   * Called in the thread that is to stand still. `tell` says that it does: again where it was thawed, and frozen anew before it woke, for
-   * it cannot be asked for that until it is over.
+   * Blocks the calling thread, and calls `notify` just before. If the thread is thawed and frozen again before it
+   * wakes, `notify` is called again, because the blocked thread cannot receive the second request.
    */
   freeze(notify: () => void): void {
     let notifiedNs: bigint | null = null;

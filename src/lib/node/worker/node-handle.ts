@@ -1,6 +1,8 @@
 /**
- * A node as its supervisor sees it, over all its lives. Law: one life at a time; what is asked of a node that is down is
- * refused with NODE_STOPPED, and never hangs.
+ * Controls a node that runs in a worker thread, across restarts of that worker.
+ *
+ * Invariant: a handle has at most one running worker. A call to a node that is down is rejected with NODE_STOPPED and
+ * never hangs.
  */
 
 import { requireLog } from "../../../lab/cluster/data-folder.ts";
@@ -19,11 +21,11 @@ import { NodeWorker, type NodeWorkerOptions, type WorkerExit } from "./node-work
 import type { NodeEvent, OpenedNode, PlainError } from "./protocol.ts";
 
 export interface NodeHooks {
-  /** In the order in which the node told them. */
+  /** Receives the node's events in the order in which they were sent. */
   onEvent(node: NodeId, event: NodeEvent): void;
-  /** Of a node that had started, once its worker is gone. */
+  /** Called when the worker of a node that had started has exited. */
   onStopped(node: NodeId, error: PlainError | null, end: WorkerExit): void;
-  /** Once it is aborted, no other life begins: whoever asks for one gets its reason. */
+  /** Once this signal has aborted, no worker is spawned, and attempts throw the signal's reason. */
   readonly ending?: AbortSignal;
 }
 
@@ -35,20 +37,20 @@ export class NodeHandle {
   readonly #natsServers: () => Promise<readonly string[]>;
   readonly #hooks: NodeHooks;
   #worker: NodeWorker;
-  /** The life that somebody has asked to end. */
+  /** The worker that a caller has asked to stop. */
   #dismissed: NodeWorker | null = null;
   #dismissals = 0;
-  /** Why no other life begins any more. */
+  /** The error that every further attempt to spawn a worker throws. */
   #retiredFor: GraftError | null = null;
-  /** The latest start: whoever wants one that is under way waits for it as well. */
+  /** The latest start. A second caller of `restart` waits for the same start. */
   #starting: Promise<unknown> = Promise.resolve();
 
-  /** The present one, or the last. */
+  /** The running worker, or the last one. @internal */
   protected get worker(): NodeWorker {
     return this.#worker;
   }
 
-  /** Spawns the worker at once. */
+  /** Spawns the first worker at once. @internal */
   constructor(options: NodeWorkerOptions, natsServers: () => Promise<readonly string[]>, hooks: NodeHooks) {
     checkTransferable("nats", options.security);
     this.id = options.nodeId;
@@ -58,24 +60,25 @@ export class NodeHandle {
     this.#worker = this.#spawn();
   }
 
-  /** Whether its worker lives. */
+  /** Whether the node's worker is alive. */
   get running(): boolean {
     return !this.#worker.hasExited;
   }
 
-  /** How often somebody has asked for its end: a start that was asked for before the latest time counts no more. @internal */
+  /** The number of stop requests so far. A stop request cancels the starts that were requested before it. @internal */
   get dismissals(): number {
     return this.#dismissals;
   }
 
-  /** It goes down on request, or has: nobody but who asks for it starts it again. @internal */
+  /** Whether the node is stopping or has stopped on request. Such a node is not restarted automatically. @internal */
   get isDismissed(): boolean {
     return this.#dismissed === this.#worker;
   }
 
   /**
-   * Whether this node holds the lease of the lead at this moment: no other node of the cluster does then, as far as clocks drift
-   * by no more than 1%. Answered without asking the node, and false also where that hangs.
+   * Reports whether this node holds the lease at this moment. If it does, no other node does, provided that clocks
+   * drift by at most 1%. The answer comes from shared memory, and becomes false if the worker hangs.
+   * @example const holders = cluster.nodeIds.filter((id) => cluster.node(id).isLeader());
    */
   isLeader(): boolean {
     return this.#worker.guard.isLeader();
@@ -83,44 +86,62 @@ export class NodeHandle {
 
   /**
    * Waits until this node holds the lease, then calls `work` once. See `RaftNode.lead`.
-   * @throws GraftError INVALID_OPTION; NODE_STOPPED if the node stops before it leads; the reason of `signal` if that aborts first
+   * @throws GraftError INVALID_OPTION; NODE_STOPPED if the node stops before it leads; the reason of `signal` if that
+   * aborts first
+   * @example const token = await cluster.node("n1").lead(({ fencingToken }) => fencingToken);
    */
   lead<T>(work: Work<T>, options?: LeadOptions): Promise<T> {
     return this.#worker.guard.lead(work, options);
   }
 
   /**
-   * Calls `work` whenever this node holds the lease, until `signal` aborts or the node stops. See `RaftNode.run`. After a restart
-   * of the node, call it again.
+   * Calls `work` whenever this node holds the lease, until `signal` aborts or the node stops. See `RaftNode.run`. After
+   * a restart of the node, call it again.
+   * @example await cluster.node("n1").run(({ signal }) => sendInvoices(signal));
    */
   run(work: Work<unknown>, options?: RunOptions): Promise<void> {
     return this.#worker.guard.run(work, options);
   }
 
-  /** For the supervisor, which would rather not wake it. @internal */
+  /** The total idle time of the worker's event loop. Reading it does not wake the worker. @internal */
   get idleMs(): number {
     return this.#worker.idleMs;
   }
 
-  /** @throws GraftError NODE_STOPPED */
+  /**
+   * Returns the node's role, log positions, members and counters.
+   * @throws GraftError NODE_STOPPED
+   * @example const { role, term } = await cluster.node("n1").report();
+   */
   report(): Promise<NodeReport> {
     return this.#worker.call((api) => api.report());
   }
 
-  /** Asks this very node, whether it leads or not. @throws GraftError NODE_STOPPED: what was asked may yet be done */
+  /**
+   * Sends a client request to this node directly, whether or not it leads.
+   * @throws GraftError NODE_STOPPED, in which case the request may still be executed
+   * @example const response = await cluster.node("n2").ask({ type: "read", consistency: "stale", query });
+   */
   async ask(request: ClientRequest): Promise<ClientResponse> {
     const checked = checkedRequest(request);
     return this.#worker.call<ClientResponse>(async (api) => api.request(checked));
   }
 
-  /** Begins a snapshot of what it has applied; the report tells when it is durable. @throws GraftError NODE_STOPPED */
+  /**
+   * Starts a snapshot of the applied state. `snapshotIndex` in the report grows once the snapshot is durable.
+   * @throws GraftError NODE_STOPPED
+   * @example await cluster.node("n1").takeSnapshot();
+   */
   takeSnapshot(): Promise<void> {
     return this.#worker.call((api) => api.takeSnapshot());
   }
 
   /**
-   * Drains the `lead()` work, then hands leadership to `to` or to the best-placed voter. See `RaftNode.transferLeadership`.
-   * @throws GraftError NOT_LEADER, UNKNOWN_NODE, NOT_A_VOTER, NODE_STOPPED, or TIMED_OUT where nobody took over: it may lead still.
+   * Drains the `lead()` work, then hands leadership to `to` or to the best-placed voter. See
+   * `RaftNode.transferLeadership`.
+   * @throws GraftError NOT_LEADER, UNKNOWN_NODE, NOT_A_VOTER, NODE_STOPPED; TIMED_OUT if no node took over, in which
+   * case this node may still lead
+   * @example await cluster.node(await cluster.waitForLeader()).transferLeadership();
    */
   async transferLeadership(to: NodeId | null = null): Promise<void> {
     checkTarget(to);
@@ -129,11 +150,12 @@ export class NodeHandle {
   }
 
   /**
-   * Changes the members of the cluster that this node leads: adds one that runs already, removes one, or replaces one (an
-   * `add` of its id under another incarnation). Resolves once that is committed, and an added member votes. `timeoutMs`:
-   * default 60,000. `Cluster.add`, `.remove` and `.replace` see to the nodes themselves as well.
-   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, INVALID_OPTION:
-   * nothing was changed; UNCERTAIN or NODE_STOPPED: it may yet commit.
+   * Changes the members of the cluster that this node leads. A change adds a running node, removes a member, or
+   * replaces a member (an `add` of its id with another incarnation). Resolves once the change is committed and an added
+   * member votes. `timeoutMs` defaults to 60,000. `Cluster.add`, `remove` and `replace` also start and stop the nodes.
+   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS or
+   * INVALID_OPTION if nothing was changed; UNCERTAIN or NODE_STOPPED if the change may still commit
+   * @example await cluster.node(leader).changeMembers({ type: "remove", id: "n3" });
    */
   async changeMembers(change: MemberChange, timeoutMs = 60_000): Promise<void> {
     const checked = checkedChange(change, timeoutMs);
@@ -141,35 +163,48 @@ export class NodeHandle {
     return worker.guard.changingMembers(checked, () => worker.call((api) => api.changeMembers(checked, timeoutMs)));
   }
 
-  /** Its cluster, with the latest configuration that it knows. @throws GraftError NODE_STOPPED */
+  /**
+   * Returns the cluster's id and the latest configuration that this node knows.
+   * @throws GraftError NODE_STOPPED
+   * @example const { clusterId, configuration } = await cluster.node("n1").formation();
+   */
   formation(): Promise<Formation> {
     return this.#worker.call((api) => api.formation());
   }
 
-  /** What its state machine holds, as one value: equal on nodes that have applied the same. @throws GraftError NODE_STOPPED */
+  /**
+   * Returns a hash of the state machine's content. Nodes that have applied the same entries return the same hash.
+   * @throws GraftError NODE_STOPPED
+   * @example const hashes = await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).stateHash()));
+   */
   stateHash(): Promise<StateHash> {
     return this.#worker.call((api) => api.stateHash());
   }
 
   /**
-   * Writes what this node has done lately to `file`, where none may be yet, or under a new name in its data folder (or that of
-   * the option `record`); resolves to the path.
+   * Writes the node's recent events to `file`, which must not exist yet, and resolves to the path. Without `file`, the
+   * node chooses a name in `record.folder` or in its data folder.
    * @throws GraftError NOT_RECORDING, RECORDING_NOT_WRITTEN, NODE_STOPPED
+   * @example const path = await cluster.node("n1").dumpRecording();
    */
   async dumpRecording(file: string | null = null): Promise<string> {
     checkFile(file);
     return this.#worker.call((api) => api.dumpRecording(file));
   }
 
-  /** Terminates the worker: nothing is flushed, nobody is told. A node that is down is left so. */
+  /**
+   * Terminates the worker without flushing its writes or notifying its peers. Has no effect on a node that is down.
+   * @example await cluster.node(await cluster.waitForLeader()).crash();
+   */
   async crash(): Promise<void> {
     await this.#dismiss().terminate();
   }
 
   /**
-   * Starts a node that is down again, on its data; one that is still going down, as soon as it is. Resolves once it runs, and has no
-   * effect on one that does.
-   * @throws what its folder or NATS has to say; NODE_STOPPED where somebody asks for its end meanwhile
+   * Starts a stopped node again on its data, and resolves once it runs. If the node is still stopping, the call waits
+   * for the stop first. Has no effect on a running node.
+   * @throws GraftError DATA_FOLDER_*, LOG_DAMAGED, NATS_*; NODE_STOPPED if the node is stopped again meanwhile
+   * @example await cluster.node("n1").restart();
    */
   async restart(): Promise<void> {
     const dismissals = this.#dismissals;
@@ -188,7 +223,7 @@ export class NodeHandle {
     await this.#starting;
   }
 
-  /** Starts on an empty folder as one of the cluster, but not yet as its member; a node that is down gets another life. @internal */
+  /** Starts the node on an empty folder. The node then belongs to the cluster, but is not yet a member. @internal */
   async join(formation: Formation): Promise<Member> {
     if (!this.running) this.#respawn();
     const joining = this.#orTerminate(async () => {
@@ -212,8 +247,10 @@ export class NodeHandle {
   }
 
   /**
-   * Stops the node gracefully: it drains its `lead()` work, and a leader then hands over. Has no effect on a node that is down.
+   * Stops the node gracefully: it drains its `lead()` work, and a leader then hands over. Has no effect on a node that
+   * is down.
    * @throws GraftError CLUSTER_SUPERVISED for `leave`, and the node keeps running: use `Cluster.remove`
+   * @example await cluster.node("n1").close();
    */
   async close(options?: { readonly leave?: boolean }): Promise<void> {
     if (options?.leave) {
@@ -223,32 +260,36 @@ export class NodeHandle {
     }
     const worker = this.#dismiss();
     const drained = worker.guard.drain();
-    // The worker is asked at once and times the drain itself, so the hand-over is on time even if this thread blocks.
+    // The request is sent at once and the worker times the drain itself, so the hand-over is on time even if this
+    // thread blocks.
     const handedOver = worker.call((api) => api.transferLeadership(null, "shutdown")).catch(() => undefined);
     await drained;
     await withinMs(CLOSE_MS, handedOver);
-    // Not whichever life there is by now: somebody may have ended this one, and begun another.
+    // `this.#worker` may be a newer worker by now, if the node was crashed and restarted meanwhile.
     await stopped(worker);
   }
 
-  /** Drains the `lead()` work, then stops the node without a hand-over. */
+  /**
+   * Drains the `lead()` work, then stops the node without a hand-over.
+   * @example await cluster.node("n1").stop();
+   */
   async stop(): Promise<void> {
     const worker = this.#dismiss();
     await worker.guard.drain();
     await stopped(worker);
   }
 
-  /** The first step of a stop. See `LeadDesk.drain`. @internal */
+  /** The first step of a stop. See `LeaseGuard.drain`. @internal */
   drain(): Promise<void> {
     return this.#worker.guard.drain();
   }
 
-  /** From now on no other life begins: whoever asks for one gets `reason`. @internal */
+  /** Makes every further attempt to spawn a worker throw `reason`. @internal */
   retire(reason: GraftError): void {
     this.#retiredFor = reason;
   }
 
-  /** This and what follows are the steps of a start, for whoever takes them one by one: `restart` takes them all. @internal */
+  /** This method and the following ones are the steps of a start. See `NodeApi`. @internal */
   async open(): Promise<OpenedNode> {
     const servers = await this.#natsServers();
     return this.#worker.call((api) => api.open(servers));
@@ -259,17 +300,17 @@ export class NodeHandle {
     return this.#worker.call((api) => api.form(formation));
   }
 
-  /** Before a new cluster of this size is formed. @throws GraftError CLUSTER_EXISTS @internal */
+  /** @internal */
   refuseSecondCluster(size: number, leaseMs: number): Promise<void> {
     return this.#worker.call((api) => api.refuseSecondCluster(size, leaseMs));
   }
 
-  /** Agrees with other processes on being a cluster; resolves to it once this node is of one. @internal */
+  /** @internal */
   formAmongOthers(request: FormationRequest): Promise<Formation> {
     return this.#worker.call((api) => api.formAmongOthers(request));
   }
 
-  /** No effect on a node that runs. @internal */
+  /** Has no effect on a running node. @internal */
   start(): Promise<void> {
     return this.#worker.call((api) => api.start());
   }
@@ -280,7 +321,10 @@ export class NodeHandle {
     return this.#worker;
   }
 
-  /** Of the present life: a crash may end it meanwhile, and somebody else begin the next. */
+  /**
+   * Terminates the worker if `begin` fails. The worker is captured first, because a crash and a restart may replace it
+   * meanwhile.
+   */
   async #orTerminate<T>(begin: () => Promise<T>): Promise<T> {
     const worker = this.#worker;
     try {
@@ -291,7 +335,7 @@ export class NodeHandle {
     }
   }
 
-  /** Another life has begun. */
+  /** Called after a new worker has replaced the previous one. @internal */
   protected onRespawn(): void {}
 
   #respawn(): void {

@@ -1,6 +1,8 @@
 /**
- * One life of a node: from the spawning of its worker to the worker's end. Law: a call to a worker that ends is rejected
- * (Comlink alone would leave it waiting for ever), and the end is told once all that the worker said before has been heard.
+ * The parent thread's side of one node worker, from its spawn to its exit.
+ *
+ * Calls that are pending when the worker exits are rejected, where Comlink alone would leave them pending for ever. The
+ * exit is reported only after all events that the worker sent have been delivered.
  */
 import { once } from "node:events";
 import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
@@ -21,15 +23,21 @@ export type NodeWorkerOptions = Omit<NodeWorkerData, "events" | "lease" | "freez
   readonly drainMs?: number;
 };
 
-/** How a life ended. */
+/** When and how a worker exited. */
 export interface WorkerExit {
-  /** Of the calendar: when the worker was gone. */
+  /** The wall-clock time of the exit. */
   readonly atMs: number;
-  /** closed: it said so itself, whatever the reason; terminated: on request; died: neither. */
+  /**
+   * `closed`: the node reported its stop, for any reason. `terminated`: the parent ended the worker. `died`: neither
+   * happened.
+   */
   readonly how: "closed" | "terminated" | "died";
 }
 
-/** A node that has stopped has let go of all that it had; what still holds its thread is the state machine's: a timer, a pool. */
+/**
+ * A stopped node has released its resources. A timer or pool of the state machine may keep the worker alive for this
+ * long.
+ */
 const LINGER_MS = 500;
 
 installErrorTransfer();
@@ -51,7 +59,10 @@ export class NodeWorker {
   #freezing: Promise<void> = Promise.resolve();
   #onFreezing: () => void = () => undefined;
   readonly #hasStarted = threadStarts();
-  /** Resolves when the worker is gone: with what it died of, or null where it was closed or terminated on request. */
+  /**
+   * Resolves when the worker has exited: to the error that stopped it, or to null if it was closed or terminated on
+   * request.
+   */
   readonly ended: Promise<PlainError | null>;
 
   constructor(options: NodeWorkerOptions, onEvent: (event: NodeEvent) => void) {
@@ -84,15 +95,15 @@ export class NodeWorker {
       onEvent(event);
     });
     this.#worker.on("error", (error: unknown) => {
-      // What the state machine has left running is no news of a node that has said why it ended.
+      // Once the node has reported its stop, errors from leftovers of the state machine are ignored.
       if (!this.#hasReportedStop) this.#error = uncaughtError(this.#nodeId, error);
     });
     this.ended = this.#end(port1);
-    // Only then: a caller may start the node again at once, and whoever waits for the end is told before.
+    // Calls are rejected after the exit has been reported, because a rejected caller may restart the node at once.
     void this.ended.then(() => this.#rejectCalls());
   }
 
-  /** Once it is over. */
+  /** Valid once `hasExited` is true. */
   get end(): WorkerExit {
     const how = this.#hasReportedStop ? "closed" : this.#isTerminated ? "terminated" : "died";
     return { atMs: this.#exitedAtMs, how };
@@ -102,17 +113,20 @@ export class NodeWorker {
     return this.#hasExited;
   }
 
-  /** It is going down by itself: the node says so before its worker is gone. */
+  /** True between the node's announcement that it stops and the worker's exit. */
   get isStopping(): boolean {
     return !this.#hasExited && (this.#hasAnnouncedStop || this.#hasReportedStop);
   }
 
-  /** For how long its thread has waited for something to do. */
+  /** The total time that the worker's event loop has been idle. */
   get idleMs(): number {
     return this.#worker.performance.eventLoopUtilization().idle;
   }
 
-  /** @throws GraftError NODE_STOPPED where the worker is gone, or goes before it answers; else whatever the node throws. */
+  /**
+   * Calls the worker's API.
+   * @throws GraftError NODE_STOPPED if the worker has exited or exits before it answers; otherwise the node's own error
+   */
   call<T>(invoke: (api: Remote<NodeApi>) => Promise<T>): Promise<T> {
     if (this.#hasExited) return Promise.reject(this.#stopped());
     return new Promise<T>((resolve, reject) => {
@@ -123,7 +137,6 @@ export class NodeWorker {
     });
   }
 
-  /** Its thread stands still, with its sockets open. Resolves once it does. null: until it is thawed. */
   freeze(forMs: number | null): Promise<void> {
     const isFrozen = this.#freeze.isFrozen;
     this.#freeze.set(forMs);
@@ -140,7 +153,7 @@ export class NodeWorker {
     this.#freeze.thaw();
   }
 
-  /** At once, flushing nothing. */
+  /** Ends the worker at once, without flushing anything. */
   async terminate(): Promise<void> {
     this.#isTerminated = true;
     if (!this.#hasExited) makeWayForOthers(this.#threadId);
@@ -149,7 +162,7 @@ export class NodeWorker {
   }
 
   async #end(events: MessagePort): Promise<PlainError | null> {
-    // Not `once`, which rejects where the worker dies of an error: that is an end as well.
+    // `once` cannot be used, because it rejects when the worker dies of an error.
     const exited = new Promise<void>((resolve) =>
       this.#worker.once("exit", (exitCode) => {
         this.#exitedAtMs = Date.now();
@@ -169,7 +182,7 @@ export class NodeWorker {
     this.#calls.clear();
   }
 
-  /** Where the worker died, of what: a node that dies as it starts is told of by nothing else. */
+  /** The error includes the cause of death, because nothing else reports a worker that dies during its start. */
   #stopped(): GraftError {
     const node = this.#nodeId;
     const reason = this.#error?.code === "NODE_STOPPED" ? this.#error.message : null;
@@ -180,7 +193,7 @@ export class NodeWorker {
 
 export const errorFrom = ({ code, message, values }: PlainError): GraftError => new GraftError(code, message, values);
 
-/** Nobody caught it, in the worker: its class, code and stack are all that tells where it came from. */
+/** Describes an uncaught exception. Its class, code and stack are the only clues to its origin. */
 function uncaughtError(node: string, thrown: unknown): PlainError {
   const error = thrown instanceof Error ? thrown : new Error(String(thrown));
   const errorCode = "code" in error && typeof error.code === "string" ? { errorCode: error.code } : {};
@@ -192,7 +205,7 @@ function uncaughtError(node: string, thrown: unknown): PlainError {
   };
 }
 
-/** It was ended by what nobody threw: `process.exit`, for one. */
+/** Describes an exit without an exception, such as a call of `process.exit`. */
 function exitError(node: string, exitCode: number): PlainError {
   const reason = `the worker left with exit code ${exitCode}`;
   return { code: "NODE_STOPPED", message: reason, values: { node, reason, exitCode } };
