@@ -1,23 +1,19 @@
-/** The public door: every name that may be imported, one by one. */
+/**
+ * The entry `graft-ts`: every public name of the package. The lab is loaded on the first call of `startCluster` or `runChaos`, so a
+ * process that only runs a node never loads it.
+ */
+import type { ChaosOptions, ChaosReport, Cluster, ClusterOptions } from "./lab/index.ts";
 
 export type { ChaosReport, ChaosViolation, TimelineEntry } from "./lab/chaos/report.ts";
-export { type ChaosLevel, type ChaosOptions, runChaos } from "./lab/chaos/run-chaos.ts";
-export { type Cluster, type ClusterOptions, startCluster } from "./lab/cluster/cluster.ts";
-export type {
-  ClockFaultOptions as ClockTrouble,
-  ClusterNode,
-  DiskFaultKind as DiskTrouble,
-} from "./lab/cluster/cluster-node.ts";
+export type { ChaosLevel, ChaosOptions } from "./lab/chaos/run-chaos.ts";
+export type { Cluster } from "./lab/cluster/cluster.ts";
+export type { ClockFaultOptions, ClusterNode, DiskFaultKind } from "./lab/cluster/cluster-node.ts";
 export type { ClusterEvent } from "./lab/cluster/events.ts";
 export type { ActiveFault, InjectOptions } from "./lab/cluster/faults/active-fault.ts";
 export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./lab/cluster/faults/fault-api.ts";
-export type {
-  DiskFault,
-  Fault,
-  FaultLink as Link,
-  Filter,
-  LinkCondition as LinkWeather,
-} from "./lab/scenario/language/syntax.ts";
+export type { ClusterOptions, RestartOptions } from "./lab/cluster/options.ts";
+export type { ClockTrouble, DiskTrouble, Link, LinkWeather } from "./lab/deprecated.ts";
+export type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "./lab/scenario/language/syntax.ts";
 export {
   type ClientConnection,
   type ClientConnectionOptions,
@@ -48,10 +44,9 @@ export { type CasOutcome, KvClient, type KvEntry, type KvKey, type ListOptions, 
 export type { Expectation } from "./lib/kv/format.ts";
 export type { Nats2Connection as NatsConnection } from "./lib/node/environment.ts";
 export type { Lead, LeadOptions, RunOptions } from "./lib/node/lease-guard.ts";
-export type { RecordOptions, RestartOptions } from "./lib/node/options.ts";
+export type { RaftNodeOptions, RecordOptions } from "./lib/node/options.ts";
 export type { CloseOptions, RaftNats, RaftNode, RaftNodeEvents } from "./lib/node/raft-node.ts";
 export { type ElectedNode, type InThread, startNode } from "./lib/node/start-node.ts";
-export type { RaftNodeOptions } from "./lib/node/start-raft-node.ts";
 export type { NodeHandle } from "./lib/node/worker/node-handle.ts";
 export type { LogLevel } from "./lib/node/worker/protocol.ts";
 export type { Consistency } from "./lib/ports/client-listener.ts";
@@ -60,3 +55,32 @@ export type { MemberReport, MembersReport } from "./lib/ports/members.ts";
 export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/ports/nats.ts";
 export type { NatsClientConnection } from "./lib/ports/nats-connection.ts";
 export type { StateMachine, StateMachineFactory } from "./lib/ports/state-machine.ts";
+
+/**
+ * Starts a cluster of `size` nodes in this process, and resolves once all nodes are connected. `waitForLeader` waits for the
+ * first election.
+ * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, LOG_DAMAGED; CLUSTER_EXISTS if the cluster would be new and another
+ * cluster of that name answers on the given servers. A failed start leaves no worker and no temporary folder behind.
+ * @example
+ * const cluster = await startCluster({ size: 3 });
+ * console.log(await cluster.waitForLeader());
+ * await cluster.close();
+ */
+export async function startCluster(options?: ClusterOptions): Promise<Cluster> {
+  const lab = await import("./lab/index.ts");
+  return lab.startCluster(options);
+}
+
+/**
+ * Injects random faults into a cluster while clients use its key-value store, and checks that the cluster stays correct. A cluster
+ * with a custom state machine is refused.
+ * @throws GraftError NATS_* or INVALID_OPTION before any fault is injected; CLUSTER_STOPPED if the cluster is closed during the run,
+ * which then has no verdict
+ * @example
+ * const report = await runChaos(cluster, { level: "gentle", durationMs: 10_000 });
+ * console.log(report.verdict);
+ */
+export async function runChaos(cluster: Cluster, options: ChaosOptions): Promise<ChaosReport> {
+  const lab = await import("./lab/index.ts");
+  return lab.runChaos(cluster, options);
+}

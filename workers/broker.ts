@@ -5,8 +5,8 @@
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
 import type { BrokerMessage, BrokerRequest, BrokerWorkerData } from "../src/lab/broker/protocol.ts";
 import { startBroker } from "../src/lab/broker/server.ts";
-import { GraftError, isGraftError } from "../src/lib/errors.ts";
-import { FreezeCell } from "../src/lib/node/worker/freeze-cell.ts";
+import { FreezeCell } from "../src/lab/cluster/freeze-cell.ts";
+import { isGraftError } from "../src/lib/errors.ts";
 
 async function run(port: MessagePort, { options, freeze }: BrokerWorkerData): Promise<void> {
   const emit = (message: BrokerMessage): void => port.postMessage(message);
@@ -28,5 +28,5 @@ async function run(port: MessagePort, { options, freeze }: BrokerWorkerData): Pr
   }
 }
 
-if (parentPort === null) throw new GraftError("INVALID_OPTION", "This file runs as a worker thread only.");
+if (parentPort === null) throw new Error("this file must run in a worker thread");
 void run(parentPort, workerData);

@@ -271,5 +271,4 @@ export const PUBLIC_API = {
 /** Methods that are not for applications, and whose doc comment does not say `@internal`. */
 export const NOT_PUBLIC: Readonly<Record<string, readonly string[]>> = {
   CommandClient: ["submit"],
-  RaftNode: ["hear", "hearWhy", "stopped"],
 };

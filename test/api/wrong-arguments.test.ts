@@ -25,6 +25,9 @@ const SOURCES = sourcesUnder("src");
 
 const withoutNote = (name: string): string => name.replace(/ \(.*/, "");
 
+const declaresClass = (source: string, name: string | null): boolean =>
+  new RegExp(`export class ${name}[ <]`).test(source);
+
 let environment: Environment;
 let targets: Record<Owner, object>;
 const opened: { close(): Promise<void> }[] = [];
@@ -88,7 +91,7 @@ function publicMethodsOf(target: object): string[] {
   const names = new Set<string>();
   for (let layer = target; layer !== null && layer !== Object.prototype; layer = Object.getPrototypeOf(layer)) {
     const className = Object.hasOwn(layer, "constructor") ? layer.constructor.name : null;
-    const source = SOURCES.find(({ text }) => text.includes(`export class ${className} `))?.text ?? "";
+    const source = SOURCES.find(({ text }) => declaresClass(text, className))?.text ?? "";
     for (const name of Object.getOwnPropertyNames(layer)) {
       const isMethod = target === graft || typeof Object.getOwnPropertyDescriptor(layer, name)?.value === "function";
       const hidden = new RegExp(`(@internal\\s*\\*/|protected)\\s+(override )?(async )?${name}[(<]`);
@@ -130,7 +133,7 @@ test("the table has every class that the package exports, as a value or as a typ
   const index = SOURCES.find(({ path }) => path === "src/index.ts")?.text ?? "";
   const exported = [...index.matchAll(/\{([^}]*)\} from "\.\/(.*?)"/g)].flatMap(([, names = "", file]) => {
     const text = SOURCES.find(({ path }) => path === `src/${file}`)?.text ?? "";
-    return (names.match(/\w+/g) ?? []).filter((name) => text.includes(`export class ${name} `));
+    return (names.match(/\w+/g) ?? []).filter((name) => declaresClass(text, name));
   });
   // A NodeHandle is only ever handed out as a ClusterNode, and a GraftError has no methods.
   const covered = [...Object.keys(PUBLIC_API).map(withoutNote), "NodeHandle", "GraftError"];

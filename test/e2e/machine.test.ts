@@ -64,7 +64,7 @@ describe("a state machine of the user's own", () => {
   test.each([
     ["absent", /Cannot find module/],
     ["none", /exports no function createStateMachine/],
-    ["half", /gives nothing with apply, query, snapshot, restore/],
+    ["half", /must return an object with the methods apply, query, snapshot, restore/],
   ])("that cannot be used (%s) starts nothing, and the error names file and reason", async (name, reason) => {
     await expect(startCluster({ size: 1, stateMachine: machine(name), logLevel: "silent" })).rejects.toMatchObject({
       code: "MACHINE_UNUSABLE",

@@ -7,13 +7,13 @@
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { codeOf, GraftError, reasonOf } from "../../lib/errors.ts";
-import { FreezeCell, newFreezeBuffer } from "../../lib/node/worker/freeze-cell.ts";
-import { workerFile } from "../../lib/node/worker/worker-file.ts";
+import { WORKER_LIMITS, workerFile } from "../../lib/node/worker/worker-file.ts";
 import { withinMs } from "../../lib/platform/within.ts";
 import { type NatsServer, startNatsServer } from "../broker/nats-server.ts";
 import type { BrokerMessage, BrokerRequest, BrokerWorkerData } from "../broker/protocol.ts";
 import type { FaultyBroker } from "./faults/faulty-cluster.ts";
-import { threadStarts, WORKER_LIMITS } from "./memory.ts";
+import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
+import { threadStarts } from "./memory.ts";
 
 export interface BrokerHandle {
   /** Addresses for the `nats` client. */
@@ -43,7 +43,7 @@ export type OnBrokerDied = (reason: string) => void;
 export interface RunningBroker {
   readonly url: string;
   readonly port: number;
-  /** Resolves to the reason once the broker has ended, whatever ended it. */
+  /** Resolves to the reason once the broker has exited, whatever ended it. */
   readonly ended: Promise<string>;
   freeze(forMs: number | null): Promise<void>;
   thaw(): void;
@@ -56,7 +56,7 @@ async function nextMessage(worker: Worker): Promise<BrokerMessage> {
   const settled = new AbortController();
   const { signal } = settled;
   const ended = once(worker, "exit", { signal }).then(() => {
-    throw new Error("the broker has ended");
+    throw new Error("the broker has exited");
   });
   try {
     const [message] = await Promise.race([once(worker, "message", { signal }) as Promise<[BrokerMessage]>, ended]);
@@ -80,7 +80,7 @@ async function startEmbedded(port: number): Promise<RunningBroker> {
     const { code, message: text, values } = message.error;
     throw new GraftError(code, text, values);
   }
-  if (message.type !== "ready") throw new TypeError(`the broker begins with ${message.type}`);
+  if (message.type !== "ready") throw new TypeError(`the first message of the broker is ${message.type}, not ready`);
   return {
     url: message.url,
     port: message.port,

@@ -15,6 +15,7 @@ import type { InjectOptions } from "./faults/active-fault.ts";
 import { type Duration, durationOf, type FaultOptions, injectOptions, signedDurationOf } from "./faults/fault-api.ts";
 import type { FaultyNode } from "./faults/faulty-cluster.ts";
 import { NO_FAULTS } from "./faults/node-plan.ts";
+import { LabWorker } from "./lab-worker.ts";
 
 export type Inject = (fault: Fault<NodeId>, options?: InjectOptions) => Promise<void>;
 
@@ -31,17 +32,28 @@ const SLOW_DISK_MS = 50;
 /** A healthy worker acknowledges new faults within this time, even when it is busy. */
 const ACKNOWLEDGE_MS = 2_000;
 
-export class ClusterNode extends NodeHandle implements FaultyNode {
+export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
+  readonly inject: Inject;
+  readonly isDiskFull: (id: NodeId) => Promise<boolean>;
+  /** Called when the node's worker is about to exit in the middle of a write. */
+  readonly onTorn: (id: NodeId) => void;
+}
+
+/**
+ * A node of a `Cluster`, with methods that inject faults. Each fault ends by itself, and is refused if it would break the quorum.
+ * @example
+ * const leader = cluster.node(await cluster.waitForLeader());
+ * await leader.isolate("5s");
+ */
+export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   readonly #inject: Inject;
   readonly #isDiskFull: (id: NodeId) => Promise<boolean>;
   #faults: NodeFaults = NO_FAULTS;
 
-  constructor(
-    options: NodeWorkerOptions,
-    natsServers: () => Promise<readonly string[]>,
-    hooks: NodeHooks & { readonly inject: Inject; readonly isDiskFull: (id: NodeId) => Promise<boolean> },
-  ) {
-    super(options, natsServers, hooks);
+  /** @internal */
+  constructor(options: NodeWorkerOptions, natsServers: () => Promise<readonly string[]>, hooks: ClusterNodeHooks) {
+    const onTorn = (): void => hooks.onTorn(options.nodeId);
+    super(options, natsServers, { ...hooks, spawn: (settings, onEvent) => new LabWorker(settings, onEvent, onTorn) });
     this.#inject = hooks.inject;
     this.#isDiskFull = hooks.isDiskFull;
   }
@@ -54,7 +66,7 @@ export class ClusterNode extends NodeHandle implements FaultyNode {
       const isLate = isGraftError(error) && error.code === "TIMED_OUT";
       if (to === null || !isLate || !(await this.#isDiskFull(to))) throw error;
       const values = { ...error.values, node: to, reason: "diskFull" };
-      throw new GraftError("TIMED_OUT", `${to} has not taken the lead over: its disk is full`, values);
+      throw new GraftError("TIMED_OUT", `${to} did not take over leadership, because its disk is full`, values);
     }
   }
 

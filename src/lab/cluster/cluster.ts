@@ -7,16 +7,10 @@
 import { join } from "node:path";
 import type { NodeId, Timing } from "../../lib/core/types.ts";
 import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
-import { GraftError, invalidOption } from "../../lib/errors.ts";
-import { checkFunction, isObject } from "../../lib/node/arguments.ts";
+import { GraftError, invalidOption, isRecord } from "../../lib/errors.ts";
+import { checkFunction } from "../../lib/node/arguments.ts";
 import { toStderr } from "../../lib/node/json-log.ts";
-import {
-  type CheckedOptions,
-  type ClusterOptions,
-  checkOptions,
-  preferencesOf,
-  SIZE_DEFAULT,
-} from "../../lib/node/options.ts";
+import { preferencesOf } from "../../lib/node/options.ts";
 import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";
 import type { NodeEvent, PlainError } from "../../lib/node/worker/protocol.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
@@ -35,10 +29,11 @@ import { faultyCluster } from "./faults/faulty-cluster.ts";
 import { byNumber } from "./formation.ts";
 import { LeaderWatch } from "./leader-watch.ts";
 import { MembershipManager } from "./membership.ts";
+import { type CheckedOptions, type ClusterOptions, checkOptions, SIZE_DEFAULT } from "./options.ts";
 import { startNodes } from "./start-up.ts";
 import { WorkerMonitor } from "./worker-monitor.ts";
 
-export type { ClusterOptions } from "../../lib/node/options.ts";
+export type { ClusterOptions } from "./options.ts";
 
 const WAIT_FOR_LEADER_MS = 10_000;
 /** A healthy node returns its report within this time. */
@@ -56,6 +51,14 @@ export interface ClusterAccess {
   readonly stateMachine: string | null;
 }
 
+/**
+ * A cluster whose nodes run in worker threads of this process. `startCluster` creates one.
+ * @example
+ * const cluster = await startCluster({ size: 3 });
+ * await cluster.node(await cluster.waitForLeader()).crash();
+ * console.log(await cluster.waitForLeader());
+ * await cluster.close();
+ */
 export class Cluster {
   readonly name: string;
   readonly #options: CheckedOptions;
@@ -142,7 +145,7 @@ export class Cluster {
    */
   async waitForLeader(options: { readonly timeoutMs?: number } = {}): Promise<NodeId> {
     // JavaScript callers also pass the time by itself, or as a string from the environment.
-    const given: unknown = isObject(options) && !Array.isArray(options) ? options.timeoutMs : options;
+    const given: unknown = isRecord(options) ? options.timeoutMs : options;
     const timeoutMs = typeof given === "string" ? Number(given) : (given ?? WAIT_FOR_LEADER_MS);
     if (typeof timeoutMs !== "number" || Number.isNaN(timeoutMs)) throw invalidOption("timeoutMs", given, "ms");
     return this.#leaders.wait(timeoutMs);
@@ -340,13 +343,14 @@ export class Cluster {
       drainMs,
     };
     const wanted = { clusterName: name, timing, snapshotEvery, sizes, stateMachine, logLevel, security };
-    const options = { ...own, ...wanted, ...hints, faulty: true };
+    const options = { ...own, ...wanted, ...hints };
     const servers = async (): Promise<readonly string[]> => (await this.#broker).servers;
     const hooks = {
       onEvent: (id: NodeId, event: NodeEvent) => this.#handleNodeEvent(id, event),
       onStopped: (id: NodeId, error: PlainError | null, end: WorkerExit) => this.#stopped(id, error, end),
       inject: (fault: Fault<NodeId>, options?: InjectOptions) => this.inject(fault, options),
       isDiskFull: (id: NodeId) => this.#isDiskFull(id),
+      onTorn: (id: NodeId) => this.#faults.writeTorn(id),
       ending: this.#ending.signal,
     };
     return new ClusterNode(options, servers, hooks);
@@ -361,8 +365,7 @@ export class Cluster {
 
   #handleNodeEvent(node: NodeId, event: NodeEvent): void {
     if (event.type === "log") callIsolated(() => (this.#options.onLog ?? toStderr)(event.line));
-    if (event.type === "testimony") this.#monitor.handleObservation(event.observation);
-    if (event.type === "torn") this.#faults.writeTorn(node);
+    if (event.type === "observation") this.#monitor.handleObservation(event.observation);
     if (event.type === "started") {
       this.#monitor.started(node);
       // The injector is updated before the event is emitted, because a listener may inject a fault at once. A node that
@@ -391,7 +394,16 @@ export class Cluster {
   };
 }
 
-/** Starts a cluster in this process. The public `startCluster` in `src/index.ts` has the documentation. */
+/**
+ * Starts a cluster of `size` nodes in this process, and resolves once all nodes are connected. `waitForLeader` waits for the
+ * first election.
+ * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, LOG_DAMAGED; CLUSTER_EXISTS if the cluster would be new and another
+ * cluster of that name answers on the given servers. A failed start leaves no worker and no temporary folder behind.
+ * @example
+ * const cluster = await startCluster({ size: 3 });
+ * console.log(await cluster.waitForLeader());
+ * await cluster.close();
+ */
 export const startCluster = async (options: ClusterOptions = {}): Promise<Cluster> =>
   startChecked(checkOptions(options));
 

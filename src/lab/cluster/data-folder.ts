@@ -8,13 +8,12 @@ import { existsSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { codeOf, GraftError, reasonOf } from "../../lib/errors.ts";
+import { GraftError, reasonOf } from "../../lib/errors.ts";
 
 /** Removal is retried, because workers that are being terminated may still be writing. */
 const REMOVAL = { recursive: true, force: true, maxRetries: 10, retryDelay: 20 } as const;
 
 const NODE_NAME = /^n[1-9][0-9]*$/;
-const SEGMENT_NAME = /^segment-\d+\.log$/;
 
 /**
  * The temporary folders that exist. They share one exit listener, because Node warns of a leak from eleven listeners
@@ -111,22 +110,6 @@ export async function openDataFolder(named: string | undefined): Promise<DataFol
     throw unusable(tmpdir(), error);
   });
   return new DataFolder(made, true);
-}
-
-/**
- * Checks that a node which has run before still has its log. Opening a missing or empty folder would make a new log in it, for
- * instance on a bare mount point, and the node could not start on that.
- * @throws GraftError DATA_FOLDER_LOST
- */
-export function requireLog(folder: string): void {
-  try {
-    if (readdirSync(folder).some((name) => SEGMENT_NAME.test(name))) return;
-  } catch (error) {
-    // Opening the folder reports any other problem.
-    if (codeOf(error) !== "ENOENT") return;
-  }
-  const message = `${folder} holds no log any more: put the folder back, or replace the node`;
-  throw new GraftError("DATA_FOLDER_LOST", message, { folder, file: folder });
 }
 
 function unusable(folder: string, cause: unknown): GraftError {

@@ -14,9 +14,9 @@ import {
   type NodeId,
 } from "../../lib/core/types.ts";
 import { GraftError } from "../../lib/errors.ts";
-import type { CheckedOptions } from "../../lib/node/options.ts";
 import type { OpenedNode } from "../../lib/node/worker/protocol.ts";
 import type { Formation } from "../../lib/ports/storage.ts";
+import type { CheckedOptions } from "./options.ts";
 
 export interface Roster {
   /** The cluster's id and latest configuration, for members whose folder is empty. */

@@ -8,7 +8,7 @@
  */
 import { setTimeout as pause } from "node:timers/promises";
 import type { Member, NodeId } from "../../lib/core/types.ts";
-import { GraftError, isGraftError, reasonOf } from "../../lib/errors.ts";
+import { GraftError, invalidOption, isGraftError, reasonOf } from "../../lib/errors.ts";
 import { CLUSTER_SIZE_MAX } from "../../lib/node/options.ts";
 import { plainError } from "../../lib/node/worker/error-transfer.ts";
 import type { PlainError } from "../../lib/node/worker/protocol.ts";
@@ -80,7 +80,7 @@ export class MembershipManager {
    */
   async #alone(id: NodeId, change: () => Promise<void>): Promise<void> {
     if (this.#changing.has(id))
-      throw new GraftError("CHANGE_UNDER_WAY", `${id} is being removed, or made a member anew`);
+      throw new GraftError("CHANGE_UNDER_WAY", `${id} is already being removed, replaced or re-added`);
     this.#changing.add(id);
     await change().finally(() => this.#changing.delete(id));
   }
@@ -197,9 +197,4 @@ function refuseRunning({ id, running }: ClusterNode): void {
   if (running) throw new GraftError("NODE_RUNNING", `${id} is running: stop it before it is replaced`, { node: id });
 }
 
-const tooMany = (size: number): GraftError =>
-  new GraftError("INVALID_OPTION", `size is ${size}: allowed is 1 to ${CLUSTER_SIZE_MAX}`, {
-    option: "size",
-    value: size,
-    allowed: `1 to ${CLUSTER_SIZE_MAX}`,
-  });
+const tooMany = (size: number): GraftError => invalidOption("size", size, `1 to ${CLUSTER_SIZE_MAX}`);

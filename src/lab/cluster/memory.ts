@@ -7,11 +7,11 @@
  */
 import { availableParallelism } from "node:os";
 import { setFlagsFromString } from "node:v8";
-import type { ResourceLimits } from "node:worker_threads";
 
-export const WORKER_LIMITS: ResourceLimits = { maxYoungGenerationSizeMb: 12 };
-
-/** How far a heap may grow beyond its live size before the next collection. */
+/**
+ * How far a heap may grow beyond its live size before the next collection. A lower value spends more CPU on garbage
+ * collection. A higher one brings a node's growth close to the bound of the endurance benchmark.
+ */
 const HEAP_GROWTH_PERCENT = 80;
 /** This value leaves the choice to V8. */
 const HEAP_GROWTH_DEFAULT = 0;

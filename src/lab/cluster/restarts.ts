@@ -3,7 +3,7 @@
  * only hide the defect. Attempts that fail because NATS is unreachable do not count.
  */
 import { GraftError, isGraftError } from "../../lib/errors.ts";
-import type { RestartOptions } from "../../lib/node/options.ts";
+import type { RestartOptions } from "./options.ts";
 
 /** The pause before the second restart within `withinMs`. It doubles for each further restart. */
 const PAUSE_MS = 50;

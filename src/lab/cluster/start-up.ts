@@ -14,7 +14,6 @@ import {
 import { withoutCredentials } from "../../lib/errors.ts";
 import { warnOfIneffectiveOptions } from "../../lib/node/ineffective-options.ts";
 import { jsonLog, toStderr } from "../../lib/node/json-log.ts";
-import { type CheckedOptions, SIZE_DEFAULT } from "../../lib/node/options.ts";
 import type { OpenedNode } from "../../lib/node/worker/protocol.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { allOrFirstError } from "./all.ts";
@@ -22,6 +21,7 @@ import type { ClusterNode } from "./cluster-node.ts";
 import { type ClusterNodes, firstIds } from "./cluster-nodes.ts";
 import type { ClusterEvent } from "./events.ts";
 import { newFormation, refuseOtherSize, rosterOf, wipedMembers } from "./formation.ts";
+import { type CheckedOptions, SIZE_DEFAULT } from "./options.ts";
 
 export interface StartDeps {
   /** One node for each existing folder, or the nodes of a new cluster if there are no folders. */

@@ -11,12 +11,12 @@ import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
 import { WhyHistory } from "../../lib/diagnostics/leader-change/history.ts";
 import type { Observation } from "../../lib/diagnostics/leader-change/observation.ts";
 import { type GraftError, isGraftError } from "../../lib/errors.ts";
-import type { RestartOptions } from "../../lib/node/options.ts";
 import { plainError } from "../../lib/node/worker/error-transfer.ts";
 import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";
 import type { PlainError } from "../../lib/node/worker/protocol.ts";
 import type { ClusterEvent } from "./events.ts";
 import { HangWatch, type WatchedNode } from "./hang-watch.ts";
+import type { RestartOptions } from "./options.ts";
 import { isNatsAway, NATS_AGAIN_MS, Restarts } from "./restarts.ts";
 
 /** The boot id of the observations that the supervisor makes about workers. */

@@ -5,15 +5,9 @@
  * INVALID_OPTION, which names the argument, its value and what is allowed.
  */
 import type { MemberChange } from "../core/event.ts";
-import { invalidOption } from "../errors.ts";
+import { invalidOption, isRecord } from "../errors.ts";
 import type { ClientRequest } from "../ports/client-listener.ts";
-
-const NAME_PATTERN = /^[A-Za-z0-9_-]{1,64}$/;
-
-/** Whether the value is a valid name for a cluster or a node. */
-export const isName = (text: unknown): text is string => typeof text === "string" && NAME_PATTERN.test(text);
-
-export const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
+import { isName } from "../wire/names.ts";
 
 export function checkFunction(name: string, value: unknown): void {
   if (typeof value !== "function") throw invalidOption(name, value, "a function");
@@ -21,7 +15,7 @@ export function checkFunction(name: string, value: unknown): void {
 
 /** Accepts the signals of polyfills and of other realms too. */
 export const isSignal = (value: unknown): value is AbortSignal =>
-  isObject(value) && "aborted" in value && "addEventListener" in value && "throwIfAborted" in value;
+  isRecord(value) && "aborted" in value && "addEventListener" in value && "throwIfAborted" in value;
 
 export function checkSignal(signal: unknown): void {
   if (signal !== undefined && signal !== null && !isSignal(signal))
@@ -31,10 +25,10 @@ export function checkSignal(signal: unknown): void {
 /** Returns the signal of `{ signal }`. A signal that is passed without the braces is accepted as well. */
 export function signalOf(options: { readonly signal?: AbortSignal } | undefined): AbortSignal | undefined {
   if (options === undefined || isSignal(options)) return options;
-  if (!isObject(options) || Array.isArray(options))
-    throw invalidOption("options", options, "an object such as { signal }");
-  checkSignal(options.signal);
-  return options.signal ?? undefined;
+  if (!isRecord(options)) throw invalidOption("options", options, "an object such as { signal }");
+  const { signal }: { readonly signal?: AbortSignal } = options;
+  checkSignal(signal);
+  return signal ?? undefined;
 }
 
 export function checkTransferable(option: string, value: unknown): void {
@@ -56,7 +50,7 @@ export function checkFile(file: unknown): void {
 
 /** Returns a copy that holds the known fields only. */
 export function checkedChange(change: MemberChange, timeoutMs: unknown): MemberChange {
-  if (!isObject(change)) throw invalidOption("change", change, '{ type: "add", member } or { type: "remove", id }');
+  if (!isRecord(change)) throw invalidOption("change", change, '{ type: "add", member } or { type: "remove", id }');
   if (typeof timeoutMs !== "number" || Number.isNaN(timeoutMs)) throw invalidOption("timeoutMs", timeoutMs, "ms");
   const { type }: { readonly type: unknown } = change;
   if (change.type === "remove") return { type: "remove", id: memberName(change.id) };
@@ -72,7 +66,7 @@ function memberName(name: unknown): string {
 
 /** Returns a copy that holds the known fields only. */
 export function checkedRequest(request: ClientRequest): ClientRequest {
-  if (!isObject(request)) throw invalidOption("request", request, "an object with a type");
+  if (!isRecord(request)) throw invalidOption("request", request, "an object with a type");
   const { type }: { readonly type: unknown } = request;
   switch (request.type) {
     case "register":

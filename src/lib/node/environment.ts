@@ -74,7 +74,6 @@ export const realEnvironment: NodeEnvironment = {
   serviceVersion: typeof __GRAFT_VERSION__ === "string" ? __GRAFT_VERSION__ : "0.0.0-unbuilt",
 };
 
-export { hasEcho } from "../nats/clients.ts";
 export type { Nats2Connection } from "../nats/login.ts";
 /** A connection that the application owns. The node uses the connection and leaves it open. */
 export type { NatsClientConnection as NatsConnection } from "../ports/nats-connection.ts";
@@ -91,6 +90,13 @@ export interface NodeSizes {
   readonly batchEntries?: number;
   /** The maximum size of a snapshot chunk on the wire. */
   readonly chunkBytes?: number;
+}
+
+export interface RecordingSettings {
+  /** How many bytes of recent events the node keeps. */
+  readonly bytes: number;
+  /** Where recordings are written. Null stands for the node's data folder. */
+  readonly folder: string | null;
 }
 
 export interface NodeOptions {
@@ -115,7 +121,7 @@ export interface NodeOptions {
   /** The sources from which the node may learn that a leader is gone. Default: all sources. */
   readonly hints?: HintSources;
   /** Default: no events are recorded. */
-  readonly recording?: { readonly bytes: number; readonly folder: string | null } | null;
+  readonly recording?: RecordingSettings | null;
   readonly log: Logger;
   readonly observer: NodeObserver;
 }

@@ -22,7 +22,7 @@ const JOBS_RUNNING = 7;
 const JOBS_AWAITED = 8;
 const SLOT_COUNT = 9;
 
-type Values = readonly (readonly [word: number, value: bigint])[];
+type Values = readonly (readonly [slot: number, value: bigint])[];
 const NO_LEASE: Values = [[UNTIL_NS, 0n]];
 
 const READ_TRIES = 100;

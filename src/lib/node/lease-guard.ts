@@ -297,7 +297,7 @@ export class LeaseGuard {
   #abortLost({ stop, lost }: Job): void {
     if (lost.signal.aborted) return;
     const node = this.#nodeId;
-    const reason = new GraftError("LEAD_LOST", `${node} has lost its lease of the lead`, { node });
+    const reason = new GraftError("LEAD_LOST", `${node} has lost its leader lease`, { node });
     // `lost` comes first, so that a listener of `signal` can tell a loss from a drain.
     lost.abort(reason);
     stop.abort(reason);

@@ -32,7 +32,6 @@ import { duplicateId, supervised, withErrorCode } from "../driver/driver-errors.
 import { ENVELOPE_BYTES_MAX } from "../driver/requests/admission.ts";
 import { latestChunks, SNAPSHOT_CHUNK_BYTES } from "../driver/snapshots/snapshot-manager.ts";
 import { GraftError, invalidOption } from "../errors.ts";
-import { adoptNats } from "../nats/connection.ts";
 import { securityFor } from "../nats/credentials.ts";
 import type { TransportLog } from "../nats/log.ts";
 import type { AppliedBlock } from "../ports/applied.ts";
@@ -51,13 +50,7 @@ import { openClusterKeys } from "../transport/cluster-keys.ts";
 import { hasDuplicate } from "../transport/duplicate-check.ts";
 import { LinkTransport, type NatsLink } from "../transport/link-transport.ts";
 import { type KeySource, noKeys } from "../wire/signature.ts";
-import {
-  type NatsConnection,
-  type NodeEnvironment,
-  type NodeOptions,
-  type NodeSizes,
-  realEnvironment,
-} from "./environment.ts";
+import { type NodeEnvironment, type NodeOptions, type NodeSizes, realEnvironment } from "./environment.ts";
 
 export type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../transport/link-transport.ts";
 
@@ -223,7 +216,7 @@ export class OpenNode {
    */
   async start(): Promise<Driver> {
     const { formation } = this;
-    if (formation === null) throw new GraftError("INVALID_OPTION", "a node is formed before it is started");
+    if (formation === null) throw invalidOption("formation", null, "a formation: call form before start");
     refuseShortTimeout(this.#options.timing, this.latest.configuration);
     if (this.#isRemoved) throw nodeRemoved(this.#options);
     this.#folderLost.signal.throwIfAborted();
@@ -284,10 +277,10 @@ export class OpenNode {
     if (known.length > 0 && known.every((member) => member.incarnation !== incarnation))
       log.warn(
         { node: nodeId },
-        "the cluster knows this node by another folder: its votes count for nothing until a change of members admits it",
+        "the cluster knows this node with another data folder, so its votes do not count until a membership change admits it",
       );
     const { tornBytes } = this.#storage.recovered;
-    if (tornBytes > 0) log.warn({ tornBytes }, "cut a write that was not finished from the end of the log");
+    if (tornBytes > 0) log.warn({ tornBytes }, "removed an unfinished write from the end of the log");
   }
 
   /** `first` is the configuration that the cluster was formed with. */
@@ -320,7 +313,7 @@ export class OpenNode {
       boot,
       onObservation: (observation) => observer.onObservation?.(observation),
       onWhy: (update) => {
-        log.info({ why: update.why, refined: update.refined }, "why the lead has changed");
+        log.info({ why: update.why, refined: update.refined }, "the leader has changed");
         observer.onWhy?.(update);
       },
     };
@@ -331,9 +324,9 @@ export class OpenNode {
     const { clusterName, nodeId } = this.#options;
     const { clock, serviceVersion: version } = this.#environment;
     const log = this.#warn;
-    const door = createNatsClientListener({ link: this.#link, clusterName, nodeId, log, clock });
-    if (version === undefined) return door;
-    const metered = new MeteredListener(door, clock);
+    const listener = createNatsClientListener({ link: this.#link, clusterName, nodeId, log, clock });
+    if (version === undefined) return listener;
+    const metered = new MeteredListener(listener, clock);
     startNatsService({ link: this.#link, clusterName, nodeId, version, listener: metered, clock, log });
     return new MembersListener({ listener: metered, link: this.#link, clusterName, host: this.#membersHost(), log });
   }
@@ -476,9 +469,6 @@ export async function openNode(
   if (link.status === "fulfilled") await link.value.close();
   throw storage.status === "rejected" ? storage.reason : link.status === "rejected" ? link.reason : new Error();
 }
-
-export const openNodeOver = (options: NodeOptions, connection: NatsConnection): Promise<OpenNode> =>
-  openNode(options, { ...realEnvironment, connect: async () => adoptNats(connection) });
 
 async function withMachine(
   options: NodeOptions,

@@ -27,23 +27,13 @@ import type { NatsAccess } from "../ports/nats.ts";
 import type { Formation } from "../ports/storage.ts";
 import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
 import type { NatsConnection } from "./environment.ts";
+import type { LeadOptions, RunOptions, Work } from "./lease-guard.ts";
 
 /**
  * The servers to connect to, or a connection of the application, which the node leaves open. Such a connection must not
  * use `noEcho`, and needs `maxReconnectAttempts: -1`.
  */
 export type RaftNats = NatsAccess | { readonly connection: NatsConnection };
-
-interface Leading {
-  /** Aborted when the work should stop: before a planned hand-over, or when the lease is lost. */
-  readonly signal: AbortSignal;
-  /** Aborted only when the lease is really gone. */
-  readonly lost: AbortSignal;
-  /** The leader's term. Send it with each external write, and let the receiver refuse a smaller one. */
-  readonly fencingToken: number;
-}
-
-type Work<T> = (lead: Leading) => Promise<T> | T;
 
 /** Controls the node's runtime, in a worker (`NodeHandle`) or in the caller's thread (`SameThreadEngine`). */
 export interface NodeEngine {
@@ -58,8 +48,8 @@ export interface NodeEngine {
   formAmongOthers(request: FormationRequest): Promise<Formation>;
   start(): Promise<void>;
   isLeader(): boolean;
-  lead<T>(work: Work<T>, options?: { readonly signal?: AbortSignal }): Promise<T>;
-  run(work: Work<unknown>, options?: { readonly signal?: AbortSignal }): Promise<void>;
+  lead<T>(work: Work<T>, options?: LeadOptions): Promise<T>;
+  run(work: Work<unknown>, options?: RunOptions): Promise<void>;
   /** Aborts the work and starts no more. Each call also exempts the work that makes it from being waited for. */
   drain(): Promise<void>;
   report(): Promise<NodeReport>;
@@ -99,6 +89,13 @@ export interface RaftNodeDeps {
   readonly nats: RaftNats;
 }
 
+/**
+ * One node of a Raft cluster. `startNode` creates it.
+ * @example
+ * const node = await startNode({ cluster: { name: "billing", size: 3 }, nats: { servers }, dataDir: "data/n1" });
+ * node.on("leaderChange", ({ leader }) => console.log(leader));
+ * await node.close();
+ */
 export class RaftNode {
   readonly protocol = "raft";
   readonly id: NodeId;
@@ -168,7 +165,7 @@ export class RaftNode {
    * @example
    * await node.lead(({ lost, fencingToken }) => migrate({ signal: lost, fencingToken }));
    */
-  lead<T>(work: Work<T>, options?: { readonly signal?: AbortSignal }): Promise<T> {
+  lead<T>(work: Work<T>, options?: LeadOptions): Promise<T> {
     return this.#deps.engine.lead(work, options);
   }
 
@@ -184,7 +181,7 @@ export class RaftNode {
    *   while (!signal.aborted) await sendNextInvoice(fencingToken);
    * });
    */
-  run(work: Work<unknown>, options?: { readonly signal?: AbortSignal }): Promise<void> {
+  run(work: Work<unknown>, options?: RunOptions): Promise<void> {
     return this.#deps.engine.run(work, options);
   }
 
@@ -277,6 +274,11 @@ export class RaftNode {
     return this;
   }
 
+  /**
+   * Removes a listener.
+   * @example
+   * node.off("stateChange", listener);
+   */
   off<Type extends keyof RaftNodeEvents>(type: Type, listener: Listener<RaftNodeEvents[Type]>): this {
     this.#listenersOf(type).remove(listener);
     return this;

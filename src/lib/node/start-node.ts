@@ -5,8 +5,9 @@
 import { type GraftNode, type GraftNodeEvents, type GraftNodeOptions, startGraftNode } from "../compat/graft-node.ts";
 import { invalidOption, isRecord } from "../errors.ts";
 import type { Listener } from "../platform/listeners.ts";
+import type { RaftNodeOptions } from "./options.ts";
 import type { RaftNode } from "./raft-node.ts";
-import { type RaftNodeOptions, startRaftNode } from "./start-raft-node.ts";
+import { startRaftNode } from "./start-raft-node.ts";
 
 /** The members that nodes of both protocols have. All but `close` are synchronous. */
 export interface ElectedNode extends Pick<GraftNode, "id" | "state" | "leader" | "term" | "isLeader" | "close"> {
@@ -25,16 +26,26 @@ export interface InThread {
  * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, STATE_*, STORAGE_FAILED. Nothing stays open after a failed
  * start.
  * @example
- * ```ts
  * const node = await startNode({
  *   protocol: "graft",
  *   cluster: { name: "zy_cluster", size: 3 },
  *   nats: { servers: "nats://127.0.0.1:4222" },
  *   dataDir: "data/n1",
  * });
- * ```
  */
 export function startNode(options: GraftNodeOptions & InThread): Promise<GraftNode>;
+/**
+ * Starts a Raft node, and resolves once it belongs to a cluster and receives its messages. Stop the node with `node.close()`.
+ * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, LOG_DAMAGED, STORAGE_FAILED, MACHINE_UNUSABLE, CLUSTER_FULL,
+ * CLUSTER_SUPERVISED, NODE_REMOVED, DUPLICATE_ID. Nothing stays open after a failed start.
+ * @example
+ * const node = await startNode({
+ *   cluster: { name: "billing", size: 3 },
+ *   nats: { servers: "nats://127.0.0.1:4222" },
+ *   dataDir: "data/n1",
+ * });
+ * await node.run(({ signal }) => sendInvoices(signal));
+ */
 export function startNode(options: RaftNodeOptions): Promise<RaftNode>;
 export async function startNode(
   options: (GraftNodeOptions & InThread) | RaftNodeOptions,

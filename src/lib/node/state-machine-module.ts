@@ -11,10 +11,6 @@ import { pathToFileURL } from "node:url";
 import { GraftError, invalidOption, reasonOf } from "../errors.ts";
 import type { StateMachine, StateMachineFactory } from "../ports/state-machine.ts";
 
-declare const __import: ((url: string) => Promise<Readonly<Record<string, unknown>>>) | undefined;
-
-const importModule = typeof __import === "undefined" ? (url: string) => import(url) : __import;
-
 const METHODS = ["apply", "query", "snapshot", "restore"] as const;
 
 /**
@@ -37,7 +33,7 @@ export function machineUrl(module: string | URL): string {
 export async function loadMachine(url: string): Promise<StateMachineFactory> {
   let create: unknown;
   try {
-    ({ createStateMachine: create } = await importModule(url));
+    ({ createStateMachine: create } = await import(url));
   } catch (cause) {
     throw unusable(url, reasonOf(cause), cause);
   }
@@ -53,7 +49,8 @@ export async function loadMachine(url: string): Promise<StateMachineFactory> {
       machine.catch(() => undefined); // Nothing awaits the promise, and its rejection must not end the process.
       throw unusable(url, "createStateMachine returns a promise, but it must return the state machine itself");
     }
-    if (!isMachine(machine)) throw unusable(url, `createStateMachine gives nothing with ${METHODS.join(", ")}`);
+    if (!isMachine(machine))
+      throw unusable(url, `createStateMachine must return an object with the methods ${METHODS.join(", ")}`);
     return withCopiedInputs(machine);
   };
 }
@@ -83,15 +80,11 @@ export async function openWithMachineCheck<Node>(
   return node;
 }
 
-function machineMissing(folder: string): GraftError {
-  const values = { option: "stateMachine", value: "none", allowed: `the module with which ${folder} was written` };
-  return new GraftError("INVALID_OPTION", `${folder} is of a state machine of its own, and none was given`, values);
-}
+const machineMissing = (folder: string): GraftError =>
+  invalidOption("stateMachine", "none", `the module with which ${folder} was written`);
 
-function machineOfAnother(folder: string): GraftError {
-  const values = { option: "stateMachine", value: "given", allowed: `none: ${folder} is of the key-value store` };
-  return new GraftError("INVALID_OPTION", `${folder} is of the key-value store, and another machine was given`, values);
-}
+const machineOfAnother = (folder: string): GraftError =>
+  invalidOption("stateMachine", "given", `none: ${folder} was written by the key-value store`);
 
 /**
  * Copies each command and query. Entries that were read from disk are Buffers and others are plain arrays, so

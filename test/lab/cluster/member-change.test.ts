@@ -1,4 +1,4 @@
-/** A change of members whose leader is lost on the way (DESIGN 3.10). */
+/** A change of members whose leader is lost on the way. */
 import { describe, expect, test } from "vitest";
 import { changeThroughLeader, formationByLeader, type Leaders } from "../../../src/lab/cluster/member-change.ts";
 import { configurationOfVoters } from "../../../src/lib/core/types.ts";

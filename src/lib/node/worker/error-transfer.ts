@@ -38,7 +38,7 @@ const packThrown = (value: unknown): Packed => (value instanceof Error ? { error
 /** Replaces Comlink's handler for thrown values in this thread. */
 export function installErrorTransfer(): void {
   const original = transferHandlers.get("throw");
-  if (original === undefined) throw new Error("this Comlink has no handler for what is thrown");
+  if (original === undefined) throw new Error("this version of Comlink has no handler for thrown values");
   transferHandlers.set("throw", {
     canHandle: original.canHandle,
     serialize: (thrown: { value: unknown }) => [packThrown(thrown.value), []],

@@ -5,7 +5,6 @@
  * never hangs.
  */
 
-import { requireLog } from "../../../lab/cluster/data-folder.ts";
 import type { MemberChange } from "../../core/event.ts";
 import type { Member, NodeId } from "../../core/types.ts";
 import type { StateHash } from "../../driver/apply/state-hash.ts";
@@ -17,10 +16,13 @@ import type { FormationRequest } from "../../ports/formation.ts";
 import type { Formation } from "../../ports/storage.ts";
 import { checkedChange, checkedRequest, checkFile, checkTarget, checkTransferable } from "../arguments.ts";
 import type { LeadOptions, RunOptions, Work } from "../lease-guard.ts";
-import { NodeWorker, type NodeWorkerOptions, type WorkerExit } from "./node-worker.ts";
+import { requireLog } from "../require-log.ts";
+import type { NodeWorker, NodeWorkerOptions, WorkerExit } from "./node-worker.ts";
 import type { NodeEvent, OpenedNode, PlainError } from "./protocol.ts";
 
-export interface NodeHooks {
+export interface NodeHooks<Worker extends NodeWorker = NodeWorker> {
+  /** Creates the worker for each run of the node. */
+  spawn(options: NodeWorkerOptions, onEvent: (event: NodeEvent) => void): Worker;
   /** Receives the node's events in the order in which they were sent. */
   onEvent(node: NodeId, event: NodeEvent): void;
   /** Called when the worker of a node that had started has exited. */
@@ -31,12 +33,19 @@ export interface NodeHooks {
 
 const CLOSE_MS = 5_000;
 
-export class NodeHandle {
+/**
+ * A node that runs in a worker thread of this process. `Cluster.node` returns one, with further methods for faults.
+ * @example
+ * const node: NodeHandle = cluster.node("n1");
+ * await node.crash();
+ * await node.restart();
+ */
+export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
   readonly id: NodeId;
   readonly #options: NodeWorkerOptions;
   readonly #natsServers: () => Promise<readonly string[]>;
-  readonly #hooks: NodeHooks;
-  #worker: NodeWorker;
+  readonly #hooks: NodeHooks<Worker>;
+  #worker: Worker;
   /** The worker that a caller has asked to stop. */
   #dismissed: NodeWorker | null = null;
   #dismissals = 0;
@@ -46,12 +55,12 @@ export class NodeHandle {
   #starting: Promise<unknown> = Promise.resolve();
 
   /** The running worker, or the last one. @internal */
-  protected get worker(): NodeWorker {
+  protected get worker(): Worker {
     return this.#worker;
   }
 
   /** Spawns the first worker at once. @internal */
-  constructor(options: NodeWorkerOptions, natsServers: () => Promise<readonly string[]>, hooks: NodeHooks) {
+  constructor(options: NodeWorkerOptions, natsServers: () => Promise<readonly string[]>, hooks: NodeHooks<Worker>) {
     checkTransferable("nats", options.security);
     this.id = options.nodeId;
     this.#options = options;
@@ -345,9 +354,9 @@ export class NodeHandle {
     this.onRespawn();
   }
 
-  #spawn(): NodeWorker {
+  #spawn(): Worker {
     let hasStarted = false;
-    const worker = new NodeWorker(this.#options, (event) => {
+    const worker = this.#hooks.spawn(this.#options, (event) => {
       if (event.type === "started") hasStarted = true;
       this.#hooks.onEvent(this.id, event);
     });

@@ -8,20 +8,24 @@ import { once } from "node:events";
 import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
 import { type Remote, wrap } from "comlink";
 import nodeEndpoint from "comlink/dist/esm/node-adapter.mjs";
-import { threadStarts, WORKER_LIMITS } from "../../../lab/cluster/memory.ts";
 import { GraftError } from "../../errors.ts";
 import { LeaseCell, newLeaseBuffer } from "../lease-cell.ts";
 import { DRAIN_MS_DEFAULT, LeaseGuard } from "../lease-guard.ts";
 import { installErrorTransfer } from "./error-transfer.ts";
-import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
-import { makeWayForOthers } from "./os-thread.ts";
-import type { NodeApi, NodeEvent, NodeWorkerData, PlainError } from "./protocol.ts";
-import { workerFile } from "./worker-file.ts";
+import type { LogLevel, NodeApi, NodeEvent, NodeSettings, NodeWorkerData, PlainError } from "./protocol.ts";
+import { WORKER_LIMITS, workerFile } from "./worker-file.ts";
 
-export type NodeWorkerOptions = Omit<NodeWorkerData, "events" | "lease" | "freeze" | "drainMs"> & {
+export interface NodeWorkerOptions extends Omit<NodeSettings, "drainMs"> {
   /** Default 10,000. */
   readonly drainMs?: number;
-};
+  readonly logLevel: LogLevel;
+}
+
+/** Selects the file in workers/ that calls `serveNode`. `data` is added to its `workerData`. */
+export interface WorkerScript {
+  readonly name: string;
+  readonly data?: object;
+}
 
 /** When and how a worker exited. */
 export interface WorkerExit {
@@ -42,58 +46,45 @@ const LINGER_MS = 500;
 
 installErrorTransfer();
 
-export class NodeWorker {
+export class NodeWorker<Api extends NodeApi = NodeApi> {
   readonly #nodeId: string;
   readonly #worker: Worker;
-  readonly #api: Remote<NodeApi>;
+  readonly #api: Remote<Api>;
   readonly #calls = new Set<(error: GraftError) => void>();
   readonly guard: LeaseGuard;
-  readonly #freeze: FreezeCell;
+  readonly #onEvent: (event: NodeEvent) => void;
   #error: PlainError | null = null;
   #hasExited = false;
   #hasAnnouncedStop = false;
   #hasReportedStop = false;
   #isTerminated = false;
   #exitedAtMs = 0;
-  #threadId: number | null = null;
-  #freezing: Promise<void> = Promise.resolve();
-  #onFreezing: () => void = () => undefined;
-  readonly #hasStarted = threadStarts();
   /**
    * Resolves when the worker has exited: to the error that stopped it, or to null if it was closed or terminated on
    * request.
    */
   readonly ended: Promise<PlainError | null>;
 
-  constructor(options: NodeWorkerOptions, onEvent: (event: NodeEvent) => void) {
-    this.#nodeId = options.nodeId;
+  constructor(
+    options: NodeWorkerOptions,
+    onEvent: (event: NodeEvent) => void,
+    script: WorkerScript = { name: "raft-node" },
+  ) {
+    const { nodeId, drainMs = DRAIN_MS_DEFAULT } = options;
+    this.#nodeId = nodeId;
+    this.#onEvent = onEvent;
     const { port1, port2 } = new MessageChannel();
     const lease = newLeaseBuffer();
-    const { drainMs = DRAIN_MS_DEFAULT } = options;
-    this.guard = new LeaseGuard(options.nodeId, new LeaseCell(lease), drainMs);
-    const freeze = newFreezeBuffer();
-    this.#freeze = new FreezeCell(freeze);
-    const workerData: NodeWorkerData = { ...options, drainMs, lease, freeze, events: port2 };
-    this.#worker = new Worker(workerFile("raft-node"), {
+    this.guard = new LeaseGuard(nodeId, new LeaseCell(lease), drainMs);
+    const workerData: NodeWorkerData = { ...options, ...script.data, drainMs, lease, events: port2 };
+    this.#worker = new Worker(workerFile(script.name), {
       workerData,
       transferList: [port2],
-      name: options.nodeId,
+      name: nodeId,
       resourceLimits: WORKER_LIMITS,
     });
-    this.#api = wrap<NodeApi>(nodeEndpoint(this.#worker));
-    port1.on("message", (event: NodeEvent) => {
-      if (event.type === "thread") this.#threadId = event.id;
-      if (event.type === "freezing") this.#onFreezing();
-      if (event.type === "started") this.#hasStarted();
-      if (event.type === "announce" && event.announcement.to.role === "stopped") this.#hasAnnouncedStop = true;
-      if (event.type === "stopped") {
-        this.#error = event.error;
-        this.#hasReportedStop = true;
-        setTimeout(() => void this.#worker.terminate(), LINGER_MS).unref();
-      }
-      if (event.type === "lease") this.guard.poll();
-      onEvent(event);
-    });
+    this.#api = wrap<Api>(nodeEndpoint(this.#worker));
+    port1.on("message", (event: NodeEvent) => this.handle(event));
     this.#worker.on("error", (error: unknown) => {
       // Once the node has reported its stop, errors from leftovers of the state machine are ignored.
       if (!this.#hasReportedStop) this.#error = uncaughtError(this.#nodeId, error);
@@ -127,7 +118,7 @@ export class NodeWorker {
    * Calls the worker's API.
    * @throws GraftError NODE_STOPPED if the worker has exited or exits before it answers; otherwise the node's own error
    */
-  call<T>(invoke: (api: Remote<NodeApi>) => Promise<T>): Promise<T> {
+  call<T>(invoke: (api: Remote<Api>) => Promise<T>): Promise<T> {
     if (this.#hasExited) return Promise.reject(this.#stopped());
     return new Promise<T>((resolve, reject) => {
       this.#calls.add(reject);
@@ -137,28 +128,22 @@ export class NodeWorker {
     });
   }
 
-  freeze(forMs: number | null): Promise<void> {
-    const isFrozen = this.#freeze.isFrozen;
-    this.#freeze.set(forMs);
-    if (!isFrozen) {
-      const begins = new Promise<void>((resolve) => {
-        this.#onFreezing = resolve;
-      });
-      this.#freezing = Promise.race([begins, this.call((api) => api.freeze())]);
-    }
-    return this.#freezing;
-  }
-
-  thaw(): void {
-    this.#freeze.thaw();
-  }
-
   /** Ends the worker at once, without flushing anything. */
   async terminate(): Promise<void> {
     this.#isTerminated = true;
-    if (!this.#hasExited) makeWayForOthers(this.#threadId);
     await this.#worker.terminate();
     await this.ended;
+  }
+
+  protected handle(event: NodeEvent): void {
+    if (event.type === "announce" && event.announcement.to.role === "stopped") this.#hasAnnouncedStop = true;
+    if (event.type === "stopped") {
+      this.#error = event.error;
+      this.#hasReportedStop = true;
+      setTimeout(() => void this.#worker.terminate(), LINGER_MS).unref();
+    }
+    if (event.type === "lease") this.guard.poll();
+    this.#onEvent(event);
   }
 
   async #end(events: MessagePort): Promise<PlainError | null> {
@@ -172,7 +157,6 @@ export class NodeWorker {
     );
     await Promise.all([exited, once(events, "close")]);
     this.#hasExited = true;
-    this.#hasStarted();
     this.guard.close(this.#error === null ? null : errorFrom(this.#error));
     return this.#error;
   }

@@ -1,5 +1,11 @@
-/** Where the built workers lie: beside the bundle that runs, or under dist/ when the sources run (in tests). */
-export function workerFile(name: "raft-node" | "broker"): URL {
+/** Locates the built workers, and holds the resource limits with which they are spawned. */
+import type { ResourceLimits } from "node:worker_threads";
+
+/** V8 turns this into two semi-spaces of 4 MB. Larger ones would not help, because what survives them is the log. */
+export const WORKER_LIMITS: ResourceLimits = { maxYoungGenerationSizeMb: 12 };
+
+/** Returns the bundle of `workers/<name>.ts`. It lies beside the running bundle, or in dist/ when tests run the sources. */
+export function workerFile(name: string): URL {
   const fromSources = import.meta.url.endsWith(".ts");
-  return new URL(fromSources ? `../../../../dist/workers/${name}.cjs` : `./workers/${name}.cjs`, import.meta.url);
+  return new URL(fromSources ? `../../../../dist/workers/${name}.js` : `./workers/${name}.js`, import.meta.url);
 }

@@ -1,14 +1,11 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import { NodeWorker, type NodeWorkerOptions } from "../../../../src/lib/node/worker/node-worker.ts";
-import { makeWayForOthers } from "../../../../src/lib/node/worker/os-thread.ts";
 import type { NodeEvent } from "../../../../src/lib/node/worker/protocol.ts";
 import { nobodysAddress, silentServer, testFolder, workerOptions } from "../../../support/live-cluster.ts";
-
-vi.mock("../../../../src/lib/node/worker/os-thread.ts", { spy: true });
 
 interface Spawned {
   readonly life: NodeWorker;
@@ -115,7 +112,7 @@ describe("the end of a worker", () => {
     const { life, events } = await spawn();
     await life.call((api) => api.close());
     expect(await life.ended).toBeNull();
-    expect(events).toMatchObject([{ type: "thread" }, { type: "stopped", error: null }]);
+    expect(events).toMatchObject([{ type: "stopped", error: null }]);
   });
 
   test("comes by itself, too, where the state machine still holds the thread", async () => {
@@ -167,32 +164,5 @@ describe("the end of a worker", () => {
     expect(await life.ended).toMatchObject({ code: "NODE_STOPPED", message: expect.stringContaining("no such level") });
     expect(await call).toMatchObject({ code: "NODE_STOPPED" });
     expect(life.hasExited).toBe(true);
-  });
-});
-
-test("a worker that is to stand still hears nothing more, not even what was sent right behind that", async () => {
-  const { life } = await spawn();
-  expect(await errorOf(life.call((api) => api.report()))).toMatchObject(STOPPED);
-  const [fromMs, forMs] = [performance.now(), 1_000];
-  const frozen = life.freeze(forMs);
-  const answer = errorOf(life.call((api) => api.report()));
-  await frozen;
-  expect(performance.now() - fromMs).toBeLessThan(forMs);
-  expect(await answer).toMatchObject(STOPPED);
-  expect(performance.now() - fromMs).toBeGreaterThanOrEqual(forMs - 1);
-});
-
-describe("a worker that is terminated", () => {
-  test("leaves the cores to those that live on, and once it is gone nobody's priority is touched", async () => {
-    const options = workerOptions(await testFolder());
-    const { life, first } = await new Promise<{ life: NodeWorker; first: NodeEvent }>((resolve) => {
-      const life = new NodeWorker(options, (first) => resolve({ life, first }));
-    });
-    const id = process.platform === "linux" ? expect.any(Number) : null;
-    expect(first).toEqual({ type: "thread", id });
-    vi.mocked(makeWayForOthers).mockClear();
-    await life.terminate();
-    await life.terminate();
-    expect(vi.mocked(makeWayForOthers).mock.calls).toEqual([[id]]);
   });
 });

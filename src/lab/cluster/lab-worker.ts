@@ -1,0 +1,49 @@
+/** The parent thread's side of `workers/lab-node.ts`: a node worker that accepts faults and can be frozen. */
+import { NodeWorker, type NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
+import type { NodeApi, NodeEvent } from "../../lib/node/worker/protocol.ts";
+import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
+import type { FaultApi, LabEvent } from "./lab-protocol.ts";
+import { threadStarts } from "./memory.ts";
+
+export class LabWorker extends NodeWorker<NodeApi & FaultApi> {
+  readonly #freezeCell: FreezeCell;
+  readonly #onStarted: () => void;
+  readonly #onTorn: () => void;
+  #freezing: Promise<void> = Promise.resolve();
+  #onFreezing: () => void = () => undefined;
+
+  /** `onTorn` is called when the worker is about to exit in the middle of a write. */
+  constructor(options: NodeWorkerOptions, onEvent: (event: NodeEvent) => void, onTorn: () => void = () => undefined) {
+    const freeze = newFreezeBuffer();
+    const onStarted = threadStarts();
+    super(options, onEvent, { name: "lab-node", data: { freeze } });
+    this.#freezeCell = new FreezeCell(freeze);
+    this.#onStarted = onStarted;
+    this.#onTorn = onTorn;
+    void this.ended.then(onStarted);
+  }
+
+  /** Freezes the thread while its sockets stay open, and resolves once it is frozen. With null, only `thaw` ends the freeze. */
+  freeze(forMs: number | null): Promise<void> {
+    const { isFrozen } = this.#freezeCell;
+    this.#freezeCell.set(forMs);
+    if (!isFrozen) {
+      const begins = new Promise<void>((resolve) => {
+        this.#onFreezing = resolve;
+      });
+      this.#freezing = Promise.race([begins, this.call((api) => api.freeze())]);
+    }
+    return this.#freezing;
+  }
+
+  thaw(): void {
+    this.#freezeCell.thaw();
+  }
+
+  protected override handle(event: LabEvent): void {
+    if (event.type === "started") this.#onStarted();
+    if (event.type === "freezing") this.#onFreezing();
+    else if (event.type === "torn") this.#onTorn();
+    else super.handle(event);
+  }
+}

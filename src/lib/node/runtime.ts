@@ -1,0 +1,211 @@
+/**
+ * Runs one Raft node from `open` to `close`. Both thread modes use this class: a worker exposes it to its parent
+ * (`worker/serve-node.ts`), and `same-thread.ts` calls it directly.
+ *
+ * `close` may be called at any moment. A resource that finishes opening after that is closed at once.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import type { FormationDriver } from "../bootstrap/formation-driver.ts";
+import type { MemberChange } from "../core/event.ts";
+import type { TransferBy } from "../diagnostics/leader-change/observation.ts";
+import type { StateHash } from "../driver/apply/state-hash.ts";
+import type { Driver } from "../driver/driver.ts";
+import type { NodeReport } from "../driver/report.ts";
+import { GraftError } from "../errors.ts";
+import type { ClientRequest, ClientResponse } from "../ports/client-listener.ts";
+import type { FormationRequest, FormationWait } from "../ports/formation.ts";
+import type { Logger } from "../ports/log.ts";
+import type { Formation } from "../ports/storage.ts";
+import type { NodeEnvironment, NodeObserver, NodeOptions } from "./environment.ts";
+import type { LeaseCell } from "./lease-cell.ts";
+import { type OpenNode, openNode } from "./open-node.ts";
+import { loadMachine, openWithMachineCheck } from "./state-machine-module.ts";
+import type { NodeApi, NodeSettings, OpenedNode } from "./worker/protocol.ts";
+
+export interface RuntimeObserver extends Pick<NodeObserver, "onAnnounce" | "onObservation" | "onWhy"> {
+  onStarted?(): void;
+  onWait(on: FormationWait): void;
+  /** The lease has begun or ended. The shared cell already holds the new value. */
+  onLeaseChange(): void;
+  /** A drain has begun or ended. This is called in the middle of a step of the driver. */
+  onDrainChange(): void;
+  /** Called once, when the node has released its folder and its connection, even if it never started. */
+  onStopped(error: GraftError | null): void;
+}
+
+export interface RuntimeDeps {
+  readonly environment: NodeEnvironment;
+  readonly lease: LeaseCell;
+  readonly log: Logger;
+  readonly observer: RuntimeObserver;
+}
+
+/** This delay lets the first election go first. A process that forms a cluster listens for longer than this. */
+const ANSWER_AFTER_MS = 100;
+
+export class NodeRuntime implements NodeApi {
+  readonly #settings: NodeSettings;
+  readonly #deps: RuntimeDeps;
+  #node: OpenNode | null = null;
+  #forming: FormationDriver | null = null;
+  #starting: Promise<void> | null = null;
+  #driver: Driver | null = null;
+  #isClosing = false;
+  #hasStopped = false;
+
+  constructor(settings: NodeSettings, deps: RuntimeDeps) {
+    this.#settings = settings;
+    this.#deps = deps;
+  }
+
+  async open(natsServers: readonly string[]): Promise<OpenedNode> {
+    const { folder, stateMachine } = this.#settings;
+    const options = await this.#nodeOptions(natsServers);
+    if (this.#isClosing) throw this.#notRunning();
+    const open = (): Promise<OpenNode> => openNode(options, this.#deps.environment);
+    this.#node = await openWithMachineCheck(folder, stateMachine !== null, open);
+    if (this.#isClosing) await this.#node.close();
+    const { identity, formation, latest } = this.#opened();
+    return { incarnation: identity.incarnation, formation, latest };
+  }
+
+  form(formation: Formation): Promise<void> {
+    return this.#opened().form(formation);
+  }
+
+  refuseSecondCluster(size: number, leaseMs: number): Promise<void> {
+    return this.#opened().refuseSecondCluster(size, leaseMs);
+  }
+
+  async formAmongOthers(request: FormationRequest): Promise<Formation> {
+    return this.#runFormation(this.#opened(), request, (on) => this.#deps.observer.onWait(on));
+  }
+
+  /** Further calls share the first start, because a second driver would write to the same log. */
+  start(): Promise<void> {
+    this.#starting ??= this.#start();
+    return this.#starting;
+  }
+
+  report(): NodeReport {
+    return this.#running().report();
+  }
+
+  request(request: ClientRequest): Promise<ClientResponse> {
+    return new Promise((resolve) => this.#running().request(request, resolve));
+  }
+
+  takeSnapshot(): void {
+    this.#running().takeSnapshot();
+  }
+
+  async transferLeadership(to: string | null, by: TransferBy): Promise<void> {
+    return this.#running().transferLeadership(to, by);
+  }
+
+  async changeMembers(change: MemberChange, timeoutMs: number): Promise<void> {
+    return this.#running().changeMembers(change, timeoutMs);
+  }
+
+  async leave(timeoutMs: number): Promise<void> {
+    if (this.#forming === null || this.#hasStopped) throw this.#notRunning();
+    return this.#forming.leave(timeoutMs);
+  }
+
+  formation(): Formation {
+    return this.#running().formation();
+  }
+
+  async stateHash(): Promise<StateHash> {
+    return this.#running().stateHash();
+  }
+
+  async dumpRecording(file: string | null): Promise<string> {
+    return this.#running().dumpRecording(file);
+  }
+
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    this.#forming?.close();
+    if (this.#driver !== null) return this.#driver.close();
+    await this.#node?.close();
+    this.#stopped(null);
+  }
+
+  async #nodeOptions(natsServers: readonly string[]): Promise<NodeOptions> {
+    const { stateMachine, clusterKeyFile, drainMs, ...settings } = this.#settings;
+    const { environment, lease: cell, log, observer } = this.#deps;
+    return {
+      ...settings,
+      ...(stateMachine === null ? {} : { createStateMachine: await loadMachine(stateMachine) }),
+      ...(clusterKeyFile === null ? {} : { clusterKeyFile }),
+      natsServers,
+      log,
+      observer: {
+        work: cell.work.forDriver(drainMs, () => observer.onDrainChange()),
+        onLease: (lease) => {
+          // Write the shared lease cell before notifying the application's thread, which reads it.
+          if (cell.write(lease, () => environment.clock.nowMs())) observer.onLeaseChange();
+        },
+        onAnnounce: (announcement) => observer.onAnnounce(announcement),
+        onObservation: (observation) => observer.onObservation?.(observation),
+        onWhy: (update) => observer.onWhy?.(update),
+        onStopped: (error) => this.#stopped(error),
+      },
+    };
+  }
+
+  async #start(): Promise<void> {
+    this.#driver = await this.#opened().start();
+    this.#deps.observer.onStarted?.();
+    if (this.#forming === null) void this.#answerNewcomers(this.#opened());
+  }
+
+  async #runFormation(
+    node: OpenNode,
+    request: FormationRequest,
+    onWait: (on: FormationWait) => void,
+  ): Promise<Formation> {
+    this.#forming = await node.openFormation({ ...request, onWait });
+    if (this.#isClosing) this.#forming.close();
+    return this.#forming.run();
+  }
+
+  /**
+   * A cluster that a supervisor has formed must also answer formation requests. Otherwise a process that starts later would
+   * find the name unused and form a second cluster.
+   */
+  async #answerNewcomers(node: OpenNode): Promise<void> {
+    await sleep(ANSWER_AFTER_MS, undefined, { ref: false });
+    if (this.#isClosing) return;
+    try {
+      await this.#runFormation(node, { aim: "answer", size: null, leaseMs: 0 }, () => undefined);
+    } catch (err) {
+      if (!this.#isClosing)
+        this.#deps.log.warn({ err }, "the node cannot answer the formation requests of new processes");
+    }
+  }
+
+  #stopped(error: GraftError | null): void {
+    if (this.#hasStopped) return;
+    this.#hasStopped = true;
+    this.#isClosing = true;
+    this.#forming?.close();
+    this.#deps.observer.onStopped(error);
+  }
+
+  #opened(): OpenNode {
+    if (this.#node === null || this.#isClosing) throw this.#notRunning();
+    return this.#node;
+  }
+
+  #running(): Driver {
+    if (this.#driver === null || this.#hasStopped) throw this.#notRunning();
+    return this.#driver;
+  }
+
+  #notRunning(): GraftError {
+    const { nodeId: node } = this.#settings;
+    return new GraftError("NODE_STOPPED", `${node} is not running`, { node });
+  }
+}
