@@ -8,8 +8,8 @@
 import { Worker } from "node:worker_threads";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { openBroker } from "../../src/lab/cluster/broker-handle.ts";
-import { WORKER_LIMITS } from "../../src/lab/cluster/memory.ts";
 import { createRequester, type Requester } from "../../src/lib/client/requester.ts";
+import { WORKER_LIMITS } from "../../src/lib/node/worker/worker-file.ts";
 import type { NatsLink } from "../../src/lib/transport/link-transport.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 import type { BenchBroker } from "../arguments.ts";

@@ -1,8 +1,8 @@
 /** What JavaScript callers pass by mistake to a node or a cluster is answered with a GraftError, and harms nothing. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
+import { checkOptions } from "../../src/lab/cluster/options.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
-import { checkOptions } from "../../src/lib/node/options.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
 import { nobodysAddress, STEADY, testFolder } from "../support/live-cluster.ts";
 import { ownCluster } from "./own-cluster.ts";

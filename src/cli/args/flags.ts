@@ -4,8 +4,9 @@
  */
 
 import { CHAOS_LEVELS } from "../../lab/chaos/plan.ts";
+import { BROKERS } from "../../lab/cluster/options.ts";
 import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../lib/core/types.ts";
-import { BROKERS, CLUSTER_SIZE_MAX } from "../../lib/node/options.ts";
+import { CLUSTER_SIZE_MAX } from "../../lib/node/options.ts";
 import { LOG_LEVELS } from "../../lib/node/worker/protocol.ts";
 import type { OptionKind } from "./command-line.ts";
 import { NATS_FLAGS, type NatsSwitchName, type NatsValueName } from "./nats-flags.ts";

@@ -20,7 +20,7 @@ import {
   type Timing,
 } from "../core/types.ts";
 import { createEventBus } from "../diagnostics/leader-change/event-bus.ts";
-import type { LeaderChangeDeps } from "../diagnostics/leader-change/recorder.ts";
+import { type LeaderChangeDeps, LeaderChangeRecorder } from "../diagnostics/leader-change/recorder.ts";
 import { createAppliedPublisher } from "../diagnostics/metrics/applied-publisher.ts";
 import { MeteredListener } from "../diagnostics/metrics/metered-listener.ts";
 import { startNatsService } from "../diagnostics/metrics/micro-service.ts";
@@ -242,6 +242,7 @@ export class OpenNode {
     const { id: nodeId, incarnation } = this.#self;
     const state = this.#stateOf(configuration);
     const boot = environment.randomHex();
+    const recorderDeps = this.#recorderDeps(boot);
     return new Driver({
       state,
       identity: { clusterName, clusterId, nodeId, incarnation },
@@ -264,7 +265,8 @@ export class OpenNode {
       log,
       observer,
       recorder: recorderOf(this.#options, environment, state),
-      leaderChanges: this.#recorderDeps(boot),
+      leaderChanges:
+        recorderDeps && ((conditions) => new LeaderChangeRecorder(recorderDeps, state, environment.clock, conditions)),
       onBlock: this.#appliedPublisher(clusterId),
     });
   }

@@ -4,14 +4,14 @@ import { DataFolder } from "../../../src/lab/cluster/data-folder.ts";
 import { FaultInjector } from "../../../src/lab/cluster/faults/fault-injector.ts";
 import { faultyCluster } from "../../../src/lab/cluster/faults/faulty-cluster.ts";
 import { shortageOf } from "../../../src/lab/cluster/faults/quorum.ts";
+import { FreezeCell, newFreezeBuffer } from "../../../src/lab/cluster/freeze-cell.ts";
+import { LabWorker } from "../../../src/lab/cluster/lab-worker.ts";
 import type { NodeFaults } from "../../../src/lab/faults/node-faults.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import type { Fault } from "../../../src/lab/scenario/language/syntax.ts";
 import { faultText } from "../../../src/lab/scenario/language/write-fault.ts";
 import type { NodeReport } from "../../../src/lib/driver/report.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { FreezeCell, newFreezeBuffer } from "../../../src/lib/node/worker/freeze-cell.ts";
-import { NodeWorker } from "../../../src/lib/node/worker/node-worker.ts";
 import { sourcesUnder } from "../../style/sources.ts";
 import { STEADY, testFolder, workerOptions } from "../../support/live-cluster.ts";
 import { ended, faultBench, nobody } from "./bench.ts";
@@ -244,7 +244,7 @@ test("a thread that stands still goes on by itself at its moment, though nobody 
 });
 
 test("a pause is in force at once, also where the one before has just ended and the thread is not awake yet", async () => {
-  const worker = new NodeWorker(workerOptions(await testFolder()), () => undefined);
+  const worker = new LabWorker(workerOptions(await testFolder()), () => undefined);
   onTestFinished(() => worker.terminate());
   for (let pauses = 0; pauses < 200; pauses += 1) {
     await worker.freeze(60_000);
@@ -359,24 +359,20 @@ const BAD: NodeFaults = {
 };
 
 describe("a worker", () => {
-  const opened = async (faulty: boolean, faults = BAD): Promise<unknown> => {
-    const worker = new NodeWorker(workerOptions(await testFolder(), { faulty }), () => undefined);
+  const opened = async (faults = BAD): Promise<unknown> => {
+    const worker = new LabWorker(workerOptions(await testFolder()), () => undefined);
     onTestFinished(() => worker.terminate());
     await worker.call((api) => api.setFaults(faults));
     return worker.call((api) => api.open(["nats://me:s3cret@127.0.0.1:1"])).catch((error: unknown) => error);
   };
 
-  test("that is not made for faults has its ports unwrapped: none takes effect", async () => {
-    expect(await opened(false)).toMatchObject({ code: "NATS_UNREACHABLE" });
-  });
-
-  test("that is made for them meets them from its first call on", async () => {
-    expect(await opened(true)).toMatchObject({ message: expect.stringContaining("EIO") });
+  test("of the lab meets its faults from its first call on", async () => {
+    expect(await opened()).toMatchObject({ message: expect.stringContaining("EIO") });
   });
 
   test("that is cut off from NATS names the server without the password in its address", async () => {
     const message = "No NATS server answered at nats://127.0.0.1:1, because an injected fault disconnects this node.";
-    expect(await opened(true, { ...BAD, disk: null, tornWrite: false })).toMatchObject({ message });
+    expect(await opened({ ...BAD, disk: null, tornWrite: false })).toMatchObject({ message });
   });
 });
 

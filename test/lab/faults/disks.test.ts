@@ -50,7 +50,7 @@ test("a lead that is handed to a node whose disk is full is not taken, and the r
   await putMs(10_000);
   await until(one, (report) => report.diskFull);
   await expect(cluster.node(leader).transferLeadership(one)).rejects.toMatchObject({
-    ...{ code: "TIMED_OUT", message: `${one} has not taken the lead over: its disk is full` },
+    ...{ code: "TIMED_OUT", message: `${one} did not take over leadership, because its disk is full` },
     values: { node: one, reason: "diskFull" },
   });
 });

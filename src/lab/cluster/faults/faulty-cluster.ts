@@ -4,7 +4,6 @@
 import { join } from "node:path";
 import type { NodeId } from "../../../lib/core/types.ts";
 import { GraftError, isGraftError } from "../../../lib/errors.ts";
-import type { CheckedOptions } from "../../../lib/node/options.ts";
 import { plainError } from "../../../lib/node/worker/error-transfer.ts";
 import type { NodeHandle } from "../../../lib/node/worker/node-handle.ts";
 import { withinMs } from "../../../lib/platform/within.ts";
@@ -12,6 +11,7 @@ import type { NodeFaults } from "../../faults/node-faults.ts";
 import { faultText } from "../../scenario/language/write-fault.ts";
 import type { DataFolder } from "../data-folder.ts";
 import type { ClusterEvent } from "../events.ts";
+import type { CheckedOptions } from "../options.ts";
 import type { ActiveFault } from "./active-fault.ts";
 import { notOurBroker } from "./check-fault.ts";
 import { flipBit } from "./flip-bit.ts";

@@ -6,8 +6,7 @@
  * The cluster option `network` is ignored here, because latencies are real.
  */
 import { randomBytes } from "node:crypto";
-import { type CheckedOptions, checkOptions } from "../../../lib/node/options.ts";
-import type { NodeSizes } from "../../../lib/node/worker/protocol.ts";
+import type { NodeSizes } from "../../../lib/node/environment.ts";
 import { withinMs as settledWithin } from "../../../lib/platform/within.ts";
 import type { NatsAccess } from "../../../lib/ports/nats.ts";
 import { History } from "../../checkers/history.ts";
@@ -16,6 +15,7 @@ import { type Watch, watchCluster } from "../../checkers/sentinel/watch.ts";
 import { type Cluster, startChecked } from "../../cluster/cluster.ts";
 import { firstIds } from "../../cluster/cluster-nodes.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
+import { type CheckedOptions, checkOptions } from "../../cluster/options.ts";
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../backend.ts";
 import type { Fault, Scenario, ScenarioCluster } from "../language/syntax.ts";
 import { type Failure, type PlayHandlers, play } from "../play.ts";
