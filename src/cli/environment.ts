@@ -1,6 +1,6 @@
 /**
- * What a command may touch of the process that runs it. Law: nothing in `cli/` reaches for `process`, a clock or a timer by
- * itself, so that a test can be all of them.
+ * The interfaces through which a command reaches its process. Commands use these instead of `process`, clocks and
+ * timers, so that tests can replace all of them.
  */
 
 import type { EnvVars } from "../i18n/language.ts";
@@ -13,37 +13,37 @@ import type { Why } from "../lib/diagnostics/leader-change/explain.ts";
 import type { NodeReport } from "../lib/driver/report.ts";
 import type { KvStore } from "./commands/kv-environment.ts";
 
-/** Where text goes. */
+/** A destination for text. */
 export interface Output {
   readonly isTTY?: boolean | undefined;
-  /** Of a terminal only; a terminal that does not know says 0 or undefined. */
+  /** The width of a terminal. It is 0 or undefined if the terminal does not report its size. */
   readonly columns?: number | undefined;
   readonly rows?: number | undefined;
   write(text: string): unknown;
 }
 
-/** `process.stdout` and `process.stderr` are such. */
+/** Implemented by `process.stdout` and `process.stderr`. */
 export interface OutputStream extends Output {
   on(event: "error", listener: (error: NodeJS.ErrnoException) => void): unknown;
   on(event: "resize", listener: () => void): unknown;
 }
 
-/** Where a person types; `process.stdin` is such. Raw: each key comes as it is pressed, Ctrl-C too. */
+/** Implemented by `process.stdin`. In raw mode each key arrives as it is pressed, including Ctrl-C. */
 export type InputStream = NodeJS.ReadableStream & {
   readonly isTTY?: boolean;
   setRawMode?(raw: boolean): unknown;
 };
 
-/** `SIGTSTP` and `SIGCONT`: Ctrl-Z and back again. */
+/** Ctrl-Z sends `SIGTSTP`, and resuming the process sends `SIGCONT`. */
 export type ProcessSignal = "SIGINT" | "SIGTERM" | "SIGHUP" | "SIGTSTP" | "SIGCONT";
 
 export interface CancellableTimers {
-  /** Calls back after `afterMs`, once, unless cancelled by the function that it returns. */
+  /** Calls `callback` once after `afterMs`. The returned function cancels the timer. */
   after(afterMs: number, callback: () => void): () => void;
   every(periodMs: number, callback: () => void): () => void;
 }
 
-/** Of a command that runs for as long as a service does: its lines are laid beside those of other machines. */
+/** Long-running commands print wall-clock times, so that their output can be compared with that of other hosts. */
 export interface WallClockSource {
   readonly wallMs: () => number;
 }
@@ -51,20 +51,20 @@ export interface WallClockSource {
 export interface RunningClusterNode {
   readonly running: boolean;
   report(): Promise<NodeReport>;
-  /** null: to whom it likes. */
+  /** With null, the leader chooses its successor. */
   transferLeadership(to: string | null): Promise<void>;
 }
 
-/** As much of a cluster as the command line uses. */
+/** The subset of a cluster that the views and the prompt need. */
 export interface RunningCluster {
   readonly nodeIds: readonly string[];
-  /** null: nobody. */
+  /** Null if there is no leader. */
   readonly leader: string | null;
-  /** Of the node that would be added next. */
+  /** The id that the next added node will get. */
   readonly nextId: string;
-  /** Those that have not ended. */
+  /** The faults that are still active. */
   readonly faults: readonly ActiveFault[];
-  /** Why the lead has passed on; latest first. */
+  /** The explanations of leader changes, latest first. */
   readonly whys: readonly Why[];
   node(id: string): RunningClusterNode;
   inject(fault: Fault<string>, options: InjectOptions): Promise<void>;
@@ -72,13 +72,13 @@ export interface RunningCluster {
   add(): Promise<string>;
   remove(id: string): Promise<void>;
   replace(id: string): Promise<void>;
-  /** A client of its key-value store, as any other; each call is given up after so long. */
+  /** Connects an ordinary client to the cluster's key-value store. Each call times out after `callTimeoutMs`. */
   keyValue(callTimeoutMs: number): Promise<{ readonly client: KvStore; close(): Promise<void> }>;
-  /** Breaks it at random under load, and judges it. */
+  /** Injects random faults under load and checks the results. */
   chaos(options: ChaosOptions): Promise<ChaosReport>;
-  /** In good order; resolves when nothing is left. */
+  /** Stops the cluster gracefully. Resolves when everything has been released. */
   close(): Promise<void>;
-  /** At once. */
+  /** Stops the cluster immediately. */
   kill(): void;
 }
 
@@ -98,22 +98,22 @@ export interface DashboardPage {
 }
 
 export interface ClusterCommandEnvironment {
-  /** Without the program's own name. */
+  /** The arguments without the program name. */
   readonly args: readonly string[];
   readonly env: EnvVars;
   readonly stdin: InputStream;
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;
   readonly timers: CancellableTimers;
-  /** Since the process started. */
+  /** Returns the time since the process started. */
   readonly nowMs: () => number;
-  /** From now on `listener` decides what the signal does; the function returned gives it back. */
+  /** Replaces the signal's default action with `listener`. The returned function removes the listener. */
   readonly onSignal: (signal: ProcessSignal, listener: () => void) => () => void;
-  /** Stops this process as Ctrl-Z does by default. */
+  /** Suspends this process, as Ctrl-Z does by default. */
   readonly suspend: () => void;
-  /** Calls `callback` at the very end of the process, however it ends short of SIGKILL; synchronous work only. */
+  /** Calls `callback` when the process exits for any reason except SIGKILL. The callback must be synchronous. */
   readonly onExit: (callback: () => void) => void;
-  /** @throws GraftError INVALID_OPTION where the port cannot be had */
+  /** @throws GraftError INVALID_OPTION if the port is not available */
   readonly openPage: (options: DashboardPageOptions) => Promise<DashboardPage>;
   readonly startCluster: (options: ClusterOptions) => Promise<RunningCluster>;
 }

@@ -1,8 +1,8 @@
 /**
- * The process that a command line runs in, as `cli/` wants it. Law: here alone do commands touch it; nothing is decided here.
+ * The real process, behind the interfaces of environment.ts.
  *
- * `performance.now()` counts from the start of the process. The process is ended by `process.exit`, once both streams have
- * taken all that was written: after a second Ctrl-C there may be workers that would keep it alive.
+ * `performance.now()` counts from the start of the process. `exitWith` flushes both streams and then calls
+ * `process.exit`, because workers may still keep the process alive after a second Ctrl-C.
  */
 
 import type { CancellableTimers, ProcessSignal } from "./environment.ts";
@@ -33,7 +33,7 @@ export const thisProcess = {
   },
 };
 
-/** Aborted by the first request to stop; a second one ends the process where it stands. */
+/** Returns a signal that the first stop request aborts. A second request exits the process immediately. */
 export function stopSignal(): AbortSignal {
   const controller = new AbortController();
   const stops = new StopSignals(thisProcess, () => controller.abort());
@@ -41,7 +41,7 @@ export function stopSignal(): AbortSignal {
   return controller.signal;
 }
 
-/** Also where the stream is broken. */
+/** Resolves even if the stream is broken. */
 const flushed = (stream: NodeJS.WriteStream): Promise<void> =>
   new Promise((resolve) => {
     stream.write("", () => resolve());

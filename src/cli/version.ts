@@ -1,4 +1,4 @@
-/** Law: the version has one source, package.json; the build writes it in, and an unbundled run says that it is none. */
+/** The package version. The build copies it from package.json, and unbundled code reports a placeholder. */
 declare const __GRAFT_VERSION__: string | undefined;
 
 export const VERSION: string = typeof __GRAFT_VERSION__ === "string" ? __GRAFT_VERSION__ : "0.0.0-unbuilt";

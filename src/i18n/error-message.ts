@@ -1,6 +1,7 @@
 /**
- * Failures as a person reads them. Law: one line, no stack trace; an operating error speaks the chosen language, and a failure
- * that nobody foresaw says so, and where it arose: not every program has an option that would tell.
+ * Formats an error for a person, as one line without a stack trace. An operating error is translated. An unexpected
+ * error is labelled as such and includes its source location, because not every command has a flag that shows the
+ * stack.
  */
 import { type ErrorCode, type ErrorValues, isGraftError, reasonOf } from "../lib/errors.ts";
 import type { Language } from "./language.ts";
@@ -13,7 +14,10 @@ export interface OperatingError {
   readonly values: ErrorValues;
 }
 
-/** The code's sentence; where `values` do not fill it, or a later version has sent a code of its own, the error's English message. */
+/**
+ * Returns the translated message for the error's code. Falls back to the error's English message if a placeholder has
+ * no value, or if the code comes from a later version.
+ */
 export function operatingErrorMessage(language: Language, { code, message, values }: OperatingError): string {
   const allValues = { ...owners(language, values), ...values, ...optionAsFlag(code, values) };
   const printed = Object.fromEntries(Object.entries(allValues).map(([key, value]) => [key, printable(String(value))]));
@@ -22,7 +26,7 @@ export function operatingErrorMessage(language: Language, { code, message, value
   return (Object.hasOwn(catalog, key) ? fill(catalog[key], printed) : null) ?? firstLine(message);
 }
 
-/** As a person has typed it, where a program names it otherwise. */
+/** The command-line flags that correspond to options of the library. */
 const FLAG_OF_OPTION: Readonly<Record<string, string>> = {
   dashboard: "--dashboard",
   size: "--size",
@@ -39,7 +43,7 @@ const FLAG_OF_OPTION: Readonly<Record<string, string>> = {
   "timing.electionTimeoutMinMs": "--election-timeout",
 };
 
-/** A value may be a whole file, given by mistake. */
+/** Limits the printed value, which may be a whole file that was passed by mistake. */
 const VALUE_COLUMNS_MAX = 200;
 
 function optionAsFlag(code: ErrorCode, { option, value }: ErrorValues): ErrorValues {
@@ -48,7 +52,7 @@ function optionAsFlag(code: ErrorCode, { option, value }: ErrorValues): ErrorVal
   return { option: typed ?? option, value: clipText(String(value), VALUE_COLUMNS_MAX) };
 }
 
-/** A folder of another node names both owners by cluster and node. */
+/** For a data folder that belongs to another node, describes the expected and the actual owner. */
 function owners(language: Language, values: ErrorValues): ErrorValues {
   const { expectedNodeId, expectedClusterName, foundNodeId, foundClusterName } = values;
   const owner = (node: string | number = "", cluster: string | number = "") =>
@@ -57,7 +61,7 @@ function owners(language: Language, values: ErrorValues): ErrorValues {
   return { expected: owner(expectedNodeId, expectedClusterName), found: owner(foundNodeId, foundClusterName) };
 }
 
-/** Errors whose sentence, and so whose advice, depends on their `reason`. */
+/** The errors whose message and advice depend on their `reason`, keyed by code and reason. */
 const BY_REASON = new Map<string, MessageKey>([
   ["TIMED_OUT noHeir", "error.noHeir"],
   ["TIMED_OUT notTakenOver", "error.notTakenOver"],
@@ -69,13 +73,13 @@ const BY_REASON = new Map<string, MessageKey>([
   ["DUPLICATE_ID newFolder", "error.idTaken"],
 ]);
 
-/** Said of a node's end, NODE_STOPPED comes with what its worker died of; said of a call, without. */
+/** NODE_STOPPED has a `reason` when it reports a crashed worker, and none when it rejects a call. */
 function keyOf(code: ErrorCode, { reason }: ErrorValues): MessageKey {
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";
   return BY_REASON.get(`${code} ${reason}`) ?? `error.${code}`;
 }
 
-/** Of a command that could not do what it was asked: 2 where an option is to blame, whenever that is found out. */
+/** Returns the exit code of a failed command. An invalid option gives 2, even if it is detected after parsing. */
 export const failureExitCode = (error: unknown): 1 | 2 =>
   isGraftError(error) && error.code === "INVALID_OPTION" ? 2 : 1;
 
@@ -91,7 +95,10 @@ export function failureMessage(language: Language, error: unknown): string {
     : translate("error.unexpectedAt", { message, place });
 }
 
-/** `kv.code.cjs:12:34`: where our code was, without its folder; the stack repeats the message first, which may look like a place. */
+/**
+ * Returns the first stack frame outside Node itself, such as `kv.js:12:34`. The message at the top of the stack is
+ * skipped, because it may look like a location.
+ */
 function sourceLocationOf({ message, stack = "" }: Error): string | null {
   const frames = stack
     .slice(stack.indexOf(message) + message.length)

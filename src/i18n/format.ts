@@ -1,6 +1,6 @@
-/** Numbers as a person reads them. Law: the unit always stands with the number; nothing is shown finer than it is known. */
+/** Formats durations, sizes and times for people, with no more precision than is useful. */
 
-/** `12 ms`, `3.4 s`, `5 m 06 s`, `2 h 03 m`. */
+/** Formats a duration, such as `12 ms`, `3.4 s`, `5 m 06 s` or `2 h 03 m`. */
 export function formatSpan(spanMs: number): string {
   if (spanMs < 999.5) return `${Math.round(spanMs)} ms`;
   if (spanMs < 59_950) return `${(spanMs / 1000).toFixed(1)} s`;
@@ -12,7 +12,7 @@ export function formatSpan(spanMs: number): string {
 
 const twoDigits = (value: number): string => String(value).padStart(2, "0");
 
-/** `512`, `3.4K`, `256K`, `1.2M`, `17G`: at most five columns; K is 1024. */
+/** Formats a size in at most five columns, such as `512`, `3.4K`, `256K` or `17G`. K means 1024. */
 export function formatBytes(bytes: number): string {
   let value = bytes;
   let unit = "";
@@ -24,10 +24,10 @@ export function formatBytes(bytes: number): string {
   return `${unit === "" || value >= 99.95 ? Math.round(value) : value.toFixed(1)}${unit}`;
 }
 
-/** A moment since the process started, in seconds: as wide for the first line as for one two hours later. */
+/** Formats the time since the process started, in seconds. The width stays the same for more than two hours. */
 export const formatMoment = (atMs: number): string => (atMs / 1000).toFixed(3).padStart(8);
 
-/** `2026-12-21 16:11:47.007`, as this machine's clock shows it. */
+/** Formats a wall-clock time in the local time zone, such as `2026-12-21 16:11:47.007`. */
 export function formatTime(wallMs: number): string {
   const offsetMs = new Date(wallMs).getTimezoneOffset() * 60_000;
   return new Date(wallMs - offsetMs).toISOString().slice(0, 23).replace("T", " ");

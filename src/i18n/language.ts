@@ -1,4 +1,4 @@
-/** Which language a person reads. Law: what was asked for on the command line wins; otherwise POSIX's order of variables. */
+/** The supported languages, and the choice of a default from the locale. `--lang` overrides that default. */
 
 import type { NatsEnvVars } from "../cli/args/nats-flags.ts";
 import { parseLanguageTag } from "./language-tag.ts";
@@ -17,7 +17,7 @@ export interface EnvVars extends NatsEnvVars {
   readonly TERM?: string | undefined;
 }
 
-/** LC_ALL, then LC_MESSAGES, then LANG: the first that is set and not empty decides (POSIX 8.2). */
+/** The first non-empty variable of LC_ALL, LC_MESSAGES and LANG decides (POSIX 8.2). */
 export function environmentLanguage(env: EnvVars): Language {
   const locale = [env.LC_ALL, env.LC_MESSAGES, env.LANG].find((value) => value !== undefined && value !== "");
   return parseLanguageTag(locale ?? "") ?? "en";

@@ -1,9 +1,10 @@
 /**
- * The command line, from words to settings. Law: what leaves here is valid and complete; a word that is not understood ends
- * the run before anything is started.
+ * The command-line parser that the commands share. The settings that it returns are valid and complete, so a bad
+ * argument ends a command before anything is started.
  *
- * `parseArgs` cuts the words into tokens and is told to refuse nothing: its own errors are English prose, ours are values.
- * `--help` and then `--version` win over every mistake; of an option given twice the last counts.
+ * Node's `parseArgs` only splits the arguments into tokens. Its strict mode is off, because its errors are English text
+ * and ours must be translatable. `--help`, and then `--version`, take precedence over any mistake. If an option is
+ * repeated, the last value is used.
  */
 import { parseArgs } from "node:util";
 import { type EnvVars, environmentLanguage, type Language } from "../../i18n/language.ts";
@@ -37,41 +38,41 @@ const PORT_MAX = 65_535;
 
 export type BrokerOption = (typeof BROKERS)[number];
 
-/** Where a cluster finds its NATS. */
+/** The NATS servers that a cluster uses. */
 export interface NatsSource {
-  /** null: start `broker`. */
+  /** Existing servers to connect to, or null to start `broker`. */
   readonly nats: NatsAccess | null;
   readonly broker: BrokerOption;
 }
 
 export interface ClusterCommandSettings extends NatsSource {
-  /** null: not given; as many as the data folder holds, or the default. */
+  /** Null selects the number of nodes in the data folder, or the default for a new cluster. */
   readonly size: number | null;
   readonly name: string;
-  /** null: frames are not signed. */
+  /** Null if frames are not signed. */
   readonly clusterKeyFile: string | null;
-  /** null: a temporary folder. */
+  /** Null selects a temporary folder. */
   readonly dataDir: string | null;
   readonly timing: Timing;
-  /** Entries between two snapshots. */
+  /** The number of log entries between two snapshots. */
   readonly snapshotEvery: number;
   readonly featureLevel: number;
-  /** Keep each node's last events. */
+  /** Whether each node records its most recent events. */
   readonly record: boolean;
-  /** null: nothing is broken on purpose. */
+  /** Null if no faults are injected. */
   readonly chaos: ChaosFlags | null;
-  /** Serve a page of the cluster there; 0: at a free port. null: none. */
+  /** The port of the dashboard: 0 selects a free port, and null turns the dashboard off. */
   readonly dashboardPort: number | null;
-  /** null: until told to stop. */
+  /** Null runs the cluster until it is stopped. */
   readonly durationMs: number | null;
   readonly logLevel: LogLevel;
-  /** Take commands where there is a terminal for it. */
+  /** Whether to show the prompt when the command runs in a terminal. */
   readonly prompt: boolean;
 }
 
 export interface ChaosFlags {
   readonly level: ChaosLevel;
-  /** null: a random one. */
+  /** Null selects a random seed. */
   readonly seed: number | null;
   readonly historyFile: string | null;
 }
@@ -92,13 +93,17 @@ export type Invocation<S = ClusterCommandSettings> =
       readonly problem: UsageProblem;
     };
 
-/** `args` without the program's own name. */
+/** Parses the arguments of `graft-cluster`, without the program name. */
 export const parseArguments = (args: readonly string[], env: EnvVars): Invocation =>
   parseCommandLine(args, env, FLAGS, settingsOf);
 
 /**
- * The same for any table of options; `settingsOf`, and `takeWord` of a word that is no option, throw a UsageError. `every`: all that was
- * given for an option, in order. `commands`: what the first word that is no option may be.
+ * Parses arguments against a table of flags.
+ *
+ * @param settingsOf Builds the settings, or throws a `UsageError`. Its `every` returns all values of a repeated option,
+ * in order.
+ * @param onPositional Receives each argument that is not an option, and may throw a `UsageError`.
+ * @param commands The subcommands that the first positional argument may name.
  */
 export function parseCommandLine<S>(
   typed: readonly string[],
@@ -143,15 +148,17 @@ const tokenize = (args: readonly string[], flags: readonly Flag[]) =>
 type Token = ReturnType<typeof tokenize>[number];
 type OptionToken = Extract<Token, { kind: "option" }>;
 
-/** In `--size --json` the parser takes `--json` for the size. */
+/** Returns the option that `parseArgs` mistook for a value, such as `--json` in `--size --json`. */
 const swallowedOption = (token: OptionToken): string | null =>
   token.inlineValue === false && token.value.startsWith("--") ? token.value : null;
 
-/** Also where it was swallowed: help, and errors as JSON, are wanted then too. */
+/**
+ * Swallowed options count too, so that `--size --help` prints the help and `--size --json` reports its error as JSON.
+ */
 const isGiven = (tokens: readonly Token[], name: SwitchFlag): boolean =>
   tokens.some((token) => token.kind === "option" && (token.name === name || swallowedOption(token) === `--${name}`));
 
-/** `-h`, the whole word: the parser cuts `-1h` into `-1` and `-h`. */
+/** Compares the whole argument, because `parseArgs` splits `-1h` into `-1` and `-h`. */
 const hasShortHelpOption = (tokens: readonly Token[], args: readonly string[]): boolean =>
   tokens.some(({ kind, index }) => kind === "option" && args[index] === "-h");
 
@@ -162,7 +169,7 @@ const hasShortVersionOption = (tokens: readonly Token[], args: readonly string[]
 const valuesOf = (tokens: readonly Token[], option: ValueFlag): string[] =>
   tokens.flatMap((token) => (token.kind === "option" && token.name === option ? [token.value ?? ""] : []));
 
-/** Errors, one about `--lang` itself too, are told in the last language that could be understood. */
+/** Returns the last valid `--lang`, so that even an error about a later `--lang` is printed in that language. */
 const languageOf = (tokens: readonly Token[], env: EnvVars): Language =>
   valuesOf(tokens, "lang")
     .map(parseLanguageTag)
@@ -210,7 +217,7 @@ function checkedOption(token: OptionToken, arg: string, flags: readonly Flag[]):
   return [flag.name, token.value];
 }
 
-/** `-size` is cut into `-s -i -z -e` by the parser: the whole word tells more. */
+/** Takes the whole argument, because `parseArgs` splits `-size` into `-s -i -z -e`. */
 function unknownOption(arg: string, flags: readonly Flag[]): UsageProblem {
   const option = arg.split("=", 1)[0] ?? arg;
   const names = flags.map(({ name }) => name);
@@ -218,7 +225,7 @@ function unknownOption(arg: string, flags: readonly Flag[]): UsageProblem {
   return { type: "unknownOption", option, suggestion: near === null ? null : `--${near}` };
 }
 
-/** The value as given or by default, understood; a parser says null where it is not. */
+/** Parses the option's value, or its default. Throws a `UsageError` if `parse` returns null. */
 export function required<T>(
   given: GivenValues,
   option: ValueFlag,
@@ -279,7 +286,9 @@ function accessOf(given: GivenValues, env: EnvVars): NatsAccess | null {
   return null;
 }
 
-/** The servers of a program that always connects to some: `--nats`, or else NATS_URL, or else the default in `flags`. */
+/**
+ * Returns the servers of a command that always connects: `--nats`, or else NATS_URL, or else the default in `flags`.
+ */
 export function serversOf(given: GivenValues, env: EnvVars, flags: readonly Flag[]): readonly string[] {
   const variable = env.NATS_URL?.trim() ?? "";
   if (given.has("nats") || variable === "") return required(given, "nats", parseNatsUrls, flags);
@@ -304,7 +313,7 @@ export const parseName = (text: string): string | null => (/^[A-Za-z0-9_-]{1,64}
 
 const GO_CLUSTER = /^(?=.{1,255}$)[^\s\p{Cc}.*>]+(\.[^\s\p{Cc}.*>]+)*$/u;
 
-/** Go nodes take for a cluster's name whatever may stand in a subject. */
+/** Returns the parser for cluster names. Go nodes accept any name that is valid in a NATS subject. */
 export const clusterNameOf =
   (protocol: "raft" | "graft") =>
   (text: string): string | null =>

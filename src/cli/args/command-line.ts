@@ -10,9 +10,9 @@ import { FULL_WIDTH_SPACE, toHalfWidth } from "../../lib/input/full-width.ts";
 export type OptionKind = "switch" | "syntax" | "text";
 
 export interface CommandLineSyntax {
-  /** By name, without the dashes. */
+  /** The kind of each option, by its name without the dashes. */
   readonly options: ReadonlyMap<string, OptionKind>;
-  /** The words that the first positional argument may be. */
+  /** The subcommands that the first positional argument may name. */
   readonly commands?: readonly string[];
 }
 
@@ -25,7 +25,7 @@ export interface CommandLineSyntax {
 export function normalizeArguments(args: readonly string[], { options, commands = [] }: CommandLineSyntax): string[] {
   const pending = [...args];
   const result: string[] = [];
-  /** Returns the first word of `text`, and queues the others as arguments of their own. */
+  /** Returns the first token of `text`, and queues the others as arguments of their own. */
   const takeFirstToken = (text: string): string => {
     const [first = "", ...others] = tokensOf(text);
     pending.unshift(...others);
@@ -39,7 +39,7 @@ export function normalizeArguments(args: readonly string[], { options, commands 
     if (arg === "--") return [...result, arg, ...pending];
     const head = toHalfWidth(tokensOf(arg)[0] ?? "");
     const [, name = "", equals = ""] = /^--([a-z-]+)(=|$)/.exec(head) ?? [];
-    // After the command, a word that begins with full-width dashes may be a key or a value.
+    // After the subcommand, an argument that begins with full-width dashes may be a key or a value.
     const kind = expectsCommand || arg.startsWith("--") ? options.get(name) : undefined;
     if (kind === undefined) {
       const isSyntax = expectsCommand && (commands.includes(head) || SHORT_OPTION.test(head));

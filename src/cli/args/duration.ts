@@ -4,7 +4,7 @@ import { type DurationRange, parseDurationMs, parseDurationRange } from "../../l
 
 export { DURATION_MS_MAX, parseDuration } from "../../lib/platform/timer-duration.ts";
 
-/** The shortest election timeout that leaves room for three heartbeats of 1 ms. */
+/** The shortest election timeout that is long enough for three heartbeats of 1 ms. */
 const TIMEOUT_MS_MIN = 3;
 
 /** Parses `50ms`, `1.5s`, or `50` in milliseconds, to whole milliseconds from 1 ms to 1 h. */
@@ -21,5 +21,5 @@ export function parseTimeoutRange(text: string): DurationRange | null {
   return [minMs, maxMs].every((ms) => ms >= TIMEOUT_MS_MIN && ms <= WAIT_MS_MAX) ? { minMs, maxMs } : null;
 }
 
-/** Digits only: `Number` would also take "", " 3", "3.0", "0x3" and "3e0". */
+/** Accepts digits only. `Number` would also accept "", " 3", "3.0", "0x3" and "3e0". */
 export const parseWholeNumber = (text: string): number | null => (/^\d{1,10}$/.test(text) ? Number(text) : null);

@@ -1,6 +1,6 @@
 /**
- * The options of a command line, in one table: the parser, the help and the suggestions all read it, so none of them can
- * know an option that the others do not. Programs that have an option in common take it from here.
+ * The table of command-line flags. The parser, the help and the suggestions all read this table, so they cannot
+ * disagree. Commands that share a flag take its definition from here.
  */
 
 import { CHAOS_LEVELS } from "../../lab/chaos/plan.ts";
@@ -67,7 +67,10 @@ export const SNAPSHOT_EVERY_MAX = 1_000_000_000;
 
 const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs } = DEFAULT_TIMING;
 
-/** As if typed; the parser parses these too. null: what is done without the option is said in its help. */
+/**
+ * The flags of `graft-cluster`. A default is written as a user would type it, and goes through the same parser. Where
+ * the default is null, the flag's help explains what happens without it.
+ */
 export const FLAGS: readonly Flag[] = [
   { name: "size", value: "N", default: "3" },
   { name: "name", value: "NAME", default: "graft" },
@@ -125,7 +128,7 @@ export function optionKindOf({ name, value }: Flag): OptionKind {
   return SYNTAX_VALUED.includes(name) ? "syntax" : "text";
 }
 
-/** For a program whose other options, or their defaults, are its own. */
+/** Defines a flag that is specific to one command, or that has a different default there. */
 export const valueFlag = (name: ValueFlag, value: string, byDefault: string | null = null): Flag => ({
   name,
   value,

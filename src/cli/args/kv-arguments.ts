@@ -1,4 +1,4 @@
-/** The command line of `graft-kv`. Law: as in `client-words`. */
+/** The subcommands and flags of `graft-kv`. */
 
 import type { EnvVars } from "../../i18n/language.ts";
 import { type GivenValues, type Invocation, oneOf, optional, required } from "./arguments.ts";
@@ -21,9 +21,9 @@ export type ValueSource = { readonly text: string } | { readonly file: string };
 export type KvCommandRequest =
   | { readonly type: "put"; readonly key: string; readonly value: ValueSource }
   | { readonly type: "get"; readonly key: string }
-  /** `revision` null: whatever it is. */
+  /** A null `revision` deletes the key at any revision. */
   | { readonly type: "delete"; readonly key: string; readonly revision: number | null }
-  /** `revision` null: the key must be absent. */
+  /** A null `revision` requires the key to be absent. */
   | { readonly type: "cas"; readonly key: string; readonly revision: number | null; readonly value: ValueSource }
   | { readonly type: "list"; readonly prefix: string };
 
@@ -59,7 +59,7 @@ export const KV_TABLE: ClientTable = {
   exit: "kv.help.exit",
 };
 
-/** `args` without the program's own name. */
+/** Parses the arguments of `graft-kv`, without the program name. */
 export const parseKvArguments = (args: readonly string[], env: EnvVars): Invocation<KvSettings> =>
   parseClientArguments(KV_TABLE, args, env, (typed) => ({
     consistency: required(typed.given, "consistency", oneOf(CONSISTENCIES), KV_TABLE.flags),
@@ -84,7 +84,7 @@ function requestOf({ command, operands, given }: TypedCommand): KvCommandRequest
   return { type: "delete", key: first, revision: optional(given, "expect", parseRevision) };
 }
 
-/** null: there are none, or several. */
+/** Returns null unless exactly one value was given. */
 function valueFrom(operands: readonly string[], file: string | undefined): ValueSource | null {
   const [text] = operands;
   if (file !== undefined) return operands.length === 0 ? { file } : null;

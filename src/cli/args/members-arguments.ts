@@ -1,4 +1,4 @@
-/** The command line of `graft-members`. Law: as in `client-words`. */
+/** The subcommands and flags of `graft-members`. */
 
 import type { EnvVars } from "../../i18n/language.ts";
 import type { MembersRequest } from "../../lib/driver/members-report.ts";
@@ -27,7 +27,7 @@ export const MEMBERS_TABLE: ClientTable = {
   exit: "members.help.exit",
 };
 
-/** `args` without the program's own name. */
+/** Parses the arguments of `graft-members`, without the program name. */
 export const parseMembersArguments = (args: readonly string[], env: EnvVars): Invocation<MembersSettings> =>
   parseClientArguments(MEMBERS_TABLE, args, env, (typed) => ({ request: requestOf(typed) }));
 

@@ -1,8 +1,9 @@
 /**
- * Who the command is to the NATS servers: options and variables, with the names that the `nats` command line has for them.
+ * The flags and environment variables for NATS credentials and TLS. Their names are those of the `nats` command-line
+ * tool.
  *
- * Law: an option goes before a variable. Where an option or a URL says who we are, the variables for that are left alone, so
- * that what is in the environment for another purpose does not get in the way. No secret is repeated in a message.
+ * A flag takes precedence over a variable. If a flag or a URL gives an identity, the identity variables are ignored,
+ * because they may have been set for another purpose. Messages never repeat a secret.
  */
 
 import type { EnvVars } from "../../i18n/language.ts";
@@ -27,7 +28,7 @@ export type NatsValueName = Exclude<NatsFlagName, NatsSwitchName>;
 /** The options that have an environment variable. */
 type NameWithVariable = Exclude<NatsValueName, "inbox-prefix">;
 
-/** Read where the options are; set and empty is as not set. */
+/** The variables that stand in for the flags. An empty variable counts as unset. */
 export interface NatsEnvVars {
   readonly NATS_USER?: string | undefined;
   readonly NATS_PASSWORD?: string | undefined;
@@ -55,7 +56,7 @@ const CERTIFICATE: readonly NatsValueName[] = ["tlscert", "tlskey"];
 
 export const isNatsFlag = (name: string): name is NatsFlagName => NATS_FLAGS.some((flag) => flag.name === name);
 
-/** `given`: what the options say. */
+/** Combines the flags in `given` with the environment variables. */
 export function natsSecurityOf(
   given: ReadonlyMap<string, string>,
   urls: readonly string[],
@@ -64,7 +65,7 @@ export function natsSecurityOf(
   const anyOf = (names: readonly NatsValueName[]): boolean => names.some((name) => given.has(name));
   const named = anyOf(IDENTITY) || urls.some((url) => url.includes("@"));
   const variable = (name: NameWithVariable): string | undefined => env[VARIABLES[name]] || undefined;
-  // A password may come from the environment to a user that was named here: it is seen by fewer eyes there.
+  // NATS_PASSWORD still applies to `--user`, because other users of the host can see flags but not variables.
   const secret = (name: NameWithVariable): string | undefined =>
     given.get(name) ?? (named && !(name === "password" && given.has("user")) ? undefined : variable(name));
   const pair = (name: NameWithVariable): string | undefined =>

@@ -1,9 +1,12 @@
-/** Law: an address is refused here only where no NATS client could use it; whether somebody answers is found out later. */
+/**
+ * Parses NATS server addresses. An address is rejected only if no NATS client could use it. Reachability is checked
+ * later.
+ */
 import { toHalfWidth } from "../../lib/input/full-width.ts";
 
 const SCHEMES: readonly string[] = ["nats:", "tls:"];
 
-/** `nats://host:port`, `tls://host:port`, or `host`, `host:port` alone; IPv6 in brackets. */
+/** Accepts `nats://host:port`, `tls://host:port`, `host:port` and `host`. An IPv6 address is written in brackets. */
 export function isNatsUrl(text: string): boolean {
   if (text === "" || /[\s\p{Cc}]/u.test(text)) return false;
   const withScheme = text.includes("://") ? text : `nats://${text}`;
@@ -21,7 +24,7 @@ function plainUrl(url: string): string {
   return toHalfWidth(scheme) + credentials + toHalfWidth(address);
 }
 
-/** Comma-separated addresses, or null where one of them is none. */
+/** Parses comma-separated addresses. Returns null if any of them is invalid. */
 export function parseNatsUrls(text: string): readonly string[] | null {
   const urls = text.split(SEPARATOR).map((url) => plainUrl(url.trim()));
   return urls.every(isNatsUrl) ? urls : null;

@@ -1,4 +1,4 @@
-/** The command line of `graft-node`. Law: as in `arguments`; what leaves here is valid and complete. */
+/** The flags of `graft-node`, and the settings that they are parsed to. */
 
 import type { EnvVars } from "../../i18n/language.ts";
 import { FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
@@ -35,7 +35,7 @@ import { UsageError } from "./usage.ts";
 export const NODE_PROGRAM = "graft-node";
 
 export interface NodeSettings {
-  /** null under protocol `graft`. */
+  /** Null with protocol `graft`. */
   readonly raft: RaftSettings | null;
   readonly name: string;
   readonly size: number;
@@ -43,16 +43,16 @@ export interface NodeSettings {
   readonly isSizeGiven: boolean;
   readonly nats: NatsAccess;
   readonly dataDir: string;
-  /** null: as the folder says, or is called. */
+  /** Null selects the id that is stored in the data folder, or else the default id. */
   readonly id: string | null;
   readonly timing: Timing;
-  /** null: until told to stop. */
+  /** Null runs the node until it is stopped. */
   readonly durationMs: number | null;
 }
 
-/** What protocol `graft` has not. */
+/** The settings that only protocol `raft` has. */
 export interface RaftSettings {
-  /** Be taken in by the cluster that there is, and form none. */
+  /** Whether to join an existing cluster and never form a new one. */
   readonly join: boolean;
   readonly clusterKeyFile: string | null;
   readonly snapshotEvery: number;
@@ -80,7 +80,7 @@ export const NODE_FLAGS: readonly Flag[] = [
   ...sharedFlags("duration", "json", "lang", "help", "version"),
 ];
 
-/** `args` without the program's own name. */
+/** Parses the arguments of `graft-node`, without the program name. */
 export const parseNodeArguments = (args: readonly string[], env: EnvVars): NodeInvocation =>
   parseCommandLine(args, env, NODE_FLAGS, settingsOf);
 

@@ -1,6 +1,6 @@
 /**
- * The command line of a program that asks something of a running cluster (`graft-kv`, `graft-members`): a command, its arguments,
- * and options, from words to settings. Law: as in `arguments`; behind `--` every word is an argument.
+ * Parses the command line of a client of a running cluster (`graft-kv`, `graft-members`): a subcommand, its operands,
+ * and flags. Every argument after `--` is an operand.
  */
 
 import type { EnvVars } from "../../i18n/language.ts";
@@ -13,18 +13,18 @@ import { NATS_FLAGS, natsSecurityOf } from "./nats-flags.ts";
 import { suggest } from "./suggest.ts";
 import { type CommandForm, UsageError } from "./usage.ts";
 
-/** All that a program knows: the parser and the help both read it, so that neither knows a word the other does not. */
+/** The syntax of a client command. The parser and the help both read this table, so they cannot disagree. */
 export interface ClientTable {
   readonly program: string;
   readonly commands: readonly (CommandForm & { readonly help: PlainKey })[];
   readonly flags: readonly Flag[];
-  /** The commands of an option that not all take. */
+  /** For each flag that only some subcommands accept, the names of those subcommands. */
   readonly takenBy: Readonly<Record<string, readonly string[]>>;
   readonly intro: PlainKey;
   readonly exit: PlainKey;
 }
 
-/** Where the cluster is, how long to wait for it, what is the program's `own`, and what every program has. */
+/** Returns the flags that every client command has, together with the command's `own` flags. */
 export const clientFlags = (timeout: string, ...own: readonly Flag[]): readonly Flag[] => [
   valueFlag("nats", "URL[,URL]", "nats://127.0.0.1:4222"),
   ...NATS_FLAGS,
@@ -41,14 +41,14 @@ export interface ClusterTarget {
   readonly timeoutMs: number;
 }
 
-/** A command with what was typed behind it. `words`: its arguments. */
+/** A subcommand with the operands and flags that were typed for it. */
 export interface TypedCommand {
   readonly command: string;
   readonly operands: readonly string[];
   readonly given: GivenValues;
 }
 
-/** `args` without the program's own name; `requestOf` throws a UsageError where it does not understand. */
+/** Parses `args`, without the program name. `requestOf` throws a `UsageError` if the operands are wrong. */
 export function parseClientArguments<Request>(
   table: ClientTable,
   args: readonly string[],

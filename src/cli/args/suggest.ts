@@ -1,9 +1,12 @@
 /**
- * "Did you mean". Law: a suggestion is made only where the typed word is plainly a slip for one known word: its beginning,
- * or so near that fewer than a third of its letters (and at most two) differ.
+ * Finds "did you mean" suggestions. A known name is suggested only if the typed text is an obvious slip: either a
+ * prefix of that name alone, or so close that about a third of the letters at most (and never more than two) differ.
  */
 
-/** Optimal string alignment: insertions, deletions, substitutions and swaps of neighbours, each counting one. */
+/**
+ * Returns the optimal string alignment distance. An insertion, a deletion, a substitution and a swap of neighbours each
+ * cost 1.
+ */
 export function editDistance(a: string, b: string): number {
   let before: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);

@@ -1,6 +1,6 @@
 /**
- * Everything that can be wrong with a command line. Law: a problem names the option, the value and what is allowed, as
- * values; it becomes a sentence only when the language is known.
+ * Describes what can be wrong with a command line. A problem is plain data, such as the option and its value. It is
+ * turned into a sentence only when the language is known.
  */
 
 import type { Translate } from "../../i18n/messages.ts";
@@ -9,7 +9,7 @@ import { type FlagName, PROGRAM, type ValueFlag } from "./flags.ts";
 import type { NatsFlagName } from "./nats-flags.ts";
 
 export type UsageProblem =
-  /** `option` as typed; `suggestion` null: nothing is near. */
+  /** `option` is spelled as the user typed it. `suggestion` is null if no known option is similar. */
   | {
       readonly type: "unknownOption";
       readonly option: string;
@@ -30,7 +30,7 @@ export type UsageProblem =
       readonly value: string;
     }
   | { readonly type: "timeoutsReversed"; readonly value: string }
-  /** The slowest heartbeat that fits is `limitMs`. */
+  /** `limitMs` is the longest heartbeat interval that is allowed. */
   | {
       readonly type: "heartbeatTooSlow";
       readonly heartbeatMs: number;
@@ -40,26 +40,26 @@ export type UsageProblem =
   | { readonly type: "natsAndBroker" }
   | { readonly type: "needsNats"; readonly option: NatsFlagName }
   | { readonly type: "needsChaos"; readonly option: "seed" | "history" }
-  /** `--trace` of several scenarios. */
+  /** `--trace` was given together with several scenarios. */
   | { readonly type: "traceOfMany" }
-  /** The one option that a command cannot do without. */
+  /** A required option is missing. */
   | { readonly type: "missingOption"; readonly option: FlagName }
-  /** Protocol `graft` has nothing that it could be about. */
+  /** The option has no meaning with protocol `graft`. */
   | { readonly type: "needsRaft"; readonly option: FlagName }
   | { readonly type: "noCommand" }
   | { readonly type: "unknownCommand"; readonly value: string; readonly suggestion: string | null }
   | { readonly type: "notOfCommand"; readonly option: string; readonly command: string }
-  /** Too many or too few arguments, or options that do not go together. */
+  /** There are too many or too few operands, or options that exclude each other. */
   | { readonly type: "badArguments"; readonly command: string };
 
-/** Of a program that is told what to do by its first word. */
+/** A subcommand, such as `put` in `graft-kv put`. */
 export interface CommandForm {
   readonly name: string;
-  /** With its arguments. */
+  /** The name together with its operands. */
   readonly synopsis: string;
 }
 
-/** Thrown inside the parser only; `parseWords` catches it. */
+/** Thrown only inside the parser. `parseCommandLine` catches it. */
 export class UsageError extends Error {
   readonly problem: UsageProblem;
 
@@ -70,10 +70,10 @@ export class UsageError extends Error {
   }
 }
 
-/** A whole file pasted by mistake should not fill the screen. */
+/** Shortens the user's text, so that a file pasted by mistake does not fill the screen. */
 const typed = (text: string): string => clipText(printable(text), 200);
 
-/** What a value of this option may be. */
+/** Describes the values that the option accepts. */
 export const allowedText = (translate: Translate, option: ValueFlag): string =>
   translate(`allowed.${option === "timeout" ? "duration" : option}`);
 
@@ -93,7 +93,7 @@ function problemSentence(translate: Translate, problem: UsageProblem, forms: rea
       return translate("command.badArguments", { synopsis: form?.synopsis ?? problem.command });
     }
     case "unknownOption":
-      // It may be meant for an argument.
+      // The user may have meant a negative number as an operand.
       if (forms.length > 0 && /^-[.\d]/.test(problem.option))
         return translate("command.dashedValue", { option: typed(problem.option) });
       return unknownOptionSentence(translate, problem.option, problem.suggestion);
@@ -148,7 +148,7 @@ const unknownOptionSentence = (translate: Translate, option: string, suggestion:
         suggestion,
       });
 
-/** One line: what is wrong, and where to read more. `commands`: that the program knows. */
+/** Returns one line that states the problem and points to the help. `commands` lists the program's subcommands. */
 export const usageMessage = (
   translate: Translate,
   problem: UsageProblem,

@@ -1,4 +1,4 @@
-/** Chaos for a person and for programs. Law: the summary holds what DESIGN 11 promises, under those names. */
+/** Formats the progress and the verdict of a chaos run for people. */
 
 import { formatSpan } from "../../i18n/format.ts";
 import type { Translate } from "../../i18n/messages.ts";
@@ -9,7 +9,7 @@ import { noteLine } from "../../lab/console/event-line.ts";
 import { type Span, span } from "../../lab/console/span.ts";
 import { objectLine } from "../terminal/event-json.ts";
 
-/** What a run of chaos has to say besides the cluster's events. */
+/** An event of the chaos run itself, as opposed to an event of the cluster. */
 export type ChaosNote =
   | { readonly type: "chaosBegins"; readonly level: ChaosLevel; readonly seed: number }
   | { readonly type: "chaosCalm" }
@@ -29,7 +29,7 @@ export function chaosLines(translate: Translate, note: ChaosNote, atMs: number):
   }
 }
 
-/** What a checker says may have several lines. */
+/** A checker's description of a violation may span several lines. */
 function violationLines(translate: Translate, checker: string, what: string, atMs: number): Span[][] {
   const [first = "", ...rest] = what.split("\n").map(printable);
   const [moment] = noteLine("", atMs);

@@ -1,9 +1,9 @@
 /**
- * One run: start a cluster, show it, end it. Law: whatever happens, the cluster that was started is ended, the terminal is
- * given back, and the exit code says how it went.
+ * One run of `graft-cluster`: starts a cluster, shows it and stops it. On every path, the cluster is stopped, the
+ * terminal is restored, and the exit code reflects the outcome.
  *
- * It ends when a signal comes, the time is up, no node is left running, or nobody reads the output any more. Until the first
- * node runs, events are held back: where the start fails, the failure alone is worth a line.
+ * A run ends when a signal arrives, `--duration` has passed, no node is left running, or the output has no reader.
+ * Events are held back until the first node runs, so that a failed start prints only the failure.
  */
 import { randomInt } from "node:crypto";
 import { inspect } from "node:util";
@@ -22,7 +22,7 @@ import type { ClusterCommandEnvironment, RunningCluster } from "../environment.t
 import { Prompt } from "../terminal/prompt.ts";
 import { StopSignals } from "../terminal/stop-signals.ts";
 
-/** As asked, failed, wrong usage, stopped at once (128 + SIGINT). */
+/** 0 is success, 1 failure, 2 wrong usage, and 130 (128 + SIGINT) an immediate stop. */
 export type ExitCode = 0 | 1 | 2 | 130;
 
 const SHOWS_STACKS: readonly LogLevel[] = ["trace", "debug"];
@@ -34,9 +34,9 @@ export class ClusterRun {
   readonly #language: Language;
   readonly #stops: StopSignals;
   #tally = EMPTY_TALLY;
-  /** null: no longer held back. */
+  /** The events that are held back, or null once they have been released. */
   #held: { readonly event: WatchedEvent; readonly atMs: number }[] | null = [];
-  /** null: nobody can type. */
+  /** Null if there is no prompt. */
   #prompt: Prompt | null = null;
   #state: "starting" | "running" | "over" = "starting";
 
@@ -53,7 +53,7 @@ export class ClusterRun {
     this.#stops = new StopSignals(environment, () => this.#stopping());
   }
 
-  /** Nobody reads the output any more. */
+  /** Stops the run gracefully, for example because the output has no reader. */
   requestStop(): void {
     this.#stops.requestStop();
   }
@@ -84,18 +84,18 @@ export class ClusterRun {
     if (verdict === "killed" || !(await this.#isClosed(cluster))) return this.#killed(cluster);
     this.#view.summary(this.#tally, this.#environment.nowMs(), false);
     if (verdict !== null) this.#view.chaos({ type: "chaosEnded", report: verdict }, this.#environment.nowMs());
-    // Who can type has seen, or done, whatever failed.
+    // In an interactive run, the user has seen or caused any node failure, so it does not affect the exit code.
     const succeeded = this.#takesCommands || this.#tally.failedNodes.length === 0;
     if (verdict !== null) return verdict.verdict === "ok" ? 0 : 1;
     return succeeded ? 0 : 1;
   }
 
-  /** In good order; false: there was no time for that. */
+  /** Closes the cluster gracefully. Resolves to false if a second signal arrives first. */
   #isClosed(cluster: RunningCluster): Promise<boolean> {
     return Promise.race([cluster.close().then(() => true), this.#stops.kill.then(() => false)]);
   }
 
-  /** null: nothing was to be judged. */
+  /** Resolves to the chaos report, or to null for a run without `--chaos`. */
   async #whileRunning(cluster: RunningCluster): Promise<ChaosReport | "killed" | null> {
     this.#state = "running";
     this.#releaseHeld();
@@ -109,7 +109,7 @@ export class ClusterRun {
     return Promise.race([closed, this.#stops.kill.then(() => "killed" as const)]);
   }
 
-  /** Somebody can start again what has ended. */
+  /** Whether a user can restart stopped nodes, at the prompt or on the dashboard. */
   get #takesCommands(): boolean {
     return this.#prompt !== null || this.#settings.dashboardPort !== null;
   }
@@ -126,7 +126,7 @@ export class ClusterRun {
     this.#view.stopping(this.#environment.nowMs());
   }
 
-  /** The first request to stop ends the faults; what was seen so far is judged. */
+  /** Runs chaos. The first stop request ends the faults, and the history up to that point is still checked. */
   async #chaos(cluster: RunningCluster, { level, seed, historyFile }: ChaosFlags): Promise<ChaosReport | "killed"> {
     const { durationMs } = this.#settings;
     const ended = new AbortController();
@@ -168,7 +168,7 @@ export class ClusterRun {
       timing,
       snapshotEvery,
       featureLevel: this.#settings.featureLevel,
-      // A temporary folder is gone before anybody could look into it.
+      // A temporary data folder is deleted at exit, so recordings go to the working directory instead.
       ...(record ? { record: dataDir === null ? { folder: "." } : true } : {}),
       logLevel,
       onEvent: (event) => this.#observe(event),
@@ -185,7 +185,7 @@ export class ClusterRun {
     const isAnswer = this.#prompt?.observe(event, atMs) === true;
     if (this.#held === null) this.#view.event(event, atMs, isAnswer);
     else this.#held.push({ event, atMs });
-    // Who died by itself is started again, or given up.
+    // After a crash, the supervisor either restarts the node or emits `nodeGivenUp`.
     const isOver = event.type === "nodeStopped" && event.error?.code !== "NODE_STOPPED";
     if (isOver || event.type === "nodeGivenUp") this.#stopWithoutNodes();
   }

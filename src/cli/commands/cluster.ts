@@ -1,4 +1,4 @@
-/** The command, from its words to its exit code. Law: nothing is started for a command line that is not understood. */
+/** `graft-cluster`: runs a whole cluster in one process, and chooses the view that shows it. */
 
 import { failureExitCode } from "../../i18n/error-message.ts";
 import type { EnvVars } from "../../i18n/language.ts";
@@ -62,7 +62,8 @@ async function run(
   const { settings, language } = invocation;
   const own = viewFor(invocation, streams, environment);
   const requests: { stop: () => void } = { stop: () => undefined };
-  // A signal may come at once: where there is nothing to wait for, the run listens in this turn.
+  // A signal may arrive immediately. Without a dashboard nothing is awaited, so the handlers are installed in this
+  // tick.
   const view =
     settings.dashboardPort === null ? own : await withPage(own, invocation, environment, () => requests.stop());
   if (typeof view === "number") return view;
@@ -76,7 +77,7 @@ async function run(
   return 1;
 }
 
-/** Opened before anything else is begun, since the port may be taken: then it is the exit code. */
+/** Opens the dashboard before the cluster starts, because the port may be in use. Returns an exit code in that case. */
 async function withPage(
   own: ClusterView,
   { language, settings }: RunInvocation,
@@ -114,5 +115,5 @@ function viewFor(
 
 const canMoveCursor = ({ isTTY }: GuardedOutput, { TERM }: EnvVars): boolean => isTTY && TERM !== "dumb";
 
-/** https://no-color.org: set and not empty, to whatever value. */
+/** Follows https://no-color.org: any non-empty value turns colours off. */
 const wantsColours = ({ NO_COLOR }: EnvVars): boolean => NO_COLOR === undefined || NO_COLOR === "";

@@ -1,7 +1,4 @@
-/**
- * What `graft-kv` may touch of the process that runs it. Law: nothing in `cli/` reaches for `process`, a file or the network
- * by itself, so that a test can be all of them.
- */
+/** The key-value client as the commands and the prompt use it. Tests substitute a fake store. */
 import type { NatsSecurity } from "../../lib/node/options.ts";
 import type { KvConsistency } from "../args/kv-arguments.ts";
 import type { OutputStream } from "../environment.ts";
@@ -30,7 +27,7 @@ interface Page<Item> {
   readonly next: string | null;
 }
 
-/** As much of a key-value client as the command line uses. */
+/** The subset of the key-value client that the commands and the prompt need. */
 export interface KvStore {
   put(key: string, value: Uint8Array): Promise<number>;
   delete(key: string): Promise<number | null>;
@@ -44,7 +41,7 @@ export interface KvStore {
 export interface KvTarget extends NatsSecurity {
   readonly servers: readonly string[];
   readonly cluster: string;
-  /** For each call. */
+  /** The timeout of each call. */
   readonly callTimeoutMs: number;
 }
 

@@ -1,9 +1,11 @@
 /**
- * `graft-kv`, from its words to its exit code: 0 done, 1 failed, 2 wrong usage, 3 not found or in conflict. A script must not take a
- * cluster that is away for a key that is not there, nor a write whose outcome is not known for one that was refused.
+ * `graft-kv`: reads and writes the key-value store of a running cluster.
  *
- * Law: as in `client-run`; and a value goes out as it is, byte for byte, and nothing else with it, but for the end of the line on a
- * terminal.
+ * The exit code is 0 for success, 1 for failure, 2 for wrong usage, and 3 for a missing key or a conflict. Code 3 lets
+ * a script distinguish a missing key from an unreachable cluster, and a rejected write from a write whose outcome is
+ * unknown.
+ *
+ * `get` prints a value byte for byte. It appends a newline only on a terminal.
  */
 import { isUtf8 } from "node:buffer";
 import { translatorFor } from "../../i18n/messages.ts";
@@ -109,7 +111,7 @@ class KvTask {
     return 0;
   }
 
-  /** `found`: the revision that is there; null: there is no such key. */
+  /** `found` is the key's current revision, or null if the key does not exist. */
   #conflict(key: string, found: number | null): ClientExitCode {
     this.#run.emitJson("conflict", { key, revision: found });
     const text =
@@ -123,7 +125,7 @@ class KvTask {
     if (item === null) return this.#notFound(key);
     if (this.#run.json) this.#run.emitJson("get", jsonItem(item));
     else this.#environment.stdout.write(item.value);
-    // A shell's prompt would stand right behind the value.
+    // Without a newline, the shell's prompt would follow the value on the same line.
     if (!this.#run.json && this.#run.stdout.isTTY) this.#run.stdout.write("\n");
     return 0;
   }
@@ -141,7 +143,7 @@ class KvTask {
     return 0;
   }
 
-  /** Without `--json` the values are not asked for. */
+  /** Fetches one page. Values are requested only with `--json`. */
   async #page(store: KvStore, page: KvPageOptions): Promise<{ lines: (() => void)[]; next: string | null }> {
     if (this.#run.json) {
       const { items, next } = await store.list(page);
@@ -175,7 +177,7 @@ class KvTask {
   }
 }
 
-/** Text as `value`, anything else as `valueBase64`. */
+/** UTF-8 text is returned as `value`, and any other bytes as `valueBase64`. */
 function jsonItem({ key, revision, value }: KvStoreItem): object {
   const bytes = Buffer.from(value);
   return isUtf8(bytes)

@@ -1,4 +1,4 @@
-/** `graft-members`, from its words to its exit code. Law: as in `client-run`; one line for each member. */
+/** `graft-members`: lists and removes the members of a running cluster, and transfers leadership. */
 
 import { formatSpan } from "../../i18n/format.ts";
 import type { Translate } from "../../i18n/messages.ts";
@@ -9,7 +9,7 @@ import { columns } from "../args/help.ts";
 import { MEMBERS_TABLE, type MembersSettings, parseMembersArguments } from "../args/members-arguments.ts";
 import { type ClientCommandEnvironment, type ClientExitCode, ClientRun } from "./client-run.ts";
 
-/** As much of a members' client as the command line uses. */
+/** The subset of the membership client that the command needs. */
 export interface MembersOperations {
   list(): Promise<MembersReport>;
   remove(id: string): Promise<void>;
@@ -26,7 +26,9 @@ export interface MembersCommandEnvironment extends ClientCommandEnvironment {
   readonly connect: (target: MembersTarget) => Promise<{ readonly client: MembersOperations; close(): Promise<void> }>;
 }
 
-/** Who answers each heartbeat is never silent for so long, but where heartbeats are rarer still. */
+/**
+ * A member that answers every heartbeat is never silent for this long, unless the heartbeat interval is even longer.
+ */
 const SILENT_MS = 2000;
 
 /** Resolves when all is done and the connection is closed; what was written may still be on its way. */

@@ -1,6 +1,6 @@
 /**
- * What the live table knows of each node. Law: at most one question to a node is open at a time, and an answer that is later
- * than the next round of questions makes the node count as not answering: a hung node costs nothing and is seen as hung.
+ * Polls the nodes for the rows of the live table. Each node has at most one outstanding request. A node that has not
+ * answered by the next poll is shown as not answering, so a hung node is visible and requests do not pile up.
  */
 import type { ClusterEvent } from "../../lab/cluster/events.ts";
 import { byNumber } from "../../lab/cluster/formation.ts";
@@ -9,7 +9,7 @@ import type { RunningCluster } from "../environment.ts";
 
 interface WatchedNode {
   row: NodeRow;
-  /** The question that is open; null: none. An answer to another one is late and ignored. */
+  /** Identifies the outstanding request, or is null if there is none. Answers to any other request are ignored. */
   request: object | null;
 }
 
@@ -18,12 +18,14 @@ type Node = ReturnType<RunningCluster["node"]>;
 export class NodeWatch {
   readonly #nodes = new Map<string, WatchedNode>();
 
-  /** By id, n2 before n10. */
+  /** The rows, sorted by id so that n2 comes before n10. */
   get rows(): readonly NodeRow[] {
     return [...this.#nodes.values()].map(({ row }) => row).sort((a, b) => byNumber(a.id, b.id));
   }
 
-  /** Events are ahead of reports: the table must not contradict the line above it. */
+  /**
+   * Applies an event at once. Events arrive before reports, and the table must not contradict the event line above it.
+   */
   observe(event: ClusterEvent): void {
     if (event.type === "nodeStarted") this.#replace({ id: event.node, status: "starting", report: null });
     if (event.type === "nodeStopped") this.#replace({ id: event.node, status: "down", report: null });
@@ -32,7 +34,7 @@ export class NodeWatch {
     if (event.type === "stateChange") this.#changeRole(event);
   }
 
-  /** Asks every node that runs and has answered; call it periodically. */
+  /** Requests a report from every running node that has no outstanding request. Call this periodically. */
   poll(cluster: RunningCluster): void {
     for (const [id, watched] of this.#nodes) this.#pollNode(watched, cluster.node(id));
   }
@@ -47,7 +49,7 @@ export class NodeWatch {
     }
   }
 
-  /** Until it answers: the supervisor has waited for longer than this table does. */
+  /** Marks the node as hung until it answers. The supervisor has waited longer than one poll to decide this. */
   #hung(id: string): void {
     const watched = this.#nodes.get(id);
     if (watched !== undefined) watched.row = { ...watched.row, status: "hung" };

@@ -1,10 +1,13 @@
 /**
- * `graft-node`, from its words to its exit code: 0 as asked, 1 failed, 2 wrong usage, 130 stopped at once. Law: one line for each thing that happens;
- * with `--json` one object a line, `at`, `type` and `time` first, the last one `nodeStopped`. Whatever happens, the node is closed; but it is not
- * taken from its cluster because a line has no room on a disk.
+ * `graft-node`: runs one node as a process of its own.
  *
- * Who reads the lines may die, such as a logger in a pipe. The node ends then, and that is a failure: whoever looks after it is to start
- * both again. After a request to stop it is none, since a Ctrl-C ends all of a pipe.
+ * The exit code is 0 for success, 1 for failure, 2 for wrong usage, and 130 for an immediate stop. Each event is
+ * printed as one line. With `--json`, each line is an object that begins with `at`, `type` and `time`, and the last
+ * object is `nodeStopped`. The node is closed on every path. However, a full disk under the output does not take the
+ * node out of its cluster.
+ *
+ * The reader of the output, such as a logger in a pipe, may exit. The node then stops with a failure, so that a service
+ * manager restarts both. After a stop request this is not a failure, because Ctrl-C ends every process of a pipeline.
  */
 
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
@@ -43,7 +46,7 @@ interface NodeEvents {
   readonly stopped: { readonly error: GraftError | null };
 }
 
-/** As much of a node as the command line uses. */
+/** The subset of a node that the command needs. */
 export interface RunningNode {
   readonly id: string;
   readonly term: number;
@@ -61,12 +64,12 @@ export interface NodeCommandEnvironment
   readonly startNode: (settings: NodeSettings, start: NodeStart) => Promise<RunningNode>;
 }
 
-/** What is between the start of a node and its being in a cluster. */
+/** Controls and observes a node while it starts and waits for its cluster. */
 export interface NodeStart {
-  /** Gives it up. */
+  /** Aborts the start. */
   readonly signal: AbortSignal;
   onWait(on: FormationWait): void;
-  /** Why the lead has passed on. */
+  /** Receives the explanation of each leader change. */
   onWhy(event: { readonly why: Why; readonly refined: boolean }): void;
 }
 
@@ -139,7 +142,7 @@ class NodeRun {
     }
   }
 
-  /** What it had written stays: a node may be killed at any time. */
+  /** Reports an immediate stop. No data is lost, because a node may be killed at any time. */
   #killed(): NodeExitCode {
     const { id, term } = this.#node ?? { id: this.#settings.id, term: 0 };
     this.#report("nodeStopped", { node: id, term, failed: false, killed: true }, (translate) =>
@@ -161,7 +164,7 @@ class NodeRun {
     this.#stderr.write(`${NODE_PROGRAM}: ${text}\n`);
   }
 
-  /** False where the node has stopped by itself. */
+  /** Resolves to false if the node stopped with an error. */
   async #run(stops: StopSignals): Promise<boolean> {
     const { durationMs } = this.#settings;
     const cancel =
@@ -188,7 +191,7 @@ class NodeRun {
     return error === null;
   }
 
-  /** null: it was given up before it was started. */
+  /** Resolves to null if a stop was requested before the node had started. */
   async #start(stops: StopSignals): Promise<RunningNode | null> {
     const controller = new AbortController();
     const givenUp = new Error("given up");

@@ -1,4 +1,7 @@
-/** A scenario's mistakes and its end, as a person reads them. Law: the line that it is about comes first, then what was expected there. */
+/**
+ * Formats the parse errors and failures of scenarios. Each message gives the location first, and then what was expected
+ * there.
+ */
 
 import type { Translate } from "../../i18n/messages.ts";
 import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
@@ -14,7 +17,7 @@ const shown = (text: string): string => clipText(printable(text), 300);
 const quoted = (text: string): string => `"${shown(text)}"`;
 const seconds = (ms: number): string => (ms / 1_000).toFixed(3);
 
-/** The sentence, the line itself, and a mark under the place. */
+/** Returns the message, the offending line, and a caret under the position of the error. */
 export function parseProblemText(translate: Translate, file: string, problem: SyntaxProblem): string {
   const { line, column, text, found } = problem;
   const expected = expectedText(translate, problem.expected);
@@ -25,7 +28,7 @@ export function parseProblemText(translate: Translate, file: string, problem: Sy
   return [sentence + suggestionText(translate, problem), ...lines].join("\n");
 }
 
-/** Stands under that column of the text, whatever its characters take. */
+/** Returns a line with a caret under the given column of `text`, allowing for wide characters. */
 export const markAt = (text: string, column: number): string =>
   `${" ".repeat(textWidth(printable(text.slice(0, column - 1))))}^`;
 

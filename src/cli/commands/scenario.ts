@@ -1,9 +1,9 @@
 /**
- * `--scenario FILE`: plays scenarios, on whatever stage it is given, and tells how each came out.
+ * `--scenario FILE`: plays scenarios on the simulator or on a live cluster, and reports each result.
  *
- * Law: all files are understood, and found to be such as this stage can play, before one is played. The exit code is 0 only
- * where each came out as it says; 1: one did not, or there is no cluster to play it on; 2: a file or an option was not
- * understood, and nothing was played.
+ * All files are parsed and checked against the backend before the first one is played. The exit code is 0 if every
+ * scenario passed, and 1 if one failed or no cluster could be started. It is 2 if a file or an option is invalid, in
+ * which case nothing was played.
  */
 
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
@@ -45,7 +45,6 @@ export interface ScenarioCommandEnvironment {
   readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };
   readonly readFile: (path: string) => Promise<string>;
   readonly writeFile: (path: string, text: string) => Promise<void>;
-  /** On which the scenarios are played. */
   readonly backend: "simulator" | "live";
   readonly play: (
     scenario: Scenario,
@@ -70,7 +69,7 @@ interface ScenarioFile {
   readonly scenario: Scenario;
 }
 
-/** A file cannot be used as it is; `message` is for the user. */
+/** A file cannot be read, written or parsed. `message` is already translated for the user. */
 class UnusableFileError extends Error {}
 
 const flagsOf = (backend: ScenarioCommandEnvironment["backend"]): readonly Flag[] => [
@@ -80,7 +79,7 @@ const flagsOf = (backend: ScenarioCommandEnvironment["backend"]): readonly Flag[
   ...sharedFlags("json", "lang", "help", "version"),
 ];
 
-/** As they are called to explain themselves. */
+/** The commands as they are named in the help and in messages. */
 const PROGRAMS = { live: `${PROGRAM} --scenario`, simulator: "npm run simulate -- --scenario" } as const;
 
 export async function runScenarioCommand(environment: ScenarioCommandEnvironment): Promise<0 | 1 | 2> {
@@ -162,7 +161,7 @@ async function readAndPlay(environment: ScenarioCommandEnvironment, run: Run): P
       printError(environment, json, "INVALID_OPTION", error.message);
       return 2;
     }
-    // No broker, no room: there is no cluster to play on.
+    // The cluster could not be started, for example because the broker is missing or the disk is full.
     if (!isGraftError(error)) throw error;
     printError(environment, json, error.code, failureMessage(language, error));
     return failureExitCode(error);

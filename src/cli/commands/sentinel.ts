@@ -1,6 +1,9 @@
 /**
- * `graft-cluster --sentinel`: listens to a cluster that runs elsewhere, until it is told to stop. Law: it starts nothing and
- * says nothing to the cluster; it exits with 0 only where it could listen and tell, and no law was broken.
+ * `graft-cluster --sentinel`: listens to a cluster that runs elsewhere and checks Raft's safety properties, until it is
+ * stopped.
+ *
+ * The sentinel starts no nodes and sends nothing to the cluster. The exit code is 0 only if it could listen, could
+ * write all its output, and saw no violation.
  */
 
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
@@ -147,7 +150,7 @@ async function listen(
   }
 }
 
-/** Why it could not tell all that it has heard; null: it could. */
+/** Returns the reason why some output could not be written, or null if all of it was. */
 function outputProblem(
   translate: Translate,
   { failure }: GuardedOutput,
@@ -182,7 +185,7 @@ async function untilStopped(
   cancel();
 }
 
-/** A server that does not answer any more has nothing more to say either. */
+/** Ignores errors, because an unreachable server has no more messages to deliver. */
 const closed = (watch: Watch): Promise<void> => watch.close().catch(() => undefined);
 
 function summary(translate: Translate, breaches: number, sighted: WatchStats): string {

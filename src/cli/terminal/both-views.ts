@@ -1,4 +1,4 @@
-/** Two views of one run. Law: both are told all; what only one of them can be is the first. */
+/** Combines two views of one run. Both receive every call, but only the first provides the prompt area. */
 import type { ClusterView } from "../../lab/console/view.ts";
 
 export const bothViews = (first: ClusterView, second: ClusterView): ClusterView => ({

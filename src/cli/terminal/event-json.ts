@@ -1,6 +1,6 @@
 /**
- * Events for programs: one JSON object a line. Law: `at` and `type` come first and are always there; a field, once
- * published, keeps its name and type. Messages are English whatever the language, codes and values are for programs.
+ * Formats output for programs, as one JSON object per line. `at` and `type` always come first. A published field never
+ * changes its name or type. Messages are always in English, and programs should rely on codes and values.
  */
 
 import { failureMessage } from "../../i18n/error-message.ts";
@@ -10,7 +10,7 @@ import { type RunTally, runDurationMs } from "../../lab/console/tally.ts";
 import { isGraftError } from "../../lib/errors.ts";
 import { type CommandForm, type UsageProblem, usageMessage } from "../args/usage.ts";
 
-/** Microseconds are all that the clock is good for. */
+/** Rounds to microseconds, which is the useful resolution of the clock. */
 const roundMs = (ms: number): number => Math.round(ms * 1000) / 1000;
 
 export const objectLine = (atMs: number, type: string, fields: object): string =>
@@ -21,7 +21,7 @@ export function eventJson(event: Exclude<ClusterEvent, { type: "clusterStopped" 
   return objectLine(atMs, type, fields);
 }
 
-/** The last line of every run that started. `killed`: it did not end in good order. */
+/** Returns the last line of a run that started. `killed` is true if the run did not end gracefully. */
 export const summaryJson = (tally: RunTally, atMs: number, killed: boolean): string =>
   objectLine(atMs, "clusterStopped", {
     size: tally.size,

@@ -1,9 +1,9 @@
 /**
- * A stream that may break while it is written to. Law: after an error nothing more is written until somebody has it tried again,
- * and nobody has to ask before writing; who wants to know is told.
+ * Wraps an output stream that may fail. After an error, writes are dropped until `tryAgain` is called, so callers need
+ * no check before writing. `whenBroken` reports the error.
  *
- * `| head` closes the pipe (EPIPE), a closed terminal window the terminal (EIO): neither is a failure, there is only nobody
- * left to tell.
+ * `| head` closes the pipe (EPIPE), and closing a terminal window closes the terminal (EIO). Neither counts as a
+ * failure, because the reader has merely gone away.
  */
 import type { Output, OutputStream } from "../environment.ts";
 
@@ -11,7 +11,7 @@ export class GuardedOutput implements Output {
   readonly #stream: OutputStream;
   #error: NodeJS.ErrnoException | null = null;
   #onBroken = () => {};
-  /** Stands before what is written next. */
+  /** Text to put before the next write. */
   #prefix = "";
 
   constructor(stream: OutputStream) {
@@ -31,18 +31,18 @@ export class GuardedOutput implements Output {
     return this.#stream.rows;
   }
 
-  /** Nobody reads any more, for whatever reason. */
+  /** Whether writes are being dropped, for any reason. */
   get isBroken(): boolean {
     return this.#error !== null;
   }
 
-  /** What broke it, unless its reader just went away. */
+  /** The error that broke the stream, or null if the stream works or its reader has merely gone away. */
   get failure(): Error | null {
     const readerLeft = this.#error?.code === "EPIPE" || this.#error?.code === "EIO";
     return readerLeft ? null : this.#error;
   }
 
-  /** At once where it is broken already. */
+  /** Calls `callback` when the stream breaks, or immediately if it is already broken. */
   whenBroken(callback: () => void): void {
     if (this.#error === null) this.#onBroken = callback;
     else callback();
@@ -55,7 +55,9 @@ export class GuardedOutput implements Output {
     this.#stream.write(prefix + text);
   }
 
-  /** For the next line: a disk may have room by then. What it had no room for may have left half a line. */
+  /**
+   * Resumes writing, because a full disk may have space again. A newline ends any line that was only partly written.
+   */
   tryAgain(): void {
     this.#error = null;
     this.#prefix = "\n";

@@ -1,4 +1,4 @@
-/** For programs. Law: stdout carries JSON lines only; what a person should know besides goes to stderr. */
+/** The view for `--json`. Stdout carries only JSON lines, and text for people goes to stderr. */
 
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";

@@ -1,4 +1,6 @@
-/** For a file, a pipe or a terminal that cannot move its cursor. Law: every line is whole when it is written, and stays. */
+/**
+ * The view for a file, a pipe, or a terminal that cannot move its cursor. It writes whole lines and never redraws them.
+ */
 
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
@@ -11,7 +13,7 @@ import { PROGRAM } from "../args/flags.ts";
 import { chaosLines } from "../commands/chaos-text.ts";
 import type { Output } from "../environment.ts";
 
-/** `quiet`: of a cluster that is broken on purpose there would be too many lines; what is found is told. */
+/** With `quiet`, cluster events are left out, because a chaos run has too many. Its findings are still printed. */
 export function lineView(stdout: Output, stderr: Output, language: Language, quiet = false): ClusterView {
   const translate = translatorFor(language);
   const whys = new WhyLineFilter(translate);

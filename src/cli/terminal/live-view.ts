@@ -1,9 +1,9 @@
 /**
- * For a person at a terminal: a table of the nodes that redraws in place, above it a line for each change, and under it, where
- * commands are taken, the line that is being typed.
+ * The view for an interactive terminal: a table of the nodes that is redrawn in place, with a line for each event above
+ * it and the prompt below it.
  *
- * Law: what the table shows was true within the last poll period, or is marked as not known; the terminal is given back as
- * it was found, however the process ends.
+ * Each row of the table is either at most one poll period old or marked as unknown. The terminal is restored however
+ * the process ends.
  */
 
 import { failureMessage } from "../../i18n/error-message.ts";
@@ -45,7 +45,7 @@ export function liveView(
   let cluster: { readonly name: string; readonly nats: string; readonly startedAtMs: number } | null = null;
   let stopPolling = () => {};
 
-  /** Below the nodes: what is broken, and a word about what is being typed. */
+  /** Returns the lines below the table: the active faults, and a hint for the prompt. */
   const below = (): Span[][] => {
     const active = faults.seen(environment.nowMs());
     const lines = [
@@ -53,7 +53,7 @@ export function liveView(
       ...(typed === null ? [] : [[span(typed.hint, "dim")]]),
     ];
     const { columns, rows } = terminalSize(stdout);
-    // The cluster and what is being typed have a line each.
+    // Two rows are reserved, for the cluster summary and the input line.
     return lines.slice(0, Math.max(0, rows - 2)).map((line) => clipSpans(line, columns - 1));
   };
   const table = (): Span[][] => {

@@ -1,8 +1,9 @@
 /**
- * The keys of a person, edited into lines by Node's `readline`: history by the arrows, Ctrl-A, -E, -K, -U, -W, Tab.
+ * Line editing for the prompt, built on Node's `readline`: history with the arrow keys, Ctrl-A, -E, -K, -U, -W, and
+ * Tab.
  *
- * Law: it writes nothing to the terminal; whoever draws the screen is told that the line has changed, and asks for it. What
- * readline would draw goes nowhere, so that it may draw what it likes.
+ * The editor never writes to the terminal, and readline's own output is discarded. Instead, `onChange` notifies the
+ * owner of the screen, which reads `line` and draws it.
  */
 import { createInterface, type Interface } from "node:readline";
 import { Writable } from "node:stream";
@@ -11,14 +12,14 @@ import type { InputStream } from "../environment.ts";
 import type { TypedLine } from "./prompt-line.ts";
 
 export interface EditorHandlers {
-  /** Something was typed, moved or offered. */
+  /** Called when the text, the caret or the completions have changed. */
   onChange(): void;
   onLine(line: string): void;
-  /** Ctrl-C on an empty line. */
+  /** Called for Ctrl-C on an empty line. */
   onInterrupt(): void;
-  /** Ctrl-D on an empty line, or nobody is there any more. */
+  /** Called for Ctrl-D on an empty line, or when the input is closed. */
   onEnd(): void;
-  /** Ctrl-Z. */
+  /** Called for Ctrl-Z. */
   onSuspend(): void;
   complete(line: string): Completion;
 }
@@ -56,7 +57,7 @@ export class PromptEditor {
       .on("line", (line) => handlers.onLine(line))
       .on("SIGINT", () => this.#interrupt())
       .on("SIGTSTP", () => handlers.onSuspend())
-      .on("error", () => this.#ended()) // the terminal's window was closed
+      .on("error", () => this.#ended()) // The terminal window was closed.
       .on("close", () => this.#ended());
   }
 
@@ -64,17 +65,17 @@ export class PromptEditor {
     return { text: this.#interface.line, caret: this.#interface.cursor };
   }
 
-  /** What Tab has found, where that was more than one thing; until the next key. */
+  /** The completions that Tab found, if there were several. The next key clears them. */
   get offers(): readonly string[] {
     return this.#offers;
   }
 
-  /** Raw while it edits; as it was found, for whom else the terminal is. */
+  /** Sets raw mode, which must be on while editing and off while another process uses the terminal. */
   setRaw(raw: boolean): void {
     if (!this.#isClosed) this.#input.setRawMode?.(raw);
   }
 
-  /** Gives the terminal back. May be called more than once. */
+  /** Restores the terminal. May be called more than once. */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -93,7 +94,7 @@ export class PromptEditor {
     return [offers.map((offer) => (offers.length === 1 ? `${offer} ` : offer)), partial];
   }
 
-  /** Once a turn is enough, when readline has done all that the key asks for. */
+  /** Calls `onChange` once per event loop turn, after readline has finished handling the key. */
   #changed(): void {
     if (this.#isChangeScheduled) return;
     this.#isChangeScheduled = true;

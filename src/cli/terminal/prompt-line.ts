@@ -1,4 +1,7 @@
-/** The line in which a person types, as it is drawn. Law: it fits, the caret is always in sight, and nothing typed can move the cursor. */
+/**
+ * Lays out the input line of the prompt. The line fits the terminal, the caret is always visible, and typed control
+ * characters are escaped.
+ */
 
 import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
 import { span } from "../../lab/console/span.ts";
@@ -6,12 +9,12 @@ import type { InputLine } from "./screen.ts";
 
 export interface TypedLine {
   readonly text: string;
-  /** Index into the text, as editors count. */
+  /** The position of the caret, as an index into `text`. */
   readonly caret: number;
 }
 
 export const PROMPT_SIGN = "> ";
-/** Of what comes of a line: as wide as the moment that stands before each. */
+/** The indentation of answers. It is as wide as the timestamp that begins other lines. */
 export const ANSWER_INDENT = " ".repeat(10);
 const CUT = "…";
 
@@ -25,7 +28,7 @@ export function inputLineOf({ text, caret }: TypedLine, columns: number): InputL
   };
 }
 
-/** The longest end of `text` that takes at most `columnsMax` columns, marked where it was cut. */
+/** Returns the longest suffix of `text` that fits in `columnsMax` columns, with an ellipsis if it was cut. */
 function endOf(text: string, columnsMax: number): string {
   if (textWidth(text) <= columnsMax) return text;
   let end = "";

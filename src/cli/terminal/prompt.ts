@@ -1,8 +1,8 @@
 /**
- * Commands under the live view: what is typed is echoed above the table, and what comes of it is told there.
+ * The prompt below the live table. Typed commands and their answers are printed above the table.
  *
- * Law: a line is done as soon as it is typed, whatever an earlier one still waits for; an answer that comes after another line
- * says to which it belongs. The terminal is given back as it was found.
+ * A command starts as soon as it is entered, even while earlier commands are still running. An answer that arrives
+ * after a later command names the command that it belongs to. The terminal is restored when the prompt closes.
  */
 
 import { failureMessage } from "../../i18n/error-message.ts";
@@ -31,11 +31,11 @@ export interface PromptDeps {
   readonly area: PromptArea;
   readonly cluster: RunningCluster;
   readonly language: Language;
-  /** The person wants to end; a second time, at once. */
+  /** Called when the user quits. A second call requests an immediate stop. */
   readonly onQuit: () => void;
 }
 
-/** After so long without an answer a person is told that it is waited for. */
+/** After this long without an answer, the prompt says that the command is still running. */
 const SLOW_MS = 2_000;
 const KEYS_MAX = 100;
 
@@ -80,21 +80,21 @@ export class Prompt {
     this.#show();
   }
 
-  /** @returns whether it was told of already, as the answer to what was typed */
+  /** Returns true if the event is the result of a typed command, whose answer already reports it. */
   observe(event: ClusterEvent, atMs: number): boolean {
     this.#faults.observe(event, atMs);
     this.#executor.observe(event);
     return event.type === "faultBegan" && this.#executor.isInjecting;
   }
 
-  /** The keys are the terminal's own again: Ctrl-C is a signal. */
+  /** Stops reading keys and leaves raw mode, so that Ctrl-C sends a signal again. */
   leave(): void {
     for (const release of this.#releases.splice(0)) release();
     this.#editor.close();
     this.#deps.area.show(null, "");
   }
 
-  /** Resolves once nothing that was begun here goes on. */
+  /** Resolves when everything that the prompt started has ended. */
   async close(): Promise<void> {
     this.leave();
     if (this.#chaos.isRunning) this.#print([this.#translate("prompt.chaosFirst")], "yellow");
@@ -134,7 +134,7 @@ export class Prompt {
     this.#deps.area.print([[moment, span(`${PROMPT_SIGN}${printable(line)}`, "bold")]]);
   }
 
-  /** Below what was typed; a page of help takes all the width that there is. */
+  /** Prints lines below the echoed command. Help passes an empty `indent` to use the full width. */
   #print(lines: readonly string[], style: Style, indent = ANSWER_INDENT): void {
     if (!this.#isOver) this.#deps.area.print(lines.map((line): Span[] => [span(`${indent}${line}`, style)]));
   }

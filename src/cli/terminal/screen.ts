@@ -1,13 +1,13 @@
 /**
- * A block of lines at the bottom of a terminal that is redrawn in place, with ordinary lines scrolling away above it, and
- * perhaps a foot under it: one line in which a person types.
+ * Draws a block of lines at the bottom of a terminal and redraws it in place. Ordinary lines scroll away above the
+ * block, and an optional input line sits below it.
  *
- * Law: while the block stands, the cursor rests on the line after it: at the left and hidden, or at its place in the foot and
- * shown; whatever ends the block shows the cursor again. All of a change goes out in one write, so that no half-drawn state
- * is ever seen.
+ * Invariant: while the block is shown, the cursor is on the line after it. The cursor is visible at the caret if there
+ * is an input line, and hidden in the first column otherwise. Erasing the block shows the cursor again. Each update is
+ * a single write, so a half-drawn screen is never visible.
  *
- * Sequences (ECMA-48; `?25` is DEC's): CUU moves up, CUF to the right, EL clears to the end of the line, ED to the end of the
- * screen.
+ * The escape sequences are from ECMA-48, except DEC's `?25`. CUU moves up, CUF moves right, EL clears to the end of the
+ * line, and ED clears to the end of the screen.
  */
 
 import type { TerminalSize } from "../../lab/console/node-table.ts";
@@ -19,17 +19,17 @@ const SHOW_CURSOR = "\x1b[?25h";
 const CLEAR_LINE_REST = "\x1b[K";
 const CLEAR_SCREEN_REST = "\x1b[J";
 
-/** What is being typed. It must fit into one line, with a column to spare for the caret. */
+/** The line that is being typed. It must fit in one row, with a spare column for the caret. */
 export interface InputLine {
   readonly line: readonly Span[];
-  /** From 0: where the caret stands. */
+  /** The column of the caret, counted from 0. */
   readonly caret: number;
 }
 
 const right = (columns: number): string => (columns === 0 ? "\r" : `\r\x1b[${columns}C`);
 const up = (lines: number): string => (lines === 0 ? "\r" : `\r\x1b[${lines}A`);
 
-/** Where a terminal does not tell its size. */
+/** Used if a terminal does not report its size. */
 const FALLBACK: TerminalSize = { columns: 80, rows: 24 };
 
 export const terminalSize = ({ columns, rows }: Output): TerminalSize => ({
@@ -53,7 +53,7 @@ export class Screen {
     this.#colours = colours;
   }
 
-  /** Replaces block and foot; writes nothing where they are the same as before. */
+  /** Replaces the block and the input line. Writes nothing if neither has changed. */
   draw(block: Block, inputLine: InputLine | null = this.#inputLine): void {
     const text = this.#blockText(block);
     const inputText = this.#textOfInputLine(inputLine);
@@ -63,14 +63,14 @@ export class Screen {
     this.#write(`${this.#toTop()}${text}${CLEAR_SCREEN_REST}`, block, text, inputLine);
   }
 
-  /** A line that stays, above the block. */
+  /** Prints a permanent line above the block. */
   print(line: readonly Span[], block: Block = this.#drawn): void {
     const text = this.#blockText(block);
     const stays = spansText(line, this.#colours);
     this.#write(`${this.#toTop()}${CLEAR_SCREEN_REST}${stays}\n${text}`, block, text, this.#inputLine);
   }
 
-  /** Lets somebody else write whole lines to the same terminal, above the block. */
+  /** Lets `write` send whole lines to the same terminal. They appear above the block. */
   interrupt(write: () => void): void {
     const [block, inputLine] = [this.#drawn, this.#inputLine];
     this.erase();
@@ -78,7 +78,7 @@ export class Screen {
     this.draw(block, inputLine);
   }
 
-  /** Takes block and foot away and shows the cursor. */
+  /** Removes the block and the input line, and shows the cursor. */
   erase(): void {
     if (this.#drawn.length > 0 || this.#inputLine !== null) this.#output.write(this.#toTop() + CLEAR_SCREEN_REST);
     this.#drawn = [];
@@ -89,7 +89,7 @@ export class Screen {
     this.#cursorHidden = false;
   }
 
-  /** With a foot the cursor is hidden only while all is drawn, so that it is not seen to run about. */
+  /** With an input line, the cursor is hidden only during the write, so that it does not flicker across the screen. */
   #write(sequence: string, block: Block, text: string, inputLine: InputLine | null): void {
     const inputText = this.#textOfInputLine(inputLine);
     const hide = (block.length > 0 || inputLine !== null) && !this.#cursorHidden;
@@ -102,7 +102,7 @@ export class Screen {
     this.#inputText = inputText;
   }
 
-  /** A key was pressed, and nothing else has changed. */
+  /** Redraws only the input line, after a key press. */
   #drawInputLine(inputLine: InputLine, inputText: string): void {
     this.#output.write(`${up(this.#rowsAboveCaret())}${CLEAR_SCREEN_REST}${inputText}`);
     this.#inputLine = inputLine;
@@ -121,13 +121,13 @@ export class Screen {
     return up(this.#height() + this.#rowsAboveCaret());
   }
 
-  /** A terminal that became narrower has broken the block's lines: each takes as many rows as it needs now. */
+  /** Returns the rows that the block takes now. Its lines wrap if the terminal has become narrower. */
   #height(): number {
     const { columns } = terminalSize(this.#output);
     return this.#drawn.reduce((rows, line) => rows + Math.max(1, Math.ceil(spansWidth(line) / columns)), 0);
   }
 
-  /** Above the caret; the same goes for the foot. */
+  /** Returns the rows of the input line that lie above the caret. The input line wraps like the block. */
   #rowsAboveCaret(): number {
     const { columns } = terminalSize(this.#output);
     return this.#inputLine === null ? 0 : Math.floor(this.#inputLine.caret / columns);

@@ -1,12 +1,12 @@
 /**
- * When to stop, and how hard. Law: the first request stops in good order, a second one at once; what has been asked for is
- * never taken back.
+ * Turns signals into stop requests. The first signal requests a graceful stop, and the second an immediate one. A
+ * request cannot be withdrawn.
  *
- * npm passes a Ctrl-C on to a script that has already had it from the terminal, so one key press may arrive twice: a signal
- * within `ECHO_MS` of the first is the same request.
+ * npm forwards Ctrl-C to a script that has already received it from the terminal, so one key press may arrive twice. A
+ * signal within `ECHO_MS` of the first therefore counts as the same request.
  *
- * A reader of the output that goes away ends a run as well. Where the run is a service, that is a failure, unless the same Ctrl-C has
- * ended all of a pipe.
+ * A run also ends when its output loses its reader. For a service that is a failure, unless one Ctrl-C has ended the
+ * whole pipeline.
  */
 import type { ClusterCommandEnvironment } from "../environment.ts";
 
@@ -21,9 +21,9 @@ export class StopSignals {
   #isReaderGone = false;
   #resolveStop = () => {};
   #resolveKill = () => {};
-  /** Resolves when the run should end in good order. */
+  /** Resolves when the run should end gracefully. */
   readonly stop: Promise<void>;
-  /** Resolves when it should end at once. */
+  /** Resolves when the run should end immediately. */
   readonly kill: Promise<void>;
 
   /** `onSignal` is called for the first signal only. */
@@ -40,7 +40,7 @@ export class StopSignals {
     this.#release = (["SIGINT", "SIGTERM", "SIGHUP"] as const).map((signal) => environment.onSignal(signal, listener));
   }
 
-  /** Asked for by something other than a signal: the time is up, nobody reads the output any more. */
+  /** Requests a graceful stop without a signal, for example because the time is up. */
   requestStop(): void {
     this.#isRequested = true;
     this.#resolveStop();
@@ -51,7 +51,7 @@ export class StopSignals {
     this.requestStop();
   }
 
-  /** It ends for want of a reader, and for nothing else. */
+  /** Whether the run ends only because its output has no reader. */
   get stoppedForLackOfReader(): boolean {
     return this.#isReaderGone && this.#firstAtMs === null;
   }
@@ -60,7 +60,7 @@ export class StopSignals {
     for (const release of this.#release) release();
   }
 
-  /** As a signal does: a key may be one, or a word. */
+  /** Acts like a signal. The prompt calls this for Ctrl-C in raw mode and for `quit`. */
   interrupt(): void {
     const nowMs = this.#nowMs();
     if (this.#firstAtMs === null) {

@@ -1,4 +1,4 @@
-/** Events for a person: one line each, the moment first. Law: a line says who, what and why, in this order. */
+/** Formats each cluster event as one line: the time, the node, what happened, and the cause. */
 
 import { operatingErrorMessage } from "../../i18n/error-message.ts";
 import { formatMoment, formatSpan } from "../../i18n/format.ts";

@@ -1,11 +1,14 @@
-/** What a fault has done, in a sentence. Law: it names the nodes that were hit, not the words that chose them, and says how long it lasts. */
+/**
+ * Describes an injected fault in a sentence, with its duration. Affected nodes are named by id, even if the user typed
+ * `leader`.
+ */
 
 import { formatSpan } from "../../i18n/format.ts";
 import type { MessageKey, Translate } from "../../i18n/messages.ts";
 import { isDoneOnce } from "../cluster/faults/kinds-of-fault.ts";
 import type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "../scenario/language/syntax.ts";
 
-/** `lastsMs` null: until it is healed. */
+/** `lastsMs` is null for a fault that lasts until it is healed. */
 export function faultAnswer(translate: Translate, fault: Fault<string>, lastsMs: number | null): string {
   const what = clauses(translate, fault).reduce((first, second) => translate("prompt.clauses", { first, second }));
   if (isDoneOnce(fault)) return what;
@@ -89,7 +92,7 @@ const blockClause = (translate: Translate, { kind, from, to }: Filter<string>): 
 const sidesText = (translate: Translate, sides: readonly (readonly string[])[]): string =>
   sides.map((side) => side.join(", ")).join(translate("prompt.sides"));
 
-/** The language knows one link, one way or both. */
+/** The scenario language allows one link, in one direction or in both. */
 function linksText(translate: Translate, [link, back]: readonly FaultLink<string>[]): string {
   const from = link?.from ?? translate("prompt.anybody");
   const to = link?.to ?? translate("prompt.anybody");

@@ -1,4 +1,4 @@
-/** Which faults are active, from what the cluster tells. Law: who asks is told what was so when it asked; a fault that ended is gone. */
+/** Tracks the active faults, and the time that each has left, from the cluster's events. */
 
 import { formatSpan } from "../../i18n/format.ts";
 import type { Translate } from "../../i18n/messages.ts";
@@ -6,9 +6,9 @@ import type { ClusterEvent } from "../cluster/events.ts";
 import { type Span, span } from "./span.ts";
 
 export interface SeenFault {
-  /** As the scenario language writes it. */
+  /** The fault in the scenario language. */
   readonly statement: string;
-  /** null: until it is healed. */
+  /** Null if the fault lasts until it is healed. */
   readonly leftMs: number | null;
 }
 
@@ -31,7 +31,9 @@ export class FaultWatch {
   }
 }
 
-/** For the table; whole seconds, so that it is not drawn anew for less. */
+/**
+ * Returns the line of faults below the table. Times are whole seconds, so that the line changes at most once a second.
+ */
 export function faultsLine(translate: Translate, faults: readonly SeenFault[]): Span[] {
   const texts = faults.map(({ statement, leftMs }) => `${statement} (${leftText(translate, leftMs)})`);
   return [span(`${translate("table.faults")}  `, "dim"), span(texts.join("  "), "yellow")];

@@ -1,6 +1,6 @@
 /**
- * The live table, as lines of spans. Law: pure; the same rows and the same size give the same lines, none wider or more than
- * the terminal has room for, so that drawing them never scrolls.
+ * Lays out the live table of nodes as lines of spans. The functions are pure. The lines never exceed the width or the
+ * height of the terminal, so drawing them never scrolls.
  */
 
 import { formatBytes, formatSpan } from "../../i18n/format.ts";
@@ -10,13 +10,13 @@ import type { RoleName } from "../../lib/core/effect.ts";
 import type { NodeReport } from "../../lib/driver/report.ts";
 import { clipSpans, type Span, type Style, span } from "./span.ts";
 
-/** `noAnswer`: its last report did not come in time; what it said before is still shown, dimmed. */
+/** `noAnswer` means that the node's latest report is overdue. Its previous report is still shown, dimmed. */
 export type NodeRowStatus = "starting" | "answering" | "noAnswer" | "hung" | "down";
 
 export interface NodeRow {
   readonly id: string;
   readonly status: NodeRowStatus;
-  /** null: none yet since the node's start. */
+  /** Null until the first report after the node's start. */
   readonly report: Pick<
     NodeReport,
     | "role"
@@ -54,7 +54,10 @@ const ROLE_STYLES: Readonly<Record<RoleName, Style>> = {
 
 const NONE = "-";
 
-/** An empty line, the cluster, an empty line, the headings, the nodes. The last line of the screen is left to the cursor. */
+/**
+ * Returns a blank line, the cluster summary, a blank line, the headings and the nodes. The last row is left for the
+ * cursor.
+ */
 export function tableLines(translate: Translate, content: TableContent, size: TerminalSize): Span[][] {
   const available = Math.max(1, size.rows - 1);
   const lines = [
@@ -72,11 +75,11 @@ const clusterLine = (translate: Translate, content: TableContent): Span[] => [
   ...clusterSummary(translate, content),
 ];
 
-/** Without its name. */
+/** Returns the summary of the cluster, without its name. */
 export function clusterSummary(translate: Translate, { nats, rows, runningMs }: Omit<TableContent, "name">): Span[] {
   const terms = rows.flatMap(({ report }) => report?.term ?? []);
   const leader = currentLeader(rows);
-  // Nobody may be up who could tell of one.
+  // `terms` is empty if no node has reported yet.
   const texts = [
     translate("table.nodes", { size: rows.length }),
     translate("table.term", { term: terms.length === 0 ? NONE : Math.max(...terms) }),
@@ -90,7 +93,7 @@ export function clusterSummary(translate: Translate, { nats, rows, runningMs }: 
   ];
 }
 
-/** The leader of the latest term that any node has told of: an isolated one of an earlier term leads nobody. */
+/** Returns the leader of the highest reported term. An isolated leader of an earlier term does not count. */
 export function currentLeader(rows: readonly NodeRow[]): string | null {
   const term = Math.max(0, ...rows.flatMap(({ report }) => report?.term ?? []));
   const leads = ({ status, report }: NodeRow) =>
@@ -161,7 +164,7 @@ function contactCell(translate: Translate, report: NodeRow["report"], style: Sty
   return numberCell(contactMs === null ? NONE : formatSpan(contactMs), style);
 }
 
-/** Wide enough for every role, so that the columns stand still while roles change. */
+/** Returns a width that fits every role, so that the columns do not move when roles change. */
 const roleColumns = (translate: Translate): number =>
   Math.max(
     ...(["follower", "preCandidate", "candidate", "leader"] as const).map((role) =>
@@ -169,7 +172,7 @@ const roleColumns = (translate: Translate): number =>
     ),
   );
 
-/** Two columns between cells where the terminal has room for that, one where it has not. */
+/** Aligns the cells. They are two spaces apart if the terminal is wide enough, and one otherwise. */
 function aligned(rows: readonly (readonly Cell[])[], columnsMin: readonly number[], columnsMax: number): Span[][] {
   const count = Math.max(0, ...rows.map((row) => row.length));
   const widths = Array.from({ length: count }, (_, column) =>

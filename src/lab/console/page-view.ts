@@ -1,8 +1,9 @@
 /**
- * A run as a page in the browser: what the live view shows of it, and the commands of the prompt.
+ * The view that feeds the dashboard. It shows the same text as the terminal, and accepts the same commands as the
+ * prompt.
  *
- * Law: it says the same, in the same words, as the terminal does; nodes are asked only while somebody looks. While chaos is judged it
- * takes no commands, as the prompt does not.
+ * Nodes are polled only while a browser is connected. Like the prompt, the dashboard accepts no commands during a
+ * `--chaos` run.
  */
 import { type ChaosNote, chaosLines } from "../../cli/commands/chaos-text.ts";
 import { NodeWatch } from "../../cli/commands/node-watch.ts";
@@ -31,13 +32,15 @@ export interface PageViewOptions {
   readonly language: Language;
   readonly port: number;
   readonly takesCommands: boolean;
-  /** Somebody has typed `quit` there. */
+  /** Called when a user types `quit` on the dashboard. */
   readonly onQuit: () => void;
-  /** Of chaos that was asked for there: whoever looks elsewhere sees the faults, and is to know why. */
+  /**
+   * Reports chaos that was started on the dashboard, so that a user at the terminal knows where the faults come from.
+   */
   readonly onChaos: (note: ChaosNote) => void;
 }
 
-/** @throws GraftError INVALID_OPTION where the port cannot be had */
+/** @throws GraftError INVALID_OPTION if the port is not available */
 export async function openPageView(
   environment: ClusterCommandEnvironment,
   options: PageViewOptions,
@@ -150,7 +153,7 @@ class PageView implements ClusterView {
     this.#stopPolling = isWatched ? this.#environment.timers.every(POLL_PERIOD_MS, () => this.#show()) : null;
   }
 
-  /** As at the prompt: a line is echoed, and what comes of it told. */
+  /** Echoes a command, runs it and prints its answer, as the prompt does. */
   async enter(line: string): Promise<void> {
     if (this.#running === null || !this.#options.takesCommands) return;
     const { cluster, executor } = this.#running;
@@ -176,7 +179,7 @@ class PageView implements ClusterView {
     this.#page.broadcast(message);
   }
 
-  /** What the nodes said last; and asks them anew. */
+  /** Sends the latest state to the dashboard, and then polls the nodes again. */
   #show(): void {
     if (this.#running === null || this.#about === null) return;
     const translate = this.#translate;
@@ -200,7 +203,7 @@ class PageView implements ClusterView {
   }
 }
 
-/** `hears`: the leader. */
+/** Returns the node's colour in the ring diagram, and whether the node is in contact with the leader. */
 function placeInRing({ id, status, report }: NodeRow, leader: string | null) {
   const answers = status === "answering" && report !== null;
   const isCampaigning = report?.role === "candidate" || report?.role === "preCandidate";

@@ -1,8 +1,8 @@
 /**
- * Chaos that a person has asked for: on the command line, at the prompt, or on the page.
+ * Starts and stops chaos for a user: from the command line, the prompt or the dashboard.
  *
- * Law: one at a time, whoever asked for it, since two would judge each other's faults; what has begun is ended, judged and told, also
- * where the cluster is about to end.
+ * Only one chaos run is active per cluster, because each run would be checked against the other's faults. A run that
+ * has started is always ended, checked and reported, even if the cluster is about to stop.
  */
 import { randomInt } from "node:crypto";
 import { SEED_MAX } from "../../cli/args/flags.ts";
@@ -32,7 +32,9 @@ export interface ChaosControlDeps {
   readonly fail: (error: unknown) => void;
 }
 
-/** Tells of all but its end. What else is on its timeline is told as events of the cluster. */
+/**
+ * Runs chaos and emits its notes, except for `chaosEnded`. The other entries of its timeline appear as cluster events.
+ */
 export function runReportedChaos(
   cluster: ChaosControlDeps["cluster"],
   options: ChaosOptions & { readonly seed: number },
@@ -49,10 +51,12 @@ export function runReportedChaos(
   });
 }
 
-/** By cluster: each place where commands are taken has a desk of its own. */
+/**
+ * The active run of each cluster. It is shared because the prompt and the dashboard each have their own `ChaosControl`.
+ */
 const running = new WeakMap<ChaosControlDeps["cluster"], Running>();
 
-/** Ends what goes on in this cluster, whoever asked for it. Resolves once its verdict is told. */
+/** Ends the cluster's chaos run, wherever it was started. Resolves after its verdict has been emitted. */
 export async function endChaos(cluster: ChaosControlDeps["cluster"]): Promise<void> {
   const current = running.get(cluster);
   current?.ending.abort();
@@ -98,7 +102,7 @@ export class ChaosControl {
     return this.#running !== null;
   }
 
-  /** As `endChaos`. */
+  /** Calls `endChaos` for this cluster. */
   close(): Promise<void> {
     return endChaos(this.#deps.cluster);
   }

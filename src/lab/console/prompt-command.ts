@@ -1,42 +1,42 @@
-/** What can be typed under the live view, once it is understood. Law: plain values; who is meant by a name is decided when it is done. */
+/** The parsed commands of the prompt, as plain data. A name such as `leader` is resolved only when the command runs. */
 import type { ChaosLevel } from "../chaos/plan.ts";
 import type { SyntaxProblem } from "../scenario/language/cursor.ts";
 import type { Fault, NodeName } from "../scenario/language/syntax.ts";
 
 export type PromptCommand =
   | { readonly type: "status" | "heal" | "quit" }
-  /** all: every record that is kept, not only the latest. */
+  /** With `all`, every retained explanation is shown instead of only the latest. */
   | { readonly type: "why"; readonly all: boolean }
-  /** null: of all commands. */
+  /** A null `about` selects the overview of all commands. */
   | { readonly type: "help"; readonly about: string | null }
   | {
       readonly type: "fault";
       readonly fault: Fault<NodeName>;
-      /** null: as long as the fault itself says, or as is usual. */
+      /** Null selects the fault's own duration, or else the default. */
       readonly forMs: number | null;
       readonly force: boolean;
     }
   | { readonly type: "put"; readonly key: string; readonly value: string }
   | { readonly type: "get" | "delete"; readonly key: string }
-  /** null: whom the leader likes. */
+  /** With a null `node`, the leader chooses its successor. */
   | { readonly type: "transfer"; readonly node: NodeName | null }
-  /** null: the next id. */
+  /** A null `node` selects the next free id. */
   | { readonly type: "add"; readonly node: string | null }
   | { readonly type: "remove" | "replace"; readonly node: NodeName }
   | { readonly type: "chaosOff" }
   | {
       readonly type: "chaosOn";
       readonly level: ChaosLevel;
-      /** null: a random one. */
+      /** Null selects a random seed. */
       readonly seed: number | null;
-      /** null: until it is told to end. */
+      /** Null runs chaos until `chaos off`. */
       readonly forMs: number | null;
     };
 
-/** Why a line is not understood. */
+/** The reason why a line could not be parsed. */
 export type PromptProblem =
   | { readonly type: "unknownCommand"; readonly column: number; readonly keyword: string }
-  /** `word`: the command in which that stands. */
+  /** `keyword` is the command whose arguments are wrong. */
   | { readonly type: "notUnderstood"; readonly keyword: string; readonly problem: SyntaxProblem }
   | { readonly type: "simulatedOnly"; readonly column: number; readonly keyword: string };
 

@@ -1,6 +1,6 @@
 /**
- * What Tab offers. Law: nothing but what the grammar takes at that place (`expectedAfter`), so that each offer leads to a line
- * that is understood.
+ * Tab completion for the prompt. The candidates come from the grammar (`expectedAfter`), so each is valid at its
+ * position.
  */
 import { toHalfWidth } from "../../lib/input/full-width.ts";
 import type { ExpectedToken } from "../scenario/language/cursor.ts";
@@ -9,19 +9,19 @@ import { expectedAfter } from "./prompt-grammar.ts";
 import { PROMPT_KEYWORDS } from "./prompt-tokens.ts";
 
 export interface Completion {
-  /** The end of the line, which an offer takes the place of; may be empty. */
+  /** The end of the line that a completion replaces. It may be empty. */
   readonly partial: string;
-  /** Each begins with `partial`. */
+  /** The completions, each of which begins with `partial`. */
   readonly offers: readonly string[];
 }
 
 export interface CompletionContext {
   readonly nodeIds: readonly string[];
-  /** That have been written or read. */
+  /** The keys that have been written or read at the prompt. */
   readonly keys: readonly string[];
 }
 
-/** Understood, but not worth an offer: `force` says more, and commas can be left out. */
+/** These tokens are valid but not offered: `force` is clearer than `!`, and commas are optional. */
 const NOT_OFFERED = ["!", ","];
 
 export function completionOf(line: string, known: CompletionContext): Completion {

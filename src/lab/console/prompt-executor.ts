@@ -1,8 +1,8 @@
 /**
- * Does what was typed, to a cluster that runs.
+ * Executes prompt commands against a running cluster.
  *
- * Law: whatever comes of a command is an answer: nothing is thrown, and no command ends the cluster but `quit`. A call that is
- * not answered is given up within a time, or says that it waits; meanwhile others are done.
+ * Every outcome becomes an answer: `execute` never throws, and only `quit` stops the cluster. A slow command either
+ * times out or is reported as still running, and other commands can run in the meantime.
  */
 import { isUtf8 } from "node:buffer";
 import type { KvStore } from "../../cli/commands/kv-environment.ts";
@@ -36,18 +36,18 @@ export interface PromptExecutorDeps {
   readonly timers: CancellableTimers;
   readonly chaos: ChaosControl;
   readonly faults: () => readonly SeenFault[];
-  /** That an answer may take. */
+  /** Returns the width that is available for an answer. */
   readonly columns: () => number;
   readonly quit: () => void;
 }
 
-/** Of a put or a get. */
+/** The timeout of a key-value command. */
 const KEY_VALUE_MS = 5_000;
-/** Of a node's report: longer than one that works ever takes. */
+/** The timeout of a node's report. A healthy node answers much sooner. */
 const REPORT_MS = 500;
 const VALUE_COLUMNS_MAX = 200;
 
-/** There is no such node now. */
+/** No node currently matches a name such as `leader`. */
 class NoSuchNodeError extends Error {
   readonly node: NodeName;
 
@@ -63,9 +63,9 @@ export class PromptExecutor {
   readonly #deps: PromptExecutorDeps;
   readonly #translate: Translate;
   #keyValue: Promise<KeyValue> | null = null;
-  /** Who wait for the next leader. */
+  /** The callbacks that wait for the next leader. */
   #leaderWaiters: ((node: string) => void)[] = [];
-  /** While a fault begins that was typed here, nobody else has to tell of it. */
+  /** True while a typed fault is being injected. Its answer reports the fault, so views need not print the event. */
   isInjecting = false;
 
   constructor(deps: PromptExecutorDeps) {
@@ -146,7 +146,7 @@ export class PromptExecutor {
     return faultAnswer(this.#translate, resolved, forMs ?? lifetimeOf(resolved));
   }
 
-  /** A fault is told of before `inject` returns; that it is in force is another matter. */
+  /** Sets `isInjecting` around the call. `inject` emits `faultBegan` synchronously, before the fault takes effect. */
   #quietly(inject: () => Promise<void>): Promise<void> {
     this.isInjecting = true;
     try {
@@ -187,7 +187,7 @@ export class PromptExecutor {
     ];
   }
 
-  /** null: it is down, or does not answer in time. */
+  /** Resolves to null if the node is down or does not answer in time. */
   async #report(id: string) {
     const { cluster, timers } = this.#deps;
     const node = cluster.node(id);
@@ -234,7 +234,7 @@ export class PromptExecutor {
     return isUtf8(bytes) ? shown(bytes.toString("utf8")) : this.#translate("prompt.bytes", { count: bytes.length });
   }
 
-  /** One connection, made when it is first wanted; one that could not be made is tried again. */
+  /** Opens the connection on first use. After a failure, the next call tries again. */
   #connected(): Promise<KeyValue> {
     this.#keyValue ??= this.#deps.cluster.keyValue(KEY_VALUE_MS).catch((error: unknown) => {
       this.#keyValue = null;
@@ -248,7 +248,7 @@ export class PromptExecutor {
     const leader = this.#idOf("leader");
     const node = to === null ? null : this.#idOf(to);
     if (node === leader) return this.#translate("prompt.leadsAlready", { node });
-    // Whoever gives the lead up does not know yet who wins it.
+    // The old leader does not know which node wins the election, so wait for the `leaderChange` event.
     const successor = new Promise<string>((resolve) => this.#leaderWaiters.push(resolve));
     await cluster.node(leader).transferLeadership(node);
     return this.#translate("prompt.transferred", { node: await successor });
@@ -262,7 +262,7 @@ export class PromptExecutor {
     return this.#translate("prompt.added", { node: await cluster.add() });
   }
 
-  /** As in a scenario. @throws Nobody */
+  /** Resolves a name as a scenario does. Throws `NoSuchNodeError` if no node matches. */
   #idOf(name: NodeName): string {
     const id = oneIn(this.#cast, name);
     if (id === null) throw new NoSuchNodeError(name);
@@ -296,7 +296,7 @@ export class PromptExecutor {
     return [failureMessage(this.#deps.language, error)];
   }
 
-  /** What was waited for in vain. null: that is not known here. */
+  /** Explains what a command was waiting for when it timed out, or returns null if that is unknown. */
   #timeoutText(command: PromptCommand, { values: { timeoutMs } }: GraftError): string | null {
     if ("key" in command) return this.#translate("prompt.noAnswerFor", { time: formatSpan(KEY_VALUE_MS) });
     const isOfMembers = command.type === "add" || command.type === "remove" || command.type === "replace";
@@ -304,7 +304,7 @@ export class PromptExecutor {
   }
 }
 
-/** What it says is for the person. */
+/** Rejects a command. The message is already translated for the user. */
 class RefusedError extends Error {}
 
 const shown = (value: string): string => clipText(printable(value), VALUE_COLUMNS_MAX);

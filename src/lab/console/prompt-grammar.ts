@@ -1,11 +1,11 @@
 /**
- * From a line to a command.
+ * Parses a line of the prompt into a command.
  *
- * Law: a line is either wholly understood, or told with its column and what was possible there; nothing is thrown. A fault is
- * written as in a scenario, word for word (`scenario/language`): the same parser reads it. Besides, at its end, it may have a
- * lifetime (`5s`, `for 5s`) and the word that overrides the guard of the quorum (`force`, or `!`).
+ * The parser never throws. It returns either a complete command, or a problem with its column and the tokens that were
+ * expected. Faults are read by the parser of the scenario language, so their syntax is the same. At the prompt, a fault
+ * may also end with a duration (`5s`, `for 5s`) and with `force` or `!`, which overrides the quorum guard.
  *
- * Keys and values are free text, which the language's words are not: a value is the rest of its line, or stands in quotes.
+ * Unlike in a scenario, keys and values are free text. A value is either quoted or the rest of the line.
  */
 
 import { SEED_MAX } from "../../cli/args/flags.ts";
@@ -25,7 +25,7 @@ import { type Fault, isSimulatedOnly, type NodeName, SIMULATED_KEYWORDS } from "
 import type { ParsedLine, PromptCommand } from "./prompt-command.ts";
 import { isPromptKeyword, LIVE_FAULT_KEYWORDS, PROMPT_KEYWORDS, type PromptKeyword } from "./prompt-tokens.ts";
 
-/** Only who is there can be named, so that a slip is found where it stands. */
+/** Accepts only the nodes that exist, so that a mistyped id is reported at its column. */
 class ClusterNames extends Names {
   readonly #ids: readonly string[];
 
@@ -83,13 +83,13 @@ const RULES: Readonly<Partial<Record<PromptKeyword, Rule>>> = {
   chaos,
 };
 
-/** `add`, `add n4` */
+/** Parses `add` or `add n4`. */
 function add(cursor: Cursor): PromptCommand {
   const isNode = NODE_ID.test(cursor.next.text);
   return { type: "add", node: isNode ? cursor.needType("name", "word").text : null };
 }
 
-/** `chaos on gentle seed 7 for 30s`, `chaos off` */
+/** Parses `chaos on gentle seed 7 for 30s` or `chaos off`. */
 function chaos(cursor: Cursor): PromptCommand {
   if (cursor.take("off")) return { type: "chaosOff" };
   cursor.need("on");
@@ -114,7 +114,7 @@ function fault(cursor: Cursor, names: Names): PromptCommand {
 
 const lasts = (one: Fault<NodeName>): boolean => !isDoneOnce(one) && !isSimulatedOnly(one);
 
-/** Behind the command: a key, bare or in quotes, and what follows it. */
+/** Matches the key after the command, bare or quoted, and the rest of the line. */
 const KEYED = /^\s*\S+\s*(?:"(?<quoted>[^"]*)"|(?<bare>[^\s"]\S*))?(?<rest>.*)$/su;
 
 function parseKeyCommand(type: "put" | "get" | "delete", line: string): PromptCommand {
@@ -141,10 +141,13 @@ function missing(text: string, at: number, kind: ExpectedKind): ParseError {
   return new ParseError({ line: 1, column, text, expected: [{ type: "kind", kind }], found });
 }
 
-/** No line has it, and nothing expects it: where reading stops at it, all that was expected is what could stand there. */
+/**
+ * A character that no rule accepts. When parsing fails on it, the error lists every token that is valid at that
+ * position.
+ */
 const PROBE_CHARACTER = "\u{1}";
 
-/** What could follow `before`; empty where that is not understood itself. */
+/** Returns the tokens that may follow `before`, or none if `before` itself is invalid. */
 export function expectedAfter(before: string, nodeIds: readonly string[]): readonly ExpectedToken[] {
   const parsed = parsePromptLine(before + PROBE_CHARACTER, nodeIds);
   if (parsed.type !== "problem" || parsed.problem.type !== "notUnderstood") return [];

@@ -1,4 +1,6 @@
-/** What the prompt says of a line, and of itself. Law: a mistake is told with its place, what would have been right there, and an example. */
+/**
+ * The help and the error messages of the prompt. An error gives its position, what was expected there, and an example.
+ */
 
 import { columns } from "../../cli/args/help.ts";
 import { suggest } from "../../cli/args/suggest.ts";
@@ -19,7 +21,7 @@ import {
 const TOKEN_COLUMNS_MAX = 60;
 const typed = (text: string): string => clipText(printable(text), TOKEN_COLUMNS_MAX);
 
-/** From 1: where in the line the mistake is. */
+/** Returns the column of the error, counted from 1. */
 export const columnOf = (problem: PromptProblem): number =>
   problem.type === "notUnderstood" ? problem.problem.column : problem.column;
 
@@ -54,7 +56,7 @@ function unknownLines(translate: Translate, keyword: string): string[] {
 const exampleLine = (translate: Translate, keyword: string): string =>
   translate("prompt.example", { example: isPromptKeyword(keyword) ? exampleOf(keyword) : keyword });
 
-/** It says no more than "force" and what stands beside it. */
+/** Leaves out `!` and `,`, which add nothing to `force` and the other expected tokens. */
 const isWorthListing = (one: ExpectedToken): boolean => one.type === "kind" || (one.text !== "!" && one.text !== ",");
 
 const possibleText = (translate: Translate, one: ExpectedToken, nodeIds: readonly string[]): string =>
@@ -62,7 +64,7 @@ const possibleText = (translate: Translate, one: ExpectedToken, nodeIds: readonl
     ? translate("prompt.node", { nodes: [...nodeIds, "leader", "follower"].join(" ") })
     : oneExpected(translate, one);
 
-/** One line for each of the common ones; of the others an example, as many a line as there is room for. */
+/** Returns the overview: a line for each common command, and then examples of the others, wrapped to `width`. */
 export function promptHelpLines(translate: Translate, width: number): string[] {
   const main = PROMPT_COMMANDS.filter(({ isMain }) => isMain);
   const more = PROMPT_COMMANDS.filter(({ isMain }) => !isMain).map(({ example }) => example);
@@ -88,7 +90,7 @@ function wrapped(items: readonly string[], between: string, width: number): stri
   return lines;
 }
 
-/** How each is written; of a fault, as in a scenario. */
+/** Examples of each command. Faults are written as in a scenario. */
 const FORMS: Readonly<Record<PromptKeyword, readonly string[]>> = {
   status: ["status"],
   heal: ["heal"],

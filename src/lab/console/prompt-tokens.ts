@@ -1,6 +1,6 @@
 /**
- * The commands of the prompt, each with an example. Law: help, completion, suggestions and the grammar all read this table, so
- * that none of them can know a command that the others do not.
+ * The table of prompt commands. The help, the completion, the suggestions and the grammar all read it, so they cannot
+ * disagree.
  */
 import { FAULT_KEYWORDS } from "../scenario/language/parse-fault.ts";
 import { SIMULATED_KEYWORDS } from "../scenario/language/syntax.ts";
@@ -8,7 +8,7 @@ import { SIMULATED_KEYWORDS } from "../scenario/language/syntax.ts";
 export interface PromptCommandEntry {
   readonly keyword: string;
   readonly example: string;
-  /** Has a line of its own in the short help. */
+  /** Whether the command has its own line in the overview. */
   readonly isMain: boolean;
 }
 
@@ -17,7 +17,7 @@ const main = <Keyword extends string>(keyword: Keyword, example: string) =>
 const more = <Keyword extends string>(keyword: Keyword, example: string) =>
   ({ keyword, example, isMain: false }) as const;
 
-/** In the order in which help tells of them. */
+/** The commands, in the order of the help. */
 export const PROMPT_COMMANDS = [
   main("status", "status"),
   main("crash", "crash leader"),
@@ -64,7 +64,7 @@ export const isPromptKeyword = (keyword: string): keyword is PromptKeyword =>
 export const exampleOf = (keyword: PromptKeyword): string =>
   PROMPT_COMMANDS.find((one) => one.word === keyword)?.example ?? keyword;
 
-/** What a person may well type for one of them. */
+/** Likely guesses, each with the command to suggest instead. */
 export const SYNONYMS: Readonly<Record<string, PromptKeyword>> = {
   kill: "crash",
   start: "restart",
@@ -89,7 +89,10 @@ export const SYNONYMS: Readonly<Record<string, PromptKeyword>> = {
   stepdown: "transfer",
 };
 
-/** Faults that a live cluster can have. `heal` is more here: it ends all of them. */
+/**
+ * The faults that a live cluster supports. `heal` is left out, because at the prompt it is a command that ends all
+ * faults.
+ */
 export const LIVE_FAULT_KEYWORDS: readonly string[] = FAULT_KEYWORDS.filter(
   (keyword) => !SIMULATED_KEYWORDS.includes(keyword) && keyword !== "heal" && keyword !== "clients",
 );

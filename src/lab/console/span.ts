@@ -1,6 +1,6 @@
 /**
- * Text with a style, kept apart until it is written. Law: widths are measured and lines cut before colours are added, so
- * that an escape sequence is never counted as text nor cut in half.
+ * Styled text. Lines are measured and cut before colours are added, so an escape sequence is never counted as text or
+ * cut in half.
  */
 import { clipText, textWidth } from "../../i18n/text-width.ts";
 

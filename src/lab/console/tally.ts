@@ -1,16 +1,16 @@
 /**
- * What the run's last line sums up. Law: a fold over the cluster's events, nothing else; a node counts as failed from the
- * error that stopped it until it is started again.
+ * The totals for the last line of a run, computed only from the cluster's events. A node counts as failed from the
+ * error that stopped it until its next start.
  */
 import type { ClusterEvent } from "../cluster/events.ts";
 
 export interface RunTally {
   readonly size: number;
-  /** null: the cluster has not started. */
+  /** Null until the cluster has started. */
   readonly startedAtMs: number | null;
   readonly leaderChanges: number;
   readonly stateChanges: number;
-  /** The highest seen. */
+  /** The highest term seen. */
   readonly term: number;
   readonly failedNodes: readonly string[];
   readonly runningNodes: readonly string[];

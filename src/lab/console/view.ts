@@ -1,4 +1,4 @@
-/** How a run is shown. Law: a view only shows; whether the run goes on is not its business. */
+/** The interface of everything that displays a running cluster. A view never decides whether the run continues. */
 
 import type { ChaosNote } from "../../cli/commands/chaos-text.ts";
 import type { RunningCluster } from "../../cli/environment.ts";
@@ -9,34 +9,34 @@ import type { RunTally } from "./tally.ts";
 
 export type WatchedEvent = Exclude<ClusterEvent, { type: "clusterStopped" }>;
 
-/** The place on a terminal where a person types. */
+/** The part of a terminal where the user types. */
 export interface PromptArea {
   readonly columns: number;
-  /** null: nobody types any more. `hint`: a word about what may be typed; "": none. */
+  /** Shows the input line, or removes it if `line` is null. `hint` suggests what to type, and may be empty. */
   show(line: TypedLine | null, hint: string): void;
-  /** Lines that stay. */
+  /** Prints permanent lines. */
   print(lines: readonly (readonly Span[])[]): void;
-  /** Gives the terminal to whoever started this process, until it is told to go on. */
+  /** Suspends the process and returns the terminal to the shell. */
   suspend(): void;
 }
 
 export interface ClusterView {
-  /** null: there is no room for it. */
+  /** Null if the view cannot show a prompt. */
   readonly promptArea: PromptArea | null;
-  /** `isTold`: it is told already, in other words. */
+  /** `isAlreadyShown` is true if the answer to a prompt command already reports the event. */
   event(event: WatchedEvent, atMs: number, isAlreadyShown?: boolean): void;
   chaos(note: ChaosNote, atMs: number): void;
-  /** The cluster is there and can be asked. */
+  /** Called once the cluster is running and can be polled. */
   watch(cluster: RunningCluster): void;
-  /** One line of the nodes' logs, without its newline. */
+  /** Shows one line of the nodes' logs, given without its newline. */
   log(line: string): void;
-  /** A page of this cluster can be opened there. */
+  /** Shows the address of the dashboard. */
   page(url: string, atMs: number): void;
-  /** The person asked to stop; it may take a moment. */
+  /** Called when the user has requested a stop, which may take a moment. */
   stopping(atMs: number): void;
-  /** The last word of a run that started. */
+  /** Shows the last line of a run that started. */
   summary(tally: RunTally, atMs: number, killed: boolean): void;
   failure(error: unknown, atMs: number): void;
-  /** Gives the terminal back. May be called more than once. */
+  /** Restores the terminal. May be called more than once. */
   close(): void;
 }

@@ -1,6 +1,6 @@
 /**
- * Why the lead has passed on, in a sentence. Law: the cause first, then what it rests on; nothing is said that the record does not
- * hold, and a record that may yet change says so.
+ * Explains a leader change in a sentence: first the cause, then the evidence. The sentence states only what the record
+ * contains, and says so if the record may still change.
  */
 
 import { formatSpan } from "../../i18n/format.ts";
@@ -9,13 +9,15 @@ import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
 
 type WhyUpdate = { readonly why: Why; readonly refined: boolean };
 
-/** More than may still be refined. */
+/** The number of terms to remember. It exceeds the number of records that can still be refined. */
 const TERMS_MAX = 32;
 
-/** Which records are worth a line: one that comes again, and names no cause yet or says what it said before, has nothing for a person. */
+/**
+ * Filters out refined records that tell a reader nothing new, because they name no cause or repeat the previous
+ * sentence.
+ */
 export class WhyLineFilter {
   readonly #translate: Translate;
-  /** By term. */
   readonly #sentenceByTerm = new Map<number, string>();
 
   constructor(translate: Translate) {

@@ -1,11 +1,12 @@
 /**
- * The page: shows what the stream says, and sends what is pressed or typed. Law: what comes from the cluster becomes text, never markup; and
- * nothing is decided here. Every button is a line that could be typed, so the lines below teach the words.
+ * The dashboard's script. It shows the messages of the stream, and sends what the user clicks or types. Data from the
+ * cluster is inserted as text, never as markup, and the page makes no decisions. Each button sends a command that could
+ * be typed, so the echoed lines teach the commands.
  */
 
 const LINES_MAX = 500;
 const AGAIN_MS = 1000;
-/** A process that was stopped, or hangs, says nothing, and its stream stays open. States come five times a second. */
+/** States arrive five times a second. A suspended or hung process sends nothing, although its stream stays open. */
 const SILENT_MS = 3000;
 const RADIUS = 130;
 
@@ -13,7 +14,7 @@ const byId = (id) => document.getElementById(id);
 const headers = { authorization: `Bearer ${location.hash.slice(1)}` };
 let words = {};
 
-/** For a node; `$` is its id. */
+/** The buttons of each node. `$` stands for the node's id. */
 const OF_NODE = [
   ["crash", "crash $"],
   ["restart", "restart $"],
@@ -52,7 +53,7 @@ const send = (line) => fetch("command", { method: "POST", headers, body: line })
 
 const spans = (list) => list.map(({ text, style }) => element("span", { text, className: style }));
 
-/** Made anew only where other nodes are there: a button that is being pressed stays. */
+/** The table is rebuilt only when the set of nodes changes, so that a button is not replaced during a click. */
 const table = { ids: "", cells: new Map() };
 
 function showTable({ headings, nodes, takesCommands }) {
@@ -86,7 +87,7 @@ function rowOf({ id, cells }, takesCommands) {
   return row;
 }
 
-/** Who leads is in the middle of its followers' lines, wherever it stands. */
+/** The nodes are drawn on a circle, with a line from the leader to each follower. */
 const ring = { ids: "", nodes: new Map(), links: new Map() };
 
 function showRing({ nodes, leader }) {
@@ -159,7 +160,7 @@ async function* messagesOf(body) {
   }
 }
 
-/** All that was shown is told anew by each stream. */
+/** Reads the stream until it ends. Each new stream repeats the recent lines, so the old ones are cleared first. */
 async function follow() {
   const stream = await fetch("stream", { headers }).catch(() => null);
   if (stream?.status === 401) return say("refused");
@@ -169,7 +170,7 @@ async function follow() {
   try {
     for await (const message of messagesOf(stream.body)) show[message.type]?.(message);
   } catch {
-    // The process has ended where it stood.
+    // The process ended without closing the stream.
   }
   return say("over");
 }
@@ -199,6 +200,6 @@ async function begin() {
   }
 }
 
-// Another address of this page is one with another secret: of a cluster that was started since.
+// A new fragment is the secret of a cluster that was started later.
 addEventListener("hashchange", () => location.reload());
 void begin();

@@ -1,16 +1,17 @@
 /**
- * The page of a cluster, for browsers on this machine.
+ * The HTTP server of the dashboard, for browsers on this host.
  *
- * Laws: it listens on loopback alone. Whoever cannot show the secret that stands in the address gets the empty page and the words on
- * it, and no more; a page of another site gets nothing, whatever name it gives this machine (DNS rebinding). Who reads too slowly misses
- * states, which come anew, and is cut off before lines pile up for it.
+ * The server listens only on loopback. Without the secret from the address, a client gets only the empty page and its
+ * labels. A page of another site gets nothing, whatever name it resolves to this host (DNS rebinding). A slow reader
+ * skips states, which are sent again anyway, and is disconnected before too many lines are buffered for it.
  *
  *     GET   /, /page.css, /page.js    the page
- *     GET   /words                    what stands on it, in the language of the command: {language, words}
- *     GET   /stream                   with the secret: one JSON object a line, for as long as the cluster runs
- *     POST  /command                  with the secret: a line as at the prompt; what comes of it is told in the stream
+ *     GET   /words                    the page's labels, in the language of the command: {language, words}
+ *     GET   /stream                   needs the secret: one JSON object per line, while the cluster runs
+ *     POST  /command                  needs the secret: one prompt command, whose answer arrives in the stream
  *
- * The secret stands behind the `#` of the address, which no browser sends to anybody, and travels as `Authorization: Bearer`.
+ * The secret is the fragment of the address, which browsers never send. The script passes it as `Authorization:
+ * Bearer`.
  */
 import { randomBytes, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
@@ -20,26 +21,28 @@ import type { AddressInfo } from "node:net";
 import { GraftError, reasonOf } from "../../lib/errors.ts";
 
 export interface DashboardOptions {
-  /** 0: a free one. */
+  /** 0 selects a free port. */
   readonly port: number;
   readonly language: string;
-  /** By key. */
+  /** The translated labels of the page, by key. */
   readonly words: Readonly<Record<string, string>>;
-  /** Told when the first page begins to look (true), and when nobody does any more. */
+  /** Called with true when the first browser connects, and with false when the last one disconnects. */
   readonly onWatched: (isWatched: boolean) => void;
   readonly onCommand: (line: string) => void;
 }
 
-/** `line`: stays, also for pages that are opened later; of the others the latest of its type does. */
+/**
+ * A browser that connects later receives the recent messages of type `line`, and the latest message of each other type.
+ */
 export interface DashboardMessage {
   readonly type: string;
 }
 
 export interface Dashboard {
-  /** With the secret. */
+  /** The address, including the secret. */
   readonly url: string;
   broadcast(message: DashboardMessage): void;
-  /** All pages are told that it is over. */
+  /** Ends the stream of every browser and stops listening. */
   close(): Promise<void>;
 }
 
@@ -47,10 +50,10 @@ const HOST = "127.0.0.1";
 const SECRET_BYTES = 16;
 const PROMPT_LINE_BYTES_MAX = 4096;
 const LINES_MAX = 200;
-/** Unread by one page. */
+/** The limit of unread bytes for one browser. */
 const BACKLOG_BYTES_MAX = 1024 * 1024;
 
-/** Beside this file, or under dist/ beside the bundle that it is in. */
+/** The page's files are beside this source file, or in dist/dashboard when the code is bundled. */
 const ASSETS = new URL(import.meta.url.endsWith(".ts") ? "./" : "./dashboard/", import.meta.url);
 
 const PAGE: Readonly<Record<string, readonly [file: string, type: string]>> = {
@@ -68,7 +71,7 @@ const HEADERS = {
   "cache-control": "no-store",
 };
 
-/** @throws GraftError INVALID_OPTION where the port cannot be had */
+/** @throws GraftError INVALID_OPTION if the port is not available */
 export async function openDashboard(options: DashboardOptions): Promise<Dashboard> {
   const dashboard = new DashboardServer(options);
   await dashboard.listen();
@@ -97,7 +100,7 @@ class DashboardServer implements Dashboard {
       const values = { option: "dashboard", value: port, allowed: `a free port (${reason})` };
       throw new GraftError("INVALID_OPTION", `the page cannot be served at port ${port}: ${reason}`, values);
     }
-    // The page does not keep the process running.
+    // The dashboard must not keep the process alive.
     this.#server.unref();
   }
 
@@ -115,7 +118,8 @@ class DashboardServer implements Dashboard {
 
   async close(): Promise<void> {
     const pages = [...this.#pages];
-    // What is told from now on, of a command that was under way, is for nobody: written behind the end, it would end the process.
+    // A running command may still broadcast. Writing to an ended response would crash the process, so forget them
+    // first.
     this.#pages.clear();
     for (const page of pages) page.end();
     this.#server.close();
@@ -140,10 +144,10 @@ class DashboardServer implements Dashboard {
     response.writeHead(404).end();
   }
 
-  /** null: it may go on. */
+  /** Returns the HTTP status that rejects the request, or null if the request is allowed. */
   #refusal({ url, headers }: IncomingMessage): number | null {
     const names = [HOST, "localhost"];
-    // Browsers leave out the port that is usual.
+    // Browsers omit the default port.
     const hosts = [...names.map((name) => `${name}:${this.#port}`), ...(this.#port === 80 ? names : [])];
     const { host = "", origin, authorization = "" } = headers;
     if (!hosts.includes(host)) return 421;
@@ -158,7 +162,7 @@ class DashboardServer implements Dashboard {
   }
 
   #follow(response: ServerResponse): void {
-    // Nothing else is asked on a connection that ends with the cluster.
+    // The connection ends with the cluster, so it is never reused.
     response.writeHead(200, { "content-type": "application/x-ndjson", connection: "close" });
     for (const line of [...this.#latest.values(), ...this.#lines]) response.write(line);
     this.#pages.add(response);
@@ -184,7 +188,7 @@ class DashboardServer implements Dashboard {
         if (bytes > PROMPT_LINE_BYTES_MAX) return void response.writeHead(413).end();
       }
     } catch {
-      return; // the page is gone
+      return; // The browser has disconnected.
     }
     response.writeHead(204).end();
     this.#options.onCommand(Buffer.concat(chunks).toString("utf8"));
@@ -195,7 +199,7 @@ function sendFile(response: ServerResponse, [file, type]: readonly [string, stri
   response.writeHead(200, { "content-type": `${type}; charset=utf-8` }).end(readFileSync(new URL(file, ASSETS)));
 }
 
-/** In a time that tells nothing of where they differ. */
+/** The time that this takes does not reveal where the strings differ. */
 function equalsInConstantTime(given: string, expected: string): boolean {
   const [a, b] = [Buffer.from(given), Buffer.from(expected)];
   return a.length === b.length && timingSafeEqual(a, b);

@@ -1,9 +1,8 @@
 /**
- * `npm run simulate -- [--seeds N] [--seed S] [--nodes 3..7] [--faults PROFILE] [--minutes M] [--threads T]
- * [--trace FILE] [--json] [--lang en|zh]`
+ * `npm run simulate`: runs a campaign of seeded simulations, or traces one seed.
  *
- * Law: a failure prints its seed first, then what was found, then the command that replays it; and the exit code is 0 only
- * where every seed passed (1: a violation, 2: the command was not understood, 130: it was stopped before all had run).
+ * A failure prints its seed, the violations, and the command that replays it. The exit code is 0 if every seed passed,
+ * 1 for a violation, 2 for wrong usage, and 130 if the campaign was stopped early.
  */
 import { parseArgs } from "node:util";
 import { runCampaign, type SeedsTask } from "../../../lab/simulator/campaign.ts";
@@ -24,10 +23,10 @@ export interface CampaignCommandEnvironment {
   /** Of who reads, where `--lang` says nothing. */
   readonly language: Language;
   readonly nowMs: () => number;
-  /** What this process, with all its threads, has had of the processor. */
+  /** Returns the CPU time that this process has used, in all its threads. */
   readonly cpuMs: () => number;
   readonly cores: number;
-  /** Asked before each task: somebody wants this to end, and to hear what came out so far. Default: nobody does. */
+  /** Checked before each task. If it returns true, the campaign ends and reports the results so far. */
   readonly isStopped?: () => boolean;
   readonly writeFile: (path: string, text: string) => Promise<void>;
 }
@@ -36,17 +35,19 @@ interface CampaignSettings {
   readonly seeds: number;
   readonly seed: number;
   readonly nodes: number | null;
-  /** Of the faults; null: each seed decides. */
+  /** The fault profile. With null, each seed chooses its own. */
   readonly profile: string | null;
-  /** null: as long as it takes. */
+  /** The time limit, or null for none. */
   readonly limitMs: number | null;
   readonly threads: number;
-  /** Where the trace of the first seed goes. */
+  /** The file that receives the trace of the first seed. */
   readonly trace: string | null;
-  /** Faults of the first seed that are left out, and how long things go wrong there; with a trace only. */
+  /**
+   * The faults of the first seed that are left out. Like `faultMs`, which ends all faults early, this needs `trace`.
+   */
   readonly skip: readonly number[];
   readonly faultMs: number | null;
-  /** Whether a run that fails is made smaller. */
+  /** Whether a failing run is shrunk. */
   readonly shrink: boolean;
   readonly json: boolean;
 }
@@ -54,7 +55,7 @@ interface CampaignSettings {
 const SEEDS = 100;
 const SEEDS_MAX = 10_000_000;
 
-/** As a shell says it of who was interrupted. */
+/** The shell's convention for an interrupted command: 128 + SIGINT. */
 const EXIT_STOPPED = 130;
 
 export async function runSimulateCommand(environment: CampaignCommandEnvironment): Promise<number> {
@@ -153,7 +154,7 @@ async function runAll(environment: CampaignCommandEnvironment, settings: Campaig
   stdout.write(json ? `${JSON.stringify(summary)}\n` : summaryText(summary));
   if (failed !== null) return 1;
   if (!isStopped() || campaign.seeds === seeds) return 0;
-  // Asked for by time alone, it is to go on by that.
+  // A campaign that was limited only by time resumes without `--seeds`.
   const left = seeds === SEEDS_MAX ? "" : ` --seeds ${seeds - campaign.seeds}`;
   stderr.write(`stopped: --seed ${campaign.nextSeed}${left} goes on\n`);
   return EXIT_STOPPED;
@@ -174,7 +175,7 @@ async function traceOne(
   return isGood ? 0 : 1;
 }
 
-/** `asked`: how the run was asked for. */
+/** Describes a failed seed. `requested` holds the options of the run, which the replay command repeats. */
 export function seedFailureText(
   { seed, violations, traceHash }: Verdict,
   requested: Pick<SeedsTask, "nodes" | "profile"> & Partial<Pick<Recipe, "skip" | "faultMs">>,

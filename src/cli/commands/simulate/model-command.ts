@@ -1,9 +1,9 @@
 /**
- * `npm run simulate -- --model [--depth D] [--states N] [--json] [--lang en|zh]`: every state that an election of three servers
- * may come to within D events.
+ * `npm run simulate -- --model`: checks every state that an election among three servers can reach within `--depth`
+ * events.
  *
- * Law: 0 is the exit code only where all states up to that depth were seen and none breaks a rule; 1: one does, and the shortest
- * path to it is printed; 3: there were more than N states, so that the search ended before; 2: the command was not understood.
+ * The exit code is 0 if all states up to that depth were checked and none violates an invariant. It is 1 for a
+ * violation, whose shortest path is printed, 2 for wrong usage, and 3 if the search stopped at the `--states` limit.
  */
 import { parseArgs } from "node:util";
 import { CoreText, type Language, messageText } from "../../../lab/simulator/core-text.ts";
@@ -22,7 +22,7 @@ export interface ModelCommandEnvironment {
 
 const DEPTH_DEFAULT = 10;
 const STATES_DEFAULT = 20_000_000;
-/** Two terms: two elections may overlap, and a vote of the first meets the second. */
+/** Two terms let two elections overlap, so that a vote from the first can arrive during the second. */
 const TERM_MAX = 2;
 const CRASHES = 1;
 
@@ -166,7 +166,7 @@ function summary(verdict: ModelVerdict, seconds: number, language: Language) {
   };
 }
 
-/** The shortest path to what breaks a rule, an event a line, with what came of it below. */
+/** Formats the shortest path to a violation. Each event has one line, followed by its effects. */
 export function pathLines({ what, path }: NonNullable<ModelVerdict["violation"]>, language: Language): string[] {
   return [
     translate(language, "violated", { events: path.length, what }),

@@ -1,8 +1,8 @@
 /**
- * `npm run simulate -- --replay FILE [--trace] [--json] [--lang en|zh]`: what a node has recorded, taken again.
+ * `npm run simulate -- --replay FILE`: replays the recording of a node and compares each step.
  *
- * Law: 0 is the exit code only where the replay was the same, bit for bit; 1: it was not; 2: the command was not understood, or
- * the recording cannot be read.
+ * The exit code is 0 if the replay is identical, bit for bit, and 1 if it differs. It is 2 for wrong usage or an
+ * unreadable recording.
  */
 import { parseArgs } from "node:util";
 import { CoreText, type Language } from "../../../lab/simulator/core-text.ts";
@@ -22,7 +22,7 @@ export interface ReplayCommandEnvironment {
   readonly stderr: { write(text: string): unknown };
   /** Of who reads, where `--lang` says nothing. */
   readonly language: Language;
-  /** Rejects where the file is larger than `bytesMax`, or cannot be read. */
+  /** Rejects if the file is larger than `bytesMax` or cannot be read. */
   readonly readFile: (path: string, bytesMax: number) => Promise<Buffer>;
 }
 
@@ -124,7 +124,7 @@ function parse({ args, language }: ReplayCommandEnvironment): ReplaySettings | L
   return { file, trace, json, language: requested };
 }
 
-/** Lines of a trace go to stdout; beside `--json`, to stderr. */
+/** Replays the recording and prints the result. The trace goes to stdout, or to stderr with `--json`. */
 function show({ stdout, stderr }: ReplayCommandEnvironment, settings: ReplaySettings, recording: Recording): number {
   const { file, json, language } = settings;
   const { header } = recording;
@@ -194,7 +194,7 @@ function summary(file: string, header: RecordingHeader, replayed: Replayed, form
   };
 }
 
-/** Without what the code says already. */
+/** Returns the reason alone, without the part of the message that repeats the error code. */
 const bareReasonOf = (error: unknown): string => {
   if (error instanceof GraftError) return String(error.values.reason ?? error.message);
   return reasonOf(error);

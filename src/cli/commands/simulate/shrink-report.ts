@@ -1,6 +1,6 @@
 /**
- * What is told of a run that was made smaller: in a few lines, as a trace to read, and as JSON. Law: the command that replays it
- * is told with it, and was run.
+ * Shrinks a failing simulation and reports the result as a short text, a trace file and a JSON file. The report
+ * includes the command that replays the shrunk run, and that exact run has been executed.
  */
 import { rangesText, replayCommand, runRecipe, type Shrunk, shrink } from "../../../lab/simulator/shrink.ts";
 
@@ -9,10 +9,10 @@ export interface ShrinkReportEnvironment {
   readonly writeFile: (path: string, text: string) => Promise<void>;
 }
 
-/** Each takes a tenth of a second or so. */
+/** Each run takes about a tenth of a second. */
 const RUNS_MAX = 300;
 
-/** Makes the run smaller, tells how, and leaves `seed-S.trace.txt` and `seed-S.json` in the working directory. */
+/** Shrinks the run, prints the result, and writes `seed-S.trace.txt` and `seed-S.json` to the working directory. */
 export async function shrinkAndReport(
   { stderr, writeFile }: ShrinkReportEnvironment,
   failing: { readonly seed: number; readonly nodes: number | null; readonly profile?: string | null },
@@ -47,7 +47,7 @@ export function shrunkText({ recipe, verdict, faults, voters, faultsBefore, runs
 
 const TIMED = /^(\S+) (.*)$/;
 
-/** The trace as objects. */
+/** Returns the shrunk run for the JSON file, with each line of the trace as an object. */
 export const shrunkJson = ({ recipe, verdict, faults, voters }: Shrunk, lines: readonly string[]): object => ({
   seed: recipe.seed,
   nodes: voters,

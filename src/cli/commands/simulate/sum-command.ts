@@ -1,6 +1,7 @@
 /**
- * `npm run simulate -- --sum FILE FILE ... [--json]`: adds up what campaigns have said with `--json`, so that one of very many
- * seeds can be run in parts. Law: of each file the last line counts; the exit code is that of a campaign over all of the seeds.
+ * `npm run simulate -- --sum FILE ...`: adds up the `--json` summaries of campaigns, so that a large campaign can be
+ * split into several runs. Only the last line of each file is read. The exit code is that of one campaign over all the
+ * seeds.
  */
 import { parseArgs } from "node:util";
 import { reasonOf } from "../../../lib/errors.ts";
