@@ -5,7 +5,8 @@
  * `process.exit`, because workers may still keep the process alive after a second Ctrl-C.
  */
 
-import type { CancellableTimers, ProcessSignal } from "./environment.ts";
+import type { CancellableTimers } from "../lab/console/running-cluster.ts";
+import type { ProcessSignal } from "./environment.ts";
 import { StopSignals } from "./terminal/stop-signals.ts";
 
 const timers: CancellableTimers = {
@@ -50,4 +51,15 @@ const flushed = (stream: NodeJS.WriteStream): Promise<void> =>
 export async function exitWith(exitCode: number): Promise<never> {
   await Promise.all([flushed(process.stdout), flushed(process.stderr)]);
   process.exit(exitCode);
+}
+
+/**
+ * Does what a terminal does for Ctrl-Z: stops the whole foreground process group, including npm and its shell, so that
+ * the user's shell returns. If there is no shell to return to, the kernel discards the signal.
+ */
+export function suspendGroup(): void {
+  const listeners = process.listeners("SIGTSTP");
+  process.removeAllListeners("SIGTSTP");
+  process.kill(0, "SIGTSTP");
+  for (const listener of listeners) process.on("SIGTSTP", listener);
 }

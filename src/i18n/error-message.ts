@@ -63,10 +63,10 @@ function owners(language: Language, values: ErrorValues): ErrorValues {
 
 /** The errors whose message and advice depend on their `reason`, keyed by code and reason. */
 const BY_REASON = new Map<string, MessageKey>([
-  ["TIMED_OUT noHeir", "error.noHeir"],
+  ["TIMED_OUT noHeir", "error.noSuccessor"],
   ["TIMED_OUT notTakenOver", "error.notTakenOver"],
-  ["TIMED_OUT heirIsSilent", "error.heirIsSilent"],
-  ["TIMED_OUT diskFull", "error.heirHasNoRoom"],
+  ["TIMED_OUT heirIsSilent", "error.successorSilent"],
+  ["TIMED_OUT diskFull", "error.successorDiskFull"],
   ["TIMED_OUT replaying", "error.successorReplaying"],
   ["CLUSTER_FULL dataLost", "error.memberDataLost"],
   ["CLUSTER_FULL supervised", "error.fullAndSupervised"],

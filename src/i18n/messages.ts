@@ -1,44 +1,71 @@
 /**
- * What is said to a person, in the person's language. Law: no sentence stands in the code; each has a key, and each key has
- * a sentence in every language with the same placeholders. That a caller fills them all is checked by the type.
+ * Translates messages. Text for people never appears in the code: each message has a key, and each key has a template
+ * in every language, with the same `{name}` placeholders. The types check that a caller fills all placeholders.
  */
-
 import { EN } from "./en/commands.ts";
 import type { Language } from "./language.ts";
 import { ZH } from "./zh/commands.ts";
 
-export type MessageKey = keyof typeof EN;
+type Catalog = Readonly<Record<string, string>>;
 
 type Placeholders<Template extends string> = Template extends `${string}{${infer Name}}${infer Rest}`
   ? Name | Placeholders<Rest>
   : never;
 
-export type MessageValues<Key extends MessageKey> = Readonly<Record<Placeholders<(typeof EN)[Key]>, string | number>>;
+type Values<Name extends string = string> = Readonly<Record<Name, string | number>>;
 
-/** Of a message without placeholders. */
+/** A template without placeholders takes no values. If the catalog is not declared `as const`, values are unchecked. */
+type ValuesArgument<Template extends string> = string extends Template
+  ? [values?: Values]
+  : [Placeholders<Template>] extends [never]
+    ? []
+    : [values: Values<Placeholders<Template>>];
+
+/** Returns the message for a key of the catalog `English`, with its placeholders filled. */
+export type Translator<English extends Catalog> = <Key extends keyof English>(
+  key: Key,
+  ...values: ValuesArgument<English[Key]>
+) => string;
+
+const PLACEHOLDER = /\{([A-Za-z]+)\}/g;
+
+export const placeholdersOf = (template: string): string[] =>
+  [...template.matchAll(PLACEHOLDER)].map(([, name]) => name ?? "");
+
+/** Fills the placeholders. Returns null if one has no value, so that the caller can use another message. */
+export function fill(template: string, values: Values): string | null {
+  if (placeholdersOf(template).some((name) => !Object.hasOwn(values, name))) return null;
+  return template.replace(PLACEHOLDER, (_, name: string) => String(values[name]));
+}
+
+/**
+ * Returns a function that gives the translator for a language. The English catalog defines the keys and placeholders.
+ *
+ * @example
+ * const translatorFor = createTranslator({ en: { up: "{node} started" }, zh: { up: "{node} 已启动" } });
+ * translatorFor("zh")("up", { node: "n1" }); // "n1 已启动"
+ */
+export function createTranslator<const English extends Catalog>(catalogs: {
+  readonly en: English;
+  readonly zh: Readonly<Record<keyof NoInfer<English>, string>>;
+}): (language: Language) => Translator<English> {
+  return (language) =>
+    (key, ...[values]) => {
+      const template = catalogs[language][key];
+      return fill(template, values ?? {}) ?? template;
+    };
+}
+
+/** The messages of the commands and of the lab's console. */
+export const CATALOGS = { en: EN, zh: ZH } as const;
+
+export type MessageKey = keyof typeof EN;
+
+/** The key of a message without placeholders. */
 export type PlainKey = {
   [Key in MessageKey]: [Placeholders<(typeof EN)[Key]>] extends [never] ? Key : never;
 }[MessageKey];
 
-/** No values for a message without placeholders. */
-type ValuesArgument<Key extends MessageKey> = [Placeholders<(typeof EN)[Key]>] extends [never]
-  ? []
-  : [MessageValues<Key>];
+export type Translate = Translator<typeof EN>;
 
-export type Translate = <Key extends MessageKey>(key: Key, ...values: ValuesArgument<Key>) => string;
-
-export const CATALOGS: Readonly<Record<Language, Readonly<Record<MessageKey, string>>>> = { en: EN, zh: ZH };
-
-export const placeholdersOf = (template: string): string[] =>
-  [...template.matchAll(/\{([A-Za-z]+)\}/g)].map(([, name]) => name ?? "");
-
-/** null where a placeholder has no value: half a sentence is worse than another one. */
-export function fill(template: string, values: Readonly<Record<string, string | number>>): string | null {
-  if (placeholdersOf(template).some((name) => !Object.hasOwn(values, name))) return null;
-  return template.replace(/\{([A-Za-z]+)\}/g, (_, name: string) => String(values[name]));
-}
-
-export function translatorFor(language: Language): Translate {
-  const catalog = CATALOGS[language];
-  return (key, ...[values]) => fill(catalog[key], values ?? {}) ?? catalog[key];
-}
+export const translatorFor: (language: Language) => Translate = createTranslator(CATALOGS);

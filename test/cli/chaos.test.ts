@@ -1,11 +1,11 @@
 /** `--chaos`: what is asked of the cluster, what is shown, and the exit code. */
 import { describe, expect, test } from "vitest";
-import { parseArguments } from "../../src/cli/args/arguments.ts";
-import { runClusterCommand } from "../../src/cli/commands/cluster.ts";
+import { parseArguments } from "../../src/cli/args/cluster-arguments.ts";
 import type { ChaosReport } from "../../src/lab/chaos/report.ts";
 import type { ChaosOptions } from "../../src/lab/chaos/run-chaos.ts";
 import { GraftError } from "../../src/lib/errors.ts";
-import { FakeWorld, type FakeWorldOptions, jsonLines, CHAOS_REPORT as REPORT } from "./fake-world.ts";
+import { runClusterCommand } from "./commands.ts";
+import { FakeEnvironment, type FakeEnvironmentOptions, jsonLines, CHAOS_REPORT as REPORT } from "./fake-environment.ts";
 
 const VIOLATED: ChaosReport = {
   ...REPORT,
@@ -14,8 +14,8 @@ const VIOLATED: ChaosReport = {
 };
 
 /** Chaos ends with `report` when the test says so, or when it is told to end. */
-async function started(report: ChaosReport, options: FakeWorldOptions) {
-  const fake = new FakeWorld(options);
+async function started(report: ChaosReport, options: FakeEnvironmentOptions) {
+  const fake = new FakeEnvironment(options);
   const asked: ChaosOptions[] = [];
   let end = (): void => {};
   fake.cluster.chaos = (one) => {
@@ -25,7 +25,7 @@ async function started(report: ChaosReport, options: FakeWorldOptions) {
       one.signal?.addEventListener("abort", end);
     });
   };
-  const ended = runClusterCommand(fake.world);
+  const ended = runClusterCommand(fake.environment);
   await fake.settle();
   return { fake, asked, ended, end: () => end() };
 }
@@ -50,7 +50,7 @@ describe("--chaos", () => {
 
   test("into a pipe says how it begins and ends, and what is found, and no more", async () => {
     const { fake, asked, end, ended } = await started(VIOLATED, { args: ["--chaos", "rough", "--seed", "7"] });
-    fake.tell({ type: "stateChange", node: "n1", from: "follower", to: "leader", term: 1, cause: "electionWon" });
+    fake.emit({ type: "stateChange", node: "n1", from: "follower", to: "leader", term: 1, cause: "electionWon" });
     asked[0]?.onTimeline?.({ type: "violation", checker: "oneLeader", what: "n1 and n2 both lead term 3", atMs: 5 });
     asked[0]?.onTimeline?.({ type: "calm", atMs: 6 });
     end();
@@ -58,13 +58,13 @@ describe("--chaos", () => {
     expect(fake.stdout.text).not.toContain("follower");
     expect(fake.stdout.text).toContain("VIOLATED, oneLeader: n1 and n2 both lead term 3");
     expect(fake.stdout.text).toContain("all faults are healed");
-    expect(fake.stdout.text).toMatch(/verdict: 1 violations\nthe same faults again: --chaos rough --seed 7\n$/);
+    expect(fake.stdout.text).toMatch(/verdict: 1 violations\nto repeat the same faults: --chaos rough --seed 7\n$/);
   });
 
   test("at a terminal shows what becomes of the cluster as well", async () => {
     const terminal = { columns: 100, rows: 30 };
     const { fake, end, ended } = await started(REPORT, { args: ["--chaos", "rough", "--seed", "7"], terminal });
-    fake.tell({ type: "stateChange", node: "n1", from: "follower", to: "candidate", term: 1, cause: "started" });
+    fake.emit({ type: "stateChange", node: "n1", from: "follower", to: "candidate", term: 1, cause: "started" });
     end();
     expect(await ended).toBe(0);
     expect(fake.stdout.text).toContain("n1 follower → candidate");
@@ -103,21 +103,21 @@ describe("--chaos", () => {
   });
 
   test("that cannot begin says why, and the cluster is ended in good order", async () => {
-    const fake = new FakeWorld({ args: ["--chaos", "rough", "--history", "/nowhere/h"] });
+    const fake = new FakeEnvironment({ args: ["--chaos", "rough", "--history", "/nowhere/h"] });
     const refused = new GraftError("INVALID_OPTION", "no", {
       option: "historyFile",
       value: "/nowhere/h",
       allowed: "a file",
     });
     fake.cluster.chaos = () => Promise.reject(refused);
-    expect(await runClusterCommand(fake.world)).toBe(2);
+    expect(await runClusterCommand(fake.environment)).toBe(2);
     expect(fake.cluster.calls).toEqual(["close"]);
     expect(fake.stderr.text).toContain("/nowhere/h");
   });
 
   test("goes on while no node runs: that is what faults do", async () => {
     const { fake, end, ended } = await started(REPORT, { args: ["--chaos", "brutal"] });
-    for (const node of ["n1", "n2", "n3"]) fake.tell({ type: "nodeStopped", node, error: null });
+    for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error: null });
     await fake.settle();
     expect(fake.cluster.calls).toEqual([]);
     end();

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { editDistance } from "../../src/cli/args/suggest.ts";
 import { formatMoment, formatSpan, formatTime } from "../../src/i18n/format.ts";
+import { editDistance } from "../../src/i18n/suggest.ts";
 import { clipText, padEndTo, padStartTo, printable, textWidth } from "../../src/i18n/text-width.ts";
 import { clipSpans, span, spansText, spansWidth } from "../../src/lab/console/span.ts";
 
@@ -16,6 +16,7 @@ describe("the width of a text", () => {
     ["ひらカタ", 8],
     ["e\u0301", 1],
     ["😀", 2],
+    ["👩‍💻", 2],
     ["𠀀", 2],
     ["，。（）", 8],
     ["→…", 2],
@@ -28,7 +29,7 @@ describe("the width of a text", () => {
         const clipped = clipText(text, columnsMax);
         expect(text.startsWith(clipped)).toBe(true);
         expect(textWidth(clipped)).toBeLessThanOrEqual(columnsMax);
-        const next = [...text.slice(clipped.length)][0];
+        const next = new Intl.Segmenter().segment(text).containing(clipped.length)?.segment;
         if (next !== undefined) expect(textWidth(clipped + next)).toBeGreaterThan(columnsMax);
       }),
     );

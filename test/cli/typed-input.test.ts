@@ -1,12 +1,12 @@
 /** Durations, letter case, full-width characters and NATS_URL, as people type them. These tests only parse; nothing connects. */
 import { describe, expect, test, vi } from "vitest";
-import { parseArguments } from "../../src/cli/args/arguments.ts";
+import { parseArguments } from "../../src/cli/args/cluster-arguments.ts";
 import { parseKvArguments } from "../../src/cli/args/kv-arguments.ts";
 import { parseMembersArguments } from "../../src/cli/args/members-arguments.ts";
 import { parseNatsUrls } from "../../src/cli/args/nats-url.ts";
 import { parseNodeArguments } from "../../src/cli/args/node-arguments.ts";
+import { durationOption, languageOf, plainSimulateArguments } from "../../src/cli/args/simulate-arguments.ts";
 import { usageMessage } from "../../src/cli/args/usage.ts";
-import { durationOption, languageOf, plainSimulateArguments } from "../../src/cli/commands/simulate/values.ts";
 import { translatorFor } from "../../src/i18n/messages.ts";
 import { durationOf, LinkFaults, signedDurationOf } from "../../src/lab/cluster/faults/fault-api.ts";
 import { parsePromptLine } from "../../src/lab/console/prompt-grammar.ts";

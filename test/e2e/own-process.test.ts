@@ -145,7 +145,7 @@ describe("graft-members", () => {
     const { members } = await house();
     const { code, lines, stderr } = await members("remove", "n1", "--timeout", "300ms");
     expect([code, lines.at(-1)?.code]).toEqual([1, "NO_LEADER"]);
-    expect(stderr).toContain("graft-members: nobody leads the cluster");
+    expect(stderr).toContain("graft-members: the cluster has no leader");
   });
 });
 

@@ -1,18 +1,18 @@
 /** Commands of the prompt, done to a cluster of worker threads. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import type { ChaosNote } from "../../src/cli/commands/chaos-text.ts";
-import type { RunningCluster } from "../../src/cli/environment.ts";
 import { thisProcess } from "../../src/cli/this-process.ts";
 import type { Language } from "../../src/i18n/language.ts";
 import { translatorFor } from "../../src/i18n/messages.ts";
 import { type ChaosOptions, runChaos } from "../../src/lab/chaos/run-chaos.ts";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
+import type { ChaosNote } from "../../src/lab/console/chaos-text.ts";
 import { FaultWatch } from "../../src/lab/console/fault-watch.ts";
 import { ChaosControl } from "../../src/lab/console/prompt-chaos.ts";
 import type { PromptCommand } from "../../src/lab/console/prompt-command.ts";
 import { type PromptAnswer, PromptExecutor } from "../../src/lab/console/prompt-executor.ts";
 import { parsePromptLine } from "../../src/lab/console/prompt-grammar.ts";
+import type { RunningCluster } from "../../src/lab/console/running-cluster.ts";
 import { connectKv } from "../../src/lib/client/connect.ts";
 
 /** Of a put or get: shorter than a person waits. */
@@ -125,7 +125,7 @@ describe("faults", () => {
     expect(await did("status")).toMatch(
       new RegExp(`^${why.leader} leads term ${why.term}\n3 of 3 nodes answer\npartition ${leader} \\| .*: heals in`),
     );
-    expect(await did("heal")).toBe("all is healed; faults ended: 1");
+    expect(await did("heal")).toBe("all faults are healed; faults ended: 1");
     expect(await did("why")).toMatch(new RegExp(`^${why.leader} leads term ${why.term}: ${leader} was cut off`));
     expect((await did("why all")).split("\n")).toHaveLength(cluster.whys.length);
   });
@@ -141,7 +141,7 @@ describe("faults", () => {
   });
 
   test.each<[string, RegExp, readonly string[]]>([
-    ["pause n2 3s", /^n2 stands still for 3\.0 s$/, ["pause n2 for 3000ms"]],
+    ["pause n2 3s", /^n2 is paused for 3\.0 s$/, ["pause n2 for 3000ms"]],
     ["disk n3 full", /^the disk of n3 is full for 1 m 00 s$/, ["disk n3 full"]],
     ["link n1>n2 drop 30%", /^30% of all messages from n1 to n2 are lost for/, ["link n1 > n2 drop 30%"]],
     [
@@ -150,7 +150,7 @@ describe("faults", () => {
       ["link n1 <> n2 delay 5ms..5ms"],
     ],
     ["cut n1 > n2 5s", /^no message passes from n1 to n2 for 5\.0 s$/, ["cut n1 > n2"]],
-    ["isolate n1 5s", /^n1 hears no other node/, ["isolate n1"]],
+    ["isolate n1 5s", /^n1 is isolated from the other nodes/, ["isolate n1"]],
     [
       "block AppendEntries from n1 5s",
       /^no AppendEntries passes from n1 to anybody for 5\.0 s$/,
@@ -160,7 +160,7 @@ describe("faults", () => {
     ["clock n2 drift +1%", /^the clock of n2 runs 1% fast/, ["clock n2 drift +1%"]],
     ["clock n2 jump 5m", /^the wall clock of n2 jumps by \+5 m 00 s/, ["clock n2 jump 300000ms"]],
     ["disconnect n3 2s", /^n3 has no connection to NATS for 2\.0 s$/, ["disconnect n3 for 2000ms"]],
-    ["stop n2 5s", /^n2 has stopped in good order for 5\.0 s$/, ["stop n2"]],
+    ["stop n2 5s", /^n2 has stopped gracefully for 5\.0 s$/, ["stop n2"]],
     ["crash n2", /^n2 has crashed, until heal$/, ["crash n2"]],
   ])("%s", async (line, said, active) => {
     expect(await did(line)).toMatch(said);
@@ -176,7 +176,7 @@ describe("faults", () => {
     expect(statements()).toEqual([]);
     expect(await did("crash followers force")).toMatch(/^n\d has crashed; n\d has crashed, until heal$/);
     expect(await refused("put a 1")).toMatch(
-      /^(nobody leads, and none was elected within|no answer within|the outcome is not known)/,
+      /^(there is no leader, and none was elected within|no answer within|the outcome is not known)/,
     );
     await did("heal");
     await cluster.waitForLeader();
@@ -194,13 +194,13 @@ describe("faults", () => {
     await did("crash n1");
     await did("crash n2 force");
     await did("wipe n1");
-    expect(await refused("wipe n2")).toContain("working together would be n3, and 2 nodes are needed");
+    expect(await refused("wipe n2")).toContain("it would leave n3 working together, but 2 nodes are needed");
     await did("heal");
     expect(await did("status")).toContain("3 of 3 nodes answer");
   });
 
   test("the broker comes back", async () => {
-    expect(await did("broker restart 20ms")).toBe("the broker was away for 20 ms, and is back");
+    expect(await did("broker restart 20ms")).toBe("the broker was down for 20 ms, and is back");
     expect(await refused("broker stop 1s")).toContain('end the line with "force"');
   });
 });
@@ -231,10 +231,10 @@ describe("leaders and members", () => {
   test("a node is added under the next id, and removed", async () => {
     await cluster.waitForLeader();
     const { nextId } = cluster;
-    expect(await refused("add n42")).toBe(`the next node is ${nextId}: no id is given twice`);
+    expect(await refused("add n42")).toBe(`the next node is ${nextId}, because ids are never reused`);
     expect(await did("add")).toBe(`${nextId} has caught up, and votes`);
     expect(cluster.nodeIds).toContain(nextId);
-    expect(await did(`remove ${nextId}`)).toContain(`${nextId} is no member any more`);
+    expect(await did(`remove ${nextId}`)).toContain(`${nextId} is no longer a member`);
     expect(cluster.nodeIds).not.toContain(nextId);
   });
 

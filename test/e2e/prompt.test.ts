@@ -17,7 +17,7 @@ describe.skipIf(!hasTerminal)(
       const [, next] = await terminal.seen(new RegExp(`((?!${first})n\\d) leads term \\d+: `));
       expect(next).not.toBe(first);
       terminal.type("heal\r");
-      await terminal.seen(/all is healed; faults ended: 1/);
+      await terminal.seen(/all faults are healed; faults ended: 1/);
       await terminal.seen(new RegExp(`${next} leads term \\d+[^\\n]*: ${first} was cut off`));
       terminal.type("why\r");
       await terminal.seen(new RegExp(`> why\\n +${next} leads term \\d+: ${first} was cut off`));

@@ -6,7 +6,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "nats";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { runSentinelCommand } from "../../src/cli/commands/sentinel.ts";
 import { thisProcess } from "../../src/cli/this-process.ts";
 import type { SentinelViolation } from "../../src/lab/checkers/sentinel/invariants.ts";
 import { type WatchOptions, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
@@ -17,6 +16,7 @@ import { encodeElection } from "../../src/lib/compat/election-codec.ts";
 import { fromAll } from "../../src/lib/nats/subjects.ts";
 import { BLOCK_ENTRIES } from "../../src/lib/ports/applied.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
+import { runSentinelCommand } from "../cli/commands.ts";
 import { heartbeat } from "../lab/checkers/sentinel/frames.ts";
 import { Running } from "./run-cluster.ts";
 
@@ -95,7 +95,7 @@ test("the command tells of two leaders, and exits with 1", async () => {
 
 test.each([
   ["ENOSPC", "the output cannot be written: no space."],
-  ["EPIPE", "nobody reads the output any more, so the sentinel has stopped."],
+  ["EPIPE", "the output has no reader any more, so the sentinel has stopped."],
 ])("the command fails where what it has to tell cannot be written (%s)", async (code, problem) => {
   const { server } = await clusterWith({ size: 1, name: "other" });
   const full = Object.assign(new Error("no space"), { code });

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { FLAGS } from "../../src/cli/args/flags.ts";
-import { helpText } from "../../src/cli/args/help.ts";
+import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster.ts";
 import { EN } from "../../src/i18n/en/commands.ts";
 import { failureMessage, operatingErrorMessage } from "../../src/i18n/error-message.ts";
 import { environmentLanguage, LANGUAGES } from "../../src/i18n/language.ts";
-import { CATALOGS, fill, placeholdersOf, translatorFor } from "../../src/i18n/messages.ts";
+import { CATALOGS, createTranslator, fill, placeholdersOf, translatorFor } from "../../src/i18n/messages.ts";
 import { ZH } from "../../src/i18n/zh/commands.ts";
 import type { Cause, RoleName } from "../../src/lib/core/effect.ts";
 import { type ErrorCode, type ErrorValues, GraftError } from "../../src/lib/errors.ts";
@@ -131,11 +131,11 @@ describe("the catalogues", () => {
     expect(unknown).toEqual([
       ...["error.owner", "error.nodeCrashed"],
       ...[
-        "error.noHeir",
+        "error.noSuccessor",
         "error.notTakenOver",
-        "error.heirHasNoRoom",
+        "error.successorDiskFull",
         "error.successorReplaying",
-        "error.heirIsSilent",
+        "error.successorSilent",
       ],
       ...["error.memberDataLost", "error.fullAndSupervised", "error.idTaken"],
       ...["error.unexpected", "error.unexpectedAt", "error.output"],
@@ -225,6 +225,17 @@ test("values are put in as they are, whatever they contain", () => {
   );
 });
 
+test("a translator can be made for any pair of catalogs", () => {
+  const inLanguage = createTranslator({
+    en: { up: "{node} started", idle: "idle" },
+    zh: { up: "{node} 已启动", idle: "空闲" },
+  });
+  expect(inLanguage("en")("up", { node: "n1" })).toBe("n1 started");
+  expect(inLanguage("zh")("idle")).toBe("空闲");
+  // @ts-expect-error The placeholder has no value.
+  expect(inLanguage("zh")("up")).toBe("{node} 已启动");
+});
+
 describe("the language", () => {
   test.each([
     [{}, "en"],
@@ -242,7 +253,7 @@ describe("the language", () => {
 
 describe("the help", () => {
   test.each(LANGUAGES)("lists every option and its default in %s", (language) => {
-    const help = helpText(translatorFor(language));
+    const help = CLUSTER_COMMAND.help(translatorFor(language));
     for (const flag of FLAGS) {
       const line = help.split("\n").find((text) => new RegExp(`--${flag.name}(?![a-z-])`).test(text.slice(0, 40)));
       expect(line, flag.name).toBeDefined();

@@ -7,77 +7,19 @@
  * repeated, the last value is used.
  */
 import { parseArgs } from "node:util";
-import { type EnvVars, environmentLanguage, type Language } from "../../i18n/language.ts";
+import { environmentLanguage, type Language } from "../../i18n/language.ts";
 import { parseLanguageTag } from "../../i18n/language-tag.ts";
-import { CHAOS_LEVELS, type ChaosLevel } from "../../lab/chaos/plan.ts";
-import { DEFAULT_TIMING, FEATURE_LEVEL_MAX, type Timing, timingProblem } from "../../lib/core/types.ts";
+import { suggest } from "../../i18n/suggest.ts";
+import { DEFAULT_TIMING, type Timing, timingProblem } from "../../lib/core/types.ts";
 import { withoutCredentials } from "../../lib/errors.ts";
-import type { NatsAccess } from "../../lib/node/options.ts";
-import type { LogLevel } from "../../lib/node/worker/protocol.ts";
 import { isShortVersionOption, normalizeArguments } from "./command-line.ts";
-import { parseDuration, parseTimeoutRange, parseWaitMs, parseWholeNumber } from "./duration.ts";
-import {
-  BROKERS,
-  CLUSTER_SIZE_MAX,
-  FLAGS,
-  type Flag,
-  LOG_LEVELS,
-  optionKindOf,
-  SEED_MAX,
-  SNAPSHOT_EVERY_MAX,
-  SNAPSHOT_EVERY_MIN,
-  type SwitchFlag,
-  type ValueFlag,
-} from "./flags.ts";
-import { isNatsFlag, natsSecurityOf } from "./nats-flags.ts";
+import { parseTimeoutRange, parseWaitMs, parseWholeNumber } from "./duration.ts";
+import type { EnvVars } from "./env-vars.ts";
+import { FLAGS, type Flag, optionKindOf, type SwitchFlag, type ValueFlag } from "./flags.ts";
 import { parseNatsUrls } from "./nats-url.ts";
-import { suggest } from "./suggest.ts";
 import { UsageError, type UsageProblem } from "./usage.ts";
 
-const PORT_MAX = 65_535;
-
-export type BrokerOption = (typeof BROKERS)[number];
-
-/** The NATS servers that a cluster uses. */
-export interface NatsSource {
-  /** Existing servers to connect to, or null to start `broker`. */
-  readonly nats: NatsAccess | null;
-  readonly broker: BrokerOption;
-}
-
-export interface ClusterCommandSettings extends NatsSource {
-  /** Null selects the number of nodes in the data folder, or the default for a new cluster. */
-  readonly size: number | null;
-  readonly name: string;
-  /** Null if frames are not signed. */
-  readonly clusterKeyFile: string | null;
-  /** Null selects a temporary folder. */
-  readonly dataDir: string | null;
-  readonly timing: Timing;
-  /** The number of log entries between two snapshots. */
-  readonly snapshotEvery: number;
-  readonly featureLevel: number;
-  /** Whether each node records its most recent events. */
-  readonly record: boolean;
-  /** Null if no faults are injected. */
-  readonly chaos: ChaosFlags | null;
-  /** The port of the dashboard: 0 selects a free port, and null turns the dashboard off. */
-  readonly dashboardPort: number | null;
-  /** Null runs the cluster until it is stopped. */
-  readonly durationMs: number | null;
-  readonly logLevel: LogLevel;
-  /** Whether to show the prompt when the command runs in a terminal. */
-  readonly prompt: boolean;
-}
-
-export interface ChaosFlags {
-  readonly level: ChaosLevel;
-  /** Null selects a random seed. */
-  readonly seed: number | null;
-  readonly historyFile: string | null;
-}
-
-export type Invocation<S = ClusterCommandSettings> =
+export type Invocation<S> =
   | {
       readonly type: "run";
       readonly language: Language;
@@ -92,10 +34,6 @@ export type Invocation<S = ClusterCommandSettings> =
       readonly json: boolean;
       readonly problem: UsageProblem;
     };
-
-/** Parses the arguments of `graft-cluster`, without the program name. */
-export const parseArguments = (args: readonly string[], env: EnvVars): Invocation =>
-  parseCommandLine(args, env, FLAGS, settingsOf);
 
 /**
  * Parses arguments against a table of flags.
@@ -242,49 +180,7 @@ export function required<T>(
 export const optional = <T>(given: GivenValues, option: ValueFlag, parse: (text: string) => T | null): T | null =>
   given.has(option) ? required(given, option, parse) : null;
 
-function settingsOf(given: GivenValues, env: EnvVars): ClusterCommandSettings {
-  return {
-    ...natsSourceOf(given, env),
-    size: optional(given, "size", wholeNumber(1, CLUSTER_SIZE_MAX)),
-    name: required(given, "name", parseName),
-    clusterKeyFile: optional(given, "cluster-key-file", fileName),
-    dataDir: optional(given, "data", fileName),
-    timing: timingOf(given),
-    snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
-    featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
-    record: given.has("record"),
-    chaos: chaosOf(given),
-    dashboardPort: optional(given, "dashboard", wholeNumber(0, PORT_MAX)),
-    durationMs: optional(given, "duration", parseDuration),
-    logLevel: required(given, "log-level", oneOf(LOG_LEVELS)),
-    prompt: !given.has("no-prompt"),
-  };
-}
-
-export function natsSourceOf(given: GivenValues, env: EnvVars): NatsSource {
-  const source = { nats: accessOf(given, env), broker: required(given, "broker", oneOf(BROKERS)) };
-  if (given.has("nats") && given.has("broker")) throw new UsageError({ type: "natsAndBroker" });
-  return source;
-}
-
-function chaosOf(given: GivenValues): ChaosFlags | null {
-  const level = optional(given, "chaos", oneOf(CHAOS_LEVELS));
-  const seed = optional(given, "seed", wholeNumber(0, SEED_MAX));
-  const historyFile = optional(given, "history", fileName);
-  if (level !== null) return { level, seed, historyFile };
-  for (const option of ["seed", "history"] as const)
-    if (given.has(option)) throw new UsageError({ type: "needsChaos", option });
-  return null;
-}
-
 export const fileName = (text: string): string | null => (text.includes("\0") ? null : text);
-
-function accessOf(given: GivenValues, env: EnvVars): NatsAccess | null {
-  const servers = optional(given, "nats", parseNatsUrls);
-  if (servers !== null) return { servers, ...natsSecurityOf(given, servers, env) };
-  for (const option of given.keys()) if (isNatsFlag(option)) throw new UsageError({ type: "needsNats", option });
-  return null;
-}
 
 /**
  * Returns the servers of a command that always connects: `--nats`, or else NATS_URL, or else the default in `flags`.

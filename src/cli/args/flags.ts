@@ -3,8 +3,6 @@
  * disagree. Commands that share a flag take its definition from here.
  */
 
-import { CHAOS_LEVELS } from "../../lab/chaos/plan.ts";
-import { BROKERS } from "../../lab/cluster/options.ts";
 import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../lib/core/types.ts";
 import { CLUSTER_SIZE_MAX } from "../../lib/node/options.ts";
 import { LOG_LEVELS } from "../../lib/node/worker/protocol.ts";
@@ -61,7 +59,6 @@ export type Flag =
 export { BROKERS, CLUSTER_SIZE_MAX, LOG_LEVELS };
 
 export const PROGRAM = "graft-cluster";
-export const SEED_MAX = 999_999_999;
 export const SNAPSHOT_EVERY_MIN = 100;
 export const SNAPSHOT_EVERY_MAX = 1_000_000_000;
 
@@ -88,7 +85,7 @@ export const FLAGS: readonly Flag[] = [
   { name: "snapshot-every", value: "N", default: "100000" },
   { name: "feature-level", value: "N", default: String(FEATURE_LEVEL_MAX) },
   { name: "record", value: null, default: null },
-  { name: "chaos", value: CHAOS_LEVELS.join("|"), default: null },
+  { name: "chaos", value: "gentle|rough|brutal", default: null },
   { name: "seed", value: "N", default: null },
   { name: "history", value: "FILE", default: null },
   { name: "sentinel", value: null, default: null },

@@ -1,54 +1,42 @@
-/** The help text. Law: made from the table of options, so that it lists all of them and their true defaults. */
-
+/** Builds the help of a command from its table of flags, so that the help lists every flag with its real default. */
 import type { PlainKey, Translate } from "../../i18n/messages.ts";
-import { padEndTo, textWidth } from "../../i18n/text-width.ts";
-import { FLAGS, type Flag, type FlagName, PROGRAM } from "./flags.ts";
+import { columns } from "../../i18n/text-width.ts";
+import type { Flag, FlagName } from "./flags.ts";
+import type { CommandForm } from "./usage.ts";
+
+export interface HelpPage {
+  readonly program: string;
+  readonly intro: PlainKey;
+  readonly usage: "help.usage" | "command.help.usage" | "scenario.usage" | "sentinel.usage";
+  readonly commands?: readonly (CommandForm & { readonly help: PlainKey })[];
+  readonly flags: readonly Flag[];
+  /** Replaces the standard description of flags that mean something else to this command. */
+  readonly flagHelp?: Readonly<Partial<Record<FlagName, PlainKey>>>;
+  readonly examples?: readonly (readonly [args: string, description: PlainKey])[];
+  /** Explains the exit codes. */
+  readonly exit: PlainKey;
+}
 
 const SHORT_FORMS: Readonly<Partial<Record<FlagName, string>>> = { help: "-h, ", version: "-v, " };
 
 const signature = ({ name, value }: Flag): string =>
   `${SHORT_FORMS[name] ?? ""}--${name}${value === null ? "" : ` ${value}`}`;
 
-/** `own`: of options that mean something else to this program. */
-export const optionLines = (
-  translate: Translate,
-  flags: readonly Flag[],
-  own: Readonly<Partial<Record<FlagName, PlainKey>>> = {},
-): string[] =>
-  columns(
-    flags.map((flag) => {
-      const text = translate(own[flag.name] ?? `help.${flag.name}`);
-      return [
-        signature(flag),
-        flag.default === null ? text : text + translate("help.default", { value: flag.default }),
-      ];
-    }),
-  );
-
-const EXAMPLES = [
-  ["--size 5", "help.exampleLive"],
-  ["--size 3 --json --duration 10s", "help.exampleJson"],
-  ["--nats nats://127.0.0.1:4222 --data ./data", "help.exampleNats"],
-] as const;
-
-/** Two columns; the second begins where the widest first one ends. */
-export function columns(rows: readonly (readonly [string, string])[]): string[] {
-  const firstWidth = Math.max(...rows.map(([first]) => textWidth(first)));
-  return rows.map(([first, second]) => `  ${padEndTo(first, firstWidth)}  ${second}`);
+function flagRow(translate: Translate, flag: Flag, { flagHelp }: HelpPage): [string, string] {
+  const text = translate(flagHelp?.[flag.name] ?? `help.${flag.name}`);
+  return [signature(flag), flag.default === null ? text : text + translate("help.default", { value: flag.default })];
 }
 
-export const helpText = (translate: Translate): string =>
-  [
-    translate("help.intro"),
-    "",
-    translate("help.usage", { program: PROGRAM }),
-    "",
-    translate("help.options"),
-    ...optionLines(translate, FLAGS),
-    "",
-    translate("help.examples"),
-    ...columns(EXAMPLES.map(([example, key]) => [`${PROGRAM} ${example}`, translate(key)])),
-    "",
-    translate("help.exit"),
-    "",
-  ].join("\n");
+export function helpText(translate: Translate, page: HelpPage): string {
+  const { program, commands = [], flags, examples = [] } = page;
+  const exampleLines = columns(examples.map(([args, key]) => [`${program} ${args}`, translate(key)]));
+  const sections = [
+    [translate(page.intro)],
+    [translate(page.usage, { program })],
+    columns(commands.map(({ synopsis, help }) => [synopsis, translate(help)])),
+    [translate("help.options"), ...columns(flags.map((flag) => flagRow(translate, flag, page)))],
+    examples.length === 0 ? [] : [translate("help.examples"), ...exampleLines],
+    [translate(page.exit)],
+  ];
+  return sections.flatMap((lines) => (lines.length === 0 ? [] : [`${lines.join("\n")}\n`])).join("\n");
+}

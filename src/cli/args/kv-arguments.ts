@@ -1,7 +1,7 @@
 /** The subcommands and flags of `graft-kv`. */
 
-import type { EnvVars } from "../../i18n/language.ts";
 import { type GivenValues, type Invocation, oneOf, optional, required } from "./arguments.ts";
+import type { EnvVars } from "./env-vars.ts";
 import { valueFlag } from "./flags.ts";
 import {
   type ClientTable,

@@ -1,8 +1,8 @@
 /** The subcommands and flags of `graft-members`. */
 
-import type { EnvVars } from "../../i18n/language.ts";
 import type { MembersRequest } from "../../lib/driver/members-report.ts";
 import { type Invocation, parseName } from "./arguments.ts";
+import type { EnvVars } from "./env-vars.ts";
 import {
   type ClientTable,
   type ClusterTarget,

@@ -6,8 +6,8 @@
  * because they may have been set for another purpose. Messages never repeat a secret.
  */
 
-import type { EnvVars } from "../../i18n/language.ts";
 import type { NatsSecurity } from "../../lib/node/options.ts";
+import type { EnvVars, NatsEnvVars } from "./env-vars.ts";
 
 export const NATS_FLAGS = [
   { name: "user", value: "NAME", default: null },
@@ -27,18 +27,6 @@ export type NatsSwitchName = "tlsfirst";
 export type NatsValueName = Exclude<NatsFlagName, NatsSwitchName>;
 /** The options that have an environment variable. */
 type NameWithVariable = Exclude<NatsValueName, "inbox-prefix">;
-
-/** The variables that stand in for the flags. An empty variable counts as unset. */
-export interface NatsEnvVars {
-  readonly NATS_USER?: string | undefined;
-  readonly NATS_PASSWORD?: string | undefined;
-  readonly NATS_TOKEN?: string | undefined;
-  readonly NATS_NKEY?: string | undefined;
-  readonly NATS_CREDS?: string | undefined;
-  readonly NATS_CA?: string | undefined;
-  readonly NATS_CERT?: string | undefined;
-  readonly NATS_KEY?: string | undefined;
-}
 
 const VARIABLES: Readonly<Record<NameWithVariable, keyof NatsEnvVars>> = {
   user: "NATS_USER",

@@ -1,6 +1,5 @@
 /** The flags of `graft-node`, and the settings that they are parsed to. */
 
-import type { EnvVars } from "../../i18n/language.ts";
 import { FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
 import type { NatsAccess } from "../../lib/node/options.ts";
 import type { LogLevel } from "../../lib/node/worker/protocol.ts";
@@ -19,6 +18,7 @@ import {
   wholeNumber,
 } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
+import type { EnvVars } from "./env-vars.ts";
 import {
   CLUSTER_SIZE_MAX,
   type Flag,

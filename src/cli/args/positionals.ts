@@ -3,14 +3,14 @@
  * and flags. Every argument after `--` is an operand.
  */
 
-import type { EnvVars } from "../../i18n/language.ts";
 import type { PlainKey } from "../../i18n/messages.ts";
+import { suggest } from "../../i18n/suggest.ts";
 import type { NatsSecurity } from "../../lib/node/options.ts";
 import { type GivenValues, type Invocation, parseCommandLine, parseName, required, serversOf } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
+import type { EnvVars } from "./env-vars.ts";
 import { type Flag, sharedFlags, valueFlag } from "./flags.ts";
 import { NATS_FLAGS, natsSecurityOf } from "./nats-flags.ts";
-import { suggest } from "./suggest.ts";
 import { type CommandForm, UsageError } from "./usage.ts";
 
 /** The syntax of a client command. The parser and the help both read this table, so they cannot disagree. */

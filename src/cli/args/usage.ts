@@ -50,7 +50,9 @@ export type UsageProblem =
   | { readonly type: "unknownCommand"; readonly value: string; readonly suggestion: string | null }
   | { readonly type: "notOfCommand"; readonly option: string; readonly command: string }
   /** There are too many or too few operands, or options that exclude each other. */
-  | { readonly type: "badArguments"; readonly command: string };
+  | { readonly type: "badArguments"; readonly command: string }
+  /** A problem with an option of the simulator, which never reports wrong usage as JSON. */
+  | { readonly type: "simulatorOption"; readonly describe: (translate: Translate) => string };
 
 /** A subcommand, such as `put` in `graft-kv put`. */
 export interface CommandForm {
@@ -77,9 +79,11 @@ const typed = (text: string): string => clipText(printable(text), 200);
 export const allowedText = (translate: Translate, option: ValueFlag): string =>
   translate(`allowed.${option === "timeout" ? "duration" : option}`);
 
-function problemSentence(translate: Translate, problem: UsageProblem, forms: readonly CommandForm[]): string {
+export function problemSentence(translate: Translate, problem: UsageProblem, forms: readonly CommandForm[]): string {
   const commands = forms.map(({ name }) => name).join(", ");
   switch (problem.type) {
+    case "simulatorOption":
+      return problem.describe(translate);
     case "noCommand":
       return translate("command.noCommand", { commands });
     case "unknownCommand":

@@ -1,13 +1,4 @@
-/**
- * `graft-members`: who the members of a running cluster are, and changes of them. Law: this file only connects `cli/` to the process
- * it runs in; it decides nothing.
- */
+/** The entry point of `graft-members`. */
+import { main } from "../main.ts";
 
-import { connectMembers } from "../../lib/client/connect.ts";
-import { runMembersCommand } from "../commands/members.ts";
-import { exitWith, thisProcess } from "../this-process.ts";
-
-void runMembersCommand({
-  ...thisProcess,
-  connect: (target) => connectMembers({ ...target, name: "graft-members" }),
-}).then(exitWith);
+void main("members");

@@ -5,6 +5,7 @@
  * A run ends when a signal arrives, `--duration` has passed, no node is left running, or the output has no reader.
  * Events are held back until the first node runs, so that a failed start prints only the failure.
  */
+
 import { randomInt } from "node:crypto";
 import { inspect } from "node:util";
 import { failureExitCode } from "../../i18n/error-message.ts";
@@ -13,17 +14,16 @@ import type { ChaosReport } from "../../lab/chaos/report.ts";
 import type { ClusterOptions } from "../../lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../lab/cluster/events.ts";
 import { endChaos, runReportedChaos } from "../../lab/console/prompt-chaos.ts";
+import { SEED_MAX } from "../../lab/console/prompt-command.ts";
+import type { RunningCluster } from "../../lab/console/running-cluster.ts";
 import { EMPTY_TALLY, tallied } from "../../lab/console/tally.ts";
 import type { ClusterView, WatchedEvent } from "../../lab/console/view.ts";
 import type { LogLevel } from "../../lib/node/worker/protocol.ts";
-import type { ChaosFlags, ClusterCommandSettings } from "../args/arguments.ts";
-import { SEED_MAX } from "../args/flags.ts";
-import type { ClusterCommandEnvironment, RunningCluster } from "../environment.ts";
+import type { ChaosFlags, ClusterCommandSettings } from "../args/cluster-arguments.ts";
+import type { ExitCode } from "../command.ts";
+import type { ClusterCommandEnvironment } from "../environment.ts";
 import { Prompt } from "../terminal/prompt.ts";
 import { StopSignals } from "../terminal/stop-signals.ts";
-
-/** 0 is success, 1 failure, 2 wrong usage, and 130 (128 + SIGINT) an immediate stop. */
-export type ExitCode = 0 | 1 | 2 | 130;
 
 const SHOWS_STACKS: readonly LogLevel[] = ["trace", "debug"];
 

@@ -1,71 +1,50 @@
 /** `graft-cluster`: runs a whole cluster in one process, and chooses the view that shows it. */
 
 import { failureExitCode } from "../../i18n/error-message.ts";
-import type { EnvVars } from "../../i18n/language.ts";
-import { translatorFor } from "../../i18n/messages.ts";
 import type { ClusterView } from "../../lab/console/view.ts";
-import { type Invocation, parseArguments } from "../args/arguments.ts";
-import { PROGRAM } from "../args/flags.ts";
-import { helpText } from "../args/help.ts";
-import { usageMessage } from "../args/usage.ts";
+import { type ClusterCommandSettings, parseArguments } from "../args/cluster-arguments.ts";
+import type { EnvVars } from "../args/env-vars.ts";
+import { FLAGS, PROGRAM } from "../args/flags.ts";
+import { type HelpPage, helpText } from "../args/help.ts";
+import type { Command, CommandRequest, ExitCode } from "../command.ts";
 import type { ClusterCommandEnvironment } from "../environment.ts";
 import { bothViews } from "../terminal/both-views.ts";
-import { misuseJson } from "../terminal/event-json.ts";
-import { GuardedOutput } from "../terminal/guarded-output.ts";
+import type { GuardedOutput } from "../terminal/guarded-output.ts";
 import { jsonView } from "../terminal/json-view.ts";
 import { lineView } from "../terminal/line-view.ts";
 import { liveView } from "../terminal/live-view.ts";
-import { VERSION } from "../version.ts";
-import { ClusterRun, type ExitCode } from "./cluster-run.ts";
+import { clusterEnvironment } from "./cluster-environment.ts";
+import { ClusterRun } from "./cluster-run.ts";
 
-interface Streams {
-  readonly stdout: GuardedOutput;
-  readonly stderr: GuardedOutput;
-}
+const HELP: HelpPage = {
+  program: PROGRAM,
+  intro: "help.intro",
+  usage: "help.usage",
+  flags: FLAGS,
+  examples: [
+    ["--size 5", "help.exampleLive"],
+    ["--size 3 --json --duration 10s", "help.exampleJson"],
+    ["--nats nats://127.0.0.1:4222 --data ./data", "help.exampleNats"],
+  ],
+  exit: "help.exit",
+};
 
-/** Resolves when all is done and nothing of the cluster is left; what was written may still be on its way. */
-export async function runClusterCommand(environment: ClusterCommandEnvironment): Promise<ExitCode> {
-  const streams = { stdout: new GuardedOutput(environment.stdout), stderr: new GuardedOutput(environment.stderr) };
-  const invocation = parseArguments(environment.args, environment.env);
-  switch (invocation.type) {
-    case "help":
-      streams.stdout.write(helpText(translatorFor(invocation.language)));
-      return 0;
-    case "version":
-      streams.stdout.write(`${VERSION}\n`);
-      return 0;
-    case "misused":
-      return misused(invocation, streams, environment.nowMs());
-    case "run":
-      return run(invocation, streams, environment);
-  }
-}
+export const CLUSTER_COMMAND: Command<ClusterCommandSettings, ClusterCommandEnvironment> = {
+  name: PROGRAM,
+  parse: parseArguments,
+  help: (translate) => helpText(translate, HELP),
+  run,
+  processEnvironment: clusterEnvironment,
+};
 
-function misused(
-  { json, language, problem }: Extract<Invocation, { type: "misused" }>,
-  { stdout, stderr }: Streams,
-  nowMs: number,
-): ExitCode {
-  if (json) stdout.write(misuseJson(problem, nowMs));
-  stderr.write(`${PROGRAM}: ${usageMessage(translatorFor(language), problem)}\n`);
-  return 2;
-}
+type Request = CommandRequest<ClusterCommandSettings>;
 
-type RunInvocation = Extract<Invocation, { type: "run" }>;
-
-async function run(
-  invocation: RunInvocation,
-  streams: Streams,
-  environment: ClusterCommandEnvironment,
-): Promise<ExitCode> {
-  const { stdout, stderr } = streams;
-  const { settings, language } = invocation;
-  const own = viewFor(invocation, streams, environment);
+async function run(request: Request, environment: ClusterCommandEnvironment): Promise<ExitCode> {
+  const { settings, language, translate, stdout, stderr } = request;
+  const own = viewFor(request, environment);
   const requests: { stop: () => void } = { stop: () => undefined };
-  // A signal may arrive immediately. Without a dashboard nothing is awaited, so the handlers are installed in this
-  // tick.
-  const view =
-    settings.dashboardPort === null ? own : await withPage(own, invocation, environment, () => requests.stop());
+  // A signal may arrive at once. Without a dashboard nothing is awaited, so the handlers are installed in this tick.
+  const view = settings.dashboardPort === null ? own : await withPage(own, request, environment, () => requests.stop());
   if (typeof view === "number") return view;
   const run = new ClusterRun(environment, view, settings, language);
   requests.stop = () => run.requestStop();
@@ -73,14 +52,14 @@ async function run(
   const exitCode = await run.exitCode();
   if (stdout.failure === null) return exitCode;
   const message = stdout.failure.message;
-  stderr.write(`${PROGRAM}: ${translatorFor(invocation.language)("error.output", { message })}\n`);
+  stderr.write(`${PROGRAM}: ${translate("error.output", { message })}\n`);
   return 1;
 }
 
 /** Opens the dashboard before the cluster starts, because the port may be in use. Returns an exit code in that case. */
 async function withPage(
   own: ClusterView,
-  { language, settings }: RunInvocation,
+  { language, settings }: Request,
   environment: ClusterCommandEnvironment,
   onQuit: () => void,
 ): Promise<ClusterView | ExitCode> {
@@ -104,8 +83,7 @@ async function withPage(
 }
 
 function viewFor(
-  { json, language, settings }: RunInvocation,
-  { stdout, stderr }: Streams,
+  { json, language, settings, stdout, stderr }: Request,
   environment: ClusterCommandEnvironment,
 ): ClusterView {
   if (json) return jsonView(stdout, stderr, language);

@@ -1,8 +1,7 @@
-/** The key-value client as the commands and the prompt use it. Tests substitute a fake store. */
+/** What `graft-kv` needs of its process and of the cluster. Tests substitute a fake store. */
 import type { NatsSecurity } from "../../lib/node/options.ts";
 import type { KvConsistency } from "../args/kv-arguments.ts";
-import type { OutputStream } from "../environment.ts";
-import type { ClientCommandEnvironment } from "./client-run.ts";
+import type { CommandEnvironment, OutputStream } from "../environment.ts";
 
 export interface KvStoreItem {
   readonly key: string;
@@ -27,7 +26,7 @@ interface Page<Item> {
   readonly next: string | null;
 }
 
-/** The subset of the key-value client that the commands and the prompt need. */
+/** The subset of the key-value client that the command needs. */
 export interface KvStore {
   put(key: string, value: Uint8Array): Promise<number>;
   delete(key: string): Promise<number | null>;
@@ -45,7 +44,7 @@ export interface KvTarget extends NatsSecurity {
   readonly callTimeoutMs: number;
 }
 
-export interface KvCommandEnvironment extends ClientCommandEnvironment {
+export interface KvCommandEnvironment extends CommandEnvironment {
   readonly stdout: OutputStream & { write(chunk: string | Uint8Array): unknown };
   readonly readFile: (path: string) => Promise<Uint8Array>;
   readonly connect: (target: KvTarget) => Promise<{ readonly client: KvStore; close(): Promise<void> }>;

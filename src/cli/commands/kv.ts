@@ -7,9 +7,13 @@
  *
  * `get` prints a value byte for byte. It appends a newline only on a terminal.
  */
+
 import { isUtf8 } from "node:buffer";
+import { readFile } from "node:fs/promises";
+import { buffer } from "node:stream/consumers";
 import { translatorFor } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
+import { connectKv } from "../../lib/client/connect.ts";
 import { reasonOf } from "../../lib/errors.ts";
 import {
   KV_TABLE,
@@ -18,15 +22,22 @@ import {
   parseKvArguments,
   type ValueSource,
 } from "../args/kv-arguments.ts";
-import { type ClientExitCode, ClientRun } from "./client-run.ts";
+import type { Command, ExitCode } from "../command.ts";
+import { thisProcess } from "../this-process.ts";
+import { type ClientRun, clientCommand } from "./client-run.ts";
 import type { KvCommandEnvironment, KvPageOptions, KvStore, KvStoreItem } from "./kv-environment.ts";
 
-/** Resolves when all is done and the connection is closed; what was written may still be on its way. */
-export function runKvCommand(environment: KvCommandEnvironment): Promise<ClientExitCode> {
-  const run = new ClientRun(environment, KV_TABLE);
-  const task = new KvTask(environment, run);
-  return run.run(parseKvArguments(environment.args, environment.env), (settings) => task.connected(settings));
-}
+export const KV_COMMAND: Command<KvSettings, KvCommandEnvironment> = {
+  ...clientCommand<KvSettings, KvCommandEnvironment>(KV_TABLE, (run, settings, environment) =>
+    new KvTask(environment, run).connected(settings),
+  ),
+  parse: parseKvArguments,
+  processEnvironment: () => ({
+    ...thisProcess,
+    readFile: (path) => (path === "-" ? buffer(process.stdin) : readFile(path)),
+    connect: (target) => connectKv({ ...target, name: "graft-kv" }),
+  }),
+};
 
 class KvTask {
   readonly #environment: KvCommandEnvironment;
@@ -37,7 +48,7 @@ class KvTask {
     this.#run = run;
   }
 
-  async connected(settings: KvSettings): Promise<ClientExitCode> {
+  async connected(settings: KvSettings): Promise<ExitCode> {
     const { nats: servers, security, name: cluster, timeoutMs: callTimeoutMs, request } = settings;
     const value = "value" in request ? await this.#valueOf(request.value) : new Uint8Array();
     if (value === null) return 1;
@@ -65,7 +76,7 @@ class KvTask {
     }
   }
 
-  #perform(store: KvStore, settings: KvSettings, value: Uint8Array): Promise<ClientExitCode> {
+  #perform(store: KvStore, settings: KvSettings, value: Uint8Array): Promise<ExitCode> {
     const { request } = settings;
     switch (request.type) {
       case "put":
@@ -81,7 +92,7 @@ class KvTask {
     }
   }
 
-  async #put(store: KvStore, key: string, value: Uint8Array): Promise<ClientExitCode> {
+  async #put(store: KvStore, key: string, value: Uint8Array): Promise<ExitCode> {
     return this.#written("put", key, await store.put(key, value));
   }
 
@@ -89,7 +100,7 @@ class KvTask {
     store: KvStore,
     request: Extract<KvCommandRequest, { type: "cas" }>,
     value: Uint8Array,
-  ): Promise<ClientExitCode> {
+  ): Promise<ExitCode> {
     const { key, revision } = request;
     const expectation = revision === null ? ({ type: "absent" } as const) : ({ type: "revision", revision } as const);
     const outcome = await store.compareAndSet(key, expectation, value);
@@ -99,7 +110,7 @@ class KvTask {
   async #delete(
     store: KvStore,
     { key, revision: expected }: Extract<KvCommandRequest, { type: "delete" }>,
-  ): Promise<ClientExitCode> {
+  ): Promise<ExitCode> {
     const outcome =
       expected === null
         ? { done: true, revision: await store.delete(key) }
@@ -112,7 +123,7 @@ class KvTask {
   }
 
   /** `found` is the key's current revision, or null if the key does not exist. */
-  #conflict(key: string, found: number | null): ClientExitCode {
+  #conflict(key: string, found: number | null): ExitCode {
     this.#run.emitJson("conflict", { key, revision: found });
     const text =
       found === null ? this.#notFoundText(key) : this.#run.translate("kv.conflict", { key: printable(key), found });
@@ -120,7 +131,7 @@ class KvTask {
     return 3;
   }
 
-  async #get(store: KvStore, key: string, { consistency }: KvSettings): Promise<ClientExitCode> {
+  async #get(store: KvStore, key: string, { consistency }: KvSettings): Promise<ExitCode> {
     const item = await store.get(key, consistency);
     if (item === null) return this.#notFound(key);
     if (this.#run.json) this.#run.emitJson("get", jsonItem(item));
@@ -130,7 +141,7 @@ class KvTask {
     return 0;
   }
 
-  async #list(store: KvStore, prefix: string, { consistency }: KvSettings): Promise<ClientExitCode> {
+  async #list(store: KvStore, prefix: string, { consistency }: KvSettings): Promise<ExitCode> {
     let count = 0;
     let after: string | null = "";
     while (after !== null && !this.#run.stdout.isBroken) {
@@ -160,13 +171,13 @@ class KvTask {
     };
   }
 
-  #written(type: "put" | "cas", key: string, revision: number): ClientExitCode {
+  #written(type: "put" | "cas", key: string, revision: number): ExitCode {
     this.#run.emitJson(type, { key, revision });
     if (!this.#run.json) this.#run.stdout.write(`${this.#run.translate("kv.revision", { revision })}\n`);
     return 0;
   }
 
-  #notFound(key: string): ClientExitCode {
+  #notFound(key: string): ExitCode {
     this.#run.emitJson("notFound", { key });
     this.#run.printError(this.#notFoundText(key));
     return 3;

@@ -2,12 +2,15 @@
 
 import { formatSpan } from "../../i18n/format.ts";
 import type { Translate } from "../../i18n/messages.ts";
-import { printable } from "../../i18n/text-width.ts";
+import { columns, printable } from "../../i18n/text-width.ts";
+import { connectMembers } from "../../lib/client/connect.ts";
 import type { MemberReport, MembersReport } from "../../lib/driver/members-report.ts";
 import type { NatsSecurity } from "../../lib/node/options.ts";
-import { columns } from "../args/help.ts";
 import { MEMBERS_TABLE, type MembersSettings, parseMembersArguments } from "../args/members-arguments.ts";
-import { type ClientCommandEnvironment, type ClientExitCode, ClientRun } from "./client-run.ts";
+import type { Command, ExitCode } from "../command.ts";
+import type { CommandEnvironment } from "../environment.ts";
+import { thisProcess } from "../this-process.ts";
+import { type ClientRun, clientCommand } from "./client-run.ts";
 
 /** The subset of the membership client that the command needs. */
 export interface MembersOperations {
@@ -22,7 +25,7 @@ export interface MembersTarget extends NatsSecurity {
   readonly callTimeoutMs: number;
 }
 
-export interface MembersCommandEnvironment extends ClientCommandEnvironment {
+export interface MembersCommandEnvironment extends CommandEnvironment {
   readonly connect: (target: MembersTarget) => Promise<{ readonly client: MembersOperations; close(): Promise<void> }>;
 }
 
@@ -31,25 +34,30 @@ export interface MembersCommandEnvironment extends ClientCommandEnvironment {
  */
 const SILENT_MS = 2000;
 
-/** Resolves when all is done and the connection is closed; what was written may still be on its way. */
-export function runMembersCommand(environment: MembersCommandEnvironment): Promise<ClientExitCode> {
-  const run = new ClientRun(environment, MEMBERS_TABLE);
-  return run.run(parseMembersArguments(environment.args, environment.env), async (settings) => {
-    const { nats: servers, security, name: cluster, timeoutMs: callTimeoutMs } = settings;
-    const connection = await environment.connect({ ...security, servers, cluster, callTimeoutMs });
-    try {
-      return await perform(run, connection.client, settings);
-    } finally {
-      await connection.close();
-    }
-  });
+export const MEMBERS_COMMAND: Command<MembersSettings, MembersCommandEnvironment> = {
+  ...clientCommand(MEMBERS_TABLE, connectAndPerform),
+  parse: parseMembersArguments,
+  processEnvironment: () => ({
+    ...thisProcess,
+    connect: (target) => connectMembers({ ...target, name: "graft-members" }),
+  }),
+};
+
+async function connectAndPerform(
+  run: ClientRun,
+  settings: MembersSettings,
+  environment: MembersCommandEnvironment,
+): Promise<ExitCode> {
+  const { nats: servers, security, name: cluster, timeoutMs: callTimeoutMs } = settings;
+  const connection = await environment.connect({ ...security, servers, cluster, callTimeoutMs });
+  try {
+    return await perform(run, connection.client, settings);
+  } finally {
+    await connection.close();
+  }
 }
 
-async function perform(
-  run: ClientRun,
-  client: MembersOperations,
-  { request }: MembersSettings,
-): Promise<ClientExitCode> {
+async function perform(run: ClientRun, client: MembersOperations, { request }: MembersSettings): Promise<ExitCode> {
   if (request.type === "list") {
     list(run, await client.list());
     return 0;

@@ -12,27 +12,23 @@
 
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
 import { formatTime } from "../../i18n/format.ts";
-import type { EnvVars, Language } from "../../i18n/language.ts";
+import type { Language } from "../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../i18n/messages.ts";
-import { WhyLineFilter, whySentence } from "../../lab/console/why-sentence.ts";
+import { WhyLineFilter, whySentence } from "../../i18n/why-sentence.ts";
 import type { Cause, RoleName } from "../../lib/core/effect.ts";
 import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
 import type { GraftError } from "../../lib/errors.ts";
+import { startNode } from "../../lib/node/start-node.ts";
+import { startRaftNode } from "../../lib/node/start-raft-node.ts";
 import type { FormationWait } from "../../lib/node/worker/protocol.ts";
-import { optionLines } from "../args/help.ts";
-import {
-  NODE_FLAGS,
-  NODE_PROGRAM,
-  type NodeInvocation,
-  type NodeSettings,
-  parseNodeArguments,
-} from "../args/node-arguments.ts";
-import { usageMessage } from "../args/usage.ts";
-import type { ClusterCommandEnvironment, OutputStream, WallClockSource } from "../environment.ts";
-import { failureFields, misuseJson, objectLine } from "../terminal/event-json.ts";
-import { GuardedOutput } from "../terminal/guarded-output.ts";
+import { type HelpPage, helpText } from "../args/help.ts";
+import { NODE_FLAGS, NODE_PROGRAM, type NodeSettings, parseNodeArguments } from "../args/node-arguments.ts";
+import type { Command, CommandRequest, ExitCode } from "../command.ts";
+import type { StoppableEnvironment, WallClockSource } from "../environment.ts";
+import type { GuardedOutput } from "../terminal/guarded-output.ts";
+import { failureFields, objectLine } from "../terminal/json-lines.ts";
 import { StopSignals } from "../terminal/stop-signals.ts";
-import { VERSION } from "../version.ts";
+import { thisProcess } from "../this-process.ts";
 
 interface NodeEvents {
   readonly stateChange: {
@@ -55,12 +51,7 @@ export interface RunningNode {
   close(): Promise<void>;
 }
 
-export interface NodeCommandEnvironment
-  extends Pick<ClusterCommandEnvironment, "args" | "timers" | "nowMs" | "onSignal">,
-    WallClockSource {
-  readonly env: EnvVars;
-  readonly stdout: OutputStream;
-  readonly stderr: OutputStream;
+export interface NodeCommandEnvironment extends StoppableEnvironment, WallClockSource {
   readonly startNode: (settings: NodeSettings, start: NodeStart) => Promise<RunningNode>;
 }
 
@@ -73,32 +64,33 @@ export interface NodeStart {
   onWhy(event: { readonly why: Why; readonly refined: boolean }): void;
 }
 
-export type NodeExitCode = 0 | 1 | 2 | 130;
+const HELP: HelpPage = {
+  program: NODE_PROGRAM,
+  intro: "node.help.intro",
+  usage: "help.usage",
+  flags: NODE_FLAGS,
+  flagHelp: { size: "node.help.size", nats: "node.help.nats", data: "node.help.data" },
+  exit: "node.help.exit",
+};
 
-type RunInvocation = Extract<NodeInvocation, { type: "run" }>;
-
-/** Resolves when all is done and the node is closed; what was written may still be on its way. */
-export async function runNodeCommand(environment: NodeCommandEnvironment): Promise<NodeExitCode> {
-  const stdout = new GuardedOutput(environment.stdout);
-  const stderr = new GuardedOutput(environment.stderr);
-  const invocation = parseNodeArguments(environment.args, environment.env);
-  switch (invocation.type) {
-    case "help":
-      stdout.write(nodeHelpText(translatorFor(invocation.language)));
-      return 0;
-    case "version":
-      stdout.write(`${VERSION}\n`);
-      return 0;
-    case "misused":
-      if (invocation.json) stdout.write(misuseJson(invocation.problem, environment.nowMs(), NODE_PROGRAM));
-      stderr.write(
-        `${NODE_PROGRAM}: ${usageMessage(translatorFor(invocation.language), invocation.problem, NODE_PROGRAM)}\n`,
-      );
-      return 2;
-    case "run":
-      return new NodeRun(environment, invocation, stdout, stderr).exitCode();
-  }
-}
+export const NODE_COMMAND: Command<NodeSettings, NodeCommandEnvironment> = {
+  name: NODE_PROGRAM,
+  parse: parseNodeArguments,
+  help: (translate) => helpText(translate, HELP),
+  run: (request, environment) => new NodeRun(environment, request).exitCode(),
+  processEnvironment: () => ({
+    ...thisProcess,
+    async startNode({ raft, name, size, isSizeGiven, nats, dataDir, id, timing }, { signal, onWait, onWhy }) {
+      const own = { cluster: { name, size }, nats, dataDir, timing, ...(id === null ? {} : { id }) };
+      if (raft === null) return startNode({ protocol: "graft", ...own });
+      const { clusterKeyFile, ...more } = raft;
+      const key = clusterKeyFile === null ? {} : { clusterKeyFile };
+      const cluster = isSizeGiven ? { name, size } : { name };
+      const node = await startRaftNode({ ...own, cluster, ...more, ...key, signal, onWait }, size);
+      return node.on("why", onWhy);
+    },
+  }),
+};
 
 class NodeRun {
   readonly #environment: NodeCommandEnvironment;
@@ -113,9 +105,7 @@ class NodeRun {
 
   constructor(
     environment: NodeCommandEnvironment,
-    { settings, language, json }: RunInvocation,
-    stdout: GuardedOutput,
-    stderr: GuardedOutput,
+    { settings, language, json, stdout, stderr }: CommandRequest<NodeSettings>,
   ) {
     this.#environment = environment;
     this.#settings = settings;
@@ -125,13 +115,13 @@ class NodeRun {
     this.#stderr = stderr;
   }
 
-  async exitCode(): Promise<NodeExitCode> {
+  async exitCode(): Promise<ExitCode> {
     const stops = new StopSignals(this.#environment, () => undefined);
     this.#stdout.whenBroken(() => this.#outputBroke(stops));
     try {
       const succeeded = await Promise.race([this.#run(stops), stops.kill]);
       if (succeeded === undefined) return this.#killed();
-      if (stops.stoppedForLackOfReader) this.#printError(translatorFor(this.#language)("node.unheard"));
+      if (stops.stoppedForLackOfReader) this.#printError(translatorFor(this.#language)("node.noReader"));
       return succeeded && !stops.stoppedForLackOfReader ? 0 : 1;
     } catch (error) {
       if (this.#json) this.#object("error", failureFields(error));
@@ -143,7 +133,7 @@ class NodeRun {
   }
 
   /** Reports an immediate stop. No data is lost, because a node may be killed at any time. */
-  #killed(): NodeExitCode {
+  #killed(): ExitCode {
     const { id, term } = this.#node ?? { id: this.#settings.id, term: 0 };
     this.#report("nodeStopped", { node: id, term, failed: false, killed: true }, (translate) =>
       translate("line.nodeKilled"),
@@ -173,7 +163,7 @@ class NodeRun {
     if (node === null) {
       cancel();
       this.#report("nodeStopped", { node: this.#settings.id, term: 0, failed: false }, (translate) =>
-        translate("line.startGivenUp"),
+        translate("line.startCancelled"),
       );
       return true;
     }
@@ -194,8 +184,8 @@ class NodeRun {
   /** Resolves to null if a stop was requested before the node had started. */
   async #start(stops: StopSignals): Promise<RunningNode | null> {
     const controller = new AbortController();
-    const givenUp = new Error("given up");
-    void stops.stop.then(() => controller.abort(givenUp));
+    const cancelled = new Error("The start was cancelled.");
+    void stops.stop.then(() => controller.abort(cancelled));
     try {
       const onWait = (on: FormationWait): void => this.#reportWait(on);
       const whys = new WhyLineFilter(translatorFor(this.#language));
@@ -206,7 +196,7 @@ class NodeRun {
       };
       return await this.#environment.startNode(this.#settings, { signal: controller.signal, onWait, onWhy });
     } catch (error) {
-      if (error === givenUp) return null;
+      if (error === cancelled) return null;
       throw error;
     }
   }
@@ -269,8 +259,8 @@ class NodeRun {
   }
 }
 
-const proposerLine = ({ bound, heard }: Extract<FormationWait, { type: "proposer" }>) =>
-  heard ? (bound ? "line.waitsBound" : "line.waitsProposer") : "line.waitsLostProposer";
+const proposerLine = (on: Extract<FormationWait, { type: "proposer" }>) =>
+  on.heard ? (on.bound ? "line.waitsBound" : "line.waitsProposer") : "line.waitsLostProposer";
 
 function waitSentence(translate: Translate, on: FormationWait): string {
   switch (on.type) {
@@ -291,18 +281,3 @@ function waitSentence(translate: Translate, on: FormationWait): string {
       return translate("line.waitsReplay", { applied: on.appliedIndex, committed: on.commitIndex });
   }
 }
-
-const OWN_HELP = { size: "node.help.size", nats: "node.help.nats", data: "node.help.data" } as const;
-
-const nodeHelpText = (translate: Translate): string =>
-  [
-    translate("node.help.intro"),
-    "",
-    translate("help.usage", { program: NODE_PROGRAM }),
-    "",
-    translate("help.options"),
-    ...optionLines(translate, NODE_FLAGS, OWN_HELP),
-    "",
-    translate("node.help.exit"),
-    "",
-  ].join("\n");

@@ -6,43 +6,35 @@
  * which case nothing was played.
  */
 
+import { writeFile } from "node:fs/promises";
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
-import type { EnvVars } from "../../i18n/language.ts";
-import { type Translate, translatorFor } from "../../i18n/messages.ts";
+import type { Translate } from "../../i18n/messages.ts";
 import { clipText, printable } from "../../i18n/text-width.ts";
+import { SEED_MAX } from "../../lab/console/prompt-command.ts";
+import { failureText, parseProblemText } from "../../lab/console/scenario-text.ts";
 import { ParseError } from "../../lab/scenario/language/cursor.ts";
 import { parseScenario } from "../../lab/scenario/language/parse.ts";
 import type { Scenario, Statement } from "../../lab/scenario/language/syntax.ts";
 import { type Failure, unfitFor } from "../../lab/scenario/play.ts";
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
-import { unreadableReason } from "../../lib/input/text-file.ts";
-import {
-  fileName,
-  type GivenValues,
-  type Invocation,
-  type NatsSource,
-  natsSourceOf,
-  optional,
-  parseCommandLine,
-  wholeNumber,
-} from "../args/arguments.ts";
-import { type Flag, PROGRAM, SEED_MAX, sharedFlags, type ValueFlag, valueFlag } from "../args/flags.ts";
-import { optionLines } from "../args/help.ts";
+import { readTextFile, unreadableReason } from "../../lib/input/text-file.ts";
+import { fileName, type GivenValues, optional, parseCommandLine, wholeNumber } from "../args/arguments.ts";
+import { type NatsSource, natsSourceOf } from "../args/cluster-arguments.ts";
+import type { EnvVars } from "../args/env-vars.ts";
+import { type Flag, PROGRAM, sharedFlags, type ValueFlag, valueFlag } from "../args/flags.ts";
+import { type HelpPage, helpText } from "../args/help.ts";
 import { NATS_FLAGS } from "../args/nats-flags.ts";
 import { UsageError, usageMessage } from "../args/usage.ts";
-import { VERSION } from "../version.ts";
-import { failureText, parseProblemText } from "./scenario-text.ts";
+import type { Command, CommandRequest, ExitCode } from "../command.ts";
+import type { CommandEnvironment } from "../environment.ts";
+import { exitWith, thisProcess } from "../this-process.ts";
 
 export type ScenarioVerdict = {
   readonly seed: number;
   readonly failure: Failure | null;
 } & ({ readonly simulatedMs: number; readonly traceHash: string } | { readonly elapsedMs: number });
 
-export interface ScenarioCommandEnvironment {
-  readonly args: readonly string[];
-  readonly env: EnvVars;
-  readonly stdout: { write(text: string): unknown };
-  readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };
+export interface ScenarioCommandEnvironment extends CommandEnvironment {
   readonly readFile: (path: string) => Promise<string>;
   readonly writeFile: (path: string, text: string) => Promise<void>;
   readonly backend: "simulator" | "live";
@@ -62,7 +54,7 @@ interface ScenarioSettings extends NatsSource {
   readonly trace: string | null;
 }
 
-type Run = Extract<Invocation<ScenarioSettings>, { type: "run" }>;
+type Run = CommandRequest<ScenarioSettings>;
 
 interface ScenarioFile {
   readonly file: string;
@@ -82,49 +74,50 @@ const flagsOf = (backend: ScenarioCommandEnvironment["backend"]): readonly Flag[
 /** The commands as they are named in the help and in messages. */
 const PROGRAMS = { live: `${PROGRAM} --scenario`, simulator: "npm run simulate -- --scenario" } as const;
 
-export async function runScenarioCommand(environment: ScenarioCommandEnvironment): Promise<0 | 1 | 2> {
-  const { args, env, backend, stdout } = environment;
-  const invocation = parseCommandLine(args, env, flagsOf(backend), settingsOf);
-  switch (invocation.type) {
-    case "help":
-      stdout.write(helpText(translatorFor(invocation.language), backend));
-      return 0;
-    case "version":
-      stdout.write(`${VERSION}\n`);
-      return 0;
-    case "misused": {
-      const { language, problem, json } = invocation;
-      printError(
-        environment,
-        json,
-        "INVALID_OPTION",
-        usageMessage(translatorFor(language), problem, PROGRAMS[backend]),
-      );
-      return 2;
-    }
-    case "run":
-      return readAndPlay(environment, invocation);
-  }
+export function scenarioCommand(
+  backend: ScenarioCommandEnvironment["backend"],
+): Command<ScenarioSettings, ScenarioCommandEnvironment> {
+  const name = PROGRAMS[backend];
+  return {
+    name,
+    parse: (args, env) => parseCommandLine(args, env, flagsOf(backend), settingsOf),
+    help: (translate) => helpText(translate, helpOf(backend)),
+    describeMisuse(translate, problem) {
+      const text = usageMessage(translate, problem, name);
+      return { text, json: errorJson("INVALID_OPTION", text) };
+    },
+    run: (request, environment) => readAndPlay(environment, request),
+    processEnvironment: async () => ({
+      ...thisProcess,
+      backend,
+      readFile: async (path) => readTextFile("--scenario", path),
+      writeFile: (path, text) => writeFile(path, text),
+      play: await loadPlayer(backend),
+    }),
+  };
 }
 
-function helpText(translate: Translate, backend: ScenarioCommandEnvironment["backend"]): string {
+async function loadPlayer(backend: ScenarioCommandEnvironment["backend"]): Promise<ScenarioCommandEnvironment["play"]> {
+  if (backend === "simulator") return (await import("../../lab/simulator/script.ts")).simulateScenario;
+  // Exiting is enough to clean up, because the broker and the data folder have exit handlers of their own.
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) thisProcess.onSignal(signal, () => void exitWith(130));
+  return (await import("../../lab/scenario/live/backend.ts")).playLive;
+}
+
+function helpOf(backend: ScenarioCommandEnvironment["backend"]): HelpPage {
   const isLive = backend === "live";
-  const own = {
-    scenario: "scenario.file",
-    seed: isLive ? "scenario.seedLive" : "scenario.seed",
-    json: "scenario.json",
-  } as const;
-  return [
-    translate(isLive ? "scenario.introLive" : "scenario.intro"),
-    "",
-    translate("scenario.usage", { program: PROGRAMS[backend] }),
-    "",
-    translate("help.options"),
-    ...optionLines(translate, flagsOf(backend), own),
-    "",
-    translate(isLive ? "scenario.exitLive" : "scenario.exit"),
-    "",
-  ].join("\n");
+  return {
+    program: PROGRAMS[backend],
+    intro: isLive ? "scenario.introLive" : "scenario.intro",
+    usage: "scenario.usage",
+    flags: flagsOf(backend),
+    flagHelp: {
+      scenario: "scenario.file",
+      seed: isLive ? "scenario.seedLive" : "scenario.seed",
+      json: "scenario.json",
+    },
+    exit: isLive ? "scenario.exitLive" : "scenario.exit",
+  };
 }
 
 function settingsOf(
@@ -139,31 +132,28 @@ function settingsOf(
   return { ...natsSourceOf(given, env), files, seed, trace };
 }
 
-function printError(
-  { stdout, stderr }: ScenarioCommandEnvironment,
-  json: boolean,
-  code: ErrorCode,
-  message: string,
-): void {
-  if (json) stdout.write(`${JSON.stringify({ error: { code, message } })}\n`);
+const errorJson = (code: ErrorCode, message: string): string => `${JSON.stringify({ error: { code, message } })}\n`;
+
+function printError({ json, stdout, stderr }: Run, code: ErrorCode, message: string): void {
+  if (json) stdout.write(errorJson(code, message));
   stderr.write(`${message}\n`);
 }
 
-async function readAndPlay(environment: ScenarioCommandEnvironment, run: Run): Promise<0 | 1 | 2> {
-  const { language, json, settings } = run;
+async function readAndPlay(environment: ScenarioCommandEnvironment, run: Run): Promise<ExitCode> {
+  const { language, translate, settings } = run;
   try {
     const scenarioFiles: ScenarioFile[] = [];
     for (const file of settings.files)
-      scenarioFiles.push({ file, scenario: await readScenario(environment, translatorFor(language), file) });
+      scenarioFiles.push({ file, scenario: await readScenario(environment, translate, file) });
     return await playAll(environment, run, scenarioFiles);
   } catch (error) {
     if (error instanceof UnusableFileError) {
-      printError(environment, json, "INVALID_OPTION", error.message);
+      printError(run, "INVALID_OPTION", error.message);
       return 2;
     }
     // The cluster could not be started, for example because the broker is missing or the disk is full.
     if (!isGraftError(error)) throw error;
-    printError(environment, json, error.code, failureMessage(language, error));
+    printError(run, error.code, failureMessage(language, error));
     return failureExitCode(error);
   }
 }
@@ -200,8 +190,7 @@ async function playAll(
   const { json, settings } = run;
   let failures = 0;
   for (const scenarioFile of scenarioFiles) if (!(await playOne(environment, run, scenarioFile))) failures += 1;
-  if (json)
-    environment.stdout.write(`${JSON.stringify({ scenarios: scenarioFiles.length, failures, seed: settings.seed })}\n`);
+  if (json) run.stdout.write(`${JSON.stringify({ scenarios: scenarioFiles.length, failures, seed: settings.seed })}\n`);
   return failures === 0 ? 0 : 1;
 }
 
@@ -210,13 +199,12 @@ async function playOne(
   run: Run,
   { file, scenario }: ScenarioFile,
 ): Promise<boolean> {
-  const { stdout, stderr, writeFile, backend } = environment;
-  const { language, json, settings } = run;
+  const { writeFile, backend } = environment;
+  const { translate, json, settings, stdout, stderr } = run;
   const { seed, trace, nats, broker } = settings;
-  const translate = translatorFor(language);
   const lines: string[] = [];
   const onStatement = ({ line, text }: Statement, atMs: number): void => {
-    if (stderr.isTTY === true && !json) stderr.write(`  ${(atMs / 1_000).toFixed(3)} s  ${line}: ${text}\n`);
+    if (stderr.isTTY && !json) stderr.write(`  ${(atMs / 1_000).toFixed(3)} s  ${line}: ${text}\n`);
   };
   const onLine = (line: string): void => void lines.push(line);
   const verdict = await environment.play(scenario, {

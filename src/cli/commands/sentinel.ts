@@ -6,10 +6,8 @@
  * write all its output, and saw no violation.
  */
 
-import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
 import { formatTime } from "../../i18n/format.ts";
-import type { EnvVars } from "../../i18n/language.ts";
-import { type Translate, translatorFor } from "../../i18n/messages.ts";
+import type { Translate } from "../../i18n/messages.ts";
 import type { SentinelViolation } from "../../lab/checkers/sentinel/invariants.ts";
 import { type Watch, type WatchOptions, type WatchStats, watchCluster } from "../../lab/checkers/sentinel/watch.ts";
 import { withoutCredentials } from "../../lib/errors.ts";
@@ -17,23 +15,24 @@ import {
   clusterNameOf,
   fileName,
   type GivenValues,
-  type Invocation,
   oneOf,
   optional,
   parseCommandLine,
   required,
 } from "../args/arguments.ts";
 import { parseDuration } from "../args/duration.ts";
+import type { EnvVars } from "../args/env-vars.ts";
 import { type Flag, PROGRAM, sharedFlags, valueFlag } from "../args/flags.ts";
-import { optionLines } from "../args/help.ts";
+import { type HelpPage, helpText } from "../args/help.ts";
 import { NATS_FLAGS, natsSecurityOf } from "../args/nats-flags.ts";
 import { parseNatsUrls } from "../args/nats-url.ts";
-import { UsageError, usageMessage } from "../args/usage.ts";
-import type { ClusterCommandEnvironment, WallClockSource } from "../environment.ts";
-import { failureJson, misuseJson, objectLine } from "../terminal/event-json.ts";
-import { GuardedOutput } from "../terminal/guarded-output.ts";
+import { UsageError } from "../args/usage.ts";
+import { type Command, type CommandRequest, type ExitCode, reportFailure } from "../command.ts";
+import type { StoppableEnvironment, WallClockSource } from "../environment.ts";
+import type { GuardedOutput } from "../terminal/guarded-output.ts";
+import { objectLine } from "../terminal/json-lines.ts";
 import { StopSignals } from "../terminal/stop-signals.ts";
-import { VERSION } from "../version.ts";
+import { thisProcess } from "../this-process.ts";
 
 const PROTOCOLS = ["raft", "graft"] as const;
 const SENTINEL_FLAGS: readonly Flag[] = [
@@ -48,30 +47,24 @@ interface SentinelSettings {
   readonly durationMs: number | null;
 }
 
-export type SentinelCommandEnvironment = Pick<
-  ClusterCommandEnvironment,
-  "args" | "env" | "stdout" | "stderr" | "timers" | "nowMs" | "onSignal"
-> &
-  WallClockSource;
+export type SentinelCommandEnvironment = StoppableEnvironment & WallClockSource;
 
-export async function runSentinelCommand(environment: SentinelCommandEnvironment): Promise<0 | 1 | 2> {
-  const [stdout, stderr] = [new GuardedOutput(environment.stdout), new GuardedOutput(environment.stderr)];
-  const invocation = parseCommandLine(environment.args, environment.env, SENTINEL_FLAGS, settingsOf);
-  switch (invocation.type) {
-    case "help":
-      stdout.write(helpText(translatorFor(invocation.language)));
-      return 0;
-    case "version":
-      stdout.write(`${VERSION}\n`);
-      return 0;
-    case "misused":
-      if (invocation.json) stdout.write(misuseJson(invocation.problem, environment.nowMs()));
-      stderr.write(`${PROGRAM}: ${usageMessage(translatorFor(invocation.language), invocation.problem)}\n`);
-      return 2;
-    case "run":
-      return listen(invocation, environment, stdout, stderr);
-  }
-}
+const HELP: HelpPage = {
+  program: PROGRAM,
+  intro: "sentinel.intro",
+  usage: "sentinel.usage",
+  flags: SENTINEL_FLAGS,
+  flagHelp: { protocol: "sentinel.protocol" },
+  exit: "sentinel.exit",
+};
+
+export const SENTINEL_COMMAND: Command<SentinelSettings, SentinelCommandEnvironment> = {
+  name: PROGRAM,
+  parse: (args, env) => parseCommandLine(args, env, SENTINEL_FLAGS, settingsOf),
+  help: (translate) => helpText(translate, HELP),
+  run: listen,
+  processEnvironment: () => thisProcess,
+};
 
 function settingsOf(given: GivenValues, env: EnvVars): SentinelSettings {
   const servers = optional(given, "nats", parseNatsUrls);
@@ -93,28 +86,11 @@ function settingsOf(given: GivenValues, env: EnvVars): SentinelSettings {
   };
 }
 
-const helpText = (translate: Translate): string =>
-  [
-    translate("sentinel.intro"),
-    "",
-    translate("sentinel.usage", { program: PROGRAM }),
-    "",
-    translate("help.options"),
-    ...optionLines(translate, SENTINEL_FLAGS, { protocol: "sentinel.protocol" }),
-    "",
-    translate("sentinel.exit"),
-    "",
-  ].join("\n");
-
-type Run = Extract<Invocation<SentinelSettings>, { type: "run" }>;
-
 async function listen(
-  { json, language, settings }: Run,
+  request: CommandRequest<SentinelSettings>,
   environment: SentinelCommandEnvironment,
-  stdout: GuardedOutput,
-  stderr: GuardedOutput,
-): Promise<0 | 1 | 2> {
-  const translate = translatorFor(language);
+): Promise<ExitCode> {
+  const { json, translate, settings, stdout, stderr } = request;
   const stops = new StopSignals(environment, () => {});
   stdout.whenBroken(() => stops.readerLeft());
   let breaches = 0;
@@ -142,9 +118,7 @@ async function listen(
     if (problem !== null) stderr.write(`${PROGRAM}: ${problem}\n`);
     return breaches === 0 && problem === null ? 0 : 1;
   } catch (error) {
-    if (json) stdout.write(failureJson(error, environment.nowMs()));
-    stderr.write(`${PROGRAM}: ${failureMessage(language, error)}\n`);
-    return failureExitCode(error);
+    return reportFailure(PROGRAM, request, error, environment.nowMs());
   } finally {
     stops.close();
   }
@@ -157,7 +131,7 @@ function outputProblem(
   { stoppedForLackOfReader: isUnheard }: StopSignals,
 ): string | null {
   if (failure !== null) return translate("error.output", { message: failure.message });
-  return isUnheard ? translate("sentinel.unheard") : null;
+  return isUnheard ? translate("sentinel.noReader") : null;
 }
 
 function printListening(

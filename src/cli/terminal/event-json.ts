@@ -1,20 +1,9 @@
-/**
- * Formats output for programs, as one JSON object per line. `at` and `type` always come first. A published field never
- * changes its name or type. Messages are always in English, and programs should rely on codes and values.
- */
+/** Formats the events of `graft-cluster` as JSON lines. json-lines.ts describes the format. */
 
-import { failureMessage } from "../../i18n/error-message.ts";
-import { translatorFor } from "../../i18n/messages.ts";
 import type { ClusterEvent } from "../../lab/cluster/events.ts";
+import type { ChaosNote } from "../../lab/console/chaos-text.ts";
 import { type RunTally, runDurationMs } from "../../lab/console/tally.ts";
-import { isGraftError } from "../../lib/errors.ts";
-import { type CommandForm, type UsageProblem, usageMessage } from "../args/usage.ts";
-
-/** Rounds to microseconds, which is the useful resolution of the clock. */
-const roundMs = (ms: number): number => Math.round(ms * 1000) / 1000;
-
-export const objectLine = (atMs: number, type: string, fields: object): string =>
-  `${JSON.stringify({ at: roundMs(atMs), type, ...fields })}\n`;
+import { objectLine, roundMs } from "./json-lines.ts";
 
 export function eventJson(event: Exclude<ClusterEvent, { type: "clusterStopped" }>, atMs: number): string {
   const { type, ...fields } = event;
@@ -33,26 +22,11 @@ export const summaryJson = (tally: RunTally, atMs: number, killed: boolean): str
     killed,
   });
 
-export const failureJson = (error: unknown, atMs: number): string => objectLine(atMs, "error", failureFields(error));
-
-export function failureFields(error: unknown): object {
-  const message = failureMessage("en", error);
-  return isGraftError(error)
-    ? { code: error.code, message, values: error.values }
-    : { code: "UNEXPECTED", message, values: {} };
-}
-
-export function misuseJson(
-  problem: UsageProblem,
-  atMs: number,
-  program?: string,
-  commands?: readonly CommandForm[],
-): string {
-  const { type, ...fields } = problem;
-  const values = { problem: type, ...fields };
-  return objectLine(atMs, "error", {
-    code: "INVALID_OPTION",
-    message: usageMessage(translatorFor("en"), problem, program, commands),
-    values,
-  });
+export function chaosJson(note: ChaosNote, atMs: number): string {
+  if (note.type !== "chaosEnded") {
+    const { type, ...fields } = note;
+    return objectLine(atMs, type, fields);
+  }
+  const { timeline, ...summary } = note.report;
+  return objectLine(atMs, "chaosEnded", { ...summary, timeline });
 }

@@ -4,9 +4,9 @@ import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import type { ClusterView } from "../../lab/console/view.ts";
 import { PROGRAM } from "../args/flags.ts";
-import { chaosJson } from "../commands/chaos-text.ts";
 import type { Output } from "../environment.ts";
-import { eventJson, failureJson, objectLine, summaryJson } from "./event-json.ts";
+import { chaosJson, eventJson, summaryJson } from "./event-json.ts";
+import { failureJson, objectLine } from "./json-lines.ts";
 
 export const jsonView = (stdout: Output, stderr: Output, language: Language): ClusterView => ({
   promptArea: null,

@@ -5,12 +5,12 @@
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
+import { WhyLineFilter } from "../../i18n/why-sentence.ts";
+import { chaosLines } from "../../lab/console/chaos-text.ts";
 import { eventLine, noteLine, summaryLine } from "../../lab/console/event-line.ts";
 import { type Span, spansText } from "../../lab/console/span.ts";
 import type { ClusterView } from "../../lab/console/view.ts";
-import { WhyLineFilter } from "../../lab/console/why-sentence.ts";
 import { PROGRAM } from "../args/flags.ts";
-import { chaosLines } from "../commands/chaos-text.ts";
 import type { Output } from "../environment.ts";
 
 /** With `quiet`, cluster events are left out, because a chaos run has too many. Its findings are still printed. */

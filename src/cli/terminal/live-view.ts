@@ -9,21 +9,19 @@
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
+import { WhyLineFilter } from "../../i18n/why-sentence.ts";
+import { chaosLines } from "../../lab/console/chaos-text.ts";
 import { eventLine, noteLine, summaryLine } from "../../lab/console/event-line.ts";
 import { FaultWatch, faultsLine } from "../../lab/console/fault-watch.ts";
 import { tableLines } from "../../lab/console/node-table.ts";
+import { NodeWatch, POLL_PERIOD_MS } from "../../lab/console/node-watch.ts";
 import { clipSpans, type Span, span } from "../../lab/console/span.ts";
-import type { ClusterView } from "../../lab/console/view.ts";
-import { WhyLineFilter } from "../../lab/console/why-sentence.ts";
+import type { ClusterView, TypedLine } from "../../lab/console/view.ts";
 import { PROGRAM } from "../args/flags.ts";
-import { chaosLines } from "../commands/chaos-text.ts";
-import { NodeWatch } from "../commands/node-watch.ts";
 import type { ClusterCommandEnvironment, Output } from "../environment.ts";
 import type { GuardedOutput } from "./guarded-output.ts";
-import { inputLineOf, type TypedLine } from "./prompt-line.ts";
+import { inputLineOf } from "./prompt-line.ts";
 import { type InputLine, Screen, terminalSize } from "./screen.ts";
-
-export const POLL_PERIOD_MS = 200;
 
 export interface LiveViewOptions {
   readonly language: Language;

@@ -8,8 +8,8 @@
 import { createInterface, type Interface } from "node:readline";
 import { Writable } from "node:stream";
 import type { Completion } from "../../lab/console/prompt-completion.ts";
+import type { TypedLine } from "../../lab/console/view.ts";
 import type { InputStream } from "../environment.ts";
-import type { TypedLine } from "./prompt-line.ts";
 
 export interface EditorHandlers {
   /** Called when the text, the caret or the completions have changed. */

@@ -5,17 +5,9 @@
 
 import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
 import { span } from "../../lab/console/span.ts";
+import { PROMPT_SIGN, type TypedLine } from "../../lab/console/view.ts";
 import type { InputLine } from "./screen.ts";
 
-export interface TypedLine {
-  readonly text: string;
-  /** The position of the caret, as an index into `text`. */
-  readonly caret: number;
-}
-
-export const PROMPT_SIGN = "> ";
-/** The indentation of answers. It is as wide as the timestamp that begins other lines. */
-export const ANSWER_INDENT = " ".repeat(10);
 const CUT = "…";
 
 export function inputLineOf({ text, caret }: TypedLine, columns: number): InputLine {

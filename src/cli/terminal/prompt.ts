@@ -18,12 +18,12 @@ import { completionOf } from "../../lab/console/prompt-completion.ts";
 import { PromptExecutor } from "../../lab/console/prompt-executor.ts";
 import { parsePromptLine } from "../../lab/console/prompt-grammar.ts";
 import { columnOf, problemLines } from "../../lab/console/prompt-text.ts";
+import type { RunningCluster } from "../../lab/console/running-cluster.ts";
+import { markAt } from "../../lab/console/scenario-text.ts";
 import { type Span, type Style, span } from "../../lab/console/span.ts";
-import type { ClusterView, PromptArea } from "../../lab/console/view.ts";
-import { markAt } from "../commands/scenario-text.ts";
-import type { ClusterCommandEnvironment, RunningCluster } from "../environment.ts";
+import { ANSWER_INDENT, type ClusterView, PROMPT_SIGN, type PromptArea } from "../../lab/console/view.ts";
+import type { ClusterCommandEnvironment } from "../environment.ts";
 import { PromptEditor } from "./prompt-editor.ts";
-import { ANSWER_INDENT, PROMPT_SIGN } from "./prompt-line.ts";
 
 export interface PromptDeps {
   readonly environment: ClusterCommandEnvironment;

@@ -8,7 +8,7 @@
  * A run also ends when its output loses its reader. For a service that is a failure, unless one Ctrl-C has ended the
  * whole pipeline.
  */
-import type { ClusterCommandEnvironment } from "../environment.ts";
+import type { StoppableEnvironment } from "../environment.ts";
 
 const ECHO_MS = 100;
 
@@ -27,7 +27,7 @@ export class StopSignals {
   readonly kill: Promise<void>;
 
   /** `onSignal` is called for the first signal only. */
-  constructor(environment: Pick<ClusterCommandEnvironment, "nowMs" | "onSignal">, onSignal: () => void) {
+  constructor(environment: Pick<StoppableEnvironment, "nowMs" | "onSignal">, onSignal: () => void) {
     this.#nowMs = environment.nowMs;
     this.stop = new Promise((resolve) => {
       this.#resolveStop = resolve;

@@ -1,11 +1,11 @@
-/** 关于混沌测试与哨兵的中文消息。 */
+/** Chinese messages of chaos runs and of the sentinel. */
 export const CHAOS_ZH = {
   "usage.needsChaos": "{option} 要与 --chaos 同用：请一并给出 --chaos gentle、rough 或 brutal。",
   "usage.missingOption": "缺少 {option}，它没有默认值。",
   "allowed.chaos": "gentle、rough 或 brutal",
   "allowed.seed": "0 到 999999999 的整数",
   "allowed.history": "要写入的文件",
-  "help.chaos": "客户端读写、检查器旁观的同时随机制造故障；最后解除所有故障并给出结论",
+  "help.chaos": "在客户端读写、检查器监视的同时随机注入故障；最后解除所有故障并给出结论",
   "help.seed": "--chaos 的种子，决定制造哪些故障：种子相同，计划相同（默认随机，并会显示）",
   "help.history": "把 --chaos 客户端的请求和结果写入此文件，每行一个 JSON 对象",
   "help.sentinel": "不启动任何节点：只在 --nats 上旁听一个集群，指出违反 Raft 规则之处",
@@ -27,8 +27,8 @@ export const CHAOS_ZH = {
   "sentinel.protocol": "集群所用的协议；graft：Go 库的协议，只有选举",
   "sentinel.listens": "正在 {nats} 上旁听 {name}",
   "sentinel.breach": "违规，{law}：{what}",
-  "sentinel.unheard": "已经没有程序在读取输出，哨兵因此停止。",
-  "sentinel.nothing": "什么也没有听到：这个名字的集群在运行吗？",
+  "sentinel.noReader": "已经没有程序在读取输出，哨兵因此停止。",
+  "sentinel.nothing": "没有收到任何消息：这个名称的集群在运行吗？",
   "sentinel.summary":
-    "{breaches} 处违规；共听到 {frames} 条消息，{leaders} 个领导者，最高任期 {term}，已提交到第 {index} 条日志，比对节点已应用内容 {comparisons} 次；{unreadable} 条消息无法理解，断开连接 {gaps} 次",
+    "{breaches} 处违规；共收到 {frames} 条消息，{leaders} 个领导者，最高任期 {term}，已提交到第 {index} 条日志，比对节点已应用内容 {comparisons} 次；{unreadable} 条消息无法解析，断开连接 {gaps} 次",
 } as const;

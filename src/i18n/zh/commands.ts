@@ -1,11 +1,13 @@
-/** 中文。 Law: the same keys and placeholders as the English catalogue, kept by the type and by a test. */
-import type { MessageKey } from "../messages.ts";
+/** Chinese messages of the commands. The keys and placeholders are those of the English catalog. */
+
+import type { EN } from "../en/commands.ts";
 import { CHAOS_ZH } from "./chaos.ts";
 import { PROMPT_ZH } from "./prompt.ts";
 import { SCENARIO_ZH } from "./scenario.ts";
+import { SIMULATE_COMMAND_ZH } from "./simulate-command.ts";
 import { WHY_ZH } from "./why.ts";
 
-export const ZH: Readonly<Record<MessageKey, string>> = {
+export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "usage.unknownOption": "没有 {option} 这个选项。",
   "usage.unknownOptionSuggest": "没有 {option} 这个选项，是不是想写 {suggestion}？",
   "usage.unexpectedArgument": "多余的参数“{value}”：所有设置都要写成选项，例如 --size 3。",
@@ -67,7 +69,7 @@ export const ZH: Readonly<Record<MessageKey, string>> = {
   "help.tlskey": "上述证书的私钥，PEM 格式（或用 NATS_KEY）",
   "help.inbox-prefix": "接收应答的主题前缀，用来代替 _INBOX",
   "help.tlsfirst": "连接后先进行 TLS 握手（服务器配置了 handshake_first 时需要）",
-  "help.cluster-key-file": "集群密钥文件，每行一个：用第一个签名，每一个都认可",
+  "help.cluster-key-file": "集群密钥文件，每行一个：用第一个密钥签名，验证时接受其中任意一个",
   "help.broker": "没有 --nats 时启动哪一种；nats-server 指 PATH 上的程序，监听本机的空闲端口",
   "help.data": "数据保存目录，下次启动时集群由此恢复（默认用临时目录，退出时删除）",
   "help.election-timeout": "选举超时的范围，例如 500ms-1s；不带单位时按毫秒计",
@@ -78,7 +80,7 @@ export const ZH: Readonly<Record<MessageKey, string>> = {
   "help.dashboard": "在此端口上为本机浏览器提供集群页面（0 表示任选空闲端口）",
   "help.duration": "运行多久后停止，例如 500ms、10s、2m（默认直到按下 Ctrl-C）",
   "help.scenario": "改为在专用的集群上运行情景脚本（docs/scenarios.zh.md）；详见 --scenario 文件 --help",
-  "help.trace": "把发生的一切写入此文件",
+  "help.trace": "把所有事件写入此文件",
   "help.json": "在标准输出上每行一个 JSON 对象，日志写到标准错误",
   "help.log-level": "trace、debug、info、warn、error、fatal 或 silent；日志写到标准错误",
   "help.lang": "界面语言（默认取自 LC_ALL、LC_MESSAGES 或 LANG）",
@@ -96,8 +98,8 @@ export const ZH: Readonly<Record<MessageKey, string>> = {
   "line.leaderChange": "{node} 成为任期 {term} 的领导者",
   "line.nodeStopped": "{node} 已停止",
   "line.nodeFailed": "{node} 停止运行：{error}",
-  "line.nodeReadmitted": "{node} 带着空目录回来，已追上日志，重新参与投票",
-  "line.nodeNotReadmitted": "{node} 带着空目录回来，还不能投票：{error}",
+  "line.nodeReadmitted": "{node} 已用空目录重新加入，并已追上日志，恢复投票权",
+  "line.nodeNotReadmitted": "{node} 已用空目录重新启动，但还不能投票：{error}",
   "line.faultBegan": "注入故障：{fault}",
   "line.faultBeganFor": "注入故障：{fault}，{duration} 后自动解除",
   "line.faultEnded": "故障已解除：{fault}",
@@ -162,21 +164,21 @@ export const ZH: Readonly<Record<MessageKey, string>> = {
   "node.help.exit":
     "按 Ctrl-C 使节点有序退出，再按一次立即终止；已写入的数据留在磁盘上。\n退出码：0 正常，1 失败，2 用法有误，130 立即终止。",
   "node.outputCut": "无法写入输出：{message}。节点继续运行，这期间的输出行会缺失。",
-  "node.unheard": "已经没有程序在读取输出，节点因此停止。",
+  "node.noReader": "已经没有程序在读取输出，节点因此停止。",
   "node.tooManyVoters":
     "警告：该节点加入后，集群将有 {voters} 个投票成员，而建议不超过 7 个。已停止的节点在被移除之前仍计入多数派所需的总数，所以缩容之前，请先对每个要下线的节点执行 graft-members remove ID。",
-  "line.followsLeader": "{leader} 领导任期 {term}",
+  "line.followsLeader": "{leader} 是任期 {term} 的领导者",
   "line.nodeKilled": "已立即终止",
-  "line.startGivenUp": "集群组成之前已停止",
+  "line.startCancelled": "集群组成之前已停止",
   "line.waitsMembers": "集群尚未组成：{size} 个节点已到 {count} 个（{known}）",
   "line.waitsUnlike":
     "集群尚未组成：{other} 要求 {size} 个节点、租约 {leaseMs} 毫秒；所有节点的 --size 和 --election-timeout 必须相同",
   "line.waitsProposer": "集群尚未组成：等待 {proposer} 来组建",
   "line.waitsBound": "集群尚未组成：已同意 {proposer} 的提议，等待结果",
   "line.waitsLostProposer":
-    "集群尚未组成：{proposer} 提议后失去音讯，是否已组成只有它知道；请用原来的数据重新启动 {proposer}",
+    "集群尚未组成：{proposer} 提议后不再应答，是否已组成只有它知道；请用原来的数据重新启动 {proposer}",
   "line.waitsAnswers": "集群尚未组成：已提议，等待 {from} 同意",
-  "line.waitsCluster": "尚无集群可加入：没有听到同名的集群",
+  "line.waitsCluster": "尚无集群可加入：没有发现同名的集群",
   "line.waitsAdmission": "已请求加入由 {members} 组成的集群，等待其领导者接纳",
   "line.waitsReplay": "正在重放日志：第 {applied} 条，共 {committed} 条",
   "line.waitsCatchUp": "已加入集群，追上日志后开始投票",
@@ -227,14 +229,14 @@ export const ZH: Readonly<Record<MessageKey, string>> = {
   "page.restart": "重启",
   "page.pause": "暂停",
   "page.isolate": "隔离",
-  "page.lead": "接任",
+  "page.transfer": "设为领导者",
   "page.heal": "解除所有故障",
   "page.add": "添加节点",
   "page.why": "为何由它领导？",
   "page.line": "命令（可输入 help）：",
   "page.send": "执行",
   "page.refused": "这个地址缺少密钥，请打开命令行里显示的完整地址。",
-  "page.silent": "集群的进程没有消息：它被挂起了，或者已经卡住。",
+  "page.silent": "集群的进程没有响应：它已被挂起或卡住。",
   "page.over": "集群已经结束。下次启动时会显示新的地址。",
 
   "error.INVALID_OPTION": "设置 {option} 不能是“{value}”，应为 {allowed}。",
@@ -271,7 +273,7 @@ export const ZH: Readonly<Record<MessageKey, string>> = {
   "error.STATE_NOT_SAVED": "{file} 未能保存（{reason}），因此没有投票；节点继续作跟随者，之后会再试。",
   "error.TWO_LEADERS":
     "{leader} 和 {other} 同时领导任期 {term}：有节点投了两次票（Go 节点会这样），或者运行的节点数超过了设定的规模。",
-  "error.HOOK_FAILED": "应用提供的回调出错（{reason}），因此没有投票，也没有拉票。",
+  "error.HOOK_FAILED": "应用提供的回调出错（{reason}），因此没有投票，也没有请求投票。",
   "error.STORAGE_FAILED": "写入磁盘失败（{reason}），节点已停止；请修复磁盘后再启动。",
   "error.DISK_FULL": "磁盘已满（{reason}），没有写入任何内容；节点继续运行，请腾出空间。",
   "error.DUPLICATE_ID":
@@ -313,14 +315,15 @@ export const ZH: Readonly<Record<MessageKey, string>> = {
   ...SCENARIO_ZH,
   ...PROMPT_ZH,
   ...WHY_ZH,
+  ...SIMULATE_COMMAND_ZH,
 
   "error.owner": "集群 {cluster} 的 {node}",
   "error.nodeCrashed": "工作线程异常：{reason}",
-  "error.noHeir": "没有其他投票成员应答，无人能接过领导权；未作任何改动。",
+  "error.noSuccessor": "没有其他投票成员应答，无法移交领导权；未作任何改动。",
   "error.notTakenOver": "没有其他节点及时接过领导权；领导者可能没有变。",
-  "error.heirHasNoRoom": "{node} 没有接过领导权：它的磁盘已满。",
+  "error.successorDiskFull": "{node} 没有接过领导权：它的磁盘已满。",
   "error.successorReplaying": "继任者还在重放日志，领导者没有变更；请稍后再试。",
-  "error.heirIsSilent": "{node} 没有及时接过领导权：它没有应答，或者磁盘已满。",
+  "error.successorSilent": "{node} 没有及时接过领导权：它没有应答，或者磁盘已满。",
   "error.memberDataLost":
     "{node} 是集群 {cluster} 的成员（{members}），但它的数据已经丢失：数据目录是空的。如果数据还在（例如只是存储卷没有挂载），请用原来的数据启动；否则请在多数成员运行时加上 --join 启动，它会从其他成员取回数据。如果本意是新增一个节点，还要用 --id 另取一个编号。",
   "error.fullAndSupervised":

@@ -1,4 +1,4 @@
-/** 实时视图下命令行的中文消息。 Law: as messages-zh.ts. */
+/** Chinese messages of the prompt. */
 import type { PROMPT_EN } from "../en/prompt.ts";
 
 export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
@@ -8,14 +8,14 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "table.untilHeal": "直到 heal",
   "table.left": "还剩 {time}",
 
-  "prompt.unknown": "没有“{word}”这个命令。",
+  "prompt.unknown": "没有“{keyword}”这个命令。",
   "prompt.commands": "可用命令：{commands}",
-  "prompt.simulatedOnly": "{word} 需要虚拟时间：模拟器可以（npm run simulate -- --scenario 文件），真实集群做不到。",
+  "prompt.simulatedOnly": "{keyword} 需要虚拟时间：模拟器可以（npm run simulate -- --scenario 文件），真实集群做不到。",
   "prompt.expected": "此处应为 {expected}，实际却是 {found}。",
   "prompt.expectedEnd": "此处应为 {expected}，但这一行到此为止。",
   "prompt.node": "一个节点（{nodes}）",
   "prompt.example": "例如：{example}",
-  "prompt.nobody": "此刻没有 {name}；现有节点：{nodes}。",
+  "prompt.noSuchNode": "此刻没有 {name}；现有节点：{nodes}。",
   "prompt.breaksQuorum":
     "{fault} 会让集群失去多数派：届时能协同工作的只有 {left}，而至少需要 {needed} 个节点。未作任何改动；确需如此，请在行尾加上 force。",
   "prompt.slow": "{line}：尚未完成，其间可以输入别的命令",
@@ -41,8 +41,8 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "prompt.leadsAlready": "{node} 已经是领导者",
   "prompt.added": "{node} 已追上日志，有了投票权",
   "prompt.nextIs": "下一个节点是 {node}：编号不会重复使用",
-  "prompt.removed": "{node} 不再是成员，已经结束；其数据目录保留",
-  "prompt.replaced": "{node} 带着空目录回来，已追上日志，有了投票权",
+  "prompt.removed": "{node} 不再是成员，已经停止；其数据目录保留",
+  "prompt.replaced": "{node} 已用空目录重新加入，已追上日志，有了投票权",
   "prompt.chaosAlready": "混沌测试 {level} 正在运行；用 chaos off 结束",
   "prompt.chaosNone": "没有在运行混沌测试",
   "prompt.chaosEnds": "混沌测试即将结束：解除所有故障，并读回已确认的写入",
@@ -86,7 +86,7 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "prompt.anyMessage": "消息",
   "prompt.link": "{from} 发往 {to}",
   "prompt.links": "{from} 与 {to} 之间",
-  "prompt.anybody": "任何节点",
+  "prompt.anyNode": "任何节点",
 
   "prompt.help.head": "直接输入命令；Tab 键补全，上下键找回输入过的命令。",
   "prompt.help.more": "还有：",
@@ -109,7 +109,7 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "prompt.help.chaos": "在负载下随机制造故障，直到 chaos off",
   "prompt.help.help": "查看某个命令的用法",
   "prompt.help.quit": "正常结束集群（也可按 Ctrl-C 或 Ctrl-D）",
-  "prompt.help.isolate": "把节点与其他节点隔开，客户端仍能到达",
+  "prompt.help.isolate": "把节点与其他节点隔开，客户端仍能访问它",
   "prompt.help.cut": "断开一条链路：> 单向，<> 双向",
   "prompt.help.block": "丢弃某一类消息",
   "prompt.help.stop": "正常停止节点；领导者会先移交领导权",
@@ -119,8 +119,8 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "prompt.help.disconnect": "断开节点与 NATS 的连接",
   "prompt.help.clog": "阻塞节点与 NATS 的往来，之后一次放行",
   "prompt.help.clock": "让节点的时钟走快或走慢，或让系统时间跳变",
-  "prompt.help.wipe": "节点崩溃并丢失磁盘；heal 会换上新的",
-  "prompt.help.replace": "让停下的节点带着空磁盘回来，追上日志后才投票",
+  "prompt.help.wipe": "让节点崩溃并丢失磁盘；heal 会替换该节点",
+  "prompt.help.replace": "用空磁盘重启已停止的节点，追上日志后才投票",
   "prompt.help.power": "节点崩溃；机器本身并未断电，已写入的内容还在",
   "prompt.help.tear": "节点下次写日志写到一半时崩溃",
   "prompt.help.corrupt": "翻转已停节点某个文件中的一位",

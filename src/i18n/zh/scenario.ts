@@ -1,4 +1,4 @@
-/** 情景脚本的提示，中文。 Law: the same keys and placeholders as in English. */
+/** Chinese messages about scenarios: parse errors and results. */
 import type { SCENARIO_EN } from "../en/scenario.ts";
 
 export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
@@ -41,14 +41,14 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.failed.otherFailure": "预期：以 {code} 失败。实际：{answer}。",
   "scenario.failed.value": "预期：{key} 的值为 {expected}。实际：{value}。",
   "scenario.failed.found": "“{checker}”检查器发现：{what}",
-  "scenario.failed.nobody": "此刻没有 {node}。",
+  "scenario.failed.noSuchNode": "此刻没有 {node}。",
   "scenario.failed.refused": "做不到：{reason}。",
   "scenario.failed.onlySimulated": "只有模拟器能做这件事。",
   "scenario.answer.done": "成功",
   "scenario.answer.refused": "{code}，肯定没有执行",
   "scenario.answer.unknown": "{code}，可能已经执行",
   "scenario.nothing": "空",
-  "scenario.there": "实际情况：",
+  "scenario.actual": "实际情况：",
   "scenario.node": "{node}：{role}，任期 {term}，已提交 {commit}，已应用 {applied}{lease}",
   "scenario.nodeDown": "{node}：已停止",
   "scenario.nodeStopped": "{node}：因 {code} 停止",
@@ -60,10 +60,10 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.intro": "在虚拟时间里运行情景脚本；脚本语言见 docs/scenarios.zh.md。",
   "scenario.introLive": "在真实集群上逐个运行情景脚本，每个都用新集群；脚本语言见 docs/scenarios.zh.md。",
   "scenario.usage": "用法：{program} 文件 [--scenario 文件 ...] [选项]",
-  "scenario.file": "要发生什么、预期什么；可以写多次",
-  "scenario.seed": "决定消息和磁盘各用多少时间",
-  "scenario.seedLive": "决定随机提问的客户端做些什么",
+  "scenario.file": "要运行的情景脚本；可以写多次",
+  "scenario.seed": "决定消息和磁盘的延迟",
+  "scenario.seedLive": "决定客户端随机发出哪些请求",
   "scenario.json": "每个脚本一行 JSON，最后一行是汇总",
-  "scenario.exit": "退出码：0 全部符合预期，1 有一个不符，2 文件或选项看不懂。",
-  "scenario.exitLive": "退出码：0 全部符合预期，1 有一个不符，或集群启动不了，2 文件或选项看不懂，或只有模拟器能运行。",
+  "scenario.exit": "退出码：0 全部通过，1 有脚本失败，2 文件或选项有误。",
+  "scenario.exitLive": "退出码：0 全部通过，1 有脚本失败或集群无法启动，2 文件或选项有误，或脚本只能在模拟器中运行。",
 };

@@ -1,9 +1,8 @@
-/** 中文：领导者为何更替。 Law: as messages-zh.ts. */
+/** Chinese messages that explain leader changes and node failures. */
 
 import type { WHY_EN } from "../en/why.ts";
-import type { MessageKey } from "../messages.ts";
 
-export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN & MessageKey, string>> = {
+export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
   "why.leads": "{leader} 领导任期 {term}：{cause}",
   "why.refined": "{leader} 领导任期 {term} 的原因已进一步查明：{cause}",
   "why.cause.firstElection": "首次选举",
@@ -23,10 +22,10 @@ export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN & MessageKey, string>> 
   "why.cause.gone": "{node} 的连接已断，是崩溃还是断网尚不清楚",
   "why.cause.unknown": "原因不明",
   "why.for": "，持续 {time}",
-  "why.silence": "{node} 已有 {time} 没有收到它的消息",
+  "why.silence": "{node} 已有 {time} 没有收到原领导者的消息",
   "why.hint.connectionEnded": "NATS 通知该连接已结束",
-  "why.hint.noResponders": "NATS 表示那里无人接听",
-  "why.notFinal": "之后可能还会查明更多",
+  "why.hint.noResponders": "NATS 报告该主题没有订阅者",
+  "why.notFinal": "该结论之后可能更新",
   "why.join": "{first}；另外，{second}",
   "line.nodeHung": "{node} 没有反应，已有 {time} 未应答",
   "line.nodeAnswers": "{node} 恢复应答，此前无应答 {time}",

@@ -5,10 +5,10 @@ import { formatMoment, formatSpan } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
+import { whySentence } from "../../i18n/why-sentence.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import { type Span, type Style, span } from "./span.ts";
 import { type RunTally, runDurationMs } from "./tally.ts";
-import { whySentence } from "./why-sentence.ts";
 
 const momentSpan = (atMs: number): Span => span(`${formatMoment(atMs)}  `, "dim");
 

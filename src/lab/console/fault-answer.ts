@@ -94,8 +94,8 @@ const sidesText = (translate: Translate, sides: readonly (readonly string[])[]):
 
 /** The scenario language allows one link, in one direction or in both. */
 function linksText(translate: Translate, [link, back]: readonly FaultLink<string>[]): string {
-  const from = link?.from ?? translate("prompt.anybody");
-  const to = link?.to ?? translate("prompt.anybody");
+  const from = link?.from ?? translate("prompt.anyNode");
+  const to = link?.to ?? translate("prompt.anyNode");
   return translate(back === undefined ? "prompt.link" : "prompt.links", { from, to });
 }
 

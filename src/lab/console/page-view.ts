@@ -5,28 +5,34 @@
  * Nodes are polled only while a browser is connected. Like the prompt, the dashboard accepts no commands during a
  * `--chaos` run.
  */
-import { type ChaosNote, chaosLines } from "../../cli/commands/chaos-text.ts";
-import { NodeWatch } from "../../cli/commands/node-watch.ts";
-import { markAt } from "../../cli/commands/scenario-text.ts";
-import type { ClusterCommandEnvironment, DashboardPage, RunningCluster } from "../../cli/environment.ts";
-import { POLL_PERIOD_MS } from "../../cli/terminal/live-view.ts";
-import { ANSWER_INDENT, PROMPT_SIGN } from "../../cli/terminal/prompt-line.ts";
+
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
+import { WhyLineFilter } from "../../i18n/why-sentence.ts";
+import type { Dashboard, DashboardOptions } from "../dashboard/server.ts";
+import { type ChaosNote, chaosLines } from "./chaos-text.ts";
 import { eventLine, noteLine, summaryLine } from "./event-line.ts";
 import { FaultWatch, faultsLine } from "./fault-watch.ts";
 import { clusterSummary, currentLeader, headings, type NodeRow, nodeCells } from "./node-table.ts";
+import { NodeWatch, POLL_PERIOD_MS } from "./node-watch.ts";
 import { ChaosControl } from "./prompt-chaos.ts";
 import { PromptExecutor } from "./prompt-executor.ts";
 import { parsePromptLine } from "./prompt-grammar.ts";
 import { columnOf, problemLines } from "./prompt-text.ts";
+import type { CancellableTimers, RunningCluster } from "./running-cluster.ts";
+import { markAt } from "./scenario-text.ts";
 import { type Span, type Style, span } from "./span.ts";
-import type { ClusterView, WatchedEvent } from "./view.ts";
-import { WhyLineFilter } from "./why-sentence.ts";
+import { ANSWER_INDENT, type ClusterView, PROMPT_SIGN, type WatchedEvent } from "./view.ts";
 
 const ANSWER_COLUMNS = 120;
+
+export interface PageViewEnvironment {
+  readonly timers: CancellableTimers;
+  readonly nowMs: () => number;
+  readonly openPage: (options: DashboardOptions) => Promise<Dashboard>;
+}
 
 export interface PageViewOptions {
   readonly language: Language;
@@ -42,16 +48,16 @@ export interface PageViewOptions {
 
 /** @throws GraftError INVALID_OPTION if the port is not available */
 export async function openPageView(
-  environment: ClusterCommandEnvironment,
+  environment: PageViewEnvironment,
   options: PageViewOptions,
 ): Promise<{ readonly view: ClusterView; readonly url: string }> {
   const translate = translatorFor(options.language);
-  const words = {
+  const labels = {
     crash: translate("page.crash"),
     restart: translate("page.restart"),
     pause: translate("page.pause"),
     isolate: translate("page.isolate"),
-    lead: translate("page.lead"),
+    transfer: translate("page.transfer"),
     heal: translate("page.heal"),
     add: translate("page.add"),
     why: translate("page.why"),
@@ -63,7 +69,7 @@ export async function openPageView(
   };
   const { port, language } = options;
   const page = await environment.openPage({
-    ...{ port, language, words },
+    ...{ port, language, labels },
     onWatched: (isWatched) => view.watched(isWatched),
     onCommand: (line) => void view.enter(line),
   });
@@ -73,8 +79,8 @@ export async function openPageView(
 
 class PageView implements ClusterView {
   readonly promptArea = null;
-  readonly #environment: ClusterCommandEnvironment;
-  readonly #page: DashboardPage;
+  readonly #environment: PageViewEnvironment;
+  readonly #page: Dashboard;
   readonly #options: PageViewOptions;
   readonly #translate: Translate;
   readonly #nodes = new NodeWatch();
@@ -84,7 +90,7 @@ class PageView implements ClusterView {
   #running: { readonly cluster: RunningCluster; readonly executor: PromptExecutor } | null = null;
   #stopPolling: (() => void) | null = null;
 
-  constructor(environment: ClusterCommandEnvironment, page: DashboardPage, options: PageViewOptions) {
+  constructor(environment: PageViewEnvironment, page: Dashboard, options: PageViewOptions) {
     this.#environment = environment;
     this.#page = page;
     this.#options = options;
@@ -208,5 +214,5 @@ function placeInRing({ id, status, report }: NodeRow, leader: string | null) {
   const answers = status === "answering" && report !== null;
   const isCampaigning = report?.role === "candidate" || report?.role === "preCandidate";
   const colour = !answers ? "red" : id === leader ? "green" : isCampaigning || !report.connected ? "yellow" : "plain";
-  return { id, colour, hears: answers && id !== leader && leader !== null && report.leader === leader };
+  return { id, colour, inContact: answers && id !== leader && leader !== null && report.leader === leader };
 }

@@ -5,14 +5,13 @@
  * has started is always ended, checked and reported, even if the cluster is about to stop.
  */
 import { randomInt } from "node:crypto";
-import { SEED_MAX } from "../../cli/args/flags.ts";
-import type { ChaosNote } from "../../cli/commands/chaos-text.ts";
-import type { RunningCluster } from "../../cli/environment.ts";
 import { formatSpan } from "../../i18n/format.ts";
 import type { Translate } from "../../i18n/messages.ts";
 import type { ChaosReport } from "../chaos/report.ts";
 import type { ChaosOptions } from "../chaos/run-chaos.ts";
-import type { PromptCommand } from "./prompt-command.ts";
+import type { ChaosNote } from "./chaos-text.ts";
+import { type PromptCommand, SEED_MAX } from "./prompt-command.ts";
+import type { RunningCluster } from "./running-cluster.ts";
 
 type ChaosRequest = Extract<PromptCommand, { type: "chaosOn" }>;
 

@@ -3,6 +3,9 @@ import type { ChaosLevel } from "../chaos/plan.ts";
 import type { SyntaxProblem } from "../scenario/language/cursor.ts";
 import type { Fault, NodeName } from "../scenario/language/syntax.ts";
 
+/** The largest seed that a user may type. */
+export const SEED_MAX = 999_999_999;
+
 export type PromptCommand =
   | { readonly type: "status" | "heal" | "quit" }
   /** With `all`, every retained explanation is shown instead of only the latest. */

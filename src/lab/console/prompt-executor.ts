@@ -5,13 +5,12 @@
  * times out or is reported as still running, and other commands can run in the meantime.
  */
 import { isUtf8 } from "node:buffer";
-import type { KvStore } from "../../cli/commands/kv-environment.ts";
-import type { CancellableTimers, RunningCluster } from "../../cli/environment.ts";
 import { failureMessage } from "../../i18n/error-message.ts";
 import { formatSpan } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { clipText, printable } from "../../i18n/text-width.ts";
+import { whySentence } from "../../i18n/why-sentence.ts";
 import { type GraftError, isGraftError } from "../../lib/errors.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import { lifetimeOf } from "../cluster/faults/kinds-of-fault.ts";
@@ -23,7 +22,7 @@ import type { ChaosControl } from "./prompt-chaos.ts";
 import type { PromptCommand } from "./prompt-command.ts";
 import { commandHelpLines, promptHelpLines } from "./prompt-text.ts";
 import { isPromptKeyword } from "./prompt-tokens.ts";
-import { whySentence } from "./why-sentence.ts";
+import type { CancellableTimers, RunningCluster } from "./running-cluster.ts";
 
 export interface PromptAnswer {
   readonly ok: boolean;
@@ -229,7 +228,7 @@ export class PromptExecutor {
     }
   }
 
-  #valueText({ value }: NonNullable<Awaited<ReturnType<KvStore["get"]>>>): string {
+  #valueText({ value }: { readonly value: Uint8Array }): string {
     const bytes = Buffer.from(value);
     return isUtf8(bytes) ? shown(bytes.toString("utf8")) : this.#translate("prompt.bytes", { count: bytes.length });
   }
@@ -286,7 +285,7 @@ export class PromptExecutor {
     if (late !== null) return [late];
     if (error instanceof RefusedError) return [error.message];
     if (error instanceof NoSuchNodeError)
-      return [translate("prompt.nobody", { name: error.node, nodes: this.#deps.cluster.nodeIds.join(", ") })];
+      return [translate("prompt.noSuchNode", { name: error.node, nodes: this.#deps.cluster.nodeIds.join(", ") })];
     if (isGraftError(error) && error.code === "NO_LEADER")
       return [translate("prompt.noLeaderFor", { time: formatSpan(KEY_VALUE_MS) })];
     if (isGraftError(error) && error.code === "FAULT_BREAKS_QUORUM") {

@@ -8,7 +8,6 @@
  * Unlike in a scenario, keys and values are free text. A value is either quoted or the rest of the line.
  */
 
-import { SEED_MAX } from "../../cli/args/flags.ts";
 import { toHalfWidth } from "../../lib/input/full-width.ts";
 import { CHAOS_LEVELS } from "../chaos/plan.ts";
 import { isDoneOnce } from "../cluster/faults/kinds-of-fault.ts";
@@ -22,7 +21,7 @@ import {
 import { Names, NODE_ID, needNode, needNumber, takeLifetime, takeNode } from "../scenario/language/keywords.ts";
 import { takeFault } from "../scenario/language/parse-fault.ts";
 import { type Fault, isSimulatedOnly, type NodeName, SIMULATED_KEYWORDS } from "../scenario/language/syntax.ts";
-import type { ParsedLine, PromptCommand } from "./prompt-command.ts";
+import { type ParsedLine, type PromptCommand, SEED_MAX } from "./prompt-command.ts";
 import { isPromptKeyword, LIVE_FAULT_KEYWORDS, PROMPT_KEYWORDS, type PromptKeyword } from "./prompt-tokens.ts";
 
 /** Accepts only the nodes that exist, so that a mistyped id is reported at its column. */

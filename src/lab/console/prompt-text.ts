@@ -2,11 +2,9 @@
  * The help and the error messages of the prompt. An error gives its position, what was expected there, and an example.
  */
 
-import { columns } from "../../cli/args/help.ts";
-import { suggest } from "../../cli/args/suggest.ts";
-import { expectedText, oneExpected, suggestionText } from "../../cli/commands/scenario-text.ts";
 import type { Translate } from "../../i18n/messages.ts";
-import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
+import { suggest } from "../../i18n/suggest.ts";
+import { clipText, columns, printable, textWidth } from "../../i18n/text-width.ts";
 import type { ExpectedToken } from "../scenario/language/cursor.ts";
 import type { PromptProblem } from "./prompt-command.ts";
 import {
@@ -17,6 +15,7 @@ import {
   type PromptKeyword,
   SYNONYMS,
 } from "./prompt-tokens.ts";
+import { expectedText, oneExpected, suggestionText } from "./scenario-text.ts";
 
 const TOKEN_COLUMNS_MAX = 60;
 const typed = (text: string): string => clipText(printable(text), TOKEN_COLUMNS_MAX);
@@ -30,7 +29,7 @@ export function problemLines(translate: Translate, problem: PromptProblem, nodeI
     case "unknownCommand":
       return unknownLines(translate, problem.keyword);
     case "simulatedOnly":
-      return [translate("prompt.simulatedOnly", { word: problem.keyword })];
+      return [translate("prompt.simulatedOnly", { keyword: problem.keyword })];
     case "notUnderstood": {
       const { expected: possible, found } = problem.problem;
       const expected = expectedText(translate, possible.filter(isWorthListing), (_, one) =>
@@ -47,7 +46,7 @@ export function problemLines(translate: Translate, problem: PromptProblem, nodeI
 
 function unknownLines(translate: Translate, keyword: string): string[] {
   const suggestion = (Object.hasOwn(SYNONYMS, keyword) ? SYNONYMS[keyword] : null) ?? suggest(keyword, PROMPT_KEYWORDS);
-  const sentence = translate("prompt.unknown", { word: typed(keyword) });
+  const sentence = translate("prompt.unknown", { keyword: typed(keyword) });
   if (suggestion === null || !isPromptKeyword(suggestion))
     return [sentence, translate("prompt.commands", { commands: PROMPT_KEYWORDS.join(" ") })];
   return [`${sentence} ${translate("scenario.suggest", { suggestion })}`, exampleLine(translate, suggestion)];
@@ -71,7 +70,7 @@ export function promptHelpLines(translate: Translate, width: number): string[] {
   const label = translate("prompt.help.more");
   return [
     translate("prompt.help.head"),
-    ...columns(main.map(({ word: keyword, example }) => [example, translate(`prompt.help.${keyword}`)])),
+    ...columns(main.map(({ keyword, example }) => [example, translate(`prompt.help.${keyword}`)])),
     ...wrapped(more, " · ", Math.max(20, width - textWidth(label) - 1)).map(
       (line, at) => `${at === 0 ? label : " ".repeat(textWidth(label))} ${line}`,
     ),

@@ -54,15 +54,15 @@ export const PROMPT_COMMANDS = [
   more("delete", "delete a"),
 ] as const satisfies readonly PromptCommandEntry[];
 
-export type PromptKeyword = (typeof PROMPT_COMMANDS)[number]["word"];
+export type PromptKeyword = (typeof PROMPT_COMMANDS)[number]["keyword"];
 
-export const PROMPT_KEYWORDS: readonly PromptKeyword[] = PROMPT_COMMANDS.map(({ word: keyword }) => keyword);
+export const PROMPT_KEYWORDS: readonly PromptKeyword[] = PROMPT_COMMANDS.map(({ keyword }) => keyword);
 
 export const isPromptKeyword = (keyword: string): keyword is PromptKeyword =>
   PROMPT_KEYWORDS.some((known) => known === keyword);
 
 export const exampleOf = (keyword: PromptKeyword): string =>
-  PROMPT_COMMANDS.find((one) => one.word === keyword)?.example ?? keyword;
+  PROMPT_COMMANDS.find((one) => one.keyword === keyword)?.example ?? keyword;
 
 /** Likely guesses, each with the command to suggest instead. */
 export const SYNONYMS: Readonly<Record<string, PromptKeyword>> = {

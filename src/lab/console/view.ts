@@ -1,13 +1,23 @@
 /** The interface of everything that displays a running cluster. A view never decides whether the run continues. */
 
-import type { ChaosNote } from "../../cli/commands/chaos-text.ts";
-import type { RunningCluster } from "../../cli/environment.ts";
-import type { TypedLine } from "../../cli/terminal/prompt-line.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
+import type { ChaosNote } from "./chaos-text.ts";
+import type { RunningCluster } from "./running-cluster.ts";
 import type { Span } from "./span.ts";
 import type { RunTally } from "./tally.ts";
 
 export type WatchedEvent = Exclude<ClusterEvent, { type: "clusterStopped" }>;
+
+export interface TypedLine {
+  readonly text: string;
+  /** The position of the caret, as an index into `text`. */
+  readonly caret: number;
+}
+
+export const PROMPT_SIGN = "> ";
+
+/** The indentation of answers. It is as wide as the timestamp that begins other lines. */
+export const ANSWER_INDENT = " ".repeat(10);
 
 /** The part of a terminal where the user types. */
 export interface PromptArea {

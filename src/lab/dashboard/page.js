@@ -12,7 +12,7 @@ const RADIUS = 130;
 
 const byId = (id) => document.getElementById(id);
 const headers = { authorization: `Bearer ${location.hash.slice(1)}` };
-let words = {};
+let labels = {};
 
 /** The buttons of each node. `$` stands for the node's id. */
 const OF_NODE = [
@@ -20,7 +20,7 @@ const OF_NODE = [
   ["restart", "restart $"],
   ["pause", "pause $ for 3s"],
   ["isolate", "isolate $ for 10s"],
-  ["lead", "transfer $"],
+  ["transfer", "transfer $"],
 ];
 const OF_ALL = [
   ["heal", "heal"],
@@ -41,8 +41,8 @@ function drawn(name, attributes) {
   return made;
 }
 
-function button(word, line) {
-  const made = element("button", { text: words[word] });
+function button(label, line) {
+  const made = element("button", { text: labels[label] });
   made.type = "button";
   made.title = line;
   made.addEventListener("click", () => send(line));
@@ -81,7 +81,7 @@ function rowOf({ id, cells }, takesCommands) {
   row.append(...own);
   if (takesCommands) {
     const actions = element("td");
-    actions.append(...OF_NODE.flatMap(([word, line]) => [button(word, line.replace("$", id)), " "]));
+    actions.append(...OF_NODE.flatMap(([label, line]) => [button(label, line.replace("$", id)), " "]));
     row.append(actions);
   }
   return row;
@@ -94,13 +94,13 @@ function showRing({ nodes, leader }) {
   const places = new Map(nodes.map(({ id }, at) => [id, placeOf(at, nodes.length)]));
   const ids = [...places.keys()].join();
   if (ids !== ring.ids) drawRing(ids, places);
-  for (const { id, colour, hears } of nodes) {
+  for (const { id, colour, inContact } of nodes) {
     ring.nodes.get(id).setAttribute("class", colour);
     const link = ring.links.get(id);
     const [from, to] = [places.get(leader ?? id), places.get(id)];
     for (const [name, value] of Object.entries({ x1: from.x, y1: from.y, x2: to.x, y2: to.y }))
       link.setAttribute(name, value);
-    link.setAttribute("class", hears ? "" : "silent");
+    link.setAttribute("class", inContact ? "" : "silent");
   }
 }
 
@@ -129,7 +129,7 @@ let silence = 0;
 const show = {
   state(state) {
     clearTimeout(silence);
-    silence = setTimeout(() => say("silent"), SILENT_MS);
+    silence = setTimeout(() => showNotice("silent"), SILENT_MS);
     document.body.className = "";
     document.title = `${state.name} · graft`;
     byId("name").textContent = state.name;
@@ -139,11 +139,11 @@ const show = {
     showRing(state);
     showTable(state);
   },
-  line({ spans: parts }) {
+  line({ spans: lineSpans }) {
     const lines = byId("lines");
     const atEnd = lines.scrollHeight - lines.scrollTop - lines.clientHeight < 10;
     const line = element("li");
-    line.append(...spans(parts));
+    line.append(...spans(lineSpans));
     lines.append(line);
     if (lines.childElementCount > LINES_MAX) lines.firstElementChild.remove();
     if (atEnd) lines.scrollTop = lines.scrollHeight;
@@ -163,7 +163,7 @@ async function* messagesOf(body) {
 /** Reads the stream until it ends. Each new stream repeats the recent lines, so the old ones are cleared first. */
 async function follow() {
   const stream = await fetch("stream", { headers }).catch(() => null);
-  if (stream?.status === 401) return say("refused");
+  if (stream?.status === 401) return showNotice("refused");
   if (stream?.ok !== true) return undefined;
   byId("lines").replaceChildren();
   document.body.className = "";
@@ -172,22 +172,22 @@ async function follow() {
   } catch {
     // The process ended without closing the stream.
   }
-  return say("over");
+  return showNotice("over");
 }
 
-function say(word) {
+function showNotice(label) {
   clearTimeout(silence);
   document.body.className = "over";
-  byId("summary").replaceChildren(element("span", { text: words[word], className: "red" }));
+  byId("summary").replaceChildren(element("span", { text: labels[label], className: "red" }));
 }
 
 async function begin() {
-  const said = await fetch("words").then((response) => response.json());
-  words = said.words;
-  document.documentElement.lang = said.language;
-  document.querySelector("label").textContent = words.line;
-  document.querySelector("form > button").textContent = words.send;
-  byId("shared").append(...OF_ALL.flatMap(([word, line]) => [button(word, line), " "]));
+  const translation = await fetch("labels").then((response) => response.json());
+  labels = translation.labels;
+  document.documentElement.lang = translation.language;
+  document.querySelector("label").textContent = labels.line;
+  document.querySelector("form > button").textContent = labels.send;
+  byId("shared").append(...OF_ALL.flatMap(([label, line]) => [button(label, line), " "]));
   byId("prompt").addEventListener("submit", (event) => {
     event.preventDefault();
     const { value } = byId("line");

@@ -6,26 +6,27 @@
  * skips states, which are sent again anyway, and is disconnected before too many lines are buffered for it.
  *
  *     GET   /, /page.css, /page.js    the page
- *     GET   /words                    the page's labels, in the language of the command: {language, words}
+ *     GET   /labels                   the page's labels, in the language of the command: {language, labels}
  *     GET   /stream                   needs the secret: one JSON object per line, while the cluster runs
  *     POST  /command                  needs the secret: one prompt command, whose answer arrives in the stream
  *
  * The secret is the fragment of the address, which browsers never send. The script passes it as `Authorization:
  * Bearer`.
  */
+
 import { randomBytes, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { GraftError, reasonOf } from "../../lib/errors.ts";
+import { invalidOption, reasonOf } from "../../lib/errors.ts";
 
 export interface DashboardOptions {
   /** 0 selects a free port. */
   readonly port: number;
   readonly language: string;
   /** The translated labels of the page, by key. */
-  readonly words: Readonly<Record<string, string>>;
+  readonly labels: Readonly<Record<string, string>>;
   /** Called with true when the first browser connects, and with false when the last one disconnects. */
   readonly onWatched: (isWatched: boolean) => void;
   readonly onCommand: (line: string) => void;
@@ -96,9 +97,7 @@ class DashboardServer implements Dashboard {
     try {
       await once(this.#server, "listening");
     } catch (error) {
-      const reason = reasonOf(error);
-      const values = { option: "dashboard", value: port, allowed: `a free port (${reason})` };
-      throw new GraftError("INVALID_OPTION", `the page cannot be served at port ${port}: ${reason}`, values);
+      throw invalidOption("dashboard", port, `a free port (${reasonOf(error)})`);
     }
     // The dashboard must not keep the process alive.
     this.#server.unref();
@@ -138,7 +137,7 @@ class DashboardServer implements Dashboard {
     const { method, url = "" } = request;
     const file = PAGE[url];
     if (method === "GET" && file !== undefined) return sendFile(response, file);
-    if (method === "GET" && url === "/words") return this.#sendLabels(response);
+    if (method === "GET" && url === "/labels") return this.#sendLabels(response);
     if (method === "GET" && url === "/stream") return this.#follow(response);
     if (method === "POST" && url === "/command") return void this.#command(request, response);
     response.writeHead(404).end();
@@ -152,13 +151,13 @@ class DashboardServer implements Dashboard {
     const { host = "", origin, authorization = "" } = headers;
     if (!hosts.includes(host)) return 421;
     if (origin !== undefined && origin !== `http://${host}`) return 403;
-    const isOpen = url === "/words" || PAGE[url ?? ""] !== undefined;
+    const isOpen = url === "/labels" || PAGE[url ?? ""] !== undefined;
     return isOpen || equalsInConstantTime(authorization, `Bearer ${this.#secret}`) ? null : 401;
   }
 
   #sendLabels(response: ServerResponse): void {
-    const { language, words } = this.#options;
-    response.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify({ language, words }));
+    const { language, labels } = this.#options;
+    response.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify({ language, labels }));
   }
 
   #follow(response: ServerResponse): void {

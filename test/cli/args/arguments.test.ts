@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { parseArguments } from "../../../src/cli/args/arguments.ts";
+import { parseArguments } from "../../../src/cli/args/cluster-arguments.ts";
 import { FLAGS } from "../../../src/cli/args/flags.ts";
 import { type UsageProblem, usageMessage } from "../../../src/cli/args/usage.ts";
-import { runSentinelCommand } from "../../../src/cli/commands/sentinel.ts";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
-import { FakeWorld } from "../fake-world.ts";
+import { runSentinelCommand } from "../commands.ts";
+import { FakeEnvironment } from "../fake-environment.ts";
 
 const ENGLISH = { LANG: "en_US.UTF-8" };
 const CHINESE = { LANG: "zh_CN.UTF-8" };
@@ -253,7 +253,7 @@ test.each([
   ["--lang", "fr"],
   ["--creds", "/no/such/file"],
 ])("%s %s is refused beside --sentinel as well", async (option, value) => {
-  const { world, stderr } = new FakeWorld({ args: ["--sentinel", "--nats", "127.0.0.1:1", option, value] });
-  expect(await runSentinelCommand({ ...world, wallMs: () => 0 })).toBe(2);
+  const { environment, stderr } = new FakeEnvironment({ args: ["--sentinel", "--nats", "127.0.0.1:1", option, value] });
+  expect(await runSentinelCommand({ ...environment, wallMs: () => 0 })).toBe(2);
   expect(stderr.text).toContain(option.slice(2));
 });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { parseArguments } from "../../../src/cli/args/arguments.ts";
+import { parseArguments } from "../../../src/cli/args/cluster-arguments.ts";
+import type { EnvVars } from "../../../src/cli/args/env-vars.ts";
 import { parseKvArguments } from "../../../src/cli/args/kv-arguments.ts";
 import { usageMessage } from "../../../src/cli/args/usage.ts";
-import type { EnvVars } from "../../../src/i18n/language.ts";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 
 const NATS = ["--nats", "nats://h:1"];

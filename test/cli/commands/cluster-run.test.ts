@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
-import { runClusterCommand } from "../../../src/cli/commands/cluster.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
 import type { Why } from "../../../src/lib/diagnostics/leader-change/explain.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { FakeWorld, type FakeWorldOptions, jsonLines } from "../fake-world.ts";
+import { runClusterCommand } from "../commands.ts";
+import { FakeEnvironment, type FakeEnvironmentOptions, jsonLines } from "../fake-environment.ts";
 
-async function started(options: FakeWorldOptions = {}) {
-  const fake = new FakeWorld(options);
-  const ended = runClusterCommand(fake.world);
+async function started(options: FakeEnvironmentOptions = {}) {
+  const fake = new FakeEnvironment(options);
+  const ended = runClusterCommand(fake.environment);
   await fake.settle();
   return { fake, ended };
 }
@@ -62,10 +62,10 @@ describe("why the lead has changed", () => {
       const { fake } = await started({ terminal });
       const tell = (why: Why, refined: boolean): string => {
         fake.stdout.take();
-        fake.tell({ type: "why", why, refined });
+        fake.emit({ type: "why", why, refined });
         return fake.stdout.take();
       };
-      expect(tell(unknown, false)).toContain("why is not known");
+      expect(tell(unknown, false)).toContain("the cause is not known");
       expect(tell(unknown, true)).not.toContain("not known");
       const crash: Why = { ...unknown, cause: "crash", blamed: ["n1"] };
       expect(tell(crash, true)).toContain("n1 died");
@@ -119,13 +119,13 @@ describe("the end of a run", () => {
   });
 
   test("a signal during the start closes the cluster as soon as it is there", async () => {
-    const fake = new FakeWorld();
+    const fake = new FakeEnvironment();
     let ready = () => {};
     fake.start = () =>
       new Promise((resolve) => {
         ready = () => resolve(fake.cluster);
       });
-    const ended = runClusterCommand(fake.world);
+    const ended = runClusterCommand(fake.environment);
     fake.signal("SIGINT");
     await fake.settle();
     expect(fake.cluster.calls).toEqual([]);
@@ -135,9 +135,9 @@ describe("the end of a run", () => {
   });
 
   test("two signals during a start that hangs end it at once", async () => {
-    const fake = new FakeWorld();
+    const fake = new FakeEnvironment();
     fake.start = () => new Promise(() => {});
-    const ended = runClusterCommand(fake.world);
+    const ended = runClusterCommand(fake.environment);
     fake.signal("SIGINT");
     await fake.advance(200);
     fake.signal("SIGTERM");
@@ -165,7 +165,7 @@ describe("the end of a run", () => {
   test("a node that failed makes it exit 1, and is named in the summary", async () => {
     const { fake, ended } = await started({ args: ["--json"] });
     const error = { code: "STORAGE_FAILED", message: "EIO", values: { reason: "EIO" } } as const;
-    fake.tell({ type: "nodeStopped", node: "n2", error });
+    fake.emit({ type: "nodeStopped", node: "n2", error });
     await fake.settle();
     expect(fake.cluster.calls).toEqual([]);
     fake.signal("SIGINT");
@@ -176,7 +176,7 @@ describe("the end of a run", () => {
   test("when the last node has failed there is nothing to wait for", async () => {
     const { fake, ended } = await started();
     const error = { code: "STORAGE_FAILED", message: "EIO", values: { reason: "EIO" } } as const;
-    for (const node of ["n1", "n2", "n3"]) fake.tell({ type: "nodeStopped", node, error });
+    for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error });
     expect(await ended).toBe(1);
     expect(fake.stdout.text).toContain("n3 stopped: writing to disk failed (EIO); the node has stopped.");
   });
@@ -184,7 +184,7 @@ describe("the end of a run", () => {
   test("a node that died by itself may come back; one that is given up does not, and makes it exit 1", async () => {
     const { fake, ended } = await started({ args: ["--size", "1"] });
     const died = { code: "NODE_STOPPED", message: "boom", values: { node: "n1", reason: "boom" } } as const;
-    for (const node of ["n1", "n2", "n3"]) fake.tell({ type: "nodeStopped", node, error: died });
+    for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error: died });
     await fake.settle();
     expect(fake.cluster.calls).toEqual([]);
     const error = {
@@ -192,21 +192,21 @@ describe("the end of a run", () => {
       message: "",
       values: { node: "n1", max: 3, withinMs: 60_000 },
     } as const;
-    fake.tell({ type: "nodeGivenUp", node: "n1", error });
+    fake.emit({ type: "nodeGivenUp", node: "n1", error });
     expect(await ended).toBe(1);
-    expect(fake.stdout.text).toContain("n1 is given up: n1 has died by itself more than 3 times within 60000 ms");
+    expect(fake.stdout.text).toContain("n1 will not be restarted: n1 has crashed more than 3 times within 60000 ms");
   });
 
   test("also when it failed before the start was over", async () => {
-    const fake = new FakeWorld();
+    const fake = new FakeEnvironment();
     const start = fake.start;
     fake.start = () => {
       const starting = start();
       const error = { code: "STORAGE_FAILED", message: "EIO", values: { reason: "EIO" } } as const;
-      for (const node of ["n1", "n2", "n3"]) fake.tell({ type: "nodeStopped", node, error });
+      for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error });
       return starting;
     };
-    expect(await runClusterCommand(fake.world)).toBe(1);
+    expect(await runClusterCommand(fake.environment)).toBe(1);
     expect(fake.cluster.calls).toEqual(["close"]);
   });
 
@@ -215,7 +215,9 @@ describe("the end of a run", () => {
     fake.cluster.close = () => Promise.reject(new Error("boom"));
     fake.signal("SIGINT");
     expect(await ended).toBe(1);
-    expect(fake.stderr.text).toMatch(/^graft-cluster: unexpected failure: boom \(at run\.test\.ts:\d+:\d+\)\.\n$/);
+    expect(fake.stderr.text).toMatch(
+      /^graft-cluster: unexpected failure: boom \(at cluster-run\.test\.ts:\d+:\d+\)\.\n$/,
+    );
   });
 });
 
@@ -248,14 +250,14 @@ describe("a reader that goes away", () => {
 });
 
 describe("a start that fails", () => {
-  const failing = async (options: FakeWorldOptions, error: unknown = UNREACHABLE) => {
-    const fake = new FakeWorld(options);
+  const failing = async (options: FakeEnvironmentOptions, error: unknown = UNREACHABLE) => {
+    const fake = new FakeEnvironment(options);
     fake.start = () => {
-      fake.tell({ type: "clusterStarted", size: 3, name: "graft", nats: "nats://127.0.0.1:1" });
-      fake.tell({ type: "clusterStopped" });
+      fake.emit({ type: "clusterStarted", size: 3, name: "graft", nats: "nats://127.0.0.1:1" });
+      fake.emit({ type: "clusterStopped" });
       return Promise.reject(error);
     };
-    return { fake, exitCode: await runClusterCommand(fake.world) };
+    return { fake, exitCode: await runClusterCommand(fake.environment) };
   };
 
   test("is one clear line on stderr, nothing on stdout, and exits 1", async () => {
@@ -303,8 +305,8 @@ describe("a start that fails", () => {
 
 describe("what needs no cluster", () => {
   test.each(["en", "zh"])("--help in %s is on stdout and exits 0", async (language) => {
-    const fake = new FakeWorld({ args: ["--help", "--lang", language] });
-    expect(await runClusterCommand(fake.world)).toBe(0);
+    const fake = new FakeEnvironment({ args: ["--help", "--lang", language] });
+    expect(await runClusterCommand(fake.environment)).toBe(0);
     expect(fake.stdout.text).toContain(
       language === "en" ? "Usage: graft-cluster [options]" : "用法：graft-cluster [选项]",
     );
@@ -313,14 +315,14 @@ describe("what needs no cluster", () => {
   });
 
   test("--version is one line on stdout and exits 0", async () => {
-    const fake = new FakeWorld({ args: ["--version"] });
-    expect(await runClusterCommand(fake.world)).toBe(0);
+    const fake = new FakeEnvironment({ args: ["--version"] });
+    expect(await runClusterCommand(fake.environment)).toBe(0);
     expect(fake.stdout.text).toMatch(/^\d+\.\d+\.\d+\S*\n$/);
   });
 
   test("a usage error is one line on stderr and exits 2", async () => {
-    const fake = new FakeWorld({ args: ["--size", "0"] });
-    expect(await runClusterCommand(fake.world)).toBe(2);
+    const fake = new FakeEnvironment({ args: ["--size", "0"] });
+    expect(await runClusterCommand(fake.environment)).toBe(2);
     expect(fake.stdout.text).toBe("");
     expect(fake.stderr.text).toBe(
       'graft-cluster: --size cannot be "0"; allowed: a whole number from 1 to 99. See graft-cluster --help.\n',
@@ -329,8 +331,8 @@ describe("what needs no cluster", () => {
   });
 
   test("a usage error with --json is also an object on stdout", async () => {
-    const fake = new FakeWorld({ args: ["--siz", "3", "--json"] });
-    expect(await runClusterCommand(fake.world)).toBe(2);
+    const fake = new FakeEnvironment({ args: ["--siz", "3", "--json"] });
+    expect(await runClusterCommand(fake.environment)).toBe(2);
     expect(jsonLines(fake.stdout.text)).toMatchObject([
       {
         type: "error",
@@ -344,12 +346,12 @@ describe("what needs no cluster", () => {
 test("the JSON lines of a run are its events in order, stamped when they came, the summary last", async () => {
   const { fake, ended } = await started({ args: ["--json"], env: { LANG: "zh_CN" } });
   await fake.advance(12.5);
-  fake.tell({ type: "stateChange", node: "n1", from: "candidate", to: "leader", term: 1, cause: "electionWon" });
-  fake.tell({ type: "leaderChange", node: "n1", term: 1 });
+  fake.emit({ type: "stateChange", node: "n1", from: "candidate", to: "leader", term: 1, cause: "electionWon" });
+  fake.emit({ type: "leaderChange", node: "n1", term: 1 });
   fake.startOptions?.onLog?.('{"level":40}');
   fake.signal("SIGINT");
   await ended;
-  fake.tell({ type: "nodeStarted", node: "n1" });
+  fake.emit({ type: "nodeStarted", node: "n1" });
   const lines = jsonLines(fake.stdout.text);
   expect(lines.map(({ at, type }) => [at, type])).toEqual([
     [0, "clusterStarted"],
@@ -366,9 +368,9 @@ test("the JSON lines of a run are its events in order, stamped when they came, t
 test("the lines of a run read as sentences, without colours", async () => {
   const { fake, ended } = await started({ env: { LANG: "zh_CN" } });
   await fake.advance(1234);
-  fake.tell({ type: "stateChange", node: "n1", from: "preCandidate", to: "candidate", term: 2, cause: "preVoteWon" });
-  fake.tell({ type: "leaderChange", node: "n1", term: 2 });
-  fake.tell({ type: "nodeStopped", node: "n1", error: null });
+  fake.emit({ type: "stateChange", node: "n1", from: "preCandidate", to: "candidate", term: 2, cause: "preVoteWon" });
+  fake.emit({ type: "leaderChange", node: "n1", term: 2 });
+  fake.emit({ type: "nodeStopped", node: "n1", error: null });
   fake.signal("SIGTERM");
   await ended;
   expect(fake.stdout.text).toBe(

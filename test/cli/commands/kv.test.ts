@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { KV_TABLE, parseKvArguments } from "../../../src/cli/args/kv-arguments.ts";
-import { runKvCommand } from "../../../src/cli/commands/kv.ts";
 import type { KvCommandEnvironment, KvStore, KvTarget } from "../../../src/cli/commands/kv-environment.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { FakeStream, jsonLines } from "../fake-world.ts";
+import { runKvCommand } from "../commands.ts";
+import { FakeStream, jsonLines } from "../fake-environment.ts";
 
 class BinaryStream extends FakeStream {
   chunks: Uint8Array[] = [];
@@ -217,7 +217,7 @@ test.each([
     '--timeout cannot be "5"; allowed: a time from 1ms to 500h, as in 500ms, 10s, 1m30s or 1h.',
   ],
   [["get", "k", "--nats", "http://h"], "allowed: nats://HOST:PORT or tls://HOST:PORT, several separated by commas."],
-  [["cas", "k", "v", "--expect"], "--expect needs a value: the number of a revision, from 1."],
+  [["cas", "k", "v", "--expect"], "--expect needs a value: a revision number, 1 or higher."],
   [
     ["put", "k", "-1"],
     "there is no option -1. Write -- before a value that begins with a dash, and all options before the --.",

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { MEMBERS_TABLE } from "../../../src/cli/args/members-arguments.ts";
-import { type MembersOperations, type MembersTarget, runMembersCommand } from "../../../src/cli/commands/members.ts";
+import type { MembersOperations, MembersTarget } from "../../../src/cli/commands/members.ts";
 import type { MemberReport } from "../../../src/lib/driver/members-report.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { FakeStream, jsonLines } from "../fake-world.ts";
+import { runMembersCommand } from "../commands.ts";
+import { FakeStream, jsonLines } from "../fake-environment.ts";
 
 const MEMBERS: readonly MemberReport[] = [
   { id: "n1", role: "follower", silentMs: 312_000, behind: 9000 },
@@ -54,9 +55,9 @@ test("what answers may be anybody: no name moves the cursor", async () => {
 });
 
 test("remove and lead say what they did", async () => {
-  const removed = "n1 is no member any more\n";
+  const removed = "n1 is no longer a member\n";
   expect(await run(["remove", "n1"])).toMatchObject({ out: removed, asked: [["remove", "n1"]] });
-  expect(await run(["lead"])).toMatchObject({ out: "the lead has been handed over\n", asked: [["lead", null]] });
+  expect(await run(["lead"])).toMatchObject({ out: "leadership was transferred\n", asked: [["lead", null]] });
   const { out, asked } = await run(["lead", "n3", "--json"]);
   expect([jsonLines(out), asked]).toEqual([[{ at: 1, type: "lead", id: "n3" }], [["lead", "n3"]]]);
 });
@@ -74,9 +75,9 @@ test("a refusal is told in the language asked for, and exits 1", async () => {
 });
 
 test.each([
-  ["noHeir", "nobody can take the lead over; nothing was changed"],
-  ["notTakenOver", "no other node has taken the lead over in time"],
-  ["heirIsSilent", "n2 has not taken the lead over in time"],
+  ["noHeir", "leadership cannot be transferred; nothing was changed"],
+  ["notTakenOver", "no other node took over leadership in time"],
+  ["heirIsSilent", "n2 did not take over leadership in time"],
 ])("a lead that is not taken over is told as that: %s", async (reason, text) => {
   const lead = () => Promise.reject(new GraftError("TIMED_OUT", "late", { timeoutMs: 500, node: "n2", reason }));
   const { exitCode, err, out } = await run(["lead", "--json"], { lead });

@@ -1,14 +1,10 @@
 import { EventEmitter } from "node:events";
 import { describe, expect, test } from "vitest";
 import { NODE_FLAGS, type NodeSettings, parseNodeArguments } from "../../../src/cli/args/node-arguments.ts";
-import {
-  type NodeCommandEnvironment,
-  type NodeStart,
-  type RunningNode,
-  runNodeCommand,
-} from "../../../src/cli/commands/node.ts";
+import type { NodeCommandEnvironment, NodeStart, RunningNode } from "../../../src/cli/commands/node.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import type { FormationWait } from "../../../src/lib/node/worker/protocol.ts";
+import { runNodeCommand } from "../commands.ts";
 
 class Screen extends EventEmitter {
   text = "";
@@ -42,7 +38,7 @@ class FakeNode implements RunningNode {
   }
 }
 
-class FakeWorld implements NodeCommandEnvironment {
+class FakeEnvironment implements NodeCommandEnvironment {
   readonly env: Record<string, string> = {};
   readonly stdout = new Screen();
   readonly stderr = new Screen();
@@ -81,7 +77,7 @@ const FIRST = { at: 1500, time: new Date(2026, 11, 21, 16, 11, 47, 7).toISOStrin
 const GOOD = ["--protocol", "graft", "--data", "d"];
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-async function run(world: FakeWorld, act: (node: FakeNode) => void = () => undefined): Promise<number> {
+async function run(world: FakeEnvironment, act: (node: FakeNode) => void = () => undefined): Promise<number> {
   const ending = runNodeCommand(world);
   await turn();
   act(world.node);
@@ -101,7 +97,7 @@ describe("graft-node", () => {
     ["en", /^graft-node: warning: .* 8 voters.*graft-members remove/],
     ["zh", /^graft-node: 警告.* 8 个投票成员.*graft-members remove/],
   ])("warns once on stderr, in %s, when its join makes more than seven voters", async (language, warning) => {
-    const world = new FakeWorld("--data", "d", "--join", "--json", "--lang", language);
+    const world = new FakeEnvironment("--data", "d", "--join", "--json", "--lang", language);
     world.waits = [undefined, 8, 9].map((tooManyVoters) => ({
       type: "admission",
       members: ["n1"],
@@ -112,20 +108,20 @@ describe("graft-node", () => {
   });
 
   test("says what happens, a line each, and closes its node on Ctrl-C", async () => {
-    const world = new FakeWorld(...GOOD);
+    const world = new FakeEnvironment(...GOOD);
     expect(await run(world, act)).toBe(0);
     expect(world.node.closed).toBe(1);
     expect(world.stdout.lines.map((line) => line.replace("2026-12-21 16:11:47.007  ", ""))).toEqual([
       "n1 started",
       "n1 follower → leader, term 3 (won the election)",
       "n1 leads term 3",
-      "n1: n1 and n2 both lead term 3: a node has voted twice, as Go nodes can, or more nodes run than the size says.",
+      "n1: n1 and n2 both lead term 3: either a node voted twice, which Go nodes can do, or more nodes are running than the configured size.",
       "n1 stopped",
     ]);
   });
 
   test("with --json says the same as objects, the last one nodeStopped", async () => {
-    const world = new FakeWorld(...GOOD, "--json", "--name", "zy");
+    const world = new FakeEnvironment(...GOOD, "--json", "--name", "zy");
     expect(await run(world, act)).toBe(0);
     expect(world.stdout.lines.map((line) => JSON.parse(line))).toEqual([
       { ...FIRST, type: "nodeStarted", node: "n1", name: "zy", size: 3, protocol: "graft" },
@@ -142,7 +138,7 @@ describe("graft-node", () => {
   });
 
   test("ends with 1 where its node stops by itself", async () => {
-    const world = new FakeWorld(...GOOD);
+    const world = new FakeEnvironment(...GOOD);
     const ending = runNodeCommand(world);
     await turn();
     world.node.tell("stopped", { error: new GraftError("STORAGE_FAILED", "m", { reason: "EIO" }) });
@@ -150,7 +146,7 @@ describe("graft-node", () => {
   });
 
   test("goes on where a disk has no room for its lines, and writes them again once there is", async () => {
-    const world = new FakeWorld(...GOOD);
+    const world = new FakeEnvironment(...GOOD);
     const exitCode = await run(world, (node) => {
       const full = Object.assign(new Error("no space"), { code: "ENOSPC" });
       for (const _ of [1, 2]) world.stdout.emit("error", full);
@@ -160,25 +156,25 @@ describe("graft-node", () => {
     });
     expect(exitCode).toBe(0);
     expect(world.stdout.lines.slice(0, 2)).toEqual(["half a li", expect.stringContaining("n1 follower → leader")]);
-    expect(world.stderr.lines).toEqual([expect.stringContaining("no space. The node goes on")]);
+    expect(world.stderr.lines).toEqual([expect.stringContaining("no space. The node keeps running")]);
   });
 
-  const unheard = (world: FakeWorld) =>
+  const unheard = (world: FakeEnvironment) =>
     world.stdout.emit("error", Object.assign(new Error("EPIPE"), { code: "EPIPE" }));
 
   test("ends where nobody reads its lines any more, and has failed then, so that it is started again", async () => {
-    const world = new FakeWorld(...GOOD);
+    const world = new FakeEnvironment(...GOOD);
     const ending = runNodeCommand(world);
     await turn();
     unheard(world);
     expect(await ending).toBe(1);
     expect(world.node.closed).toBe(1);
-    expect(world.stderr.lines).toEqual(["graft-node: nobody reads the output any more, so the node has stopped."]);
+    expect(world.stderr.lines).toEqual(["graft-node: the output has no reader any more, so the node has stopped."]);
   });
 
   test("has not failed where one Ctrl-C ends it and its reader, in whichever order it hears of them", async () => {
     for (const isFirst of [true, false]) {
-      const world = new FakeWorld(...GOOD);
+      const world = new FakeEnvironment(...GOOD);
       const ending = runNodeCommand(world);
       await turn();
       if (isFirst) unheard(world);
@@ -190,7 +186,7 @@ describe("graft-node", () => {
   });
 
   test("has failed too where its reader goes away before there is a cluster", async () => {
-    const world = new FakeWorld("--data", "d/n1");
+    const world = new FakeEnvironment("--data", "d/n1");
     world.waits = [{ type: "members", known: ["n1"], size: 3 }];
     const ending = runNodeCommand(world);
     await turn();
@@ -199,7 +195,7 @@ describe("graft-node", () => {
   });
 
   test("is stopped at once by a second Ctrl-C, where its end takes long", async () => {
-    const world = new FakeWorld(...GOOD, "--json");
+    const world = new FakeEnvironment(...GOOD, "--json");
     world.node.close = () => new Promise(() => undefined);
     const ending = runNodeCommand(world);
     await turn();
@@ -218,7 +214,7 @@ describe("graft-node", () => {
     [new GraftError("NATS_UNREACHABLE", "m", { servers: "nats://h:1" }), 1, "no NATS server answers at nats://h:1"],
     [new GraftError("INVALID_OPTION", "m", { option: "id", value: "x", allowed: "y" }), 2, "id"],
   ])("tells why it could not start: %s", async (failure, code, text) => {
-    const world = new FakeWorld(...GOOD, "--json");
+    const world = new FakeEnvironment(...GOOD, "--json");
     world.failure = failure;
     expect(await runNodeCommand(world)).toBe(code);
     expect(world.stderr.text).toContain(text);
@@ -236,7 +232,7 @@ describe("graft-node", () => {
     [[...GOOD, "--broker", "embedded"], "there is no option --broker"],
     [[...GOOD, "--heartbeat", "400"], "--heartbeat 400 is too slow"],
   ])("of %j says what is wrong, and where to read more", async (args, text) => {
-    const world = new FakeWorld(...args);
+    const world = new FakeEnvironment(...args);
     expect(await runNodeCommand(world)).toBe(2);
     expect(world.stderr.text).toContain(text);
     expect(world.stderr.text).toContain("See graft-node --help.");
@@ -259,13 +255,13 @@ describe("graft-node", () => {
       "en",
       [
         /2 of 3 .*n1, n2/,
-        /n9 asks for 5/,
+        /n9 is configured for 5/,
         /waiting for n1/,
-        /said yes to n1/,
-        /n1 has proposed .* start it again/,
-        /yes of n2, n3/,
+        /accepted the proposal of n1/,
+        /n1 proposed .* restart that node/,
+        /waiting for n2, n3 to accept/,
         /no cluster to join yet/,
-        /asked to join the cluster of n1, n2/,
+        /requested to join the cluster of n1, n2/,
         /votes once it has caught up/,
       ],
     ],
@@ -276,7 +272,7 @@ describe("graft-node", () => {
         /n9 要求 5 个/,
         /等待 n1 来组建/,
         /已同意 n1 的提议/,
-        /n1 提议后失去音讯/,
+        /n1 提议后不再应答/,
         /等待 n2, n3/,
         /尚无集群可加入/,
         /由 n1, n2 组成的集群/,
@@ -284,7 +280,7 @@ describe("graft-node", () => {
       ],
     ],
   ])("says on whom it waits before there is a cluster, and is given up by Ctrl-C (%s)", async (language, texts) => {
-    const world = new FakeWorld("--data", "d/n1", "--lang", language);
+    const world = new FakeEnvironment("--data", "d/n1", "--lang", language);
     world.waits = WAITS;
     expect(await run(world)).toBe(0);
     expect(world.node.closed).toBe(0);
@@ -294,7 +290,7 @@ describe("graft-node", () => {
   });
 
   test("tells the same as JSON", async () => {
-    const world = new FakeWorld("--data", "d/n1", "--json");
+    const world = new FakeEnvironment("--data", "d/n1", "--json");
     world.waits = WAITS;
     expect(await run(world)).toBe(0);
     expect(world.stdout.lines.map((line) => JSON.parse(line))).toEqual([
@@ -332,7 +328,7 @@ describe("graft-node", () => {
   });
 
   test("says at once who leads, where that is known when the node has started", async () => {
-    const world = new FakeWorld("--data", "d", "--join");
+    const world = new FakeEnvironment("--data", "d", "--join");
     world.node.leader = "n2";
     expect(await run(world)).toBe(0);
     expect(world.settings?.raft).toMatchObject({ join: true });
@@ -340,7 +336,7 @@ describe("graft-node", () => {
   });
 
   test.each(["en", "zh"])("lists every option in its help in %s", async (language) => {
-    const world = new FakeWorld("--help", "--lang", language);
+    const world = new FakeEnvironment("--help", "--lang", language);
     expect(await runNodeCommand(world)).toBe(0);
     for (const { name } of NODE_FLAGS) expect(world.stdout.text).toMatch(new RegExp(`--${name}(?![a-z-])`));
     expect(world.stdout.text).not.toMatch(/\{|help\./);

@@ -1,8 +1,9 @@
 /** `--scenario`: from its words to its exit code. */
 import { describe, expect, test } from "vitest";
-import { runScenarioCommand, type ScenarioVerdict } from "../../../src/cli/commands/scenario.ts";
+import type { ScenarioVerdict } from "../../../src/cli/commands/scenario.ts";
 import type { Scenario } from "../../../src/lab/scenario/language/syntax.ts";
 import { type ErrorCode, GraftError } from "../../../src/lib/errors.ts";
+import { runScenarioCommand } from "../commands.ts";
 
 const FILES: Readonly<Record<string, string>> = {
   "good.scenario": "# a story\ncluster of 3\nwait leader\ncrash leader\n",
@@ -62,7 +63,7 @@ describe("npm run simulate -- --scenario", () => {
     expect(await run()).toBe(1);
     expect(errors.join("")).toBe(
       "good.scenario:4: failed after 1.000 s: crash leader\n  There is no leader now.\n" +
-        "  To see all that happened: npm run simulate -- --scenario good.scenario --seed 1 --trace trace.txt\n",
+        "  To see every event: npm run simulate -- --scenario good.scenario --seed 1 --trace trace.txt\n",
     );
   });
 

@@ -1,20 +1,20 @@
 import { beforeEach, describe, expect, test } from "vitest";
-import { runClusterCommand } from "../../../src/cli/commands/cluster.ts";
-import { POLL_PERIOD_MS } from "../../../src/cli/terminal/live-view.ts";
+import { POLL_PERIOD_MS } from "../../../src/lab/console/node-watch.ts";
+import { runClusterCommand } from "../commands.ts";
+import { FakeEnvironment, type FakeEnvironmentOptions, reportOf } from "../fake-environment.ts";
 import { FakeTerminal, withoutSequences } from "../fake-terminal.ts";
-import { FakeWorld, type FakeWorldOptions, reportOf } from "../fake-world.ts";
 
 const TERMINAL = { columns: 72, rows: 20 };
 const HIDE = "\x1b[?25l";
 const SHOW = "\x1b[?25h";
 
-let fake: FakeWorld;
+let fake: FakeEnvironment;
 let ended: Promise<number>;
 
 /** Starts a run on a terminal, and lets the first poll be answered. */
-async function live(options: FakeWorldOptions = {}): Promise<void> {
-  fake = new FakeWorld({ terminal: { ...TERMINAL }, env: { NO_COLOR: "1" }, ...options });
-  ended = runClusterCommand(fake.world);
+async function live(options: FakeEnvironmentOptions = {}): Promise<void> {
+  fake = new FakeEnvironment({ terminal: { ...TERMINAL }, env: { NO_COLOR: "1" }, ...options });
+  ended = runClusterCommand(fake.environment);
   await fake.settle();
 }
 
@@ -66,8 +66,8 @@ describe("the live view", () => {
 
   test("prints each change above the table, which shows it at once", async () => {
     await fake.advance(POLL_PERIOD_MS);
-    fake.tell({ type: "stateChange", node: "n1", from: "candidate", to: "leader", term: 2, cause: "electionWon" });
-    fake.tell({ type: "leaderChange", node: "n1", term: 2 });
+    fake.emit({ type: "stateChange", node: "n1", from: "candidate", to: "leader", term: 2, cause: "electionWon" });
+    fake.emit({ type: "leaderChange", node: "n1", term: 2 });
     expect(seen()).toMatchInlineSnapshot(`
       "
          0.000  cluster graft of 3 started on nats://127.0.0.1:4222
@@ -116,7 +116,7 @@ describe("the live view", () => {
     await fake.advance(POLL_PERIOD_MS);
     expect(seen()).toMatch(/n2 +down/);
     fake.cluster.node("n2").running = true;
-    fake.tell({ type: "nodeStarted", node: "n2" });
+    fake.emit({ type: "nodeStarted", node: "n2" });
     expect(seen()).toMatch(/n2 +starting/);
     await fake.advance(2 * POLL_PERIOD_MS);
     expect(seen()).toMatch(/n2 +follower/);
@@ -199,7 +199,7 @@ test.each([2, 3, 4, 8])(
   async (rows) => {
     await live({ terminal: { columns: 72, rows }, keyboard: true });
     const active = { id: 1, fault: { type: "crash", nodes: ["n2"] }, beganAtMs: 0, endsAtMs: null } as const;
-    fake.tell({ type: "faultBegan", statement: "crash n2", active });
+    fake.emit({ type: "faultBegan", statement: "crash n2", active });
     await fake.advance(2 * POLL_PERIOD_MS);
     const moved = [...fake.stdout.text.matchAll(/\p{Cc}\[(\d+)A/gu)].map(([, up]) => Number(up));
     expect(Math.max(...moved)).toBeLessThan(rows);

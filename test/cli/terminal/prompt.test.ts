@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, test } from "vitest";
-import { runClusterCommand } from "../../../src/cli/commands/cluster.ts";
-import { POLL_PERIOD_MS } from "../../../src/cli/terminal/live-view.ts";
 import { inputLineOf } from "../../../src/cli/terminal/prompt-line.ts";
+import { POLL_PERIOD_MS } from "../../../src/lab/console/node-watch.ts";
 import { spansText, spansWidth } from "../../../src/lab/console/span.ts";
 import { type ErrorValues, GraftError } from "../../../src/lib/errors.ts";
+import { runClusterCommand } from "../commands.ts";
+import { FakeEnvironment, reportOf } from "../fake-environment.ts";
 import { FakeTerminal } from "../fake-terminal.ts";
-import { FakeWorld, reportOf } from "../fake-world.ts";
 
 const TERMINAL = { columns: 100, rows: 30 };
 const [CTRL_A, CTRL_C, CTRL_D, CTRL_E, CTRL_K, CTRL_U, CTRL_Z] = [
@@ -19,14 +19,14 @@ const [CTRL_A, CTRL_C, CTRL_D, CTRL_E, CTRL_K, CTRL_U, CTRL_Z] = [
 ];
 const [TAB, UP, DOWN, ENTER] = ["\t", "\x1b[A", "\x1b[B", "\r"];
 
-let fake: FakeWorld;
+let fake: FakeEnvironment;
 let ended: Promise<number>;
 
 async function live(
   options: { args?: string[]; keyboard?: boolean; terminal?: typeof TERMINAL | null } = {},
 ): Promise<void> {
-  fake = new FakeWorld({ terminal: { ...TERMINAL }, keyboard: true, env: { NO_COLOR: "1" }, ...options });
-  ended = runClusterCommand(fake.world);
+  fake = new FakeEnvironment({ terminal: { ...TERMINAL }, keyboard: true, env: { NO_COLOR: "1" }, ...options });
+  ended = runClusterCommand(fake.environment);
   await settled();
 }
 
@@ -83,7 +83,7 @@ describe("the prompt", () => {
     await type("crash le");
     fake.cluster.node("n2").report = async () => reportOf("n2", { role: "leader", term: 7 });
     await fake.advance(3 * POLL_PERIOD_MS);
-    fake.tell({ type: "leaderChange", node: "n2", term: 7 });
+    fake.emit({ type: "leaderChange", node: "n2", term: 7 });
     fake.startOptions?.onLog?.('{"msg":"hello"}');
     expect(foot()).toBe("> crash le");
     expect(terminal().cursor.column).toBe(10);
@@ -205,19 +205,16 @@ describe("what comes of a command", () => {
     fake.cluster.inject = async (fault, options) => {
       fake.cluster.calls.push(JSON.stringify([fault, options]));
       const active = { id: 1, fault, beganAtMs: 0, endsAtMs: 3_000 };
-      fake.tell({ type: "faultBegan", statement: "pause n1 for 3000ms", active });
+      fake.emit({ type: "faultBegan", statement: "pause n1 for 3000ms", active });
     };
     await fake.advance(2_000);
     await type("pause leader 3s", ENTER);
     expect(fake.cluster.calls).toEqual(['[{"type":"pause","nodes":["n1"],"forMs":3000},{"force":false}]']);
-    expect(above().split("\n").slice(-2)).toEqual([
-      "   2.000  > pause leader 3s",
-      "          n1 stands still for 3.0 s",
-    ]);
+    expect(above().split("\n").slice(-2)).toEqual(["   2.000  > pause leader 3s", "          n1 is paused for 3.0 s"]);
     expect(terminal().text()).toContain("\nfaults  pause n1 for 3000ms (3.0 s left)\n");
     await fake.advance(1_000);
     expect(terminal().text()).toContain("(2.0 s left)");
-    fake.tell({ type: "faultEnded", statement: "pause n1 for 3000ms", active: { ...ACTIVE, id: 1 } });
+    fake.emit({ type: "faultEnded", statement: "pause n1 for 3000ms", active: { ...ACTIVE, id: 1 } });
     expect(terminal().text()).not.toContain("\nfaults ");
   });
 
@@ -227,12 +224,12 @@ describe("what comes of a command", () => {
   });
 
   test("a fault that nobody typed is told as ever", async () => {
-    fake.tell({ type: "faultBegan", statement: "crash n2", active: ACTIVE });
+    fake.emit({ type: "faultBegan", statement: "crash n2", active: ACTIVE });
     expect(above()).toMatch(/fault: crash n2$/);
   });
 
   test.each([
-    ["an operating error", new GraftError("CHANGE_UNDER_WAY", "no"), "another change of members"],
+    ["an operating error", new GraftError("CHANGE_UNDER_WAY", "no"), "a membership or leader change"],
     ["a failure that nobody foresaw", new TypeError("boom"), "unexpected failure: boom"],
   ])("%s is an answer, and ends nothing", async (_, error, said) => {
     fake.cluster.add = () => Promise.reject(error);
@@ -249,7 +246,7 @@ describe("what comes of a command", () => {
     };
     await type("crash n1", ENTER);
     expect(above()).toContain("unexpected failure: boom");
-    fake.tell({ type: "faultBegan", statement: "crash n2", active: ACTIVE });
+    fake.emit({ type: "faultBegan", statement: "crash n2", active: ACTIVE });
     expect(above()).toMatch(/fault: crash n2$/);
   });
 
@@ -264,7 +261,7 @@ describe("what comes of a command", () => {
     fake.cluster.leader = null; // who gave it up has told so, and nobody has won yet
     await settled();
     expect(above()).not.toContain("leads now");
-    fake.tell({ type: "leaderChange", node: "n3", term: 2 });
+    fake.emit({ type: "leaderChange", node: "n3", term: 2 });
     await settled();
     expect(above()).toMatch(/n3 leads now$/);
   });
@@ -273,13 +270,13 @@ describe("what comes of a command", () => {
     const late = (values: ErrorValues): Promise<never> => Promise.reject(new GraftError("TIMED_OUT", "late", values));
     fake.cluster.node("n1").transferLeadership = () => late({ timeoutMs: 500, reason: "notTakenOver" });
     await type("transfer", ENTER);
-    expect(above()).toContain("no other node has taken the lead over in time");
+    expect(above()).toContain("no other node took over leadership in time");
     fake.cluster.node("n1").transferLeadership = () => late({ timeoutMs: 500, node: "n2", reason: "diskFull" });
     await type("transfer n2", ENTER);
-    expect(above()).toContain("n2 has not taken the lead over: its disk is full");
+    expect(above()).toContain("n2 did not take over leadership, because its disk is full");
     fake.cluster.add = () => late({ timeoutMs: 10_000 });
     await type("add", ENTER);
-    expect(above()).toContain("nobody leads, and none was elected within 10.0 s");
+    expect(above()).toContain("there is no leader, and none was elected within 10.0 s");
   });
 
   test("an answer that is long in coming says that it waits, and later to what it belongs", async () => {
@@ -290,11 +287,11 @@ describe("what comes of a command", () => {
       });
     await type("remove n2", ENTER);
     await fake.advance(2_500);
-    expect(above()).toContain("remove n2: not done yet; other commands may be typed meanwhile");
+    expect(above()).toContain("remove n2: not done yet; you can type other commands in the meantime");
     await type("heal", ENTER);
     done();
     await settled();
-    expect(above()).toMatch(/remove n2: n2 is no member any more[^\n]*$/);
+    expect(above()).toMatch(/remove n2: n2 is no longer a member[^\n]*$/);
   });
 
   test("a hung node does not keep status waiting", async () => {
@@ -305,7 +302,7 @@ describe("what comes of a command", () => {
   });
 
   test("the cluster goes on without a node, for as long as somebody can start them again", async () => {
-    for (const node of ["n1", "n2", "n3"]) fake.tell({ type: "nodeStopped", node, error: null });
+    for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error: null });
     await type("heal", ENTER);
     expect(above()).toContain("no fault is active");
     await type("quit", ENTER);
@@ -316,7 +313,7 @@ describe("what comes of a command", () => {
 test("who broke a node on purpose and then quits has not failed", async () => {
   await live();
   const error = { code: "STORAGE_FAILED", message: "", values: { reason: "EIO" } } as const;
-  fake.tell({ type: "nodeStopped", node: "n2", error });
+  fake.emit({ type: "nodeStopped", node: "n2", error });
   await type("quit", ENTER);
   expect(await ended).toBe(0);
 });

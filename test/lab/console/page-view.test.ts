@@ -1,27 +1,27 @@
 /** The page of a run: what it is told, and what it may do. */
 import { expect, test } from "vitest";
-import { runClusterCommand } from "../../../src/cli/commands/cluster.ts";
-import type { DashboardPageOptions } from "../../../src/cli/environment.ts";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 import { ChaosControl } from "../../../src/lab/console/prompt-chaos.ts";
+import type { DashboardOptions } from "../../../src/lab/dashboard/server.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { CHAOS_REPORT, FakeWorld, jsonLines } from "../../cli/fake-world.ts";
+import { runClusterCommand } from "../../cli/commands.ts";
+import { CHAOS_REPORT, FakeEnvironment, jsonLines } from "../../cli/fake-environment.ts";
 
 interface Told {
   readonly type: string;
   readonly spans?: readonly { readonly text: string }[];
   readonly takesCommands?: boolean;
   readonly leader?: string | null;
-  readonly nodes?: readonly { readonly id: string; readonly colour: string; readonly hears: boolean }[];
+  readonly nodes?: readonly { readonly id: string; readonly colour: string; readonly inContact: boolean }[];
 }
 
 /** A run with a page, begun. */
 async function run(...args: readonly string[]) {
-  const fake = new FakeWorld({ args: ["--dashboard", "0", ...args] });
+  const fake = new FakeEnvironment({ args: ["--dashboard", "0", ...args] });
   const told: Told[] = [];
   let closed = 0;
-  let opened: (options: DashboardPageOptions) => void = () => undefined;
-  const opening = new Promise<DashboardPageOptions>((resolve) => {
+  let opened: (options: DashboardOptions) => void = () => undefined;
+  const opening = new Promise<DashboardOptions>((resolve) => {
     opened = resolve;
   });
   fake.openPage = async (options) => {
@@ -34,7 +34,7 @@ async function run(...args: readonly string[]) {
       },
     };
   };
-  const exitCode = runClusterCommand(fake.world);
+  const exitCode = runClusterCommand(fake.environment);
   const page = await opening;
   await fake.settle();
   const lines = (): string[] =>
@@ -53,14 +53,14 @@ test("the address is told first, to programs as an object", async () => {
   const { fake, end } = await run("--json");
   expect(jsonLines(fake.stdout.text)[0]).toEqual({ at: 0, type: "dashboard", url: "http://127.0.0.1:1/#secret" });
   expect(await end()).toBe(0);
-  expect((await run()).fake.stdout.text).toContain("the page of this cluster: http://127.0.0.1:1/#secret\n");
+  expect((await run()).fake.stdout.text).toContain("dashboard: http://127.0.0.1:1/#secret\n");
 });
 
 test("where the port cannot be had nothing is started", async () => {
-  const fake = new FakeWorld({ args: ["--dashboard", "80"] });
+  const fake = new FakeEnvironment({ args: ["--dashboard", "80"] });
   const values = { option: "dashboard", value: 80, allowed: "a free port (EACCES)" };
   fake.openPage = () => Promise.reject(new GraftError("INVALID_OPTION", "EACCES", values));
-  expect(await runClusterCommand(fake.world)).toBe(2);
+  expect(await runClusterCommand(fake.environment)).toBe(2);
   expect(fake.startOptions).toBeNull();
   expect(fake.stderr.text).toContain('the setting --dashboard cannot be "80"');
 });
@@ -151,7 +151,7 @@ test("while chaos is judged it takes no commands", async () => {
 
 test("a cluster whose nodes have all been stopped there goes on: somebody can start them again", async () => {
   const { fake, end } = await run();
-  for (const node of ["n1", "n2", "n3"]) fake.tell({ type: "nodeStopped", node, error: null });
+  for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error: null });
   await fake.settle();
   expect(fake.cluster.calls).toEqual([]);
   expect(await end()).toBe(0);

@@ -100,8 +100,8 @@ describe("a line at the prompt", () => {
   );
 
   test("a fault is written as in a scenario, word for word", () => {
-    const faults = PROMPT_COMMANDS.filter(({ word }) => LIVE_FAULT_KEYWORDS.includes(word)).flatMap(({ word }) =>
-      formsOf(word),
+    const faults = PROMPT_COMMANDS.filter(({ keyword }) => LIVE_FAULT_KEYWORDS.includes(keyword)).flatMap(
+      ({ keyword }) => formsOf(keyword),
     );
     const shared = faults.map((form) => form.replace(/ (for )?\d+s$| force$/g, "").replace(/ (for )?\d+s$/, ""));
     expect(shared.length).toBeGreaterThan(25);
@@ -134,7 +134,7 @@ describe("a line that is not understood says where, and what is possible", () =>
     ["put a", "6: expected a value, but the line ends here."],
     ["get a b", '7: expected the end of the line, but found "b".'],
     ["heal n2", "6: expected the end of the line"],
-    ["hold any", "1: hold takes virtual time"],
+    ["hold any", "1: hold needs virtual time"],
     ["crash n1 force 3s", "16: expected the end of the line"],
     ["__proto__", '1: there is no command "__proto__".'],
   ])("%s", (line, sentence) => expect(told(line)).toContain(sentence));
@@ -269,7 +269,7 @@ describe("completion", () => {
 });
 
 describe("help", () => {
-  test.each(PROMPT_COMMANDS.map(({ word, example }) => [word, example] as const))(
+  test.each(PROMPT_COMMANDS.map(({ keyword, example }) => [keyword, example] as const))(
     "%s has an example that is understood",
     (_, example) => {
       command(example);

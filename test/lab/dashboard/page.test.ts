@@ -34,7 +34,7 @@ test.skipIf(chromium === null)(
     await expect.poll(() => shown("#ring g.red"), SOON).toBeUndefined();
 
     running.child.kill("SIGINT");
-    await expect.poll(() => shown("#summary"), SOON).toContain("The cluster has ended");
+    await expect.poll(() => shown("#summary"), SOON).toContain("The cluster has stopped");
     expect(browser.complaints.filter((text) => !text.includes("ERR_CONNECTION_REFUSED"))).toEqual([]);
   },
 );
@@ -42,7 +42,7 @@ test.skipIf(chromium === null)(
 /** A page without a cluster behind it. */
 async function served(name: string, port = 0) {
   const dashboard = await openDashboard({
-    ...{ port, language: "en", words: { refused: "no secret", over: "over", silent: "silent" } },
+    ...{ port, language: "en", labels: { refused: "no secret", over: "over", silent: "silent" } },
     onWatched: () => {},
     onCommand: () => {},
   });

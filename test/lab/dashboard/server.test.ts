@@ -10,7 +10,7 @@ async function served(port = 0) {
   const dashboard = await openDashboard({
     port,
     language: "en",
-    words: { send: "do it" },
+    labels: { send: "do it" },
     onWatched: (isWatched) => watched.push(isWatched),
     onCommand: (line) => {
       typed.push(line);
@@ -62,7 +62,7 @@ async function linesOf({ base, secret }: { base: string; secret: string }, count
 
 test("without the secret there is the page and its words, and nothing of the cluster", async () => {
   const { base, secret, typed } = await served();
-  for (const open of ["", "page.css", "page.js", "words"]) expect(await statusOf(base + open)).toBe(200);
+  for (const open of ["", "page.css", "page.js", "labels"]) expect(await statusOf(base + open)).toBe(200);
   for (const headers of [{}, { authorization: "Bearer " }, { authorization: `Bearer ${secret.slice(1)}0` }]) {
     expect(await statusOf(`${base}stream`, { headers })).toBe(401);
     expect(await statusOf(`${base}command`, { method: "POST", headers, body: "crash n1" })).toBe(401);
@@ -122,7 +122,7 @@ test("the end of the cluster ends the stream, and a port that is taken is refuse
   const second = openDashboard({
     port: Number(port),
     language: "en",
-    words: {},
+    labels: {},
     onWatched: () => {},
     onCommand: () => {},
   });

@@ -4,25 +4,29 @@
  * A failure prints its seed, the violations, and the command that replays it. The exit code is 0 if every seed passed,
  * 1 for a violation, 2 for wrong usage, and 130 if the campaign was stopped early.
  */
-import { parseArgs } from "node:util";
+
+import { writeFile } from "node:fs/promises";
+import { availableParallelism } from "node:os";
+import { type Translate, translatorFor } from "../../../i18n/messages.ts";
 import { runCampaign, type SeedsTask } from "../../../lab/simulator/campaign.ts";
-import type { Language } from "../../../lab/simulator/core-text.ts";
 import { PROFILES } from "../../../lab/simulator/faults/profiles.ts";
 import { simulate, type Verdict } from "../../../lab/simulator/run.ts";
 import { parseRanges, type Recipe, replayCommand, runRecipe } from "../../../lab/simulator/shrink.ts";
-import { reasonOf } from "../../../lib/errors.ts";
-import { shrinkAndReport } from "./shrink-report.ts";
+import {
+  describeSimulatorMisuse,
+  durationOption,
+  type OptionValues,
+  optionError,
+  simulatorParser,
+  wholeNumberOption,
+} from "../../args/simulate-arguments.ts";
+import type { Command, CommandRequest, ExitCode } from "../../command.ts";
+import type { CommandEnvironment } from "../../environment.ts";
+import { stopSignal, thisProcess } from "../../this-process.ts";
+import { shrinkAndReport, violationText } from "./shrink-report.ts";
 import { summaryOf, summaryText } from "./summary.ts";
-import { usage } from "./usage.ts";
-import { durationOption, languageOf, wholeNumberOption } from "./values.ts";
 
-export interface CampaignCommandEnvironment {
-  readonly args: readonly string[];
-  readonly stdout: { write(text: string): unknown };
-  readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };
-  /** Of who reads, where `--lang` says nothing. */
-  readonly language: Language;
-  readonly nowMs: () => number;
+export interface CampaignCommandEnvironment extends CommandEnvironment {
   /** Returns the CPU time that this process has used, in all its threads. */
   readonly cpuMs: () => number;
   readonly cores: number;
@@ -39,7 +43,8 @@ interface CampaignSettings {
   readonly profile: string | null;
   /** The time limit, or null for none. */
   readonly limitMs: number | null;
-  readonly threads: number;
+  /** Null selects one thread per core. */
+  readonly threads: number | null;
   /** The file that receives the trace of the first seed. */
   readonly trace: string | null;
   /**
@@ -49,83 +54,83 @@ interface CampaignSettings {
   readonly faultMs: number | null;
   /** Whether a failing run is shrunk. */
   readonly shrink: boolean;
-  readonly json: boolean;
 }
 
 const SEEDS = 100;
 const SEEDS_MAX = 10_000_000;
 
-/** The shell's convention for an interrupted command: 128 + SIGINT. */
-const EXIT_STOPPED = 130;
+const OPTIONS = {
+  seeds: { type: "string" },
+  seed: { type: "string" },
+  nodes: { type: "string" },
+  faults: { type: "string" },
+  minutes: { type: "string" },
+  threads: { type: "string" },
+  trace: { type: "string" },
+  skip: { type: "string" },
+  "fault-ms": { type: "string" },
+  "no-shrink": { type: "boolean" },
+} as const;
 
-export async function runSimulateCommand(environment: CampaignCommandEnvironment): Promise<number> {
-  let settings: CampaignSettings | Language;
-  try {
-    settings = parse(environment);
-  } catch (error) {
-    environment.stderr.write(`${reasonOf(error)}\n`);
-    return 2;
-  }
-  if (typeof settings === "string") {
-    environment.stdout.write(usage(settings));
-    return 0;
-  }
-  return settings.trace === null ? runAll(environment, settings) : traceOne(environment, settings, settings.trace);
-}
+const PROFILE_NAMES = Object.keys(PROFILES).join(", ");
 
-/** A language: help is wanted, in that one. */
-function parse({ args, cores, language }: CampaignCommandEnvironment): CampaignSettings | Language {
-  const { values } = parseArgs({
-    args: [...args],
-    options: {
-      seeds: { type: "string" },
-      seed: { type: "string", default: "1" },
-      nodes: { type: "string" },
-      faults: { type: "string" },
-      minutes: { type: "string" },
-      threads: { type: "string", default: String(cores) },
-      trace: { type: "string" },
-      skip: { type: "string" },
-      "fault-ms": { type: "string" },
-      "no-shrink": { type: "boolean", default: false },
-      json: { type: "boolean", default: false },
-      lang: { type: "string", default: language },
-      help: { type: "boolean", short: "h", default: false },
-    },
-  });
-  const requested = languageOf(values.lang);
-  if (values.help) return requested;
-  const faultMs = values["fault-ms"];
-  const isPart = values.skip !== undefined || faultMs !== undefined;
-  if (isPart && values.trace === undefined) throw new RangeError("--skip and --fault-ms go with --trace FILE");
+export const CAMPAIGN_COMMAND: Command<CampaignSettings, CampaignCommandEnvironment> = {
+  name: "npm run simulate",
+  parse: simulatorParser({ options: OPTIONS }, settingsOf),
+  help: (translate) => translate("simulate.help", { profiles: PROFILE_NAMES }),
+  describeMisuse: describeSimulatorMisuse,
+  run: (request, environment) =>
+    request.settings.trace === null
+      ? runAll(request, environment)
+      : traceOne(request, environment, request.settings.trace),
+  processEnvironment() {
+    const stop = stopSignal();
+    return {
+      ...thisProcess,
+      cpuMs() {
+        const { user, system } = process.cpuUsage();
+        return (user + system) / 1000;
+      },
+      cores: availableParallelism(),
+      isStopped: () => stop.aborted,
+      writeFile: (path, text) => writeFile(path, text),
+    };
+  },
+};
+
+function settingsOf(values: OptionValues<typeof OPTIONS>): CampaignSettings {
+  const { seed = "1", nodes, faults, minutes, threads, trace = null, skip, "fault-ms": faultMs } = values;
+  const { seeds = String(minutes === undefined ? SEEDS : SEEDS_MAX) } = values;
+  if ((skip !== undefined || faultMs !== undefined) && trace === null)
+    throw optionError((translate) => translate("simulate.needsTrace"));
   return {
-    seeds: wholeNumberOption(
-      "seeds",
-      values.seeds ?? String(values.minutes === undefined ? SEEDS : SEEDS_MAX),
-      1,
-      SEEDS_MAX,
-    ),
-    seed: wholeNumberOption("seed", values.seed, 0, Number.MAX_SAFE_INTEGER - SEEDS_MAX),
-    nodes: values.nodes === undefined ? null : wholeNumberOption("nodes", values.nodes, 3, 7),
-    profile: values.faults === undefined ? null : profileOf(values.faults),
-    limitMs: values.minutes === undefined ? null : durationOption("minutes", values.minutes, "m", 1, 100_000),
-    threads: wholeNumberOption("threads", values.threads, 1, 256),
-    trace: values.trace ?? null,
-    skip: values.skip === undefined ? [] : parseRanges(values.skip),
+    seeds: wholeNumberOption("seeds", seeds, 1, SEEDS_MAX),
+    seed: wholeNumberOption("seed", seed, 0, Number.MAX_SAFE_INTEGER - SEEDS_MAX),
+    nodes: nodes === undefined ? null : wholeNumberOption("nodes", nodes, 3, 7),
+    profile: faults === undefined ? null : profileOf(faults),
+    limitMs: minutes === undefined ? null : durationOption("minutes", minutes, "m", 1, 100_000),
+    threads: threads === undefined ? null : wholeNumberOption("threads", threads, 1, 256),
+    trace,
+    skip: skip === undefined ? [] : parseRanges(skip),
     faultMs: faultMs === undefined ? null : durationOption("fault-ms", faultMs, "ms", 0, 86_400_000),
-    shrink: !values["no-shrink"],
-    json: values.json,
+    shrink: values["no-shrink"] !== true,
   };
 }
 
 function profileOf(name: string): string {
   if (Object.hasOwn(PROFILES, name)) return name;
-  throw new RangeError(`--faults ${name}: allowed are ${Object.keys(PROFILES).join(", ")}`);
+  throw optionError((translate) =>
+    translate("simulate.notOneOf", { option: "faults", value: name, allowed: PROFILE_NAMES }),
+  );
 }
 
-async function runAll(environment: CampaignCommandEnvironment, settings: CampaignSettings): Promise<number> {
-  const { seeds, seed, nodes, profile, limitMs, threads, json } = settings;
-  const { stdout, stderr, nowMs, cpuMs, isStopped = () => false } = environment;
+async function runAll(
+  request: CommandRequest<CampaignSettings>,
+  environment: CampaignCommandEnvironment,
+): Promise<ExitCode> {
+  const { settings, json, translate, stdout, stderr } = request;
+  const { seeds, seed, nodes, profile, limitMs, threads } = settings;
+  const { nowMs, cpuMs, cores, writeFile, isStopped = () => false } = environment;
   const startedMs = nowMs();
   const usedBeforeMs = cpuMs();
   const untilMs = limitMs === null ? Number.POSITIVE_INFINITY : startedMs + limitMs;
@@ -134,21 +139,21 @@ async function runAll(environment: CampaignCommandEnvironment, settings: Campaig
     count: seeds,
     nodes,
     profile,
-    threads,
+    threads: threads ?? cores,
     isTimeOver: () => isStopped() || nowMs() >= untilMs,
     onProgress: (done, simulatedMs) => {
-      if (stderr.isTTY !== true) return;
+      if (!stderr.isTTY) return;
       const spentMs = nowMs() - startedMs;
       const fraction = Math.min(1, Math.max(done / seeds, limitMs === null ? 0 : spentMs / limitMs));
-      const rates = `${perSecond(done, spentMs)} a second, ${hours(simulatedMs)} h simulated`;
-      stderr.write(`\r${bar(fraction)} ${done} seeds, ${rates}`);
+      const rates = { seeds: done, rate: perSecond(done, spentMs), hours: hours(simulatedMs) };
+      stderr.write(`\r${bar(fraction)} ${translate("simulate.progress", rates)}`);
     },
   });
-  if (stderr.isTTY === true) stderr.write("\n");
+  if (stderr.isTTY) stderr.write("\n");
   const { failed } = campaign;
   if (failed !== null) {
-    stderr.write(`${seedFailureText(failed, settings)}\n`);
-    if (settings.shrink) await shrinkAndReport(environment, { seed: failed.seed, nodes, profile });
+    stderr.write(`${seedFailureText(failed, settings, translate)}\n`);
+    if (settings.shrink) await shrinkAndReport({ stderr, writeFile, translate }, { seed: failed.seed, nodes, profile });
   }
   const summary = summaryOf(campaign, nowMs() - startedMs, cpuMs() - usedBeforeMs);
   stdout.write(json ? `${JSON.stringify(summary)}\n` : summaryText(summary));
@@ -156,22 +161,23 @@ async function runAll(environment: CampaignCommandEnvironment, settings: Campaig
   if (!isStopped() || campaign.seeds === seeds) return 0;
   // A campaign that was limited only by time resumes without `--seeds`.
   const left = seeds === SEEDS_MAX ? "" : ` --seeds ${seeds - campaign.seeds}`;
-  stderr.write(`stopped: --seed ${campaign.nextSeed}${left} goes on\n`);
-  return EXIT_STOPPED;
+  stderr.write(`${translate("simulate.stopped", { options: `--seed ${campaign.nextSeed}${left}` })}\n`);
+  return 130;
 }
 
 async function traceOne(
-  { stdout, stderr, writeFile }: CampaignCommandEnvironment,
-  settings: CampaignSettings,
+  { settings, json, translate, stdout, stderr }: CommandRequest<CampaignSettings>,
+  { writeFile }: CampaignCommandEnvironment,
   path: string,
-): Promise<number> {
-  const { seed, json } = settings;
+): Promise<ExitCode> {
+  const { seed } = settings;
   const lines: string[] = [];
   const verdict = await runRecipe(settings, simulate, (line) => lines.push(line));
   await writeFile(path, `${lines.join("\n")}\n`);
   const isGood = verdict.violations.length === 0;
-  if (!isGood) stderr.write(`${seedFailureText(verdict, settings)}\n`);
-  stdout.write(json ? `${JSON.stringify(verdict)}\n` : `seed ${seed}: ${lines.length} lines in ${path}\n`);
+  if (!isGood) stderr.write(`${seedFailureText(verdict, settings, translate)}\n`);
+  const result = json ? JSON.stringify(verdict) : translate("simulate.traced", { seed, lines: lines.length, path });
+  stdout.write(`${result}\n`);
   return isGood ? 0 : 1;
 }
 
@@ -179,11 +185,12 @@ async function traceOne(
 export function seedFailureText(
   { seed, violations, traceHash }: Verdict,
   requested: Pick<SeedsTask, "nodes" | "profile"> & Partial<Pick<Recipe, "skip" | "faultMs">>,
+  translate: Translate = translatorFor("en"),
 ): string {
-  const found = violations.map(({ checker, atMs, what }) => `  ${checker}, at ${atMs.toFixed(3)} ms: ${what}`);
+  const found = violations.map((violation) => `  ${violationText(translate, violation)}`);
   const { skip = [], faultMs = null } = requested;
   const replay = replayCommand({ ...requested, seed, skip, faultMs });
-  return [`seed ${seed} fails (trace ${traceHash})`, ...found, `  ${replay}`].join("\n");
+  return [translate("simulate.failed", { seed, traceHash }), ...found, `  ${replay}`].join("\n");
 }
 
 const BAR_CELLS = 20;

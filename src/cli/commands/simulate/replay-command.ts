@@ -4,8 +4,11 @@
  * The exit code is 0 if the replay is identical, bit for bit, and 1 if it differs. It is 2 for wrong usage or an
  * unreadable recording.
  */
-import { parseArgs } from "node:util";
-import { CoreText, type Language } from "../../../lab/simulator/core-text.ts";
+
+import { readFile, stat } from "node:fs/promises";
+import type { Language } from "../../../i18n/language.ts";
+import { translatorFor } from "../../../i18n/messages.ts";
+import { CoreText } from "../../../lab/simulator/core-text.ts";
 import { type Replayed, type ReplayedStep, replay } from "../../../lab/simulator/replay.ts";
 import {
   decodeRecording,
@@ -14,119 +17,62 @@ import {
   type RecordingHeader,
 } from "../../../lib/diagnostics/recorder/recording.ts";
 import { GraftError, isGraftError, reasonOf } from "../../../lib/errors.ts";
-import { languageOf } from "./values.ts";
+import { describeSimulatorMisuse, optionError, simulatorParser } from "../../args/simulate-arguments.ts";
+import type { Command, CommandRequest, ExitCode } from "../../command.ts";
+import type { CommandEnvironment } from "../../environment.ts";
+import { thisProcess } from "../../this-process.ts";
 
-export interface ReplayCommandEnvironment {
-  readonly args: readonly string[];
-  readonly stdout: { write(text: string): unknown };
-  readonly stderr: { write(text: string): unknown };
-  /** Of who reads, where `--lang` says nothing. */
-  readonly language: Language;
+export interface ReplayCommandEnvironment extends CommandEnvironment {
   /** Rejects if the file is larger than `bytesMax` or cannot be read. */
   readonly readFile: (path: string, bytesMax: number) => Promise<Buffer>;
 }
 
-const EN = {
-  usage:
-    "npm run simulate -- --replay FILE [--trace] [--json] [--lang en|zh]\n\n" +
-    "  --replay FILE  takes the steps of a recording again, and compares each\n" +
-    "  --trace        prints what happened\n" +
-    "  --json         a summary of one line\n",
-  unreadable: "{file} cannot be replayed: {reason}",
-  kept: "{node} of {cluster}: steps {first} to {last}, {seconds} s, written at {at}",
-  fault: "it had stopped: {code}, {message}",
-  asked: "it was asked for, and the node went on",
-  same: "replayed: the same, bit for bit ({steps} steps, state {hash})",
-  effects: "different at step {step}: the effects are not those of then",
-  exception: "different at step {step}: then it ended in an exception and now it does not, or the other way about",
-  state: "different after step {step}: the core does not know what it knew then",
-  broken: "at step {step} an invariant is broken: {message}",
-  line: "#{step} at {at} ms: {event}",
-  threw: "throws: {message}",
-} as const;
-
-type Key = keyof typeof EN;
-
-const ZH: Readonly<Record<Key, string>> = {
-  usage:
-    "npm run simulate -- --replay 文件 [--trace] [--json] [--lang en|zh]\n\n" +
-    "  --replay 文件  重走一遍运行记录里的每一步，并逐步比对\n" +
-    "  --trace        打印经过\n" +
-    "  --json         只输出一行摘要\n",
-  unreadable: "{file} 无法回放：{reason}",
-  kept: "集群 {cluster} 的 {node}：第 {first} 到 {last} 步，共 {seconds} 秒，写于 {at}",
-  fault: "当时节点已停止：{code}，{message}",
-  asked: "应要求写下，节点继续运行",
-  same: "回放一致，逐位相同（{steps} 步，状态 {hash}）",
-  effects: "第 {step} 步不同：得出的动作与当时不一样",
-  exception: "第 {step} 步不同：当时抛出异常而现在没有，或者相反",
-  state: "第 {step} 步之后不同：内核所知与当时不一样",
-  broken: "第 {step} 步违反不变式：{message}",
-  line: "#{step}，{at} 毫秒：{event}",
-  threw: "抛出异常：{message}",
-};
-
-type Values = Readonly<Record<string, string | number>>;
-
-const translate = (language: Language, key: Key, values: Values = {}): string =>
-  (language === "zh" ? ZH : EN)[key].replace(/\{([A-Za-z]+)\}/g, (_, name: string) => String(values[name] ?? ""));
-
 interface ReplaySettings {
   readonly file: string;
   readonly trace: boolean;
-  readonly json: boolean;
-  readonly language: Language;
 }
 
-export const wantsReplay = (args: readonly string[]): boolean => args.some((arg) => /^--replay(=|$)/.test(arg));
+export const REPLAY_COMMAND: Command<ReplaySettings, ReplayCommandEnvironment> = {
+  name: "npm run simulate -- --replay",
+  parse: simulatorParser(
+    { options: { replay: { type: "string" }, trace: { type: "boolean" } } },
+    ({ replay: file = "", trace = false }) => {
+      if (file === "") throw optionError((translate) => translate("replay.help"));
+      return { file, trace };
+    },
+  ),
+  help: (translate) => translate("replay.help"),
+  describeMisuse: describeSimulatorMisuse,
+  run,
+  processEnvironment: () => ({ ...thisProcess, readFile: readAtMost }),
+};
 
-export async function runReplayCommand(environment: ReplayCommandEnvironment): Promise<number> {
-  const { stdout, stderr } = environment;
-  let settings: ReplaySettings | Language;
-  try {
-    settings = parse(environment);
-  } catch (error) {
-    stderr.write(`${bareReasonOf(error)}\n`);
-    return 2;
-  }
-  if (typeof settings === "string") {
-    stdout.write(translate(settings, "usage"));
-    return 0;
-  }
-  const { file, language } = settings;
+async function readAtMost(path: string, bytesMax: number): Promise<Buffer> {
+  const { size } = await stat(path);
+  if (size > bytesMax) throw new RangeError(`${size} bytes`);
+  return readFile(path);
+}
+
+async function run(request: CommandRequest<ReplaySettings>, environment: ReplayCommandEnvironment): Promise<ExitCode> {
+  const { settings, json, language, stdout, stderr } = request;
+  const { file } = settings;
   try {
     const recording = decodeRecording(await environment.readFile(file, RECORDING_BYTES_MAX));
-    return show(environment, settings, recording);
+    return show(request, recording);
   } catch (error) {
-    stderr.write(`${translate(language, "unreadable", { file, reason: bareReasonOf(error) })}\n`);
+    stderr.write(`${translatorFor(language)("replay.unreadable", { file, reason: bareReasonOf(error) })}\n`);
     const code = isGraftError(error) ? error.code : "RECORDING_UNREADABLE";
-    if (settings.json) stdout.write(`${JSON.stringify({ replay: file, verdict: "unreadable", error: { code } })}\n`);
+    if (json) stdout.write(`${JSON.stringify({ replay: file, verdict: "unreadable", error: { code } })}\n`);
     return 2;
   }
-}
-
-/** A language: help is wanted, in that one. */
-function parse({ args, language }: ReplayCommandEnvironment): ReplaySettings | Language {
-  const { values } = parseArgs({
-    args: [...args],
-    options: {
-      replay: { type: "string" },
-      trace: { type: "boolean", default: false },
-      json: { type: "boolean", default: false },
-      lang: { type: "string", default: language },
-      help: { type: "boolean", short: "h", default: false },
-    },
-  });
-  const requested = languageOf(values.lang);
-  if (values.help) return requested;
-  const { replay: file, trace, json } = values;
-  if (file === undefined || file === "") throw new RangeError(translate(requested, "usage"));
-  return { file, trace, json, language: requested };
 }
 
 /** Replays the recording and prints the result. The trace goes to stdout, or to stderr with `--json`. */
-function show({ stdout, stderr }: ReplayCommandEnvironment, settings: ReplaySettings, recording: Recording): number {
-  const { file, json, language } = settings;
+function show(
+  { settings, json, language, stdout, stderr }: CommandRequest<ReplaySettings>,
+  recording: Recording,
+): ExitCode {
+  const { file } = settings;
   const { header } = recording;
   const formatter = new CoreText(header.node, language);
   const trace = json ? stderr : stdout;
@@ -143,29 +89,31 @@ function linesOf(
   language: Language,
   { number, nowMs, event, now, error }: ReplayedStep,
 ): string[] {
-  const first = translate(language, "line", { step: number, at: nowMs.toFixed(3), event: formatter.event(event) });
-  if (error !== null) return [first, `    ${translate(language, "threw", { message: error.message })}`];
+  const translate = translatorFor(language);
+  const first = translate("replay.line", { step: number, at: nowMs.toFixed(3), event: formatter.event(event) });
+  if (error !== null) return [first, `    ${translate("replay.threw", { message: error.message })}`];
   return [first, ...(now ?? []).map((effect) => `    ${formatter.effect(effect)}`)];
 }
 
 function report(header: RecordingHeader, replayed: Replayed, formatter: CoreText, language: Language): string[] {
+  const translate = translatorFor(language);
   const { node, cluster, firstStep, steps, writtenAtMs, fault } = header;
   const { difference, broken, fromMs, untilMs } = replayed;
   const seconds = (((untilMs ?? 0) - (fromMs ?? 0)) / 1000).toFixed(1);
   const at = new Date(writtenAtMs).toISOString();
   const last = firstStep + steps - 1;
   const lines = [
-    translate(language, "kept", { node, cluster, first: firstStep, last, seconds, at }),
+    translate("replay.header", { node, cluster, first: firstStep, last, seconds, at }),
     fault === null
-      ? translate(language, "asked")
-      : translate(language, "fault", { code: fault.code, message: fault.message }),
+      ? translate("replay.requested")
+      : translate("replay.fault", { code: fault.code, message: fault.message }),
   ];
-  if (broken !== null) lines.push(translate(language, "broken", { step: broken.step, message: broken.message }));
+  if (broken !== null) lines.push(translate("replay.broken", { step: broken.step, message: broken.message }));
   if (difference === null) {
-    lines.push(translate(language, "same", { steps: replayed.steps, hash: replayed.stateHash.slice(0, 16) }));
+    lines.push(translate("replay.same", { steps: replayed.steps, hash: replayed.stateHash.slice(0, 16) }));
     return lines;
   }
-  lines.push(translate(language, difference.kind, { step: difference.step?.number ?? firstStep - 1 }));
+  lines.push(translate(`replay.${difference.kind}`, { step: difference.step?.number ?? firstStep - 1 }));
   return difference.step === null ? lines : [...lines, ...linesOf(formatter, language, difference.step)];
 }
 

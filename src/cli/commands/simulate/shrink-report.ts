@@ -2,10 +2,13 @@
  * Shrinks a failing simulation and reports the result as a short text, a trace file and a JSON file. The report
  * includes the command that replays the shrunk run, and that exact run has been executed.
  */
+
+import { type Translate, translatorFor } from "../../../i18n/messages.ts";
 import { rangesText, replayCommand, runRecipe, type Shrunk, shrink } from "../../../lab/simulator/shrink.ts";
 
 export interface ShrinkReportEnvironment {
   readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };
+  readonly translate: Translate;
   readonly writeFile: (path: string, text: string) => Promise<void>;
 }
 
@@ -14,32 +17,38 @@ const RUNS_MAX = 300;
 
 /** Shrinks the run, prints the result, and writes `seed-S.trace.txt` and `seed-S.json` to the working directory. */
 export async function shrinkAndReport(
-  { stderr, writeFile }: ShrinkReportEnvironment,
+  { stderr, writeFile, translate }: ShrinkReportEnvironment,
   failing: { readonly seed: number; readonly nodes: number | null; readonly profile?: string | null },
 ): Promise<void> {
   const onRun = (runs: number): void => {
-    if (stderr.isTTY === true) stderr.write(`\r  making it smaller: ${runs} runs`);
+    if (stderr.isTTY === true) stderr.write(`\r  ${translate("shrink.progress", { runs })}`);
   };
   const shrunk = await shrink({ ...failing, profile: failing.profile ?? null }, { runsMax: RUNS_MAX, onRun });
   if (stderr.isTTY === true) stderr.write("\n");
-  if (shrunk === null) return void stderr.write("  it does not fail again: it cannot be made smaller\n");
+  if (shrunk === null) return void stderr.write(`  ${translate("shrink.notReproduced")}\n`);
   const lines: string[] = [];
   await runRecipe(shrunk.recipe, undefined, (line) => lines.push(line));
   const name = `seed-${failing.seed}`;
   await writeFile(`${name}.trace.txt`, `${lines.join("\n")}\n`);
   await writeFile(`${name}.json`, `${JSON.stringify(shrunkJson(shrunk, lines))}\n`);
-  stderr.write(`${shrunkText(shrunk)}\n  ${name}.trace.txt and ${name}.json tell all that happens in it\n`);
+  stderr.write(`${shrunkText(shrunk, translate)}\n  ${translate("shrink.files", { name })}\n`);
 }
 
-export function shrunkText({ recipe, verdict, faults, voters, faultsBefore, runs }: Shrunk): string {
+export const violationText = (
+  translate: Translate,
+  { checker, atMs, what }: Shrunk["verdict"]["violations"][number],
+): string => translate("simulate.violation", { checker, at: atMs.toFixed(3), what });
+
+export function shrunkText(
+  { recipe, verdict, faults, voters, faultsBefore, runs }: Shrunk,
+  translate: Translate = translatorFor("en"),
+): string {
   const left = faults.map(({ number, atMs, kind }) => `    ${atMs.toFixed(3)} ms: ${kind} (${number})`);
-  const found = verdict.violations.map(
-    ({ checker, atMs, what }) => `    ${checker}, at ${atMs.toFixed(3)} ms: ${what}`,
-  );
+  const found = verdict.violations.map((violation) => `    ${violationText(translate, violation)}`);
   return [
-    `  made smaller in ${runs} runs: ${voters} nodes, ${faults.length} of ${faultsBefore} faults, ${verdict.simulatedMs.toFixed(0)} ms`,
+    `  ${translate("shrink.done", { runs, nodes: voters, faults: faults.length, faultsBefore, ms: verdict.simulatedMs.toFixed(0) })}`,
     ...left,
-    "  still finds",
+    `  ${translate("shrink.violations")}`,
     ...found,
     `  ${replayCommand(recipe)}`,
   ].join("\n");

@@ -3,38 +3,44 @@
  * split into several runs. Only the last line of each file is read. The exit code is that of one campaign over all the
  * seeds.
  */
-import { parseArgs } from "node:util";
+
+import type { Translate } from "../../../i18n/messages.ts";
 import { reasonOf } from "../../../lib/errors.ts";
+import { RESULT_FILE_BYTES_MAX, readTextFile } from "../../../lib/input/text-file.ts";
+import { describeSimulatorMisuse, simulatorParser } from "../../args/simulate-arguments.ts";
+import type { Command } from "../../command.ts";
+import type { CommandEnvironment } from "../../environment.ts";
+import { thisProcess } from "../../this-process.ts";
 import { parseSummary, type Summary, summaryText, summed } from "./summary.ts";
 
-export interface SumCommandEnvironment {
-  readonly args: readonly string[];
-  readonly stdout: { write(text: string): unknown };
-  readonly stderr: { write(text: string): unknown };
+export interface SumCommandEnvironment extends CommandEnvironment {
   readonly readFile: (path: string) => Promise<string>;
 }
 
-export const wantsSum = (args: readonly string[]): boolean => args.includes("--sum");
+export const SUM_COMMAND: Command<readonly string[], SumCommandEnvironment> = {
+  name: "npm run simulate -- --sum",
+  parse: simulatorParser({ options: { sum: { type: "boolean" } }, allowPositionals: true }, (_values, paths) => paths),
+  help: (translate) => translate("simulate.sumHelp"),
+  describeMisuse: describeSimulatorMisuse,
+  async run({ settings: paths, json, translate, stdout, stderr }, { readFile }) {
+    try {
+      const sum = summed(await Promise.all(paths.map((path) => read(path, readFile, translate))));
+      stdout.write(json ? `${JSON.stringify(sum)}\n` : summaryText(sum));
+      return sum.violations === 0 ? 0 : 1;
+    } catch (error) {
+      stderr.write(`${reasonOf(error)}\n`);
+      return 2;
+    }
+  },
+  processEnvironment: () => ({
+    ...thisProcess,
+    readFile: async (path) => readTextFile("--sum", path, RESULT_FILE_BYTES_MAX),
+  }),
+};
 
-export async function runSumCommand({ args, stdout, stderr, readFile }: SumCommandEnvironment): Promise<number> {
-  try {
-    const { values, positionals } = parseArgs({
-      args: [...args],
-      allowPositionals: true,
-      options: { sum: { type: "boolean" }, json: { type: "boolean", default: false } },
-    });
-    const sum = summed(await Promise.all(positionals.map((path) => read(path, readFile))));
-    stdout.write(values.json ? `${JSON.stringify(sum)}\n` : summaryText(sum));
-    return sum.violations === 0 ? 0 : 1;
-  } catch (error) {
-    stderr.write(`${reasonOf(error)}\n`);
-    return 2;
-  }
-}
-
-async function read(path: string, readFile: SumCommandEnvironment["readFile"]): Promise<Summary> {
+async function read(path: string, readFile: SumCommandEnvironment["readFile"], translate: Translate): Promise<Summary> {
   const text = await readFile(path);
   const summary = parseSummary(text.trimEnd().split("\n").at(-1) ?? "");
-  if (summary === null) throw new RangeError(`${path} does not end with the summary of a campaign`);
+  if (summary === null) throw new RangeError(translate("simulate.noSummary", { path }));
   return summary;
 }

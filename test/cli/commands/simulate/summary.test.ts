@@ -1,6 +1,5 @@
 /** Summaries of campaigns: what they hold, and that parts add up to the whole. */
 import { describe, expect, test } from "vitest";
-import { runSumCommand, wantsSum } from "../../../../src/cli/commands/simulate/sum-command.ts";
 import {
   parseSummary,
   type Summary,
@@ -9,6 +8,7 @@ import {
   summed,
 } from "../../../../src/cli/commands/simulate/summary.ts";
 import { runCampaign } from "../../../../src/lab/simulator/campaign.ts";
+import { runSumCommand } from "../../commands.ts";
 
 const campaign = (from: number, count: number) =>
   runCampaign({ from, count, nodes: null, threads: 1, onProgress: () => undefined });
@@ -80,7 +80,6 @@ describe("the command", () => {
   const b = `something before\n${JSON.stringify(summary({ firstSeed: 11, nextSeed: 21, violations: 1 }))}\n`;
 
   test("adds up the last lines of files", async () => {
-    expect(wantsSum(["--sum", "a"])).toBe(true);
     expect(await asked({ a }, "a")).toMatchObject({ code: 0, out: expect.stringMatching(/^10 seeds, 0 violations\n/) });
     const both = await asked({ a, b }, "a", "b", "--json");
     expect(both.code).toBe(1);

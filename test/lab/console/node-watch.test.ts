@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { NodeWatch } from "../../../src/cli/commands/node-watch.ts";
+import { NodeWatch } from "../../../src/lab/console/node-watch.ts";
 import type { NodeReport } from "../../../src/lib/driver/report.ts";
-import { FakeCluster, reportOf } from "../fake-world.ts";
+import { FakeCluster, reportOf } from "../../cli/fake-environment.ts";
 
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 const started = (watch: NodeWatch, ...nodes: string[]): void => {

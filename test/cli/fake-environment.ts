@@ -1,17 +1,12 @@
 /** A process, a terminal and a cluster for tests: time passes, signals come and nodes change only when the test says so. */
 import { EventEmitter } from "node:events";
 import { PassThrough } from "node:stream";
-import type {
-  ClusterCommandEnvironment,
-  OutputStream,
-  ProcessSignal,
-  RunningCluster,
-  RunningClusterNode,
-} from "../../src/cli/environment.ts";
-import type { EnvVars } from "../../src/i18n/language.ts";
+import type { EnvVars } from "../../src/cli/args/env-vars.ts";
+import type { ClusterCommandEnvironment, OutputStream, ProcessSignal } from "../../src/cli/environment.ts";
 import type { ChaosReport } from "../../src/lab/chaos/report.ts";
 import type { ClusterOptions } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
+import type { RunningCluster, RunningClusterNode } from "../../src/lab/console/running-cluster.ts";
 import type { NodeReport } from "../../src/lib/driver/report.ts";
 
 export class FakeStream extends EventEmitter implements OutputStream {
@@ -175,7 +170,7 @@ interface Timer {
   atMs: number;
 }
 
-export interface FakeWorldOptions {
+export interface FakeEnvironmentOptions {
   readonly args?: readonly string[];
   readonly env?: EnvVars;
   readonly terminal?: { columns: number; rows: number } | null;
@@ -183,7 +178,7 @@ export interface FakeWorldOptions {
   readonly keyboard?: boolean;
 }
 
-export class FakeWorld {
+export class FakeEnvironment {
   nowMs = 0;
   suspended = 0;
   readonly stdin: FakeKeyboard;
@@ -192,22 +187,22 @@ export class FakeWorld {
   readonly cluster = new FakeCluster();
   readonly signals = new EventEmitter();
   readonly exits = new EventEmitter();
-  readonly world: ClusterCommandEnvironment;
+  readonly environment: ClusterCommandEnvironment;
   startOptions: ClusterOptions | null = null;
   /** What a start comes to; by default, the cluster with its first two events. */
   start: () => Promise<RunningCluster> = () => {
-    this.tell({ type: "clusterStarted", size: 3, name: "graft", nats: "nats://127.0.0.1:4222" });
-    for (const node of ["n1", "n2", "n3"]) this.tell({ type: "nodeStarted", node });
+    this.emit({ type: "clusterStarted", size: 3, name: "graft", nats: "nats://127.0.0.1:4222" });
+    for (const node of ["n1", "n2", "n3"]) this.emit({ type: "nodeStarted", node });
     return Promise.resolve(this.cluster);
   };
   openPage: ClusterCommandEnvironment["openPage"] = () => Promise.reject(new Error("no page was expected"));
   readonly #timers = new Set<Timer>();
 
-  constructor({ args = [], env = {}, terminal = null, keyboard = false }: FakeWorldOptions = {}) {
+  constructor({ args = [], env = {}, terminal = null, keyboard = false }: FakeEnvironmentOptions = {}) {
     this.stdin = new FakeKeyboard(keyboard);
     this.stdout = new FakeStream(terminal);
     this.stderr = new FakeStream(terminal);
-    this.world = {
+    this.environment = {
       args,
       env,
       stdin: this.stdin,
@@ -234,7 +229,7 @@ export class FakeWorld {
     };
   }
 
-  tell(event: ClusterEvent): void {
+  emit(event: ClusterEvent): void {
     this.startOptions?.onEvent?.(event);
   }
 

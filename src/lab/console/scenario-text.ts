@@ -4,13 +4,13 @@
  */
 
 import type { Translate } from "../../i18n/messages.ts";
+import { suggest } from "../../i18n/suggest.ts";
 import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
-import type { NodeView, ScenarioAnswer } from "../../lab/scenario/backend.ts";
-import type { ExpectedToken, SyntaxProblem } from "../../lab/scenario/language/cursor.ts";
-import { MESSAGE_KINDS } from "../../lab/scenario/language/kinds.ts";
-import { STATEMENT_KEYWORDS } from "../../lab/scenario/language/parse.ts";
-import type { Failure } from "../../lab/scenario/play.ts";
-import { suggest } from "../args/suggest.ts";
+import type { NodeView, ScenarioAnswer } from "../scenario/backend.ts";
+import type { ExpectedToken, SyntaxProblem } from "../scenario/language/cursor.ts";
+import { MESSAGE_KINDS } from "../scenario/language/kinds.ts";
+import { STATEMENT_KEYWORDS } from "../scenario/language/parse.ts";
+import type { Failure } from "../scenario/play.ts";
 
 const EXPECTED_MAX = 12;
 const shown = (text: string): string => clipText(printable(text), 300);
@@ -90,7 +90,7 @@ function reasonLines(translate: Translate, failure: Failure): string[] {
     case "found":
       return [translate("scenario.failed.found", { checker: failure.checker, what: shown(failure.what) })];
     case "nobody":
-      return [translate("scenario.failed.nobody", { node: failure.node })];
+      return [translate("scenario.failed.noSuchNode", { node: failure.node })];
     case "refused":
       return [translate("scenario.failed.refused", { reason: failure.reason })];
     case "onlySimulated":
@@ -120,7 +120,7 @@ const valueText = (translate: Translate, value: string | null): string =>
   value === null ? translate("scenario.nothing") : quoted(value);
 
 const nodeLines = (translate: Translate, nodes: readonly NodeView[]): string[] => [
-  translate("scenario.there"),
+  translate("scenario.actual"),
   ...nodes.map((node) => `  ${nodeLine(translate, node)}`),
 ];
 

@@ -3,11 +3,10 @@
 import { formatSpan } from "../../i18n/format.ts";
 import type { Translate } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
-import type { ChaosLevel } from "../../lab/chaos/plan.ts";
-import type { ChaosReport } from "../../lab/chaos/report.ts";
-import { noteLine } from "../../lab/console/event-line.ts";
-import { type Span, span } from "../../lab/console/span.ts";
-import { objectLine } from "../terminal/event-json.ts";
+import type { ChaosLevel } from "../chaos/plan.ts";
+import type { ChaosReport } from "../chaos/report.ts";
+import { noteLine } from "./event-line.ts";
+import { type Span, span } from "./span.ts";
 
 /** An event of the chaos run itself, as opposed to an event of the cluster. */
 export type ChaosNote =
@@ -54,13 +53,4 @@ function endLines(translate: Translate, report: ChaosReport, atMs: number): Span
   const { historyFailure: reason } = report;
   const cut = reason === null ? [] : [[span(translate("chaos.historyCut", { reason: printable(reason) }), "yellow")]];
   return [noteLine(summary, atMs), [verdict], ...cut, ...again];
-}
-
-export function chaosJson(note: ChaosNote, atMs: number): string {
-  if (note.type !== "chaosEnded") {
-    const { type, ...fields } = note;
-    return objectLine(atMs, type, fields);
-  }
-  const { timeline, ...summary } = note.report;
-  return objectLine(atMs, "chaosEnded", { ...summary, timeline });
 }

@@ -2,10 +2,12 @@
  * Polls the nodes for the rows of the live table. Each node has at most one outstanding request. A node that has not
  * answered by the next poll is shown as not answering, so a hung node is visible and requests do not pile up.
  */
-import type { ClusterEvent } from "../../lab/cluster/events.ts";
-import { byNumber } from "../../lab/cluster/formation.ts";
-import type { NodeRow } from "../../lab/console/node-table.ts";
-import type { RunningCluster } from "../environment.ts";
+import type { ClusterEvent } from "../cluster/events.ts";
+import { byNumber } from "../cluster/formation.ts";
+import type { NodeRow } from "./node-table.ts";
+import type { RunningCluster } from "./running-cluster.ts";
+
+export const POLL_PERIOD_MS = 200;
 
 interface WatchedNode {
   row: NodeRow;

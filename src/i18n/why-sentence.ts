@@ -3,9 +3,9 @@
  * contains, and says so if the record may still change.
  */
 
-import { formatSpan } from "../../i18n/format.ts";
-import type { Translate } from "../../i18n/messages.ts";
-import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
+import type { Why } from "../lib/diagnostics/leader-change/explain.ts";
+import { formatSpan } from "./format.ts";
+import type { Translate } from "./messages.ts";
 
 type WhyUpdate = { readonly why: Why; readonly refined: boolean };
 

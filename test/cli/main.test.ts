@@ -1,0 +1,91 @@
+/** The command table: which command the arguments select, and what each command loads. */
+import { build, type Plugin } from "esbuild";
+import { describe, expect, test } from "vitest";
+import { FLAGS } from "../../src/cli/args/flags.ts";
+import { runCommand } from "../../src/cli/command.ts";
+import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster.ts";
+import { SENTINEL_COMMAND } from "../../src/cli/commands/sentinel.ts";
+import { loadCommand, type ProgramName } from "../../src/cli/main.ts";
+import { VERSION } from "../../src/cli/version.ts";
+import { CHAOS_LEVELS } from "../../src/lab/chaos/plan.ts";
+import { runMutantsCommand } from "./commands.ts";
+import { FakeStream } from "./fake-environment.ts";
+
+async function run(program: ProgramName, ...args: string[]) {
+  const [stdout, stderr] = [new FakeStream(), new FakeStream()];
+  const code = await runCommand(await loadCommand(program, args), { args, env: {}, stdout, stderr, nowMs: () => 0 });
+  return { code, out: stdout.text, errors: stderr.text };
+}
+
+describe.each<[ProgramName, string[], string]>([
+  ["cluster", [], "graft-cluster [options]"],
+  ["cluster", ["--sentinel"], "graft-cluster --sentinel"],
+  ["cluster", ["--scenario=a"], "graft-cluster --scenario"],
+  ["node", [], "graft-node [options]"],
+  ["kv", [], "graft-kv COMMAND"],
+  ["members", [], "graft-members COMMAND"],
+  ["simulate", [], "--no-shrink"],
+  ["simulate", ["--model"], "--depth D   maximum"],
+  ["simulate", ["--replay", "a"], "--replay FILE  replay"],
+  ["simulate", ["--sum"], "print the total"],
+  ["simulate", ["--scenario", "a"], "Usage: npm run simulate -- --scenario"],
+])("%s %j", (program, args, helpFragment) => {
+  test("prints its help in both languages", async () => {
+    expect(await run(program, ...args, "--help")).toEqual({
+      code: 0,
+      out: expect.stringContaining(helpFragment),
+      errors: "",
+    });
+    expect((await run(program, ...args, "-h", "--lang", "zh")).out).toMatch(/\p{Script=Han}/u);
+  });
+
+  test("prints the version", async () => {
+    expect(await run(program, ...args, "--version")).toEqual({ code: 0, out: `${VERSION}\n`, errors: "" });
+  });
+
+  test("exits with 2 for an unknown option", async () => {
+    expect(await run(program, ...args, "--bogus")).toEqual({
+      code: 2,
+      out: "",
+      errors: expect.stringContaining("--bogus"),
+    });
+  });
+});
+
+test("an option with full-width characters selects its command", async () => {
+  expect(await loadCommand("cluster", ["－－sentinel"])).toBe(SENTINEL_COMMAND);
+  expect(await loadCommand("cluster", ["--size＝３"])).toBe(CLUSTER_COMMAND);
+});
+
+test("the help of --chaos lists the lab's levels", () => {
+  expect(FLAGS.find(({ name }) => name === "chaos")?.value).toBe(CHAOS_LEVELS.join("|"));
+});
+
+test.each([
+  [[], "needs a checkout"],
+  [["--lang", "zh"], "源码仓库"],
+  [["--lang=zh"], "源码仓库"],
+])("--mutants %j without the runner says that it needs a checkout", async (args, message) => {
+  const [stdout, stderr] = [new FakeStream(), new FakeStream()];
+  const runner = new URL("./no-such-runner.mjs", import.meta.url);
+  expect(await runMutantsCommand({ args: ["--mutants", ...args], stdout, stderr, runner })).toBe(2);
+  expect(stderr.text).toContain(message);
+});
+
+const withoutLazyImports: Plugin = {
+  name: "without-lazy-imports",
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /./ }, ({ kind }) => (kind === "dynamic-import" ? { external: true } : null)),
+};
+
+test.each(["kv", "members"])("%s loads nothing of the lab", async (name) => {
+  const { metafile } = await build({
+    entryPoints: ["src/cli/main.ts", `src/cli/commands/${name}.ts`],
+    ...{ bundle: true, write: false, metafile: true, outdir: "unused", format: "esm", platform: "node" },
+    plugins: [withoutLazyImports],
+    packages: "external",
+  });
+  const inputs = Object.keys(metafile.inputs);
+  expect(inputs).toContain(`src/cli/args/${name}-arguments.ts`);
+  expect(inputs.filter((path) => path.startsWith("src/lab/"))).toEqual([]);
+});
