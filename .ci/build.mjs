@@ -1,81 +1,96 @@
-// Builds dist/: one file per command line, worker and public door, what V8 makes of them, and the declarations.
-//   node .ci/build.mjs                 all of it
-//   node .ci/build.mjs --bundles       the files alone (quick)
+// Builds dist/.
+//   node .ci/build.mjs                 the whole package
+//   node .ci/build.mjs --bundles       only the ES modules, which is all that tests and commands need
 //   node .ci/build.mjs --proto         generates src/lib/wire/generated from proto/
-//   node .ci/build.mjs --check-proto   fails where that code is not what proto/ gives
-import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
-import { createRequire } from "node:module";
+//   node .ci/build.mjs --check-proto   fails if the generated code is out of date
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { fileURLToPath } from "node:url";
-import { bundle } from "./bundles.mjs";
-import { compilePrograms } from "./compile.mjs";
+import { bundleViolations } from "./bundle-rules.mjs";
+import { bundleCommonJs, bundleModules, PACKAGE_ENTRIES } from "./bundles.mjs";
+import { thirdPartyNotices } from "./notices.mjs";
+import { ROOT, readJson, runTool, withScratchFolder } from "./project.mjs";
+import { withoutDependencies } from "./source-maps.mjs";
 
-const root = fileURLToPath(new URL("..", import.meta.url));
-const generated = join(root, "src/lib/wire/generated");
-process.chdir(root);
+const DIST = join(ROOT, "dist");
+const GENERATED = join(ROOT, "src/lib/wire/generated");
+const DASHBOARD_FILES = ["page.html", "page.css", "page.js"];
+const CHUNK = /-[A-Z0-9]{8}\.js(\.map)?$/;
 
-/** Runs a package's command with this Node.js. The entries of node_modules/.bin are shell scripts on Windows. */
-function run(name, command, args) {
-  const manifest = createRequire(import.meta.url).resolve(`${name}/package.json`);
-  const { bin } = JSON.parse(readFileSync(manifest, "utf8"));
-  execFileSync(process.execPath, [join(dirname(manifest), bin[command]), ...args], { stdio: "inherit" });
-}
+const { version } = readJson(join(ROOT, "package.json"));
 
-/** The arguments of pbjs, the last of which names the file that it writes. */
-function generate(folder) {
-  const pbjsArguments = JSON.parse(readFileSync("src/lib/wire/generate-arguments.json", "utf8"));
+function generateProto(folder) {
+  const pbjsArguments = readJson(join(ROOT, "src/lib/wire/generate-arguments.json"));
+  // The last argument names the file that pbjs writes.
   const output = pbjsArguments.pop();
-  run("protobufjs-cli", "pbjs", [...pbjsArguments, join(folder, basename(output))]);
+  runTool("protobufjs-cli", "pbjs", [...pbjsArguments, join(folder, basename(output))]);
 }
 
-function checkProto() {
-  const folder = mkdtempSync(join(root, "node_modules/.proto-"));
-  try {
-    generate(folder);
-    for (const name of readdirSync(folder)) {
-      if (readFileSync(join(folder, name), "utf8") === readFileSync(join(generated, name), "utf8")) continue;
-      process.stderr.write(`src/lib/wire/generated/${name} is not what proto/ gives: run npm run proto\n`);
-      process.exitCode = 1;
-    }
-  } finally {
-    rmSync(folder, { recursive: true });
+function checkProto(folder) {
+  generateProto(folder);
+  for (const name of readdirSync(folder)) {
+    if (readFileSync(join(folder, name), "utf8") === readFileSync(join(GENERATED, name), "utf8")) continue;
+    process.stderr.write(`src/lib/wire/generated/${name} does not match proto/. Run "npm run proto".\n`);
+    process.exitCode = 1;
   }
 }
 
-/** Written aside and renamed, so that a process which starts meanwhile, or another build, finds the old one or the new one. */
-async function buildBundles() {
-  const { version } = JSON.parse(readFileSync("package.json", "utf8"));
-  mkdirSync("dist", { recursive: true });
-  const aside = mkdtempSync("dist/.next-");
-  const files = await bundle(version, { outdir: aside });
-  mkdirSync("dist/workers", { recursive: true });
-  mkdirSync("dist/examples", { recursive: true });
-  for (const file of files) renameSync(file, join("dist", relative(aside, file)));
-  rmSync(aside, { recursive: true, force: true });
-  mkdirSync("dist/dashboard", { recursive: true });
-  for (const file of ["page.html", "page.css", "page.js"])
-    copyFileSync(`src/lab/dashboard/${file}`, `dist/dashboard/${file}`);
+/** A file of the build is [path in dist/, text]. */
+const filesOf = ({ outputFiles }) =>
+  outputFiles.map(({ path, text }) => [relative(DIST, path), path.endsWith(".map") ? withoutDependencies(text) : text]);
+
+const dashboardFiles = () =>
+  DASHBOARD_FILES.map((name) => [join("dashboard", name), readFileSync(join(ROOT, "src/lab/dashboard", name), "utf8")]);
+
+/** Returns the files that only users of the package need: the CommonJS entries, the declarations and the licence notices. */
+async function packageFiles(metafile) {
+  // api-extractor takes a second to load, which the quick build should not pay.
+  const { declarationFiles } = await import("./declarations.mjs");
+  const entries = Object.keys(PACKAGE_ENTRIES);
+  const valueNames = Object.fromEntries(entries.map((name) => [name, metafile.outputs[`dist/${name}.js`].exports]));
+  return [
+    ...filesOf(await bundleCommonJs(version, { outfile: join(DIST, "entries.cjs"), write: false })),
+    ...entries.map((name) => [`${name}.cjs`, commonJsEntry(name, valueNames[name])]),
+    ...(await declarationFiles(valueNames)),
+    ["THIRD-PARTY-NOTICES.txt", thirdPartyNotices(metafile)],
+  ];
 }
 
-const declarations = () =>
-  run("typescript", "tsc", [
-    "-p",
-    "tsconfig.json",
-    "--declaration",
-    "--emitDeclarationOnly",
-    "--outDir",
-    "dist/types",
-    "--noCheck",
-  ]);
+/** Each name has an assignment of its own, so that Node and bundlers can find the exports without running the file. */
+const commonJsEntry = (entry, names) =>
+  `"use strict";\nconst entry = require("./entries.cjs").${entry}();\n` +
+  `Object.defineProperty(exports, "__esModule", { value: true });\n` +
+  names.map((name) => `exports.${name} = entry.${name};\n`).join("");
+
+/**
+ * Writes `files` to dist/, and then removes the other files for which `isOwned` is true. Tests may start a command during a
+ * build, so each file is replaced by a rename, and the chunks are written before the entries that import them.
+ */
+function install(files, isOwned) {
+  const chunksFirst = files.toSorted(([a], [b]) => Number(CHUNK.test(b)) - Number(CHUNK.test(a)));
+  for (const [name, text] of chunksFirst) {
+    const path = join(DIST, name);
+    if (existsSync(path) && readFileSync(path, "utf8") === text) continue;
+    const temporary = `${path}.${process.pid}.tmp`;
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(temporary, text, { mode: text.startsWith("#!") ? 0o755 : 0o644 });
+    renameSync(temporary, path);
+  }
+  const current = new Set(files.flatMap(([name]) => [name, dirname(name)]));
+  for (const name of readdirSync(DIST, { recursive: true }))
+    if (!current.has(name) && !name.endsWith(".tmp") && isOwned(name))
+      rmSync(join(DIST, name), { recursive: true, force: true });
+}
+
+async function build({ isWholePackage }) {
+  const modules = await bundleModules(version, { outdir: DIST, write: false });
+  const violations = bundleViolations(modules.metafile);
+  if (violations.length > 0) throw new Error(`The bundles break the import rules:\n${violations.join("\n")}`);
+  const files = [...filesOf(modules), ...dashboardFiles()];
+  if (isWholePackage) install([...files, ...(await packageFiles(modules.metafile))], () => true);
+  else install(files, (name) => CHUNK.test(name));
+}
 
 const [task] = process.argv.slice(2);
-if (task === "--proto") generate(generated);
-else if (task === "--check-proto") checkProto();
-else {
-  await buildBundles();
-  if (task !== "--bundles") {
-    declarations();
-    await compilePrograms("dist");
-  }
-}
+if (task === "--proto") generateProto(GENERATED);
+else if (task === "--check-proto") await withScratchFolder(checkProto);
+else await build({ isWholePackage: task !== "--bundles" });

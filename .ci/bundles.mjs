@@ -1,106 +1,113 @@
-// What is bundled, and how: for the build, and for builds with a known bug in them.
-import { mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+// The esbuild configuration. The build uses it, and so does the mutant runner, which adds a plugin that changes the sources.
+import { readdirSync } from "node:fs";
+import { basename } from "node:path";
 import { build } from "esbuild";
+import { ROOT } from "./project.mjs";
 
-/** Node loads them as they are. */
-const MODULES = {
-  index: "src/index.ts",
-  simulate: "src/cli/bin/simulate.ts",
-  bench: "bench/main.ts",
-  "examples/graft-example": "examples/graft-example.ts",
-  "workers/simulation": "workers/simulation.ts",
-};
+/** The entries of the package: the file name in dist/, without its extension, and the source file. */
+export const PACKAGE_ENTRIES = { index: "src/index.ts", lab: "src/lab/index.ts" };
 
-/** `src/cli/bin/program.ts` loads them, which saves compiling. They are scripts, since for modules Node 20 has no way to do so. */
-const COMMANDS = {
-  cluster: "src/cli/bin/cluster.ts",
-  node: "src/cli/bin/node.ts",
-  kv: "src/cli/bin/kv.ts",
-  members: "src/cli/bin/members.ts",
-};
-const WORKERS = { "workers/raft-node": "workers/raft-node.ts", "workers/broker": "workers/broker.ts" };
-const PROGRAMS = { ...COMMANDS, ...WORKERS };
+const COMMANDS = ["cluster", "node", "kv", "members", "simulate"];
 
-const SHARED = {
-  // piscina starts a worker file of its own, which it looks for beside itself; the others draw what benchmarks have measured,
-  // and are not there where the package is installed for use.
-  external: ["piscina", "echarts", "@resvg/resvg-js", "dejavu-fonts-ttf"],
-  bundle: true,
-  platform: "node",
-  target: "node20.15",
-  sourcemap: "linked",
-  metafile: true,
-  logLevel: "warning",
-};
+const workerEntries = () =>
+  readdirSync(`${ROOT}/workers`)
+    .filter((file) => file.endsWith(".ts"))
+    .map((file) => [`workers/${basename(file, ".ts")}`, `workers/${file}`]);
 
-/** A third of the NATS client is for JetStream, which nothing here asks for: each thread would load it. */
+/** JetStream is a third of the NATS client. No code here uses it, and every thread would load it. */
 const withoutJetStream = {
   name: "without-jetstream",
-  setup: (options) =>
-    options.onLoad({ filter: /[\\/]nats[\\/]lib[\\/]jetstream[\\/]\w+\.js$/ }, () => ({ contents: "" })),
+  setup: (bundler) =>
+    bundler.onLoad({ filter: /[\\/]nats[\\/]lib[\\/]jetstream[\\/]\w+\.js$/ }, () => ({ contents: "" })),
 };
 
-const definitions = (version) => ({
-  __GRAFT_VERSION__: JSON.stringify(version),
-  // `nats` asks whether it is there. It always is; but Node loads its web streams when it is asked for, 3 ms in each thread.
-  "globalThis.ReadableStream": "Object",
-});
+/**
+ * A command starts as a launcher that enables Node's compile cache (Node 22.8 and later) and then imports the command. The
+ * import is dynamic because Node compiles static imports before it runs any code. Worker threads find the cache through the
+ * environment variable.
+ */
+const launcher = (command) => `#!/usr/bin/env node
+import nodeModule from "node:module";
+const directory = nodeModule.enableCompileCache?.().directory;
+if (directory !== undefined) process.env.NODE_COMPILE_CACHE ??= directory;
+await import("./src/cli/bin/${command}.ts");
+`;
 
-const moduleOptions = (version) => ({
-  ...SHARED,
-  entryPoints: MODULES,
+const launchers = {
+  name: "launchers",
+  setup(bundler) {
+    bundler.onResolve({ filter: /^launcher:/ }, ({ path }) => ({ path: path.split(":")[1], namespace: "launcher" }));
+    bundler.onLoad({ filter: /./, namespace: "launcher" }, ({ path }) => ({
+      contents: launcher(path),
+      resolveDir: ROOT,
+    }));
+  },
+};
+
+/** Returns the options for one ES module that runs in Node. `plugins` take precedence over the build's own. */
+export const moduleOptions = (version, plugins = []) => ({
+  absWorkingDir: ROOT,
+  bundle: true,
   format: "esm",
-  define: definitions(version),
-  // Some dependencies are CommonJS and ask for Node's own modules by require.
+  platform: "node",
+  target: "node20.15",
+  // piscina starts a worker file that lies beside its own code. The others draw benchmark charts and are development dependencies.
+  external: ["piscina", "echarts", "@resvg/resvg-js", "dejavu-fonts-ttf"],
+  define: {
+    __GRAFT_VERSION__: JSON.stringify(version),
+    // `nats` only tests whether ReadableStream exists, but reading the global makes Node load its web streams in every thread.
+    "globalThis.ReadableStream": "Object",
+  },
+  // Some dependencies are CommonJS modules and load Node's modules with require().
   banner: {
     js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);',
   },
+  plugins: [...plugins, withoutJetStream],
+  logLevel: "warning",
 });
 
 /**
- * As a script, the code is a function that wants to be called; where Node loads it as a module, it runs. By the parenthesis
- * before `function`, V8 knows that it will be called, and does not read a megabyte twice.
+ * Bundles the package entries, commands and workers as ES modules that share chunks, so that a thread has one copy of each class.
+ * All chunks lie directly in `outdir`, because the code finds workers and assets relative to `import.meta.url`.
+ * `options` are further esbuild options and include `outdir`. Returns esbuild's result.
  */
-const codeOptions = (version) => ({
-  ...SHARED,
-  entryPoints: Object.fromEntries(Object.entries(PROGRAMS).map(([name, source]) => [`${name}.code`, source])),
-  outExtension: { ".js": ".cjs" },
-  format: "cjs",
-  define: { ...definitions(version), "import.meta.url": "__url" },
-  banner: {
-    js: `(typeof module === "undefined" ? (run) => run : (run) => run(require, __filename, (url) => import(url)))(
-(function (require, __filename, __import) {
-"use strict";
-const __url = require("node:url").pathToFileURL(__filename).href;`,
-  },
-  footer: { js: "}));" },
-});
+export function bundleModules(version, { plugins = [], ...options }) {
+  const shared = moduleOptions(version, plugins);
+  return build({
+    ...shared,
+    entryPoints: {
+      ...PACKAGE_ENTRIES,
+      ...Object.fromEntries(COMMANDS.map((command) => [command, `launcher:${command}`])),
+      ...Object.fromEntries(workerEntries()),
+      bench: "bench/main.ts",
+      "examples/graft-example": "examples/graft-example.ts",
+    },
+    splitting: true,
+    chunkNames: "[name]-[hash]",
+    sourcemap: "linked",
+    sourcesContent: false,
+    metafile: true,
+    plugins: [...shared.plugins, launchers],
+    ...options,
+  });
+}
 
-const starterOptions = {
-  ...SHARED,
-  entryPoints: Object.fromEntries(Object.keys(PROGRAMS).map((name) => [name, "src/cli/bin/program.ts"])),
-  outExtension: { ".js": ".cjs" },
-  format: "cjs",
-  define: { "import.meta.filename": "__filename" },
-};
-
-/** What a user starts is a module by its name, and Node takes 5 ms to show a module what `src/cli/bin/program.ts` needs. */
-const commandText = (name) => `#!/usr/bin/env node
-import { createRequire } from "node:module";
-
-createRequire(import.meta.url)("./${name}.cjs");
-`;
-
-/** `version`: of the program; `options`: more of esbuild's, with `outdir`. Gives the files that were written. */
-export async function bundle(version, { plugins = [], ...others }) {
-  const options = { ...others, plugins: [withoutJetStream, ...plugins] };
-  const wanted = [moduleOptions(version), codeOptions(version), starterOptions];
-  const built = await Promise.all(wanted.map((each) => build({ ...each, ...options })));
-  const { outdir } = options;
-  mkdirSync(outdir, { recursive: true });
-  const commands = Object.keys(COMMANDS).map((name) => join(outdir, `${name}.js`));
-  for (const [place, name] of Object.keys(COMMANDS).entries())
-    writeFileSync(commands[place], commandText(name), { mode: 0o755 });
-  return [...built.flatMap(({ metafile }) => Object.keys(metafile.outputs)), ...commands];
+/**
+ * Bundles the package entries for require(), which cannot load an ES module before Node 20.19. esbuild cannot split CommonJS, so
+ * both entries are in one file. That file exports one function for each entry, which evaluates the entry's code and returns it.
+ */
+export function bundleCommonJs(version, options) {
+  const shared = moduleOptions(version);
+  const entries = Object.entries(PACKAGE_ENTRIES).map(
+    ([name, file]) => `exports.${name} = () => require("./${file}");`,
+  );
+  return build({
+    ...shared,
+    stdin: { contents: entries.join("\n"), resolveDir: ROOT },
+    format: "cjs",
+    define: { ...shared.define, "import.meta.url": "__url" },
+    banner: { js: '"use strict"; const __url = require("node:url").pathToFileURL(__filename).href;' },
+    metafile: true,
+    ...options,
+  });
 }

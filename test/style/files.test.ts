@@ -1,14 +1,14 @@
-/** No dead file, and no file without its law written above it. */
+/** Checks that no source file is unused, and that every file begins with a comment that says what it is for. */
 import { describe, expect, test } from "vitest";
 import { importsOf, isGenerated, type Source, sourcesUnder } from "./sources.ts";
 
 const isEntry = (path: string): boolean =>
   /^(workers\/|bench\/main\.ts$|src\/lab\/dashboard\/page\.js$|src\/cli\/bin\/|src\/(lab\/)?index\.ts$)/.test(path);
 
-/** Parts of the house that stand ready for other worlds than a live one; tests and simulators put them in. */
+/** In-memory implementations of ports, which only tests may import. */
 const STAND_INS = ["src/lab/memory/memory-file-system.ts", "src/lab/memory/memory-transport.ts"];
 
-/** A declaration belongs to the file that it declares, or, where there is none, to the compiler. */
+/** The compiler reads declaration files without an import. */
 const isDeclaration = (path: string): boolean => path.endsWith(".d.ts");
 
 function unreached(sources: readonly Source[], entries: readonly string[]): string[] {
@@ -27,7 +27,7 @@ function unreached(sources: readonly Source[], entries: readonly string[]): stri
 describe("dead files", () => {
   const sources = sourcesUnder("src", "workers", "bench");
 
-  test("there are none: every file is reached from a command, the public door, or a worker", () => {
+  test("there are none: every file is reached from a command, a package entry, or a worker", () => {
     const entries = sources.map(({ path }) => path).filter(isEntry);
     expect(entries.length).toBeGreaterThan(2);
     expect(unreached(sources, [...entries, ...STAND_INS])).toEqual([]);
@@ -43,18 +43,18 @@ describe("dead files", () => {
     expect(missing).toEqual([]);
   });
 
-  test("the stand-ins are there, and need standing in for", () => {
+  test("the listed stand-ins exist", () => {
     expect(sources.map(({ path }) => path)).toEqual(expect.arrayContaining(STAND_INS));
   });
 
   test("a file that only a dead file imports is dead", () => {
-    const house = [
+    const files = [
       { path: "src/index.ts", text: 'import "./used.ts";' },
       { path: "src/used.ts", text: "" },
       { path: "src/dead.ts", text: 'import "./deader.ts";' },
       { path: "src/deader.ts", text: "" },
     ];
-    expect(unreached(house, ["src/index.ts"])).toEqual(["src/dead.ts", "src/deader.ts"]);
+    expect(unreached(files, ["src/index.ts"])).toEqual(["src/dead.ts", "src/deader.ts"]);
   });
 });
 
@@ -67,7 +67,7 @@ describe("every file opens with a doc comment", () => {
   });
 
   test("a plain comment, or one further down, is none", () => {
-    expect(opens({ path: "x", text: "/* law */\nimport x;\n\n/** late */" })).toBe(false);
-    expect(opens({ path: "x", text: "#!/usr/bin/env node\n/** law */" })).toBe(true);
+    expect(opens({ path: "x", text: "/* head */\nimport x;\n\n/** late */" })).toBe(false);
+    expect(opens({ path: "x", text: "#!/usr/bin/env node\n/** head */" })).toBe(true);
   });
 });

@@ -1,0 +1,38 @@
+// Checks esbuild's metafile for the rules that the import statements alone do not show.
+import { readFileSync } from "node:fs";
+import { join, posix } from "node:path";
+import { ROOT } from "./project.mjs";
+
+/** Returns the source files in `entry` and in every chunk that it loads through imports of the given kinds. */
+function sourcesLoadedBy(outputs, entry, importKinds) {
+  const files = new Set([entry]);
+  for (const file of files)
+    for (const { path, kind, external } of outputs[file].imports)
+      if (!external && importKinds.includes(kind)) files.add(path);
+  return [...files].flatMap((file) => Object.keys(outputs[file].inputs));
+}
+
+const labFilesIn = (outputs, entry, importKinds) =>
+  sourcesLoadedBy(outputs, entry, importKinds)
+    .filter((source) => source.startsWith("src/lab/"))
+    .map((source) => `${entry} loads the lab file ${source}.`);
+
+/** Code in src/ finds files relative to `import.meta.url` and assumes that its bundle lies directly in dist/. */
+const misplacedFiles = (outputs) =>
+  Object.entries(outputs)
+    .filter(([file]) => posix.dirname(file) !== "dist")
+    .flatMap(([file, { inputs }]) =>
+      Object.keys(inputs)
+        .filter((source) => source.startsWith("src/"))
+        .filter((source) => readFileSync(join(ROOT, source), "utf8").includes("import.meta.url"))
+        .map(
+          (source) => `${source} uses import.meta.url, but was bundled into ${file}, which is not directly in dist/.`,
+        ),
+    );
+
+/** Returns one sentence for each violation. */
+export const bundleViolations = ({ outputs }) => [
+  ...labFilesIn(outputs, "dist/workers/raft-node.js", ["import-statement", "dynamic-import"]),
+  ...labFilesIn(outputs, "dist/index.js", ["import-statement"]),
+  ...misplacedFiles(outputs),
+];

@@ -1,0 +1,79 @@
+// Packs the built package and uses the tarball the way a user would: from ES modules, CommonJS, strict TypeScript and the shell.
+// Run `npm run build` first. Installing the tarball needs the npm registry or npm's cache.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { copyFileSync, cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { ROOT, readJson, runTool } from "./project.mjs";
+
+const PACKED_BYTES_MAX = 2_500_000;
+const TIMEOUT_MS = 180_000;
+
+const step = (text) => process.stdout.write(`== ${text}\n`);
+
+const node = (cwd, ...args) =>
+  execFileSync(process.execPath, args, { cwd, encoding: "utf8", timeout: TIMEOUT_MS, stdio: ["ignore", "pipe", 2] });
+
+function npm(cwd, ...args) {
+  assert(process.env.npm_execpath, 'Start this script with "npm run check:package".');
+  return node(cwd, process.env.npm_execpath, ...args);
+}
+
+/** Returns the path of the tarball. */
+function pack(folder) {
+  const [{ filename, size, files }] = JSON.parse(
+    npm(ROOT, "pack", "--json", "--ignore-scripts", "--pack-destination", folder),
+  );
+  step(`${filename}: ${size} bytes, ${files.length} files`);
+  assert(size < PACKED_BYTES_MAX, `The tarball must be smaller than ${PACKED_BYTES_MAX} bytes.`);
+  const paths = files.map(({ path }) => path);
+  assert(paths.includes("dist/THIRD-PARTY-NOTICES.txt"), "The licence notices are missing.");
+  const mapped = paths.filter((path) => path.endsWith(".map")).flatMap((path) => readJson(join(ROOT, path)).sources);
+  const dependencies = mapped.filter((source) => source.includes("node_modules"));
+  assert.deepEqual(dependencies, [], "The source maps must not cover dependencies.");
+  return join(folder, filename);
+}
+
+function installInto(project, tarball) {
+  cpSync(join(ROOT, "test/package"), project, { recursive: true });
+  writeFileSync(join(project, "package.json"), JSON.stringify({ private: true }));
+  const nodeTypes = `@types/node@${readJson(join(ROOT, "node_modules/@types/node/package.json")).version}`;
+  npm(project, "install", "--prefer-offline", "--no-audit", "--no-fund", tarball, nodeTypes);
+}
+
+function useFromJavaScript(project) {
+  step("ES modules");
+  node(project, "import.mjs");
+  step("CommonJS");
+  // Node 20.15 cannot require an ES module, so newer versions must not do it either.
+  node(project, ...(process.features.require_module ? ["--no-experimental-require-module"] : []), "require.cjs");
+}
+
+function useFromTypeScript(project) {
+  step("strict TypeScript without skipLibCheck");
+  copyFileSync(join(project, "types.mts"), join(project, "types-commonjs.cts"));
+  runTool("typescript", "tsc", ["-p", "tsconfig.strict.json"], project);
+  step("the connection type of nats 2.x");
+  runTool("typescript", "tsc", ["-p", "tsconfig.nats.json"], project);
+}
+
+function runCluster(project) {
+  step("graft-cluster --size 3");
+  const output = npm(project, "exec", "--no", "--", "graft-cluster", "--size", "3", "--duration", "5s", "--json");
+  assert.match(output, /"type":"leaderChange"/);
+}
+
+const folder = mkdtempSync(join(tmpdir(), "graft-package-"));
+try {
+  const tarball = pack(folder);
+  runTool("publint", "publint", ["run", tarball, "--strict"]);
+  runTool("@arethetypeswrong/cli", "attw", [tarball, "--no-definitely-typed", "--format", "ascii"]);
+  const project = join(folder, "project");
+  installInto(project, tarball);
+  useFromJavaScript(project);
+  useFromTypeScript(project);
+  runCluster(project);
+} finally {
+  rmSync(folder, { recursive: true, force: true });
+}
