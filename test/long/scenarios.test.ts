@@ -1,4 +1,4 @@
-/** Each scenario passes, and fails with the bug that it guards against: a mutant a row of the table in test/scenarios. */
+/** Each scenario passes with further seeds, and fails with every mutant that names it in test/mutants/catalogue. */
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -7,14 +7,7 @@ import { expect, test } from "vitest";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 import { simulateScenario } from "../../src/lab/simulator/script.ts";
 
-interface Played {
-  readonly scenario: string;
-  /** null: none was put in. */
-  readonly mutant: string | null;
-  readonly isRight: boolean;
-}
-
-const hunt = fileURLToPath(new URL("../../.ci/mutants.mjs", import.meta.url));
+const runner = fileURLToPath(new URL("../mutants/run.mjs", import.meta.url));
 
 test("each scenario passes whatever messages and disks take: with two other seeds", {
   timeout: 600_000,
@@ -31,11 +24,10 @@ test("each scenario passes whatever messages and disks take: with two other seed
   expect(failures).toEqual([]);
 });
 
-test("each scenario passes, and fails with each bug that its row names", { timeout: 900_000 }, async () => {
-  const args = [hunt, "--mutants", "--scenarios", "--json"];
+test("each scenario passes, and fails with each mutant that names it", { timeout: 900_000 }, async () => {
+  const args = [runner, "--kind", "scenario", "--json"];
   const { stdout } = await promisify(execFile)(process.execPath, args).catch((error: { stdout: string }) => error);
-  const { scenarios }: { scenarios: readonly Played[] } = JSON.parse(stdout);
-  expect(scenarios.filter(({ mutant }) => mutant === null).length).toBeGreaterThanOrEqual(25);
-  expect(scenarios.filter(({ mutant }) => mutant !== null).length).toBeGreaterThanOrEqual(25);
-  expect(scenarios.filter(({ isRight }) => !isRight)).toEqual([]);
+  const { mutants }: { mutants: readonly { caught: boolean }[] } = JSON.parse(stdout);
+  expect(mutants.length).toBeGreaterThanOrEqual(50);
+  expect(mutants.filter(({ caught }) => !caught)).toEqual([]);
 });

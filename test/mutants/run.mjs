@@ -1,121 +1,139 @@
-// Takes out one safety rule at a time, and expects the test that guards it to fail.
-//   node test/mutants/run.mjs                 all of mutants.txt; prints a table and exits 1 where a mutant survives
-//   node test/mutants/run.mjs "scenario 3"    only rows whose heading contains these words
-//   node test/mutants/run.mjs --json          one object a row, then a summary
-//   node test/mutants/run.mjs --check         only whether the table still fits the sources
-//   node test/mutants/run.mjs --jobs 1        so many at a time; by default half the cores
-// The sources are never touched: each job works on a copy in a temporary folder.
-import { spawn } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { availableParallelism, tmpdir } from "node:os";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { parseArgs } from "node:util";
-import { mutated, parseTable } from "./table.mjs";
+// Puts each known bug of the catalogue into the code, one at a time, and checks that the named test, seed, scenario or chaos run
+// catches it. Exits with code 1 if a mutant survives or does not fit the code. See docs/mutants.md.
+import { spawnSync } from "node:child_process";
+import { rmSync } from "node:fs";
+import { withScratchFolder } from "../../.ci/project.mjs";
+import { misfits, readCatalogue, writeSeed } from "./catalogue.mjs";
+import { Catchers } from "./catchers.mjs";
+import { parseOptions, requireOneOf, USAGE, UsageError } from "./options.mjs";
+import { killChildren, lastJsonLine, mapConcurrently, runNode } from "./processes.mjs";
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-/** A mutant may send a test round in circles: one that has not ended by then is caught as well. */
-const RUN_MS_MAX = 120_000;
+const UNCHANGED = { name: "unchanged", edits: [] };
 
-const { values: flags, positionals: words } = parseArgs({
-  allowPositionals: true,
-  options: {
-    json: { type: "boolean", default: false },
-    check: { type: "boolean", default: false },
-    jobs: { type: "string", default: String(Math.max(1, Math.floor(availableParallelism() / 2))) },
-  },
-});
-const say = (line) => process.stdout.write(`${line}\n`);
+const print = (line) => process.stdout.write(`${line}\n`);
 
-function newCopy() {
-  const folder = mkdtempSync(join(tmpdir(), "graft-mutants-"));
-  for (const name of ["src", "test", "package.json", "tsconfig.json"])
-    cpSync(join(ROOT, name), join(folder, name), { recursive: true });
-  symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
-  return folder;
+/** Returns the selected mutants, each with only its catchers of the selected kinds. */
+function select(catalogue, { names, words, kinds }) {
+  const known = catalogue.map(({ name }) => name);
+  for (const name of names ?? []) requireOneOf("only", name, known);
+  const selected = catalogue
+    .filter(({ name }) => names?.includes(name) ?? true)
+    .filter(({ area, name, description }) => words.every((word) => `${area} ${name} ${description}`.includes(word)))
+    .map((mutant) => ({ ...mutant, catchers: mutant.catchers.filter(({ kind }) => kinds.includes(kind)) }))
+    .filter(({ catchers }) => catchers.length > 0);
+  if (selected.length === 0)
+    throw new UsageError(`No selected mutant has a catcher of the kind ${kinds.join(" or ")}.`);
+  return selected;
 }
 
-/** The names of the tests in `testFiles` that fail in `folder`; whether vitest came to an end; whether there is no program to test. */
-async function failures(folder, testFiles) {
-  const output = join(folder, "result.json");
-  rmSync(output, { force: true });
-  const vitest = join(ROOT, "node_modules/vitest/vitest.mjs");
-  const options = ["--config", "test/mutants/vitest.config.ts", "--reporter=json", `--outputFile=${output}`];
-  const child = spawn(process.execPath, [vitest, "run", ...options, ...testFiles], { cwd: folder, stdio: "ignore" });
-  const timer = setTimeout(() => child.kill("SIGKILL"), RUN_MS_MAX);
-  const [, signal] = await new Promise((resolve) => child.once("exit", (...end) => resolve(end)));
-  clearTimeout(timer);
-  if (signal !== null) return { ended: false, broken: false, failed: [] };
-  const { testResults, numTotalTests } = JSON.parse(readFileSync(output, "utf8"));
-  const failed = testResults.flatMap(({ assertionResults }) =>
-    assertionResults.filter(({ status }) => status === "failed"),
-  );
-  const isBroken = ({ failureMessages }) => failureMessages.some((text) => /^(Reference|Syntax)Error/.test(text));
-  const broken = numTotalTests === 0 || failed.some(isBroken);
-  return { ended: true, broken, failed: failed.map(({ fullName }) => fullName) };
-}
-
-async function tryOut(folder, row) {
-  const startedMs = performance.now();
-  const originals = [...mutated(folder, row)].map(([file, text]) => {
-    const path = join(folder, file);
-    const original = readFileSync(path, "utf8");
-    writeFileSync(path, text);
-    return { path, original };
-  });
-  const { ended, failed, broken } = await failures(folder, [row.testFile]);
-  for (const { path, original } of originals) writeFileSync(path, original);
-  const caughtBy = failed.filter((name) => name.includes(row.words));
-  const caught = !broken && (!ended || caughtBy.length > 0);
-  const ms = Math.round(performance.now() - startedMs);
-  return { ...row, caught, ended, broken, caughtBy, alsoFailed: failed.length - caughtBy.length, ms };
-}
-
-function tell(result) {
-  if (flags.json) return say(JSON.stringify(result));
-  const { guards, rule, caught, ended, broken, caughtBy, alsoFailed, testFile, ms } = result;
-  const others = alsoFailed > 0 ? `, and ${alsoFailed} more` : "";
-  const by = !ended ? `${testFile}, which never ended` : `${testFile} > ${caughtBy[0]}${others}`;
-  const not = broken ? "**NO PROGRAM**, which proves nothing:" : "**SURVIVED**";
-  say(`| ${guards} | ${rule} | ${caught ? by : `${not} ${testFile} > ${result.words}${others}`} | ${ms} ms |`);
-}
-
-async function soundAtFirst(folder, rows) {
-  const { ended, failed, broken } = await failures(folder, [...new Set(rows.map(({ testFile }) => testFile))]);
-  if (broken) throw new Error("no test runs: does test/mutants/vitest.config.ts include these files?");
-  if (!ended || failed.length > 0) throw new Error(`the tests fail with all rules in place: ${failed.join("; ")}`);
-}
-
-async function runAll(rows) {
-  const folders = Array.from({ length: Math.min(Number(flags.jobs), rows.length) }, newCopy);
-  try {
-    await soundAtFirst(folders[0], rows);
-    if (!flags.json) say("| guards | rule taken out | caught by | took |\n|---|---|---|---|");
-    const waiting = [...rows];
-    const results = [];
-    const work = async (folder) => {
-      for (let row = waiting.shift(); row !== undefined; row = waiting.shift()) {
-        const result = await tryOut(folder, row);
-        results.push(result);
-        tell(result);
-      }
-    };
-    await Promise.all(folders.map(work));
-    return results;
-  } finally {
-    for (const folder of folders) rmSync(folder, { recursive: true, force: true });
+/** Runs the model check on each mutant. Returns whether it found every one. */
+async function searchModel(mutants, catchers, { depth, lang, json }) {
+  const args = ["model", "--model", "--depth", depth, "--lang", lang, ...(json ? ["--json"] : [])];
+  let allFound = true;
+  for (const mutant of mutants) {
+    if (!json) print(`${mutant.name}: ${mutant.description}`);
+    const { status } = spawnSync(process.execPath, [await catchers.simulator(mutant), ...args], { stdio: "inherit" });
+    allFound &&= status === 1;
   }
+  return allFound;
 }
 
-const table = parseTable(readFileSync(new URL("mutants.txt", import.meta.url), "utf8"));
-const rows = table.filter(({ guards, rule }) => words.every((word) => `${guards} ${rule}`.includes(word)));
-for (const row of rows) mutated(ROOT, row);
-if (rows.length === 0) throw new Error(`no row of the table matches ${words.join(" ")}`);
-if (flags.check) say(`${rows.length} mutants fit the sources`);
-else {
-  const results = await runAll(rows);
-  const survivors = results.filter(({ caught }) => !caught).length;
-  const summary = { mutants: results.length, caught: results.length - survivors, survivors };
-  say(flags.json ? JSON.stringify(summary) : `\n${summary.caught} of ${summary.mutants} mutants caught`);
-  process.exitCode = survivors === 0 ? 0 : 1;
+/**
+ * Returns a function that runs a catcher on the unchanged code, because a catcher that fails there would catch any mutant. Each
+ * seed and scenario runs once, and so does each test file, with all the titles that `mutants` name in it.
+ */
+function baselineRunner(catchers, mutants) {
+  const results = new Map();
+  const all = mutants.flatMap((mutant) => mutant.catchers);
+  return (catcher) => {
+    const key = `${catcher.kind} ${catcher.file ?? catcher.seed}`;
+    const titles = all.filter(({ file }) => file === catcher.file).flatMap((other) => other.titles ?? []);
+    if (!results.has(key)) results.set(key, catchers.run(UNCHANGED, { ...catcher, titles }, { search: false }));
+    return results.get(key);
+  };
+}
+
+function describe({ name, kind, target, caught, outcome, detail, seed, checker }) {
+  const verdict = caught ? "caught" : outcome === "passed" ? "SURVIVED" : "INVALID";
+  const found = caught && seed !== null ? `seed ${seed}, ${checker}: ` : "";
+  return `${verdict.padEnd(8)} ${name} (${kind}: ${target})\n         ${`${found}${detail}`.slice(0, 200)}`.trimEnd();
+}
+
+/** Runs every catcher of every mutant. Returns whether all of them caught their mutant. */
+async function runCatchers(mutants, catchers, options) {
+  const runBaseline = baselineRunner(catchers, mutants);
+  const runOne = async ({ mutant, catcher }) => {
+    const startedMs = performance.now();
+    let result = await catchers.run(mutant, catcher, { search: true });
+    if (result.outcome === "failed") {
+      const { outcome, detail } = await runBaseline({ ...catcher, seed: result.seed });
+      if (outcome !== "passed") result = { outcome: "invalid", detail: `It also fails without the mutant: ${detail}` };
+    }
+    const { kind, target } = catcher;
+    const { outcome, detail, seed = null, seeds = null, checker = null } = result;
+    const caught = outcome === "failed";
+    const ms = Math.round(performance.now() - startedMs);
+    const row = { name: mutant.name, kind, target, caught, outcome, detail, checker, seed, seeds, ms };
+    if (options.writeSeeds && caught && catcher.seed !== undefined) writeSeed(mutant, kind, seed);
+    if (!options.json) print(describe(row));
+    return row;
+  };
+  const runs = mutants.flatMap((mutant) => mutant.catchers.map((catcher) => ({ mutant, catcher })));
+  // A chaos run is a live cluster, whose timing must not depend on the other runs.
+  const isLive = ({ catcher }) => catcher.kind === "chaos";
+  const computed = runs.filter((run) => !isLive(run));
+  const rows = [
+    ...(await mapConcurrently(computed, options.jobs, runOne)),
+    ...(await mapConcurrently(runs.filter(isLive), 1, runOne)),
+  ];
+  const missed = [...new Set(rows.filter(({ caught }) => !caught).map(({ name }) => name))];
+  if (options.json) print(JSON.stringify({ mutants: rows }));
+  else print(`\n${mutants.length - missed.length} of ${mutants.length} mutants were caught.`);
+  if (!options.json && missed.length > 0) print(`Not caught: ${missed.join(",")}`);
+  return missed.length === 0;
+}
+
+async function runInFolder(folder, mutants, options) {
+  // The children have process groups of their own, so Ctrl-C does not reach them.
+  process.on("exit", () => {
+    killChildren();
+    rmSync(folder, { recursive: true, force: true });
+  });
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(130));
+  const catchers = new Catchers(folder, options);
+  if (options.faults !== undefined) {
+    const { profiles } = lastJsonLine(
+      await runNode([await catchers.simulator(UNCHANGED), "profiles"], { timeoutMs: null }),
+    );
+    requireOneOf("faults", options.faults, profiles);
+  }
+  return options.model ? searchModel(mutants, catchers, options) : runCatchers(mutants, catchers, options);
+}
+
+/** Returns the exit code. */
+async function main(args) {
+  const options = parseOptions(args);
+  if (options.help) {
+    print(USAGE);
+    return 0;
+  }
+  const mutants = select(readCatalogue(), options);
+  const problems = misfits(mutants);
+  if (problems.length > 0) {
+    process.stderr.write(`${problems.join("\n\n")}\n`);
+    return 1;
+  }
+  if (options.check) {
+    print(`${mutants.length} mutants fit`);
+    return 0;
+  }
+  return (await withScratchFolder((folder) => runInFolder(folder, mutants, options))) ? 0 : 1;
+}
+
+try {
+  process.exitCode = await main(process.argv.slice(2));
+} catch (error) {
+  if (!(error instanceof UsageError)) throw error;
+  process.stderr.write(`${error.message}\n`);
+  process.exitCode = 2;
 }

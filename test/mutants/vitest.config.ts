@@ -1,18 +1,26 @@
+/** Runs a unit test against the mutant whose edits are in GRAFT_MUTANT_EDITS. Nothing is built, and no file is changed. */
+import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 
-/** For a copy whose sources are run as they are: nothing is built, and nothing is cached outside of the copy. */
+interface Edit {
+  readonly file: string;
+  readonly find: string;
+  readonly replace: string;
+}
+
+const root = fileURLToPath(new URL("../..", import.meta.url));
+const edits: readonly Edit[] = JSON.parse(process.env.GRAFT_MUTANT_EDITS ?? "[]");
+
+function transform(source: string, path: string): string | null {
+  const ownEdits = edits.filter(({ file }) => file === relative(root, path).replaceAll("\\", "/"));
+  if (ownEdits.length === 0) return null;
+  const applyEdit = (text: string, { find, replace }: Edit): string => text.replace(find, () => replace);
+  return ownEdits.reduce(applyEdit, source.replaceAll("\r\n", "\n"));
+}
+
 export default defineConfig({
-  root: fileURLToPath(new URL("../..", import.meta.url)),
-  cacheDir: fileURLToPath(new URL("../../.vite", import.meta.url)),
-  test: {
-    include: [
-      "test/{core,driver,graft,kv,scenario,storage,transport,why}/**/*.test.ts",
-      // Of the supervisor's, most want what is built.
-      "test/lib/node/lease-guard.test.ts",
-    ],
-    testTimeout: 30_000,
-    hookTimeout: 30_000,
-    pool: "forks",
-  },
+  root,
+  plugins: [{ name: "mutant", enforce: "pre", transform }],
+  test: { include: ["test/**/*.test.ts"], cache: false, testTimeout: 30_000, hookTimeout: 30_000, pool: "forks" },
 });

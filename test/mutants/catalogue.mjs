@@ -1,0 +1,104 @@
+// Reads the mutants in catalogue/*.txt and applies their edits in memory. docs/mutants.md describes the format.
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { ROOT } from "../../.ci/project.mjs";
+
+export const KINDS = ["unit", "seeds", "scenario", "chaos"];
+
+const FOLDER = join(ROOT, "test/mutants/catalogue");
+const HEADING = /^\[([a-z0-9-]+)\] (.+)$/;
+const CATCHER = /^(unit|seeds|scenario|chaos): (.+)$/;
+const EDIT_LINE = /^([-+])(?: (.*))?$/;
+
+const readText = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
+
+/** A catcher says what must catch a mutant. `target` is its text in the catalogue, and `file` is the file that it needs. */
+function parseCatcher(kind, target) {
+  if (kind === "scenario") return { kind, target, file: `test/scenarios/${target}` };
+  if (kind !== "unit") return /^\d+$/.test(target) ? { kind, target, seed: Number(target) } : null;
+  const [, file, title] = /^(\S+) > (.+)$/.exec(target) ?? [];
+  return file === undefined ? null : { kind, target, file, titles: [title] };
+}
+
+function parseEdits(lines) {
+  const edits = [];
+  let file = "";
+  let previousSign = "";
+  for (const line of lines) {
+    const [, sign = "", text = ""] = EDIT_LINE.exec(line) ?? [];
+    if (sign === "") file = line;
+    if (sign === "-" && previousSign !== "-") edits.push({ file, find: [], replace: [] });
+    if (sign === "-") edits.at(-1).find.push(text);
+    if (sign === "+") edits.at(-1)?.replace.push(text);
+    previousSign = sign;
+  }
+  return edits.map(({ file, find, replace }) => ({ file, find: find.join("\n"), replace: replace.join("\n") }));
+}
+
+function parseMutant(paragraph) {
+  const [heading, ...lines] = paragraph.split("\n");
+  const [, name, description] = HEADING.exec(heading) ?? [];
+  const edits = parseEdits(lines.filter((line) => !CATCHER.test(line)));
+  const catchers = lines
+    .filter((line) => CATCHER.test(line))
+    .map((line) => parseCatcher(...CATCHER.exec(line).slice(1)));
+  if (name === undefined || edits.length === 0 || catchers.length === 0 || catchers.includes(null))
+    throw new Error(`A mutant needs a name, a sentence, an edit and a valid catcher:\n${paragraph}`);
+  return { name, description, edits, catchers };
+}
+
+export const parseCatalogue = (text) =>
+  text
+    .replace(/^#.*\n/gm, "")
+    .split(/\n{2,}/)
+    .map((paragraph) => paragraph.trim())
+    .filter((paragraph) => paragraph !== "")
+    .map(parseMutant);
+
+/** Returns all mutants. The `area` of a mutant is the name of its catalogue file. */
+export const readCatalogue = () =>
+  readdirSync(FOLDER)
+    .filter((file) => file.endsWith(".txt"))
+    .sort()
+    .flatMap((file) =>
+      parseCatalogue(readText(join(FOLDER, file))).map((mutant) => ({ ...mutant, area: file.slice(0, -4) })),
+    );
+
+/** Returns the changed text of each file by absolute path, and a sentence for each edit that does not fit. */
+export function applyEdits({ edits }) {
+  const sources = new Map();
+  const problems = [];
+  for (const { file, find, replace } of edits) {
+    const path = join(ROOT, file);
+    if (file === "" || !existsSync(path)) {
+      problems.push(`The file "${file}" does not exist.`);
+      continue;
+    }
+    const pieces = (sources.get(path) ?? readText(path)).split(find);
+    if (pieces.length === 2) sources.set(path, pieces.join(replace));
+    else problems.push(`This text occurs ${pieces.length - 1} times in ${file}, but must occur once:\n${find}`);
+  }
+  return { sources, problems };
+}
+
+/** Returns every reason why one of `mutants` cannot be run on the present code. */
+export const misfits = (mutants) =>
+  mutants.flatMap((mutant) => {
+    const missing = mutant.catchers.filter(({ file }) => file !== undefined && !existsSync(join(ROOT, file)));
+    const isNameTaken = mutants.find(({ name }) => name === mutant.name) !== mutant;
+    return [
+      ...applyEdits(mutant).problems,
+      ...missing.map(({ file }) => `The file "${file}" does not exist.`),
+      ...(isNameTaken ? ["Another mutant has the same name."] : []),
+    ].map((problem) => `[${mutant.name}] ${problem}`);
+  });
+
+/** Replaces the known seed of a mutant's `seeds` or `chaos` line in its catalogue file. */
+export function writeSeed({ name, area }, kind, seed) {
+  const path = join(FOLDER, `${area}.txt`);
+  const line = new RegExp(`^(\\[${name}\\] .*\\n(?:.+\\n)*?${kind}: )\\d+$`, "m");
+  writeFileSync(
+    path,
+    readText(path).replace(line, (_, start) => `${start}${seed}`),
+  );
+}

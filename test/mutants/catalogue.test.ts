@@ -1,0 +1,68 @@
+/** Running the mutants takes minutes. These tests only check that the catalogue still fits the code. */
+import { spawnSync } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { transform } from "esbuild";
+import { expect, test } from "vitest";
+import { applyEdits, misfits, parseCatalogue, readCatalogue } from "./catalogue.mjs";
+
+const catalogue = readCatalogue();
+const scenarios = new URL("../scenarios/", import.meta.url);
+
+test("every mutant fits the code", () => {
+  expect(catalogue.length).toBeGreaterThanOrEqual(250);
+  expect(misfits(catalogue)).toEqual([]);
+});
+
+test("every mutant is valid syntax", async () => {
+  const errors = catalogue.flatMap((mutant) =>
+    [...applyEdits(mutant).sources.values()].map((source) =>
+      transform(source, { loader: "ts" }).then(
+        () => [],
+        (error: Error) => [`[${mutant.name}] ${error.message}`],
+      ),
+    ),
+  );
+  expect((await Promise.all(errors)).flat()).toEqual([]);
+});
+
+test("all mutants that do not fit are listed", () => {
+  const mutants = parseCatalogue(
+    [
+      "[absent] A text is absent.\npackage.json\n- no such text\nseeds: 1",
+      "[ambiguous] A text is not unique.\npackage.json\n- dist\nseeds: 1",
+      "[moved] Two files have moved.\nsrc/gone.ts\n- text\nunit: test/gone.test.ts > title",
+    ].join("\n\n"),
+  );
+  expect(misfits(mutants).map((problem) => problem.split(" ")[0])).toEqual([
+    "[absent]",
+    "[ambiguous]",
+    "[moved]",
+    "[moved]",
+  ]);
+});
+
+test("every scenario catches a mutant, and test/scenarios/README.md names the same ones", () => {
+  const pairs = catalogue.flatMap(({ name, catchers }) =>
+    catchers.filter(({ kind }) => kind === "scenario").map(({ target }) => `${target} ${name}`),
+  );
+  const rows = readFileSync(new URL("README.md", scenarios), "utf8").matchAll(/^\| `(\S+\.scenario)` \| ([^|]*) \|/gm);
+  const documented = [...rows].flatMap(([, file, names = ""]) =>
+    [...names.matchAll(/`([a-z0-9-]+)`/g)].map(([, name]) => `${file} ${name}`),
+  );
+  expect(documented.sort()).toEqual(pairs.sort());
+  const files = readdirSync(scenarios).filter((file) => file.endsWith(".scenario"));
+  expect(files.filter((file) => !pairs.some((pair) => pair.startsWith(`${file} `)))).toEqual([]);
+});
+
+test.each([
+  [["--only", "no-such-mutant"], /--only no-such-mutant is unknown/],
+  [["--kind", "fuzz"], /unit, seeds, scenario, chaos/],
+  [["--seeds", "many"], /--seeds must be a whole number/],
+  [["--kind", "chaos", "--only", "no-sessions"], /No selected mutant/],
+])("the runner refuses %j", (args, message) => {
+  const runner = fileURLToPath(new URL("run.mjs", import.meta.url));
+  const { status, stderr } = spawnSync(process.execPath, [runner, ...args], { encoding: "utf8" });
+  expect(stderr).toMatch(message);
+  expect(status).toBe(2);
+});
