@@ -55,17 +55,17 @@ export class Catchers {
     }
   }
 
-  /** Returns the path of simulator.ts, bundled with the mutant's edits. */
+  /** Bundles the program `entry` with the mutant's edits, and returns the path of the bundle. */
+  async bundle(mutant, entry) {
+    const outfile = join(this.#newFolder(), "program.mjs");
+    const options = moduleOptions("mutant", [mutatingPlugin(mutant)]);
+    await build({ ...options, entryPoints: [entry], outfile, logLevel: "silent" });
+    return outfile;
+  }
+
+  /** Returns the path of simulator.ts, which is bundled once for each mutant. */
   simulator(mutant) {
-    if (!this.#simulators.has(mutant)) {
-      const outfile = join(this.#newFolder(), "simulator.mjs");
-      const options = moduleOptions("mutant", [mutatingPlugin(mutant)]);
-      const built = build({ ...options, entryPoints: ["test/mutants/simulator.ts"], outfile, logLevel: "silent" });
-      this.#simulators.set(
-        mutant,
-        built.then(() => outfile),
-      );
-    }
+    if (!this.#simulators.has(mutant)) this.#simulators.set(mutant, this.bundle(mutant, "test/mutants/simulator.ts"));
     return this.#simulators.get(mutant);
   }
 

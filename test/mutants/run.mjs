@@ -28,11 +28,12 @@ function select(catalogue, { names, words, kinds }) {
 
 /** Runs the model check on each mutant. Returns whether it found every one. */
 async function searchModel(mutants, catchers, { depth, lang, json }) {
-  const args = ["model", "--model", "--depth", depth, "--lang", lang, ...(json ? ["--json"] : [])];
+  const args = ["--model", "--depth", depth, "--lang", lang, ...(json ? ["--json"] : [])];
   let allFound = true;
   for (const mutant of mutants) {
     if (!json) print(`${mutant.name}: ${mutant.description}`);
-    const { status } = spawnSync(process.execPath, [await catchers.simulator(mutant), ...args], { stdio: "inherit" });
+    const command = await catchers.bundle(mutant, "src/cli/bin/simulate.ts");
+    const { status } = spawnSync(process.execPath, [command, ...args], { stdio: "inherit" });
     allFound &&= status === 1;
   }
   return allFound;

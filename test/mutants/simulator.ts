@@ -3,13 +3,11 @@
  *
  *     seeds RANGES PROFILE   seeds until one fails; RANGES is JSON, a list of [first seed, count]
  *     scenario FILE SEED     one scenario
- *     model ARGUMENTS        the model check, with the arguments of its command
  *     profiles               nothing; lists the fault profiles
  *
- * Except for `model`, the result is one line of JSON, in which `problem` is null if nothing was found.
+ * The result is one line of JSON, in which `problem` is null if nothing was found.
  */
 import { readFileSync } from "node:fs";
-import { runModelCommand } from "../../src/cli/commands/simulate/model-command.ts";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 import { PROFILES } from "../../src/lab/simulator/faults/profiles.ts";
 import { simulate } from "../../src/lab/simulator/run.ts";
@@ -39,10 +37,7 @@ async function runScenario(file: string, seed: number): Promise<object> {
 }
 
 const [task, ...args] = process.argv.slice(2);
-if (task === "model") {
-  const { stdout, stderr } = process;
-  process.exitCode = runModelCommand({ args, stdout, stderr, language: "en", nowMs: () => performance.now() });
-} else if (task === "profiles") finish({ profiles: Object.keys(PROFILES) });
+if (task === "profiles") finish({ profiles: Object.keys(PROFILES) });
 else {
   for (const event of ["uncaughtException", "unhandledRejection"])
     process.on(event, (error) => finish({ checker: "exception", problem: String(error) }));
