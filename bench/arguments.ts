@@ -4,9 +4,9 @@
  */
 import { parseArgs } from "node:util";
 import { normalizeArguments, type OptionKind } from "../src/cli/args/command-line.ts";
-import { suggest } from "../src/cli/args/suggest.ts";
 import type { Language } from "../src/i18n/language.ts";
 import { parseLanguageTag } from "../src/i18n/language-tag.ts";
+import { suggest } from "../src/i18n/suggest.ts";
 import type { Bench } from "./bench.ts";
 import { type BenchTranslate, benchTranslatorFor } from "./messages.ts";
 

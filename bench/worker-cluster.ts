@@ -5,8 +5,8 @@
 import { type NatsServer, startNatsServer } from "../src/lab/broker/nats-server.ts";
 import { type Cluster, startChecked } from "../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../src/lab/cluster/events.ts";
-import type { Timing } from "../src/lib/core/types.ts";
 import { checkOptions } from "../src/lab/cluster/options.ts";
+import type { Timing } from "../src/lib/core/types.ts";
 import type { HintSources } from "../src/lib/ports/transport.ts";
 import { CLUSTER, type KnownLeader, type Moment, type NextLeader, pause, type TrialCluster } from "./harness.ts";
 

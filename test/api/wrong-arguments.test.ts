@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { connect } from "nats";
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import * as graft from "../../src/index.ts";
-import { withinMs } from "../../src/lib/platform/within.ts";
+import { within } from "../../src/lib/platform/deadline.ts";
 import { sourcesUnder } from "../style/sources.ts";
 import { type Call, callsFor, type Parameter } from "./parameters.ts";
 import { type Environment, NOT_PUBLIC, PUBLIC_API } from "./public-api.ts";
@@ -79,7 +79,7 @@ beforeEach(async () => {
 
 async function closeAll(): Promise<void> {
   vi.unstubAllEnvs();
-  for (const each of opened.splice(0)) await withinMs(PATIENCE_MS, each.close()).catch(() => undefined);
+  for (const each of opened.splice(0)) await within(each.close(), PATIENCE_MS).catch(() => undefined);
 }
 
 // A call that was wrongly accepted may have damaged a node, so the next row gets new ones.
@@ -118,7 +118,7 @@ async function perform(owner: Owner, name: string, args: readonly unknown[]): Pr
 /** Returns what is wrong with the outcome of a call, or null. */
 async function problemWith(owner: Owner, name: string, { args, expected }: Call): Promise<string | null> {
   try {
-    if ((await withinMs(PATIENCE_MS, perform(owner, name, args))) === "late") return HANGS;
+    if ((await within(perform(owner, name, args), PATIENCE_MS)) === "late") return HANGS;
     return expected === "refused" ? "was accepted" : null;
   } catch (error) {
     if (!graft.isGraftError(error)) return `threw ${error instanceof Error ? error : typeof error}`;

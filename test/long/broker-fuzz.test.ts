@@ -6,7 +6,7 @@ import { setImmediate as turn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
-import { randomOf } from "../conformance/dice.ts";
+import { randomOf } from "../conformance/rng.ts";
 import { hearMangled } from "../lab/broker/mangled.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);

@@ -56,7 +56,7 @@ export type Flag =
     }
   | { readonly name: SwitchFlag; readonly value: null; readonly default: null };
 
-export { BROKERS, CLUSTER_SIZE_MAX, LOG_LEVELS };
+export { type BROKERS, CLUSTER_SIZE_MAX, LOG_LEVELS };
 
 export const PROGRAM = "graft-cluster";
 export const SNAPSHOT_EVERY_MIN = 100;

@@ -4,7 +4,7 @@
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { reasonOf } from "../../lib/errors.ts";
-import { withinMs } from "../../lib/platform/within.ts";
+import { within } from "../../lib/platform/deadline.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ChaosLoad } from "./load.ts";
 import type { MembershipChurn } from "./membership-churn.ts";
@@ -28,9 +28,9 @@ export async function healAndVerify(
   underWay: ReadonlySet<Promise<unknown>>,
 ): Promise<void> {
   const deadlineMs = performance.now() + RECOVERY_MS;
-  await withinMs(RECOVERY_MS, Promise.allSettled([...underWay]));
-  await withinMs(RECOVERY_MS, healed(cluster));
-  await withinMs(RECOVERY_MS, members.settle(deadlineMs, closed));
+  await within(Promise.allSettled([...underWay]), RECOVERY_MS);
+  await within(healed(cluster), RECOVERY_MS);
+  await within(members.settle(deadlineMs, closed), RECOVERY_MS);
   const down = await untilAllRun(cluster, deadlineMs, closed);
   if (down !== null) findings.violated("recovery", `${down} after all faults were healed`);
   await load.end(RECOVERY_MS);

@@ -8,7 +8,7 @@ import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { codeOf, GraftError, reasonOf } from "../../lib/errors.ts";
 import { WORKER_LIMITS, workerFile } from "../../lib/node/worker/worker-file.ts";
-import { withinMs } from "../../lib/platform/within.ts";
+import { within } from "../../lib/platform/deadline.ts";
 import { type NatsServer, startNatsServer } from "../broker/nats-server.ts";
 import type { BrokerMessage, BrokerRequest, BrokerWorkerData } from "../broker/protocol.ts";
 import type { FaultyBroker } from "./faults/faulty-cluster.ts";
@@ -98,7 +98,7 @@ async function startEmbedded(port: number): Promise<RunningBroker> {
       cell.thaw();
       const exited = once(worker, "exit");
       send("close");
-      if ((await withinMs(CLOSE_MS, exited)) === "late") await worker.terminate();
+      if ((await within(exited, CLOSE_MS)) === "late") await worker.terminate();
     },
     kill: async () => void (await worker.terminate()),
   };

@@ -8,7 +8,7 @@ import type { NodeId } from "../../lib/core/types.ts";
 import { GraftError, invalidOption, isGraftError, isRecord, optionalOptions } from "../../lib/errors.ts";
 import { NodeHandle, type NodeHooks } from "../../lib/node/worker/node-handle.ts";
 import type { NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
-import { withinMs } from "../../lib/platform/within.ts";
+import { within } from "../../lib/platform/deadline.ts";
 import type { NodeFaults } from "../faults/node-faults.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
 import type { InjectOptions } from "./faults/active-fault.ts";
@@ -205,7 +205,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     const faults = this.#faults;
     if (!this.running) return;
     const sent = this.worker.call((api) => api.setFaults(faults)).catch(() => undefined);
-    await withinMs(ACKNOWLEDGE_MS, sent);
+    await within(sent, ACKNOWLEDGE_MS);
   }
 
   async #do(fault: Fault<NodeId>, options?: FaultOptions, forMs?: Duration): Promise<void> {

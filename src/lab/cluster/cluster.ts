@@ -13,8 +13,8 @@ import { toStderr } from "../../lib/node/json-log.ts";
 import { preferencesOf } from "../../lib/node/options.ts";
 import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";
 import type { NodeEvent, PlainError } from "../../lib/node/worker/protocol.ts";
+import { within } from "../../lib/platform/deadline.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
-import { withinMs } from "../../lib/platform/within.ts";
 import type { NatsAccess } from "../../lib/ports/nats.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
 import { type BrokerHandle, openBroker } from "./broker-handle.ts";
@@ -359,7 +359,7 @@ export class Cluster {
   /** Returns false if the node does not answer in time. */
   async #isDiskFull(id: NodeId): Promise<boolean> {
     const report = this.#nodes.find(id)?.report();
-    const answer = await withinMs(REPORT_MS, report ?? Promise.resolve(null)).catch(() => null);
+    const answer = await within(report ?? Promise.resolve(null), REPORT_MS).catch(() => null);
     return answer !== null && answer !== "late" && answer.diskFull;
   }
 

@@ -11,7 +11,7 @@ import type { MemberChange } from "../../lib/core/event.ts";
 import type { NodeId } from "../../lib/core/types.ts";
 import { type ErrorCode, GraftError, isGraftError } from "../../lib/errors.ts";
 import type { NodeHandle } from "../../lib/node/worker/node-handle.ts";
-import { withinMs } from "../../lib/platform/within.ts";
+import { within } from "../../lib/platform/deadline.ts";
 import type { Formation } from "../../lib/ports/storage.ts";
 import { noLeader } from "./leader-watch.ts";
 
@@ -61,7 +61,7 @@ export async function changeThroughLeader(leaders: Leaders, change: MemberChange
  * @throws GraftError the error of `answer`; UNCERTAIN if there is no answer
  */
 async function answerOf(leaders: Leaders, target: NodeId, answer: Promise<void>, deadlineMs: number): Promise<void> {
-  while ((await withinMs(ANSWER_MS, answer)) === "late") {
+  while ((await within(answer, ANSWER_MS)) === "late") {
     const timeoutMs = deadlineMs - performance.now();
     if (timeoutMs <= 0) throw uncertain(new Error(`${target} does not answer`));
     const leader = await Promise.race([answer.then(() => target), leaderWithin(leaders, timeoutMs)]);
@@ -78,7 +78,7 @@ export async function formationByLeader(leaders: Leaders, timeoutMs: number): Pr
   for (;;) {
     const leftMs = Math.max(1, deadlineMs - performance.now());
     const leader = leaders.node(await leaders.waitForLeader({ timeoutMs: leftMs }));
-    const formation = await withinMs(leftMs, leader.formation()).catch((error: unknown) => {
+    const formation = await within(leader.formation(), leftMs).catch((error: unknown) => {
       if (isGraftError(error) && error.code === "NODE_STOPPED") return null;
       throw error;
     });
@@ -105,7 +105,7 @@ async function untilPromoted(leaders: Leaders, change: MemberChange, deadlineMs:
   while (performance.now() < deadlineMs) {
     const timeoutMs = Math.max(1, deadlineMs - performance.now());
     const leader = await leaderWithin(leaders, timeoutMs);
-    const report = await withinMs(timeoutMs, leaders.node(leader).report()).catch(() => "late" as const);
+    const report = await within(leaders.node(leader).report(), timeoutMs).catch(() => "late" as const);
     if (report !== "late" && report.voters.some((voter) => voter.id === id && voter.incarnation === incarnation))
       return;
     await pause(PAUSE_MS);

@@ -7,7 +7,7 @@ import { GraftError, withoutCredentials } from "../../lib/errors.ts";
 import type { Clock, WallClock } from "../../lib/ports/clock.ts";
 import type { Codec } from "../../lib/ports/codec.ts";
 import type { FileSystem } from "../../lib/ports/file-system.ts";
-import type { NatsLink } from "../../lib/transport/link-transport.ts";
+import type { NatsLink } from "../../lib/ports/nats-link.ts";
 import { BusyLoop } from "./busy-loop.ts";
 import { FaultyClock } from "./faulty-clock.ts";
 import { FaultyFileSystem } from "./faulty-file-system.ts";

@@ -11,7 +11,7 @@
 import type { NodeId } from "../../lib/core/types.ts";
 import { liveness, parseSubject } from "../../lib/nats/subjects.ts";
 import type { Codec } from "../../lib/ports/codec.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/transport/link-transport.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/ports/nats-link.ts";
 import { DelayQueue } from "./delay-queue.ts";
 import { corrupted, deliveryOf, isCut, type Random } from "./link-rules.ts";
 import type { LinkFault } from "./node-faults.ts";

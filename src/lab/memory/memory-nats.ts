@@ -8,8 +8,8 @@
 
 import { DISCONNECTS } from "../../lib/nats/subjects.ts";
 import type { Clock } from "../../lib/ports/clock.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/ports/nats-link.ts";
 import { connectionName } from "../../lib/transport/failure-detector.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/transport/link-transport.ts";
 import { matches } from "../../lib/wire/subject-pattern.ts";
 
 interface Subscription {

@@ -13,7 +13,7 @@ import { formationSender, formationSubject, subscriptionToFormation } from "../n
 import { within } from "../platform/deadline.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { FormationMessage, FormationTransport } from "../ports/formation.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../transport/link-transport.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../ports/nats-link.ts";
 import { createFormationCodec, type FormationCodec } from "../wire/formation-codec.ts";
 import type { KeySource } from "../wire/signature.ts";
 

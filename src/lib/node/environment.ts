@@ -20,12 +20,12 @@ import type { Codec } from "../ports/codec.ts";
 import type { FileSystem } from "../ports/file-system.ts";
 import type { Logger } from "../ports/log.ts";
 import type { NatsSecurity } from "../ports/nats.ts";
+import type { NatsLink } from "../ports/nats-link.ts";
 import type { StateMachine, StateMachineFactory } from "../ports/state-machine.ts";
 import type { Storage } from "../ports/storage.ts";
 import type { ThreadMeter } from "../ports/thread-meter.ts";
 import type { HintSources } from "../ports/transport.ts";
 import { realFileSystem } from "../storage/file-system.ts";
-import type { NatsLink } from "../transport/link-transport.ts";
 import { createCodec } from "../wire/codec.ts";
 import type { KeySource } from "../wire/signature.ts";
 

@@ -8,7 +8,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { MemberChange } from "../core/event.ts";
 import { GraftError } from "../errors.ts";
-import { withinMs } from "../platform/within.ts";
+import { within } from "../platform/deadline.ts";
 import { checkFunction, signalOf } from "./arguments.ts";
 import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
 
@@ -110,7 +110,7 @@ export class LeaseGuard {
     try {
       const repeating = this.#repeat(work, loop.signal);
       await Promise.race([repeating, ended]);
-      await withinMs(this.#drainMs, repeating);
+      await within(repeating, this.#drainMs);
     } finally {
       signal?.removeEventListener("abort", end);
       this.#loops.delete(loop);
@@ -241,7 +241,7 @@ export class LeaseGuard {
     const returned = new Promise<void>((resolve) => {
       this.#onDrained = resolve;
     });
-    this.#isOverdue = (await withinMs(this.#drainMs, returned)) === "late";
+    this.#isOverdue = (await within(returned, this.#drainMs)) === "late";
   }
 
   async #repeat(work: Work<unknown>, end: AbortSignal): Promise<void> {

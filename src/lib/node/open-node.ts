@@ -38,6 +38,7 @@ import type { AppliedBlock } from "../ports/applied.ts";
 import type { ClientListener } from "../ports/client-listener.ts";
 import type { FormationRequest, FormationTransport } from "../ports/formation.ts";
 import type { MembersHost } from "../ports/members.ts";
+import type { NatsLink } from "../ports/nats-link.ts";
 import type { StateMachineFactory } from "../ports/state-machine.ts";
 import type { Formation, Identity, Storage } from "../ports/storage.ts";
 import { ALL_HINTS } from "../ports/transport.ts";
@@ -48,11 +49,11 @@ import { openStorage } from "../storage/open-storage.ts";
 import type { LogState } from "../storage/record.ts";
 import { openClusterKeys } from "../transport/cluster-keys.ts";
 import { hasDuplicate } from "../transport/duplicate-check.ts";
-import { LinkTransport, type NatsLink } from "../transport/link-transport.ts";
+import { LinkTransport } from "../transport/link-transport.ts";
 import { type KeySource, noKeys } from "../wire/signature.ts";
 import { type NodeEnvironment, type NodeOptions, type NodeSizes, realEnvironment } from "./environment.ts";
 
-export type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../transport/link-transport.ts";
+export type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../ports/nats-link.ts";
 
 /**
  * Space for a frame's envelope, and for the joint configuration of the largest cluster, which travels with a snapshot

@@ -5,7 +5,7 @@
 import type { MemberChange } from "../core/event.ts";
 import type { StateHash } from "../driver/apply/state-hash.ts";
 import type { NodeReport } from "../driver/report.ts";
-import { withinMs } from "../platform/within.ts";
+import { within } from "../platform/deadline.ts";
 import type { FormationRequest } from "../ports/formation.ts";
 import type { Formation } from "../ports/storage.ts";
 import { checkedChange, checkFile, checkTarget } from "./arguments.ts";
@@ -108,7 +108,7 @@ export class SameThreadEngine implements NodeEngine {
     const drained = this.#guard.drain();
     const handedOver = this.#runtime.transferLeadership(null, "shutdown").catch(() => undefined);
     await drained;
-    await withinMs(HAND_OVER_MS, handedOver);
+    await within(handedOver, HAND_OVER_MS);
     await this.stop();
   }
 

@@ -31,7 +31,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         lastLogIndex: checkedCount(body.last.index, "last.index"),
         lastLogTerm: checkedCount(body.last.term, "last.term"),
         hinted: body.isHinted,
-        lot: checkedCount(body.tiebreaker, "lot"),
+        tiebreaker: checkedCount(body.tiebreaker, "tiebreaker"),
       };
       return;
     case "preVoteResponse":
@@ -51,7 +51,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
       wire.heartbeat = {
         round: checkedCount(body.round, "round"),
         commitIndex: checkedCount(body.commitIndex, "commitIndex"),
-        heir: body.successor === undefined ? "" : checkedName(body.successor, "heir"),
+        successor: body.successor === undefined ? "" : checkedName(body.successor, "successor"),
         connection: body.connection === undefined ? "" : checkedConnection(body.connection),
       };
       return;
@@ -106,9 +106,9 @@ const TIMEOUT_NOW: TimeoutNow = { type: "timeoutNow" };
 function preVoteRequest(wire: Wire<"preVoteRequest">): PreVoteRequest | null {
   const nextTerm = wire?.nextTerm ?? 0;
   const last = positionFrom(wire?.lastLogIndex, wire?.lastLogTerm);
-  const lot = wire?.lot ?? 0;
-  if (!isCount(nextTerm) || last === null || !isCount(lot)) return null;
-  return { type: "preVoteRequest", nextTerm, last, isHinted: wire?.hinted === true, tiebreaker: lot };
+  const tiebreaker = wire?.tiebreaker ?? 0;
+  if (!isCount(nextTerm) || last === null || !isCount(tiebreaker)) return null;
+  return { type: "preVoteRequest", nextTerm, last, isHinted: wire?.hinted === true, tiebreaker };
 }
 
 function preVoteResponse(wire: Wire<"preVoteResponse">): PreVoteResponse | null {
@@ -141,7 +141,7 @@ export function heartbeatOf(round: number, commitIndex: Index, successor: NodeId
 function heartbeat(wire: Wire<"heartbeat">): Heartbeat | null {
   const round = wire?.round ?? 0;
   const commitIndex = wire?.commitIndex ?? 0;
-  const successor = wire?.heir ?? "";
+  const successor = wire?.successor ?? "";
   const connection = wire?.connection ?? "";
   if (!isCount(round) || !isCount(commitIndex)) return null;
   if ((successor !== "" && !isName(successor)) || (connection !== "" && !isConnection(connection))) return null;

@@ -225,7 +225,7 @@ export class HotWriter {
     const texts =
       (successor === undefined ? 0 : 2 + successor.length) + (connection === undefined ? 0 : 2 + connection.length);
     this.#fields(HEARTBEAT, texts, checkedCount(round, "round"), checkedCount(commitIndex, "commitIndex"));
-    if (successor !== undefined) this.#text(SUCCESSOR, checkedName(successor, "heir"));
+    if (successor !== undefined) this.#text(SUCCESSOR, checkedName(successor, "successor"));
     if (connection !== undefined) this.#text(CONNECTION, checkedConnection(connection));
   }
 

@@ -2,8 +2,8 @@
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { startBroker } from "../../../src/lab/broker/server.ts";
-import { randomOf } from "../../conformance/dice.ts";
 import { CONNECT, RawClient } from "../../conformance/raw-client.ts";
+import { randomOf } from "../../conformance/rng.ts";
 import { hearMangled, mangled } from "./mangled.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);

@@ -1,6 +1,6 @@
 /** Chaos: members that come and go, and disks that are lost, take turns. */
 import { expect, test } from "vitest";
-import { MembershipChurn } from "../../../src/lab/chaos/members.ts";
+import { MembershipChurn } from "../../../src/lab/chaos/membership-churn.ts";
 import type { Cluster } from "../../../src/lab/cluster/cluster.ts";
 
 /** A cluster that tells what it was asked for, whose lost disk is made up for once `replaceable` says so. */

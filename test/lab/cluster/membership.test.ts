@@ -6,7 +6,7 @@ import type { ClusterNode } from "../../../src/lab/cluster/cluster-node.ts";
 import { ClusterNodes } from "../../../src/lab/cluster/cluster-nodes.ts";
 import { DataFolder } from "../../../src/lab/cluster/data-folder.ts";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
-import { LogCopies } from "../../../src/lab/cluster/faults/copies.ts";
+import { LogCopies } from "../../../src/lab/cluster/faults/log-copies.ts";
 import type { Leaders } from "../../../src/lab/cluster/member-change.ts";
 import { MembershipManager } from "../../../src/lab/cluster/membership.ts";
 import type { MemberChange } from "../../../src/lib/core/event.ts";

@@ -1,6 +1,6 @@
 /** Copies that are lost for good, as the guard of the quorum counts them. */
 import { expect, test } from "vitest";
-import { LogCopies } from "../../../src/lab/cluster/faults/copies.ts";
+import { LogCopies } from "../../../src/lab/cluster/faults/log-copies.ts";
 
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
 

@@ -1,7 +1,7 @@
 /** Who comes back once nothing holds them down any more, and when. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import { LogCopies } from "../../../src/lab/cluster/faults/copies.ts";
-import { Restarts } from "../../../src/lab/cluster/faults/returns.ts";
+import { LogCopies } from "../../../src/lab/cluster/faults/log-copies.ts";
+import { Restarts } from "../../../src/lab/cluster/faults/restarts.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { STEADY } from "../../support/live-cluster.ts";
 import { ended, faultBench, nobody } from "./bench.ts";

@@ -1,8 +1,8 @@
 /** The scenario language: what it understands, and what it says of what it does not. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { parseProblemText } from "../../../src/cli/commands/scenario-text.ts";
 import { translatorFor } from "../../../src/i18n/messages.ts";
+import { parseProblemText } from "../../../src/lab/console/scenario-text.ts";
 import { ParseError, type SyntaxProblem } from "../../../src/lab/scenario/language/cursor.ts";
 import { MESSAGE_KINDS, messageKindOf } from "../../../src/lab/scenario/language/kinds.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
@@ -244,7 +244,7 @@ describe("what is not understood is told by line, column and what was expected t
     expect(said("cluster of 3\nhold RequestVotes")).toMatch(/Did you mean "RequestVote"\?/);
     expect(said("cluster of 3\npause n2 for")).toMatch(/2:13: expected a time.*, but the line ends here\./);
     expect(said("cluster of 3\nwrite k = 1\nwrite l = 1\ncas k 1->2\ntry write k = 1")).toMatch(
-      /5:15: expected a value that no line before writes to this key, .*, but found "1"\./,
+      /5:15: expected a value that no earlier line writes to this key, .*, but found "1"\./,
     );
   });
 

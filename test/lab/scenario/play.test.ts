@@ -1,7 +1,7 @@
 /** The player, on a stage of paper: what it asks of a stage, and what it tells when a line does not come out as it says. */
 import { describe, expect, test } from "vitest";
-import { failureText } from "../../../src/cli/commands/scenario-text.ts";
 import { translatorFor } from "../../../src/i18n/messages.ts";
+import { failureText } from "../../../src/lab/console/scenario-text.ts";
 import type {
   Backend,
   ClusterView,
@@ -125,16 +125,16 @@ describe("a play", () => {
   test.each([
     [
       "expect leader = n1",
-      /^story:2: failed after 0\.000 s: expect leader = n1\n {2}This was not so\.\n {2}There was:/,
+      /^story:2: failed after 0\.000 s: expect leader = n1\n {2}The condition was false\.\n {2}Actual state:/,
     ],
     ["expect leader != n1\nexpect no leader", /story:3: failed/],
-    ["wait n1 leader within 3s", /failed after 3\.000 s: .*\n {2}This did not come true within 3\.000 s/],
+    ["wait n1 leader within 3s", /failed after 3\.000 s: .*\n {2}The condition did not become true within 3\.000 s/],
     ["expect n3 down", /n2: leader, term 2, commit 5, applied 5, lease\n/],
     ["let x be follower\nexpect leader = x", /story:3/],
-    ["write k = 1\nexpect read k = 1", /Expected: k is "1"\. There was: nothing\./],
-    ["write k = 1\nexpect no acknowledged write lost", /Expected: k is "1"\. There was: nothing\./],
-    ["write k = 1 fails", /Expected: it fails\. There was: success\./],
-    ["expect write k acknowledged", /This was not so/],
+    ["write k = 1\nexpect read k = 1", /Expected: k is "1"\. Actual: nothing\./],
+    ["write k = 1\nexpect no acknowledged write lost", /Expected: k is "1"\. Actual: nothing\./],
+    ["write k = 1 fails", /Expected: failure\. Actual: success\./],
+    ["expect write k acknowledged", /The condition was false/],
   ])("sees that this is not so: %s", async (text, told_) => {
     expect(await told(text)).toMatch(told_);
   });
@@ -144,24 +144,24 @@ describe("a play", () => {
     stage.answer = () => ({ type: "refused", code: "OVERLOADED" });
     expect(await told("write k = 1 fails with OVERLOADED\nwrite k = 3 fails\ntry write k = 2", stage)).toBe("passed");
     expect(await told("write k = 1 fails with NO_LEADER", stage)).toMatch(
-      /Expected: it fails with NO_LEADER\. There was: OVERLOADED, surely not executed/,
+      /Expected: failure with NO_LEADER\. Actual: OVERLOADED, definitely not executed/,
     );
     stage.answer = () => ({ type: "unknown", code: "UNCERTAIN" });
-    expect(await told("write 3 keys", stage)).toMatch(/it succeeds\. There was: UNCERTAIN, may have been executed/);
+    expect(await told("write 3 keys", stage)).toMatch(/success\. Actual: UNCERTAIN, may have been executed/);
   });
 
   test("ends with what a checker finds, before what the line itself says", async () => {
     const stage = new PaperStage();
     stage.found.push({ checker: "leases", what: "two at once" });
-    expect(await told("expect no leader", stage)).toMatch(/The checker of leases has found: two at once/);
-    expect(await told("", stage)).toMatch(/The checker of leases has found/);
+    expect(await told("expect no leader", stage)).toMatch(/The leases checker found: two at once/);
+    expect(await told("", stage)).toMatch(/The leases checker found/);
   });
 
   test("says when nobody is meant", async () => {
     const stage = new PaperStage();
     stage.view = { ...stage.view, nodes: [viewed("n1"), viewed("n2")] };
     expect(await told("crash leader", stage)).toMatch(/There is no leader now\./);
-    expect(await told("expect leader != n1", stage)).toMatch(/This was not so/);
+    expect(await told("expect leader != n1", stage)).toMatch(/The condition was false/);
   });
 
   test("refuses on a live cluster what needs virtual time, before anything has begun", async () => {

@@ -5,7 +5,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test, vi } from "vitest";
-import { runModelCommand } from "../../../src/cli/commands/simulate/model-command.ts";
+
 import { checkModel, type ModelOptions } from "../../../src/lab/simulator/model-check.ts";
 import {
   dependsOnFreshness,
@@ -22,6 +22,7 @@ import {
 import { StateTable } from "../../../src/lab/simulator/model-table.ts";
 import type { Message } from "../../../src/lib/core/message.ts";
 import { nextRandom } from "../../../src/lib/core/random.ts";
+import { runModelCommand } from "../../cli/commands.ts";
 
 const DEPTH = 10;
 const OPTIONS: ModelOptions = { depth: DEPTH, statesMax: 5_000_000, termMax: 2, crashes: 1 };
@@ -201,29 +202,32 @@ describe("a known bug", () => {
 });
 
 describe("the command", () => {
-  const run = (...args: string[]): { code: number; out: string; err: string } => {
+  const run = async (...args: string[]): Promise<{ code: number; out: string; err: string }> => {
     const told = { out: "", err: "" };
     const stdout = { write: (text: string) => (told.out += text) };
     const stderr = { write: (text: string) => (told.err += text) };
-    const code = runModelCommand({ args: ["--model", ...args], stdout, stderr, language: "en", nowMs: () => 0 });
+    const code = await runModelCommand({ args: ["--model", ...args], stdout, stderr, language: "en", nowMs: () => 0 });
     return { code, ...told };
   };
 
-  test("prints the states of each depth, and a summary of one line where that is asked for", () => {
-    expect(run("--depth", "4")).toMatchObject({
+  test("prints the states of each depth, and a summary of one line where that is asked for", async () => {
+    expect(await run("--depth", "4")).toMatchObject({
       code: 0,
       out: expect.stringMatching(/^1 events: 3 states\n(.*\n)*all 69 states within 4 events are sound/),
     });
-    const { out } = run("--depth", "4", "--json");
+    const { out } = await run("--depth", "4", "--json");
     expect(JSON.parse(out)).toMatchObject({ depth: 4, states: 69, violation: null, isCut: false });
-    expect(run("--depth", "4", "--lang", "zh").out).toContain("4 个事件以内的全部 69 个状态都没有问题");
+    expect((await run("--depth", "4", "--lang", "zh")).out).toContain("4 个事件以内的全部 69 个状态都没有问题");
   });
 
-  test("exits with 3 where it had to give up, and with 2 where it is not understood", () => {
-    expect(run("--depth", "9", "--states", "500")).toMatchObject({ code: 3, out: expect.stringContaining("given up") });
-    expect(run("--depth", "0").code).toBe(2);
-    expect(run("--bogus").code).toBe(2);
-    expect(run("--help")).toMatchObject({ code: 0, out: expect.stringContaining("--depth D") });
-    expect(run("--help", "--lang", "zh").out).toContain("--depth 步数");
+  test("exits with 3 where it had to give up, and with 2 where it is not understood", async () => {
+    expect(await run("--depth", "9", "--states", "500")).toMatchObject({
+      code: 3,
+      out: expect.stringContaining("stopped after"),
+    });
+    expect((await run("--depth", "0")).code).toBe(2);
+    expect((await run("--bogus")).code).toBe(2);
+    expect(await run("--help")).toMatchObject({ code: 0, out: expect.stringContaining("--depth D") });
+    expect((await run("--help", "--lang", "zh")).out).toContain("--depth 步数");
   });
 });

@@ -1,10 +1,11 @@
 /** Whole runs: the same for the same seed, as they were asked for, and the command that starts them. */
 import { describe, expect, test } from "vitest";
-import { runSimulateCommand, seedFailureText } from "../../../src/cli/commands/simulate/command.ts";
+import { seedFailureText } from "../../../src/cli/commands/simulate/command.ts";
 import { parseSummary } from "../../../src/cli/commands/simulate/summary.ts";
 import { runCampaign } from "../../../src/lab/simulator/campaign.ts";
 import { PROFILES } from "../../../src/lab/simulator/faults/profiles.ts";
 import { simulate } from "../../../src/lab/simulator/run.ts";
+import { runSimulateCommand } from "../../cli/commands.ts";
 
 describe("a run", () => {
   test("has the same trace whenever it is run, and another with another seed", async () => {
@@ -84,10 +85,10 @@ describe("the command", () => {
     const asked = world("--seeds", "40", "--seed", "5", "--json", "--threads", "1");
     expect(await runSimulateCommand({ ...asked, isStopped: () => true })).toBe(130);
     expect(JSON.parse(asked.out.join(""))).toMatchObject({ seeds: 0, firstSeed: 5, nextSeed: 5 });
-    expect(asked.errors).toEqual(["stopped: --seed 5 --seeds 40 goes on\n"]);
+    expect(asked.errors).toEqual(["stopped; resume with --seed 5 --seeds 40\n"]);
     const byTime = world("--minutes", "9", "--threads", "1", "--json");
     expect(await runSimulateCommand({ ...byTime, isStopped: () => true })).toBe(130);
-    expect(byTime.errors).toEqual(["stopped: --seed 1 goes on\n"]);
+    expect(byTime.errors).toEqual(["stopped; resume with --seed 1\n"]);
   });
 
   test("that is stopped when all have run has nothing to go on with", async () => {
@@ -129,15 +130,15 @@ describe("the command", () => {
   });
 
   test.each([
-    [["--seeds", "0"], /--seeds 0: allowed/],
-    [["--minutes", "0.5"], /--minutes 0.5: allowed is a time from/],
-    [["--nodes", "9"], /--nodes 9: allowed is a whole number from 3 to 7/],
-    [["--faults", "weather"], /--faults weather: allowed are any, crashes/],
+    [["--seeds", "0"], /--seeds 0: expected/],
+    [["--minutes", "0.5"], /--minutes 0.5: expected a time from/],
+    [["--nodes", "9"], /--nodes 9: expected a whole number from 3 to 7/],
+    [["--faults", "weather"], /--faults weather: expected one of any, crashes/],
     [["--sedes", "9"], /sedes/],
-    [["--lang", "fr"], /--lang fr: allowed are en, zh/],
+    [["--lang", "fr"], /--lang fr: expected one of en, zh/],
     [["--skip", "1-3"], /--skip and --fault-ms go with --trace/],
     [["--skip", "x", "--trace", "t"], /--skip x: its form is 1-3,7/],
-    [["--fault-ms", "soon", "--trace", "t"], /--fault-ms soon: allowed is a time from/],
+    [["--fault-ms", "soon", "--trace", "t"], /--fault-ms soon: expected a time from/],
   ])("refuses %s", async (args, message) => {
     const asked = world(...args);
     expect(await runSimulateCommand(asked)).toBe(2);

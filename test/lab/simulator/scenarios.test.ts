@@ -6,8 +6,8 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { failureText } from "../../../src/cli/commands/scenario-text.ts";
 import { translatorFor } from "../../../src/i18n/messages.ts";
+import { failureText } from "../../../src/lab/console/scenario-text.ts";
 import { parseScenario, STATEMENT_KEYWORDS } from "../../../src/lab/scenario/language/parse.ts";
 import { simulateScenario } from "../../../src/lab/simulator/script.ts";
 

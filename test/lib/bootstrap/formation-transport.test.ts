@@ -8,7 +8,7 @@ import { connectNats } from "../../../src/lib/nats/connection.ts";
 import { formationSender, formationSubject, subscriptionToFormation } from "../../../src/lib/nats/subjects.ts";
 import { realClock } from "../../../src/lib/platform/real-clock.ts";
 import type { FormationMessage } from "../../../src/lib/ports/formation.ts";
-import type { LinkWatcher } from "../../../src/lib/transport/link-transport.ts";
+import type { LinkWatcher } from "../../../src/lib/ports/nats-link.ts";
 import { createFormationCodec } from "../../../src/lib/wire/formation-codec.ts";
 import { noKeys } from "../../../src/lib/wire/signature.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";

@@ -58,7 +58,7 @@ test("a member with an empty folder is told that its data is gone, and that join
 
 test("a node that never was a member is told to join, unless one program runs the cluster", async () => {
   const open = await start("pod-9", "form", {}).refusal;
-  expect(failureMessage("en", open)).toMatch(/pod-9 is not one of them.*--join/);
+  expect(failureMessage("en", open)).toMatch(/pod-9 is not a member.*--join/);
   const supervised = await start("pod-2", "form", { isClosed: true }).refusal;
   expect(supervised).toMatchObject({ code: "CLUSTER_FULL", message: expect.not.stringContaining("join") });
   expect(failureMessage("en", supervised)).not.toContain("--join");

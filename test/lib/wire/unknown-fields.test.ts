@@ -94,7 +94,7 @@ test("formation messages", () => {
   ];
   for (const body of bodies) {
     const bytes = codec.encode({ from, size: 3, leaseMs: 300, body }).subarray(TAG_BYTES);
-    expectSkipped("FormationWord", bytes, (each) => codec.decode(frameBytes(...each)));
+    expectSkipped("FormationMessage", bytes, (each) => codec.decode(frameBytes(...each)));
   }
 });
 

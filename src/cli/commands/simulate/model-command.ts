@@ -108,7 +108,7 @@ function stepLines({ node, event, transition }: PathStep, place: number, languag
 function eventLine(node: string, event: PathStep["event"], language: Language): string {
   const translate = translatorFor(language);
   if (event.type === "crash") return translate("model.crash", { node, kept: event.kept });
-  if (event.type !== "hear") return translate(`model.${event.type}`, { node });
+  if (event.type !== "receive") return translate(`model.${event.type}`, { node });
   const { message, leaderIsFresh } = event;
   const line = translate("model.receive", { node, from: message.from.id, what: messageText(message) });
   return leaderIsFresh ? line : line + translate("model.stale");

@@ -17,8 +17,8 @@ import { appliedSender, parseSubject, subscriptionToAllFrom } from "../../../lib
 import { realClock } from "../../../lib/platform/real-clock.ts";
 import type { AppliedMessage } from "../../../lib/ports/applied.ts";
 import type { Codec, Frame } from "../../../lib/ports/codec.ts";
+import type { LinkFrame, NatsLink } from "../../../lib/ports/nats-link.ts";
 import { openClusterKeys } from "../../../lib/transport/cluster-keys.ts";
-import type { LinkFrame, NatsLink } from "../../../lib/transport/link-transport.ts";
 import { decodeAppliedMessage } from "../../../lib/wire/applied-message.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
 import { type KeySource, noKeys } from "../../../lib/wire/signature.ts";

@@ -6,7 +6,7 @@ import type { NodeId } from "../../../lib/core/types.ts";
 import { GraftError, isGraftError } from "../../../lib/errors.ts";
 import { plainError } from "../../../lib/node/worker/error-transfer.ts";
 import type { NodeHandle } from "../../../lib/node/worker/node-handle.ts";
-import { withinMs } from "../../../lib/platform/within.ts";
+import { within } from "../../../lib/platform/deadline.ts";
 import type { NodeFaults } from "../../faults/node-faults.ts";
 import { faultText } from "../../scenario/language/write-fault.ts";
 import type { DataFolder } from "../data-folder.ts";
@@ -103,9 +103,9 @@ export const faultyCluster = (
     const { leader } = cluster;
     if (leader === null) return false;
     return (
-      (await withinMs(
-        REPORT_MS,
+      (await within(
         caughtUp(cluster.node(leader), cluster.node(id)).catch(() => false),
+        REPORT_MS,
       )) === true
     );
   },

@@ -7,7 +7,7 @@
  */
 import { randomBytes } from "node:crypto";
 import type { NodeSizes } from "../../../lib/node/environment.ts";
-import { withinMs as settledWithin } from "../../../lib/platform/within.ts";
+import { within } from "../../../lib/platform/deadline.ts";
 import type { NatsAccess } from "../../../lib/ports/nats.ts";
 import { History } from "../../checkers/history.ts";
 import { linearizabilityViolation } from "../../checkers/linearizability.ts";
@@ -120,7 +120,7 @@ class LiveBackend implements Backend {
 
   /** Updates the view from the nodes that respond in time. */
   async refresh(): Promise<void> {
-    await settledWithin(FRESH_MS, this.#seen.poll());
+    await within(this.#seen.poll(), FRESH_MS);
   }
 
   async until(check: (view: ClusterView) => boolean, withinMs: number): Promise<boolean> {

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../../../lib/core/types.ts";
 import { isGraftError } from "../../../lib/errors.ts";
-import { withinMs } from "../../../lib/platform/within.ts";
+import { within } from "../../../lib/platform/deadline.ts";
 import type { Formation } from "../../../lib/ports/storage.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UnsupportedAction } from "../backend.ts";
@@ -40,7 +40,7 @@ export class LiveFaults {
     if (fault.type === "wipe") for (const id of fault.nodes) this.#wiped.add(id);
     const injected = this.#inject(fault);
     // A broker restart resolves only when the broker is back, and the scenario continues meanwhile.
-    if (fault.type === "broker") await withinMs(AT_ONCE_MS, injected);
+    if (fault.type === "broker") await within(injected, AT_ONCE_MS);
     else await injected;
   }
 

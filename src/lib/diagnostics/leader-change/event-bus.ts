@@ -6,7 +6,7 @@
 import { onceLog, type TransportLog } from "../../nats/log.ts";
 import { eventSender, events, subscriptionToEvents } from "../../nats/subjects.ts";
 import type { EventBus } from "../../ports/event-bus.ts";
-import type { NatsLink } from "../../transport/link-transport.ts";
+import type { NatsLink } from "../../ports/nats-link.ts";
 import { objectIn } from "../../wire/json.ts";
 
 const EVENT_BYTES_MAX = 8_192;

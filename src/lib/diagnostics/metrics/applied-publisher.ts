@@ -2,7 +2,7 @@
 
 import { appliedBy } from "../../nats/subjects.ts";
 import type { AppliedBlock, AppliedMessage } from "../../ports/applied.ts";
-import type { NatsLink } from "../../transport/link-transport.ts";
+import type { NatsLink } from "../../ports/nats-link.ts";
 import { encodeAppliedMessage } from "../../wire/applied-message.ts";
 import type { KeySource } from "../../wire/signature.ts";
 

@@ -10,7 +10,7 @@ import type { Member, NodeId } from "../../core/types.ts";
 import type { StateHash } from "../../driver/apply/state-hash.ts";
 import type { NodeReport } from "../../driver/report.ts";
 import { GraftError, shownValue } from "../../errors.ts";
-import { withinMs } from "../../platform/within.ts";
+import { within } from "../../platform/deadline.ts";
 import type { ClientRequest, ClientResponse } from "../../ports/client-listener.ts";
 import type { FormationRequest } from "../../ports/formation.ts";
 import type { Formation } from "../../ports/storage.ts";
@@ -250,7 +250,7 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
     const worker = this.#worker;
     const left = worker.call((api) => api.leave(timeoutMs));
     await Promise.race([worker.guard.drain(), left]);
-    if ((await withinMs(timeoutMs + CLOSE_MS, left)) !== "late") return;
+    if ((await within(left, timeoutMs + CLOSE_MS)) !== "late") return;
     const reason = "its worker does not answer";
     throw new GraftError("UNCERTAIN", `${this.id} may still be a member: ${reason}`, { node: this.id, reason });
   }
@@ -273,7 +273,7 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
     // thread blocks.
     const handedOver = worker.call((api) => api.transferLeadership(null, "shutdown")).catch(() => undefined);
     await drained;
-    await withinMs(CLOSE_MS, handedOver);
+    await within(handedOver, CLOSE_MS);
     // `this.#worker` may be a newer worker by now, if the node was crashed and restarted meanwhile.
     await stopped(worker);
   }
@@ -371,7 +371,7 @@ async function stopped(worker: NodeWorker): Promise<void> {
   if (worker.hasExited) return;
   const closed = worker.call((api) => api.close()).catch(() => undefined);
   const ended = closed.then(() => worker.ended);
-  if ((await withinMs(CLOSE_MS, ended)) === "late") await worker.terminate();
+  if ((await within(ended, CLOSE_MS)) === "late") await worker.terminate();
 }
 
 const stoppedAgain = (node: string): GraftError =>

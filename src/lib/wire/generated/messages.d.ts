@@ -562,8 +562,8 @@ export namespace graft {
                 /** PreVoteRequest hinted. */
                 hinted: boolean;
 
-                /** PreVoteRequest lot. */
-                lot: number;
+                /** PreVoteRequest tiebreaker. */
+                tiebreaker: number;
 
                 /**
                  * Creates a new PreVoteRequest instance using the specified properties.
@@ -609,8 +609,8 @@ export namespace graft {
                     /** PreVoteRequest hinted */
                     hinted?: (boolean|null);
 
-                    /** PreVoteRequest lot */
-                    lot?: (number|null);
+                    /** PreVoteRequest tiebreaker */
+                    tiebreaker?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -864,8 +864,8 @@ export namespace graft {
                 /** Heartbeat commitIndex. */
                 commitIndex: number;
 
-                /** Heartbeat heir. */
-                heir: string;
+                /** Heartbeat successor. */
+                successor: string;
 
                 /** Heartbeat connection. */
                 connection: string;
@@ -908,8 +908,8 @@ export namespace graft {
                     /** Heartbeat commitIndex */
                     commitIndex?: (number|null);
 
-                    /** Heartbeat heir */
-                    heir?: (string|null);
+                    /** Heartbeat successor */
+                    successor?: (string|null);
 
                     /** Heartbeat connection */
                     connection?: (string|null);
@@ -1950,139 +1950,139 @@ export namespace graft {
             }
 
             /**
-             * Properties of a FormationWord.
-             * @deprecated Use graft.raft.v1.FormationWord.$Properties instead.
+             * Properties of a FormationMessage.
+             * @deprecated Use graft.raft.v1.FormationMessage.$Properties instead.
              */
-            interface IFormationWord extends graft.raft.v1.FormationWord.$Properties {
+            interface IFormationMessage extends graft.raft.v1.FormationMessage.$Properties {
             }
 
-            /** Represents a FormationWord. */
-            class FormationWord {
+            /** Represents a FormationMessage. */
+            class FormationMessage {
 
                 /**
-                 * Constructs a new FormationWord.
+                 * Constructs a new FormationMessage.
                  * @param [properties] Properties to set
                  */
-                constructor(properties?: graft.raft.v1.FormationWord.$Properties);
+                constructor(properties?: graft.raft.v1.FormationMessage.$Properties);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** FormationWord version. */
+                /** FormationMessage version. */
                 version: number;
 
-                /** FormationWord cluster. */
+                /** FormationMessage cluster. */
                 cluster: string;
 
-                /** FormationWord from. */
+                /** FormationMessage from. */
                 from: string;
 
-                /** FormationWord incarnation. */
+                /** FormationMessage incarnation. */
                 incarnation: string;
 
-                /** FormationWord size. */
+                /** FormationMessage size. */
                 size: number;
 
-                /** FormationWord leaseMs. */
+                /** FormationMessage leaseMs. */
                 leaseMs: number;
 
-                /** FormationWord free. */
+                /** FormationMessage free. */
                 free?: (graft.raft.v1.FormationFree.$Properties|null);
 
-                /** FormationWord bound. */
+                /** FormationMessage bound. */
                 bound?: (graft.raft.v1.FormationBound.$Properties|null);
 
-                /** FormationWord proposing. */
+                /** FormationMessage proposing. */
                 proposing?: (graft.raft.v1.FormationProposal.$Properties|null);
 
-                /** FormationWord formed. */
+                /** FormationMessage formed. */
                 formed?: (graft.raft.v1.FormationFormed.$Properties|null);
 
-                /** FormationWord abandoned. */
+                /** FormationMessage abandoned. */
                 abandoned?: (graft.raft.v1.FormationAbandoned.$Properties|null);
 
-                /** FormationWord joining. */
+                /** FormationMessage joining. */
                 joining?: (graft.raft.v1.FormationJoining.$Properties|null);
 
-                /** FormationWord body. */
+                /** FormationMessage body. */
                 body?: ("free"|"bound"|"proposing"|"formed"|"abandoned"|"joining");
 
                 /**
-                 * Creates a new FormationWord instance using the specified properties.
+                 * Creates a new FormationMessage instance using the specified properties.
                  * @param [properties] Properties to set
-                 * @returns FormationWord instance
+                 * @returns FormationMessage instance
                  */
-                static create(properties: graft.raft.v1.FormationWord.$Shape): graft.raft.v1.FormationWord & graft.raft.v1.FormationWord.$Shape;
-                static create(properties?: graft.raft.v1.FormationWord.$Properties): graft.raft.v1.FormationWord;
+                static create(properties: graft.raft.v1.FormationMessage.$Shape): graft.raft.v1.FormationMessage & graft.raft.v1.FormationMessage.$Shape;
+                static create(properties?: graft.raft.v1.FormationMessage.$Properties): graft.raft.v1.FormationMessage;
 
                 /**
-                 * Encodes the specified FormationWord message. Does not implicitly {@link graft.raft.v1.FormationWord.verify|verify} messages.
-                 * @param message FormationWord message or plain object to encode
+                 * Encodes the specified FormationMessage message. Does not implicitly {@link graft.raft.v1.FormationMessage.verify|verify} messages.
+                 * @param message FormationMessage message or plain object to encode
                  * @param [writer] Writer to encode to
                  * @returns Writer
                  */
-                static encode(message: graft.raft.v1.FormationWord.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+                static encode(message: graft.raft.v1.FormationMessage.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
 
                 /**
-                 * Decodes a FormationWord message from the specified reader or buffer.
+                 * Decodes a FormationMessage message from the specified reader or buffer.
                  * @param reader Reader or buffer to decode from
                  * @param [length] Message length if known beforehand
-                 * @returns {graft.raft.v1.FormationWord & graft.raft.v1.FormationWord.$Shape} FormationWord
+                 * @returns {graft.raft.v1.FormationMessage & graft.raft.v1.FormationMessage.$Shape} FormationMessage
                  * @throws {Error} If the payload is not a reader or valid buffer
                  * @throws {$protobuf.util.ProtocolError} If required fields are missing
                  */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.raft.v1.FormationWord & graft.raft.v1.FormationWord.$Shape;
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.raft.v1.FormationMessage & graft.raft.v1.FormationMessage.$Shape;
             }
 
-            namespace FormationWord {
+            namespace FormationMessage {
 
-                /** Properties of a FormationWord. */
+                /** Properties of a FormationMessage. */
                 interface $Properties {
 
-                    /** FormationWord version */
+                    /** FormationMessage version */
                     version?: (number|null);
 
-                    /** FormationWord cluster */
+                    /** FormationMessage cluster */
                     cluster?: (string|null);
 
-                    /** FormationWord from */
+                    /** FormationMessage from */
                     from?: (string|null);
 
-                    /** FormationWord incarnation */
+                    /** FormationMessage incarnation */
                     incarnation?: (string|null);
 
-                    /** FormationWord size */
+                    /** FormationMessage size */
                     size?: (number|null);
 
-                    /** FormationWord leaseMs */
+                    /** FormationMessage leaseMs */
                     leaseMs?: (number|null);
 
-                    /** FormationWord free */
+                    /** FormationMessage free */
                     free?: (graft.raft.v1.FormationFree.$Properties|null);
 
-                    /** FormationWord bound */
+                    /** FormationMessage bound */
                     bound?: (graft.raft.v1.FormationBound.$Properties|null);
 
-                    /** FormationWord proposing */
+                    /** FormationMessage proposing */
                     proposing?: (graft.raft.v1.FormationProposal.$Properties|null);
 
-                    /** FormationWord formed */
+                    /** FormationMessage formed */
                     formed?: (graft.raft.v1.FormationFormed.$Properties|null);
 
-                    /** FormationWord abandoned */
+                    /** FormationMessage abandoned */
                     abandoned?: (graft.raft.v1.FormationAbandoned.$Properties|null);
 
-                    /** FormationWord joining */
+                    /** FormationMessage joining */
                     joining?: (graft.raft.v1.FormationJoining.$Properties|null);
 
-                    /** FormationWord body */
+                    /** FormationMessage body */
                     body?: ("free"|"bound"|"proposing"|"formed"|"abandoned"|"joining");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
-                /** Narrowed shape of a FormationWord. */
+                /** Narrowed shape of a FormationMessage. */
                 type $Shape = {
                   version?: number|null;
                   cluster?: string|null;
@@ -3084,7 +3084,7 @@ export namespace graft {
                 $unknowns?: Uint8Array[];
 
                 /** Answer position. */
-                position: number;
+                position?: (number|null);
 
                 /** Answer response. */
                 response: Uint8Array;

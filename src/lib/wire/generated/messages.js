@@ -1359,7 +1359,7 @@ export const graft = $root.graft = (() => {
                  * @property {number|null} [lastLogIndex] PreVoteRequest lastLogIndex
                  * @property {number|null} [lastLogTerm] PreVoteRequest lastLogTerm
                  * @property {boolean|null} [hinted] PreVoteRequest hinted
-                 * @property {number|null} [lot] PreVoteRequest lot
+                 * @property {number|null} [tiebreaker] PreVoteRequest tiebreaker
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -1424,12 +1424,12 @@ export const graft = $root.graft = (() => {
                 PreVoteRequest.prototype.hinted = false;
 
                 /**
-                 * PreVoteRequest lot.
-                 * @member {number} lot
+                 * PreVoteRequest tiebreaker.
+                 * @member {number} tiebreaker
                  * @memberof graft.raft.v1.PreVoteRequest
                  * @instance
                  */
-                PreVoteRequest.prototype.lot = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                PreVoteRequest.prototype.tiebreaker = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
                  * Creates a new PreVoteRequest instance using the specified properties.
@@ -1471,8 +1471,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.lastLogTerm);
                     if (message.hinted != null && $Object.hasOwnProperty.call(message, "hinted") && message.hinted !== false)
                         writer.uint32(/* id 4, wireType 0 =*/32).bool(message.hinted);
-                    if (message.lot != null && $Object.hasOwnProperty.call(message, "lot") && (typeof message.lot === "object" ? message.lot.low || message.lot.high : message.lot !== 0))
-                        writer.uint32(/* id 5, wireType 0 =*/40).uint64(message.lot);
+                    if (message.tiebreaker != null && $Object.hasOwnProperty.call(message, "tiebreaker") && (typeof message.tiebreaker === "object" ? message.tiebreaker.low || message.tiebreaker.high : message.tiebreaker !== 0))
+                        writer.uint32(/* id 5, wireType 0 =*/40).uint64(message.tiebreaker);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -1557,9 +1557,9 @@ export const graft = $root.graft = (() => {
                                 if (wireType !== 0)
                                     break;
                                 if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                                    message.lot = value;
+                                    message.tiebreaker = value;
                                 else
-                                    delete message.lot;
+                                    delete message.tiebreaker;
                                 continue;
                             }
                         }
@@ -2125,7 +2125,7 @@ export const graft = $root.graft = (() => {
                  * @typedef {Object} graft.raft.v1.Heartbeat.$Properties
                  * @property {number|null} [round] Heartbeat round
                  * @property {number|null} [commitIndex] Heartbeat commitIndex
-                 * @property {string|null} [heir] Heartbeat heir
+                 * @property {string|null} [successor] Heartbeat successor
                  * @property {string|null} [connection] Heartbeat connection
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
@@ -2175,12 +2175,12 @@ export const graft = $root.graft = (() => {
                 Heartbeat.prototype.commitIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Heartbeat heir.
-                 * @member {string} heir
+                 * Heartbeat successor.
+                 * @member {string} successor
                  * @memberof graft.raft.v1.Heartbeat
                  * @instance
                  */
-                Heartbeat.prototype.heir = "";
+                Heartbeat.prototype.successor = "";
 
                 /**
                  * Heartbeat connection.
@@ -2226,8 +2226,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 1, wireType 0 =*/8).uint64(message.round);
                     if (message.commitIndex != null && $Object.hasOwnProperty.call(message, "commitIndex") && (typeof message.commitIndex === "object" ? message.commitIndex.low || message.commitIndex.high : message.commitIndex !== 0))
                         writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.commitIndex);
-                    if (message.heir != null && $Object.hasOwnProperty.call(message, "heir") && message.heir !== "")
-                        writer.uint32(/* id 3, wireType 2 =*/26).string(message.heir);
+                    if (message.successor != null && $Object.hasOwnProperty.call(message, "successor") && message.successor !== "")
+                        writer.uint32(/* id 3, wireType 2 =*/26).string(message.successor);
                     if (message.connection != null && $Object.hasOwnProperty.call(message, "connection") && message.connection !== "")
                         writer.uint32(/* id 4, wireType 2 =*/34).string(message.connection);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
@@ -2296,9 +2296,9 @@ export const graft = $root.graft = (() => {
                                 if (wireType !== 2)
                                     break;
                                 if ((value = reader.stringVerify()).length)
-                                    message.heir = value;
+                                    message.successor = value;
                                 else
-                                    delete message.heir;
+                                    delete message.successor;
                                 continue;
                             }
                         case 4: {
@@ -4871,37 +4871,37 @@ export const graft = $root.graft = (() => {
                 return ReadIndexResponse;
             })();
 
-            v1.FormationWord = (function() {
+            v1.FormationMessage = (function() {
 
                 /**
-                 * Properties of a FormationWord.
-                 * @typedef {Object} graft.raft.v1.FormationWord.$Properties
-                 * @property {number|null} [version] FormationWord version
-                 * @property {string|null} [cluster] FormationWord cluster
-                 * @property {string|null} [from] FormationWord from
-                 * @property {string|null} [incarnation] FormationWord incarnation
-                 * @property {number|null} [size] FormationWord size
-                 * @property {number|null} [leaseMs] FormationWord leaseMs
-                 * @property {graft.raft.v1.FormationFree.$Properties|null} [free] FormationWord free
-                 * @property {graft.raft.v1.FormationBound.$Properties|null} [bound] FormationWord bound
-                 * @property {graft.raft.v1.FormationProposal.$Properties|null} [proposing] FormationWord proposing
-                 * @property {graft.raft.v1.FormationFormed.$Properties|null} [formed] FormationWord formed
-                 * @property {graft.raft.v1.FormationAbandoned.$Properties|null} [abandoned] FormationWord abandoned
-                 * @property {graft.raft.v1.FormationJoining.$Properties|null} [joining] FormationWord joining
-                 * @property {"free"|"bound"|"proposing"|"formed"|"abandoned"|"joining"} [body] FormationWord body
+                 * Properties of a FormationMessage.
+                 * @typedef {Object} graft.raft.v1.FormationMessage.$Properties
+                 * @property {number|null} [version] FormationMessage version
+                 * @property {string|null} [cluster] FormationMessage cluster
+                 * @property {string|null} [from] FormationMessage from
+                 * @property {string|null} [incarnation] FormationMessage incarnation
+                 * @property {number|null} [size] FormationMessage size
+                 * @property {number|null} [leaseMs] FormationMessage leaseMs
+                 * @property {graft.raft.v1.FormationFree.$Properties|null} [free] FormationMessage free
+                 * @property {graft.raft.v1.FormationBound.$Properties|null} [bound] FormationMessage bound
+                 * @property {graft.raft.v1.FormationProposal.$Properties|null} [proposing] FormationMessage proposing
+                 * @property {graft.raft.v1.FormationFormed.$Properties|null} [formed] FormationMessage formed
+                 * @property {graft.raft.v1.FormationAbandoned.$Properties|null} [abandoned] FormationMessage abandoned
+                 * @property {graft.raft.v1.FormationJoining.$Properties|null} [joining] FormationMessage joining
+                 * @property {"free"|"bound"|"proposing"|"formed"|"abandoned"|"joining"} [body] FormationMessage body
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
                 /**
-                 * Properties of a FormationWord.
+                 * Properties of a FormationMessage.
                  * @memberof graft.raft.v1
-                 * @interface IFormationWord
-                 * @augments graft.raft.v1.FormationWord.$Properties
-                 * @deprecated Use graft.raft.v1.FormationWord.$Properties instead.
+                 * @interface IFormationMessage
+                 * @augments graft.raft.v1.FormationMessage.$Properties
+                 * @deprecated Use graft.raft.v1.FormationMessage.$Properties instead.
                  */
 
                 /**
-                 * Narrowed shape of a FormationWord.
+                 * Narrowed shape of a FormationMessage.
                  * @typedef {{
                  *   version?: number|null;
                  *   cluster?: string|null;
@@ -4918,18 +4918,18 @@ export const graft = $root.graft = (() => {
                  *   $unknowns?: Array.<Uint8Array>;
                  * } & (
                  *   ({ body?: undefined; free?: null; bound?: null; proposing?: null; formed?: null; abandoned?: null; joining?: null }|{ body?: "free"; free: graft.raft.v1.FormationFree.$Shape; bound?: null; proposing?: null; formed?: null; abandoned?: null; joining?: null }|{ body?: "bound"; free?: null; bound: graft.raft.v1.FormationBound.$Shape; proposing?: null; formed?: null; abandoned?: null; joining?: null }|{ body?: "proposing"; free?: null; bound?: null; proposing: graft.raft.v1.FormationProposal.$Shape; formed?: null; abandoned?: null; joining?: null }|{ body?: "formed"; free?: null; bound?: null; proposing?: null; formed: graft.raft.v1.FormationFormed.$Shape; abandoned?: null; joining?: null }|{ body?: "abandoned"; free?: null; bound?: null; proposing?: null; formed?: null; abandoned: graft.raft.v1.FormationAbandoned.$Shape; joining?: null }|{ body?: "joining"; free?: null; bound?: null; proposing?: null; formed?: null; abandoned?: null; joining: graft.raft.v1.FormationJoining.$Shape })
-                 * )} graft.raft.v1.FormationWord.$Shape
+                 * )} graft.raft.v1.FormationMessage.$Shape
                  */
 
                 /**
-                 * Constructs a new FormationWord.
+                 * Constructs a new FormationMessage.
                  * @memberof graft.raft.v1
-                 * @classdesc Represents a FormationWord.
+                 * @classdesc Represents a FormationMessage.
                  * @constructor
-                 * @param {graft.raft.v1.FormationWord.$Properties=} [properties] Properties to set
+                 * @param {graft.raft.v1.FormationMessage.$Properties=} [properties] Properties to set
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
-                const FormationWord = function (properties) {
+                const FormationMessage = function (properties) {
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -4937,141 +4937,141 @@ export const graft = $root.graft = (() => {
                 };
 
                 /**
-                 * FormationWord version.
+                 * FormationMessage version.
                  * @member {number} version
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationWord.prototype.version = 0;
+                FormationMessage.prototype.version = 0;
 
                 /**
-                 * FormationWord cluster.
+                 * FormationMessage cluster.
                  * @member {string} cluster
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationWord.prototype.cluster = "";
+                FormationMessage.prototype.cluster = "";
 
                 /**
-                 * FormationWord from.
+                 * FormationMessage from.
                  * @member {string} from
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationWord.prototype.from = "";
+                FormationMessage.prototype.from = "";
 
                 /**
-                 * FormationWord incarnation.
+                 * FormationMessage incarnation.
                  * @member {string} incarnation
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationWord.prototype.incarnation = "";
+                FormationMessage.prototype.incarnation = "";
 
                 /**
-                 * FormationWord size.
+                 * FormationMessage size.
                  * @member {number} size
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationWord.prototype.size = 0;
+                FormationMessage.prototype.size = 0;
 
                 /**
-                 * FormationWord leaseMs.
+                 * FormationMessage leaseMs.
                  * @member {number} leaseMs
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationWord.prototype.leaseMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                FormationMessage.prototype.leaseMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * FormationWord free.
+                 * FormationMessage free.
                  * @member {graft.raft.v1.FormationFree.$Properties|null|undefined} free
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationWord.prototype.free = null;
+                FormationMessage.prototype.free = null;
 
                 /**
-                 * FormationWord bound.
+                 * FormationMessage bound.
                  * @member {graft.raft.v1.FormationBound.$Properties|null|undefined} bound
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationWord.prototype.bound = null;
+                FormationMessage.prototype.bound = null;
 
                 /**
-                 * FormationWord proposing.
+                 * FormationMessage proposing.
                  * @member {graft.raft.v1.FormationProposal.$Properties|null|undefined} proposing
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationWord.prototype.proposing = null;
+                FormationMessage.prototype.proposing = null;
 
                 /**
-                 * FormationWord formed.
+                 * FormationMessage formed.
                  * @member {graft.raft.v1.FormationFormed.$Properties|null|undefined} formed
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationWord.prototype.formed = null;
+                FormationMessage.prototype.formed = null;
 
                 /**
-                 * FormationWord abandoned.
+                 * FormationMessage abandoned.
                  * @member {graft.raft.v1.FormationAbandoned.$Properties|null|undefined} abandoned
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationWord.prototype.abandoned = null;
+                FormationMessage.prototype.abandoned = null;
 
                 /**
-                 * FormationWord joining.
+                 * FormationMessage joining.
                  * @member {graft.raft.v1.FormationJoining.$Properties|null|undefined} joining
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationWord.prototype.joining = null;
+                FormationMessage.prototype.joining = null;
 
                 // OneOf field names bound to virtual getters and setters
                 let $oneOfFields;
 
                 /**
-                 * FormationWord body.
+                 * FormationMessage body.
                  * @member {"free"|"bound"|"proposing"|"formed"|"abandoned"|"joining"|undefined} body
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                $Object.defineProperty(FormationWord.prototype, "body", {
+                $Object.defineProperty(FormationMessage.prototype, "body", {
                     get: $util.oneOfGetter($oneOfFields = ["free", "bound", "proposing", "formed", "abandoned", "joining"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
                 /**
-                 * Creates a new FormationWord instance using the specified properties.
+                 * Creates a new FormationMessage instance using the specified properties.
                  * @function create
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @static
-                 * @param {graft.raft.v1.FormationWord.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.FormationWord} FormationWord instance
+                 * @param {graft.raft.v1.FormationMessage.$Properties=} [properties] Properties to set
+                 * @returns {graft.raft.v1.FormationMessage} FormationMessage instance
                  * @type {{
-                 *   (properties: graft.raft.v1.FormationWord.$Shape): graft.raft.v1.FormationWord & graft.raft.v1.FormationWord.$Shape;
-                 *   (properties?: graft.raft.v1.FormationWord.$Properties): graft.raft.v1.FormationWord;
+                 *   (properties: graft.raft.v1.FormationMessage.$Shape): graft.raft.v1.FormationMessage & graft.raft.v1.FormationMessage.$Shape;
+                 *   (properties?: graft.raft.v1.FormationMessage.$Properties): graft.raft.v1.FormationMessage;
                  * }}
                  */
-                FormationWord.create = function(properties) {
-                    return new FormationWord(properties);
+                FormationMessage.create = function(properties) {
+                    return new FormationMessage(properties);
                 };
 
                 /**
-                 * Encodes the specified FormationWord message. Does not implicitly {@link graft.raft.v1.FormationWord.verify|verify} messages.
+                 * Encodes the specified FormationMessage message. Does not implicitly {@link graft.raft.v1.FormationMessage.verify|verify} messages.
                  * @function encode
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @static
-                 * @param {graft.raft.v1.FormationWord.$Properties} message FormationWord message or plain object to encode
+                 * @param {graft.raft.v1.FormationMessage.$Properties} message FormationMessage message or plain object to encode
                  * @param {$protobuf.Writer} [writer] Writer to encode to
                  * @returns {$protobuf.Writer} Writer
                  */
-                FormationWord.encode = function (message, writer, _depth) {
+                FormationMessage.encode = function (message, writer, _depth) {
                     if (!writer)
                         writer = $Writer.create();
                     if (_depth === $undefined)
@@ -5109,17 +5109,17 @@ export const graft = $root.graft = (() => {
                 };
 
                 /**
-                 * Decodes a FormationWord message from the specified reader or buffer.
+                 * Decodes a FormationMessage message from the specified reader or buffer.
                  * @function decode
-                 * @memberof graft.raft.v1.FormationWord
+                 * @memberof graft.raft.v1.FormationMessage
                  * @static
                  * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
                  * @param {number} [length] Message length if known beforehand
-                 * @returns {graft.raft.v1.FormationWord & graft.raft.v1.FormationWord.$Shape} FormationWord
+                 * @returns {graft.raft.v1.FormationMessage & graft.raft.v1.FormationMessage.$Shape} FormationMessage
                  * @throws {Error} If the payload is not a reader or valid buffer
                  * @throws {$protobuf.util.ProtocolError} If required fields are missing
                  */
-                FormationWord.decode = function (reader, length, _end, _depth, _target) {
+                FormationMessage.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
                         reader = $Reader.create(reader);
                     if (_depth === $undefined)
@@ -5136,7 +5136,7 @@ export const graft = $root.graft = (() => {
                         length = reader.len;
                         reader.len = end;
                     }
-                    message = _target || new $root.graft.raft.v1.FormationWord();
+                    message = _target || new $root.graft.raft.v1.FormationMessage();
                     while (reader.pos < end) {
                         let start = reader.pos;
                         let tag = reader.tag();
@@ -5259,7 +5259,7 @@ export const graft = $root.graft = (() => {
                     return message;
                 };
 
-                return FormationWord;
+                return FormationMessage;
             })();
 
             v1.FormationFree = (function() {
@@ -7605,11 +7605,11 @@ export const graft = $root.graft = (() => {
 
                 /**
                  * Answer position.
-                 * @member {number} position
+                 * @member {number|null|undefined} position
                  * @memberof graft.raft.v1.Answer
                  * @instance
                  */
-                Answer.prototype.position = 0;
+                Answer.prototype.position = null;
 
                 /**
                  * Answer response.
@@ -7618,6 +7618,15 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Answer.prototype.response = $util.newBuffer([]);
+
+                // OneOf field names bound to virtual getters and setters
+                let $oneOfFields;
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(Answer.prototype, "_position", {
+                    get: $util.oneOfGetter($oneOfFields = ["position"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
 
                 /**
                  * Creates a new Answer instance using the specified properties.
@@ -7651,7 +7660,7 @@ export const graft = $root.graft = (() => {
                         _depth = 0;
                     if (_depth > $util.recursionLimit)
                         throw $Error("max depth exceeded");
-                    if (message.position != null && $Object.hasOwnProperty.call(message, "position") && message.position !== 0)
+                    if (message.position != null && $Object.hasOwnProperty.call(message, "position"))
                         writer.uint32(/* id 1, wireType 0 =*/8).uint32(message.position);
                     if (message.response != null && $Object.hasOwnProperty.call(message, "response") && message.response.length)
                         writer.uint32(/* id 2, wireType 2 =*/18).bytes(message.response);
@@ -7702,10 +7711,8 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (value = reader.uint32())
-                                    message.position = value;
-                                else
-                                    delete message.position;
+                                message.position = reader.uint32();
+                                message._position = "position";
                                 continue;
                             }
                         case 2: {

@@ -12,14 +12,14 @@ import { FlightRecorder } from "../../../../src/lib/diagnostics/recorder/flight-
 import { decodeRecording, hashOfState } from "../../../../src/lib/diagnostics/recorder/recording.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import { Lab } from "../../core/lab.ts";
-import type { Life } from "../../core/lab-node.ts";
+import type { Instance } from "../../core/lab-node.ts";
 import { histories, play } from "../../core/schedule.ts";
 
 const recorderOf = (state: ServerState, bytesMax: number): FlightRecorder =>
   new FlightRecorder({ state, cluster: "c", bytesMax, wallMs: () => 1e12, save: async () => "" });
 
 /** Lives that life once more, recorded. */
-function recorded({ first, taken }: Life, bytesMax: number): { recorder: FlightRecorder; state: ServerState } {
+function recorded({ first, taken }: Instance, bytesMax: number): { recorder: FlightRecorder; state: ServerState } {
   const state = structuredClone(first);
   const recorder = recorderOf(state, bytesMax);
   for (const { event, nowMs } of taken) {
@@ -41,7 +41,7 @@ describe("a recording", () => {
     const seen = { steps: 0, dropped: 0, chunks: 0, taken: 0 };
     fc.assert(
       fc.property(histories({ actionsMax: 200 }), fc.integer({ min: 100, max: 20_000 }), (history, bytesMax) => {
-        for (const life of play(history, true).lives) {
+        for (const life of play(history, true).instances) {
           const { recorder, state } = recorded(life, bytesMax);
           const { header, chunks } = decodeRecording(bytesOf(recorder));
           const replayed = replay({ header, chunks });
@@ -107,7 +107,7 @@ describe("a recording", () => {
 });
 
 /** n1's life as a leader that has committed `count` commands, one at a time. */
-function busyLeader(count: number): { lab: Lab; life: Life } {
+function busyLeader(count: number): { lab: Lab; life: Instance } {
   const lab = new Lab({ ids: ["n1", "n2", "n3"], seed: 5, record: true });
   lab.connectAll();
   lab.run(3000);
@@ -116,7 +116,7 @@ function busyLeader(count: number): { lab: Lab; life: Life } {
     lab.propose(leader, `command ${number}`);
     lab.run(10);
   }
-  const life = lab.lives.find(({ state }) => state.self.id === leader);
+  const life = lab.instances.find(({ state }) => state.self.id === leader);
   if (life === undefined) throw new Error("nobody leads");
   return { lab, life };
 }
@@ -131,7 +131,7 @@ describe("a core with a rule taken out", () => {
     lab.run(3000);
     const isRefusal = ({ effects }: { readonly effects: readonly Effect[] }): boolean =>
       JSON.stringify(effects).includes('"granted":false');
-    const life = lab.lives.find(({ taken, state }) => state.self.id === "n2" && taken.some(isRefusal));
+    const life = lab.instances.find(({ taken, state }) => state.self.id === "n2" && taken.some(isRefusal));
     if (life === undefined) throw new Error("n2 refuses nobody");
     const recording = decodeRecording(bytesOf(recorded(life, 1e6).recorder));
     vi.resetModules();
@@ -190,7 +190,7 @@ describe("a file that is damaged", () => {
   });
 
   test("is refused where a whole chunk is missing, though no step was in it", () => {
-    const [life] = new Lab({ ids: ["n1"], seed: 1, record: true }).lives;
+    const [life] = new Lab({ ids: ["n1"], seed: 1, record: true }).instances;
     if (life === undefined) throw new Error("nobody lives");
     const bytes = bytesOf(recorderOf(life.state, 1e6));
     expect(decodeRecording(bytes).chunks).toEqual([{ state: life.state, steps: [] }]);
