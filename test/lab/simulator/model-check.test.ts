@@ -180,7 +180,7 @@ describe("the search", () => {
   });
 });
 
-const MUTANTS = fileURLToPath(new URL("../../../.ci/mutants.mjs", import.meta.url));
+const MUTANTS = fileURLToPath(new URL("../../mutants/run.mjs", import.meta.url));
 
 describe("a known bug", () => {
   test.each([

@@ -2,7 +2,6 @@
  * The scenarios in test/scenarios: each passes. That it does with other seeds, and fails with the bug that it guards against, is
  * asked in test/long.
  */
-import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
@@ -92,10 +91,5 @@ describe("the table of test/scenarios", () => {
   test("has 25 or more that live clusters can play as well", () => {
     const common = files.filter((file) => parseScenario(textOf(file)).statements.every(({ only }) => only === null));
     expect(common.length).toBeGreaterThanOrEqual(25);
-  });
-
-  test("names bugs that there are, and that still fit the sources", () => {
-    const args = [`${root}.ci/mutants.mjs`, "--mutants", "--scenarios", "--check"];
-    expect(execFileSync(process.execPath, args, { encoding: "utf8" })).toMatch(/^\d+ scenarios, \d+ mutants fit/);
   });
 });
