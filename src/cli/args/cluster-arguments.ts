@@ -1,6 +1,7 @@
 /** The settings of `graft-cluster`, and how its flags are parsed into them. */
 
 import { CHAOS_LEVELS, type ChaosLevel } from "../../lab/chaos/plan.ts";
+import { BROKERS } from "../../lab/cluster/options.ts";
 import { SEED_MAX } from "../../lab/console/prompt-command.ts";
 import { FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
 import type { NatsAccess } from "../../lib/node/options.ts";
@@ -19,7 +20,7 @@ import {
 } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
-import { BROKERS, CLUSTER_SIZE_MAX, FLAGS, LOG_LEVELS, SNAPSHOT_EVERY_MAX, SNAPSHOT_EVERY_MIN } from "./flags.ts";
+import { CLUSTER_SIZE_MAX, FLAGS, LOG_LEVELS, SNAPSHOT_EVERY_MAX, SNAPSHOT_EVERY_MIN } from "./flags.ts";
 import { isNatsFlag, natsSecurityOf } from "./nats-flags.ts";
 import { parseNatsUrls } from "./nats-url.ts";
 import { UsageError } from "./usage.ts";

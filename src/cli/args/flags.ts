@@ -56,7 +56,7 @@ export type Flag =
     }
   | { readonly name: SwitchFlag; readonly value: null; readonly default: null };
 
-export { type BROKERS, CLUSTER_SIZE_MAX, LOG_LEVELS };
+export { CLUSTER_SIZE_MAX, LOG_LEVELS };
 
 export const PROGRAM = "graft-cluster";
 export const SNAPSHOT_EVERY_MIN = 100;
@@ -74,7 +74,7 @@ export const FLAGS: readonly Flag[] = [
   { name: "nats", value: "URL[,URL]", default: null },
   ...NATS_FLAGS,
   { name: "cluster-key-file", value: "FILE", default: null },
-  { name: "broker", value: BROKERS.join("|"), default: "embedded" },
+  { name: "broker", value: "embedded|nats-server", default: "embedded" },
   { name: "data", value: "DIR", default: null },
   {
     name: "election-timeout",

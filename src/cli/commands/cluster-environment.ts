@@ -3,7 +3,7 @@
 import type { ChaosOptions } from "../../lab/chaos/run-chaos.ts";
 import { startCluster } from "../../lab/cluster/cluster.ts";
 import { tuneGarbageCollection } from "../../lab/cluster/memory.ts";
-import { SIZE_DEFAULT } from "../../lib/node/options.ts";
+import { SIZE_DEFAULT } from "../../lab/cluster/options.ts";
 import type { ClusterCommandEnvironment } from "../environment.ts";
 import { suspendGroup, thisProcess } from "../this-process.ts";
 
