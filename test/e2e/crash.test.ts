@@ -1,5 +1,5 @@
 /**
- * The leader crashes, fifty times in a row: its worker is terminated where it stands, and started again on what its disk has
+ * The leader crashes, again and again: its worker is terminated where it stands, and started again on what its disk has
  * kept. Real threads, disks and NATS messages.
  */
 import { expect, onTestFinished, test } from "vitest";
@@ -7,8 +7,9 @@ import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import type { NodeId, Term } from "../../src/lib/core/types.ts";
 import type { NodeReport } from "../../src/lib/driver/report.ts";
+import { repeats } from "../support/repeats.ts";
 
-const CRASHES = 50;
+const CRASHES = repeats(10, 50);
 const TIMING = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
 
 /**
@@ -50,7 +51,7 @@ class Witness {
   }
 }
 
-test("after each of fifty crashes of the leader there is a new one, one a term, and no vote is forgotten", {
+test("after each crash of the leader there is a new one, one a term, and no vote is forgotten", {
   timeout: 120_000,
 }, async () => {
   const witness = new Witness();

@@ -1,5 +1,5 @@
 /**
- * Byte streams that nobody should send: the broker neither dies nor grows. A million with FUZZ_STREAMS=1000000; replay with
+ * Byte streams that nobody should send: the broker neither dies nor grows. A million with GRAFT_FULL=1; replay with
  * FUZZ_SEED=<seed>.
  */
 import { setImmediate as turn } from "node:timers/promises";
@@ -8,9 +8,10 @@ import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 import { randomOf } from "../conformance/rng.ts";
 import { hearMangled } from "../lab/broker/mangled.ts";
+import { repeats } from "../support/repeats.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
-const STREAMS = Number(process.env.FUZZ_STREAMS ?? 100_000);
+const STREAMS = Number(process.env.FUZZ_STREAMS ?? repeats(50_000, 1_000_000));
 const ROUNDS = 20;
 const MIB = 1024 * 1024;
 

@@ -2,7 +2,7 @@
  * Five nodes, clients that write all the time, and a node crashed at random every 200 ms: real workers, disks and messages.
  * What was acknowledged is there in the end, all machines are equal, and no term had two leaders.
  *
- * GRAFT_CRASH_SECONDS: how long (default 20; 60 for a thorough run). GRAFT_SEED: replays the choices of a run, though not its timing.
+ * GRAFT_CRASH_SECONDS: how long (default 15; 60 with GRAFT_FULL=1). GRAFT_SEED: replays the choices of a run, though not its timing.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
@@ -12,8 +12,9 @@ import { connectKv } from "../../src/lib/client/connect.ts";
 import type { NodeId, Term } from "../../src/lib/core/types.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
 import { random, Writer } from "../e2e/workload.ts";
+import { repeats } from "../support/repeats.ts";
 
-const SECONDS = Number(process.env.GRAFT_CRASH_SECONDS ?? 20);
+const SECONDS = Number(process.env.GRAFT_CRASH_SECONDS ?? repeats(15, 60));
 const SEED = Number(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 2 ** 31));
 const CRASH_EVERY_MS = 200;
 const DOWN_MS_MAX = 100;

@@ -2,7 +2,7 @@
  * Five nodes, a process each, on three nats-servers joined by routes; servers and nodes are killed (SIGKILL) at random while
  * clients write, swap, delete and read. Nothing acknowledged is lost, all machines are equal, and the history is linearizable.
  *
- * GRAFT_KILL_SECONDS: how long (default 25; 600 for a thorough run). GRAFT_SEED: replays the choices of a run, not its timing.
+ * GRAFT_KILL_SECONDS: how long (default 25; 600 with GRAFT_FULL=1). GRAFT_SEED: replays the choices of a run, not its timing.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -19,8 +19,9 @@ import { REAL_SERVERS } from "../conformance/servers.ts";
 import { random } from "../e2e/workload.ts";
 import { OwnNodes } from "./own-nodes.ts";
 import { ServerCluster } from "./server-routes.ts";
+import { repeats } from "../support/repeats.ts";
 
-const SECONDS = Number(process.env.GRAFT_KILL_SECONDS ?? 25);
+const SECONDS = Number(process.env.GRAFT_KILL_SECONDS ?? repeats(25, 600));
 const SEED = Number(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 2 ** 31));
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
 const KEYS = Array.from({ length: 20 }, (_, i) => `k${i}`);

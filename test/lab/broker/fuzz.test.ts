@@ -5,9 +5,10 @@ import { startBroker } from "../../../src/lab/broker/server.ts";
 import { CONNECT, RawClient } from "../../conformance/raw-client.ts";
 import { randomOf } from "../../conformance/rng.ts";
 import { hearMangled, mangled } from "./mangled.ts";
+import { repeats } from "../../support/repeats.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
-const STREAMS = Number(process.env.FUZZ_STREAMS ?? 20_000);
+const STREAMS = Number(process.env.FUZZ_STREAMS ?? repeats(4_000, 20_000));
 
 test(`${STREAMS} mangled streams are answered by their bytes alone, and leave nothing behind`, async () => {
   const fuzzed = await hearMangled(STREAMS, randomOf(SEED), turn).catch((error: unknown) => {

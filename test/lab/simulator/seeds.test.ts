@@ -2,8 +2,9 @@
 import { expect, test } from "vitest";
 import { seedFailureText } from "../../../src/cli/commands/simulate/command.ts";
 import { runCampaign } from "../../../src/lab/simulator/campaign.ts";
+import { repeats } from "../../support/repeats.ts";
 
-const SEEDS = 300;
+const SEEDS = repeats(20, 300);
 
 test(`a campaign of ${SEEDS} seeds finds no violation`, { timeout: 240_000 }, async () => {
   const campaign = await runCampaign({ from: 1, count: SEEDS, nodes: null, threads: 2, onProgress: () => undefined });

@@ -34,7 +34,7 @@ async function node(url: string, nodeId: string) {
   return { link, transport, words, logged };
 }
 
-test("the subjects are those of the design", () => {
+test("the subjects are the documented ones", () => {
   expect(formationSubject("zy", "n1")).toBe("graft.zy.form.n1");
   expect(subscriptionToFormation("zy")).toBe("graft.zy.form.*");
   expect(formationSender("graft.zy.form.n1")).toBe("n1");

@@ -1,5 +1,5 @@
 /**
- * §7 and Figure 13: log compaction, a test a rule. How pieces are put together on disk is in test/lib/driver/snapshot-keeper,
+ * §7 and Figure 13: log compaction, a test a rule. How pieces are put together on disk is in test/lib/driver/snapshots,
  * how they get lost and are resumed in the scripts snapshot.txt and snapshot-conflict.txt.
  */
 import { describe, expect, test } from "vitest";

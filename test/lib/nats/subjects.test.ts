@@ -17,7 +17,7 @@ import {
 } from "../../../src/lib/nats/subjects.ts";
 import { name } from "../wire/arbitraries.ts";
 
-test("the subjects are those of the design", () => {
+test("the subjects are the documented ones", () => {
   expect(fromAll("zy", "n1")).toBe("graft.zy.from.n1.all");
   expect(fromTo("zy", "n1", "n2")).toBe("graft.zy.from.n1.to.n2");
   expect(subscriptionToAll("zy")).toBe("graft.zy.from.*.all");

@@ -1,5 +1,5 @@
 /**
- * A million frames that nobody should send. Replay a failure with `FUZZ_SEED=<seed>` and the same command; FUZZ_FRAMES sets
+ * Frames that nobody should send. Replay a failure with `FUZZ_SEED=<seed>` and the same command; FUZZ_FRAMES sets
  * how many.
  */
 import { expect, test } from "vitest";
@@ -11,9 +11,10 @@ import type { Frame } from "../../../src/lib/ports/codec.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { toHex } from "./bytes.ts";
+import { repeats } from "../../support/repeats.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? (Date.now() ^ (process.pid << 16)) >>> 0) >>> 0;
-const FRAMES = Number(process.env.FUZZ_FRAMES ?? 1_000_000);
+const FRAMES = Number(process.env.FUZZ_FRAMES ?? repeats(100_000, 1_000_000));
 
 /** xorshift32; state is never 0. */
 function randomOf(seed: number): (bound: number) => number {
