@@ -1,4 +1,4 @@
-// Runs the same seeds in this Node and in others, and fails where a trace is another: one seed is one run, whatever runs it.
+// Runs the same seeds in this version of Node and in others, and fails if the traces differ.
 //   node .ci/same-trace.mjs 22 24
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
@@ -7,7 +7,7 @@ const SEEDS = ["--seeds", "20", "--seed", "2001", "--json"];
 
 process.chdir(fileURLToPath(new URL("..", import.meta.url)));
 
-/** The last line that it prints is the summary. */
+/** The last line of the output is the summary. */
 const traceHash = (command, args) => {
   const printed = execFileSync(command, [...args, "dist/simulate.js", ...SEEDS], { encoding: "utf8" });
   return JSON.parse(printed.trim().split("\n").at(-1)).traceHash;
