@@ -6,7 +6,13 @@ import { transform } from "esbuild";
 import { expect, test } from "vitest";
 import { applyEdits, misfits, parseCatalogue, readCatalogue } from "./catalogue.mjs";
 
-const catalogue = readCatalogue();
+interface Mutant {
+  readonly name: string;
+  readonly edits: readonly object[];
+  readonly catchers: readonly { readonly kind: string; readonly target: string }[];
+}
+
+const catalogue: readonly Mutant[] = readCatalogue();
 const scenarios = new URL("../scenarios/", import.meta.url);
 
 test("every mutant fits the code", () => {
@@ -34,7 +40,7 @@ test("all mutants that do not fit are listed", () => {
       "[moved] Two files have moved.\nsrc/gone.ts\n- text\nunit: test/gone.test.ts > title",
     ].join("\n\n"),
   );
-  expect(misfits(mutants).map((problem) => problem.split(" ")[0])).toEqual([
+  expect(misfits(mutants).map((problem: string) => problem.split(" ")[0])).toEqual([
     "[absent]",
     "[ambiguous]",
     "[moved]",
