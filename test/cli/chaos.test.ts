@@ -141,7 +141,7 @@ describe("--chaos", () => {
   });
 
   test.each([
-    ["en", "cut short"],
+    ["en", "incomplete"],
     ["zh", "内容不全"],
   ])("says in %s that the history file is not whole, and keeps to the verdict", async (lang, words) => {
     const args = ["--chaos", "rough", "--history", "h", "--lang", lang];

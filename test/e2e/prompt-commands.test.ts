@@ -153,7 +153,7 @@ describe("faults", () => {
     ["isolate n1 5s", /^n1 is isolated from the other nodes/, ["isolate n1"]],
     [
       "block AppendEntries from n1 5s",
-      /^no AppendEntries passes from n1 to anybody for 5\.0 s$/,
+      /^no AppendEntries passes from n1 to any node for 5\.0 s$/,
       ["block AppendEntries from n1"],
     ],
     ["slow n2 20ms every 100ms", /^n2 is busy for 20 ms of every 100 ms for/, ["slow n2 20ms every 100ms for 60000ms"]],
@@ -251,7 +251,7 @@ describe("chaos", () => {
     expect(await did("chaos on brutal")).toBe("chaos gentle is running already; chaos off ends it");
     expect(await did("status")).toContain("chaos gentle, seed 3, has been running for");
     await did("put during chaos");
-    expect(await did("chaos off")).toMatch(/^chaos ends/);
+    expect(await did("chaos off")).toMatch(/^ending chaos/);
     await chaos.close();
     expect(notes.map(({ type }) => type)).toEqual(["chaosBegins", "chaosCalm", "chaosEnded"]);
     expect(notes.at(-1)).toMatchObject({ report: { verdict: "ok", seed: 3, level: "gentle" } });
