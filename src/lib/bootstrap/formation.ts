@@ -232,8 +232,13 @@ function handleMessage(
   if (message.from.id === self.id && status.type !== "formed") return end(state, { type: "duplicateId" }, effects);
   answer(state, message, effects);
   if (status.type === "formed") return handleAsMember(state, status.formation, message, effects);
-  if (message.body.type === "abandoned") return release(state, message, effects);
   const known = peers.get(message.from.id);
+  if (message.body.type === "abandoned") {
+    // If the proposal stayed among the recent messages, this node would accept it again as soon as it is released.
+    const last = known?.message.body;
+    if (last?.type === "proposing" && last.proposal.clusterId === message.body.clusterId) peers.delete(message.from.id);
+    return release(state, message, effects);
+  }
   const knowsFormed = known?.message.body.type === "formed" && sameMember(known.message.from, message.from);
   if (!knowsFormed || message.body.type === "formed") peers.set(message.from.id, { message, receivedAtMs: nowMs });
   // A new peer has not received this node's status yet.

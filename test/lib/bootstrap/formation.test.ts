@@ -157,6 +157,23 @@ describe("formation, step by step", () => {
     expect(clusterIds(lab)).toHaveLength(1);
   });
 
+  test("a late copy of an abandoned proposal is accepted once, and not again after the proposer has released it", () => {
+    const lab = played(2, 3, []);
+    lab.calm(1_000);
+    const members = ["n1", "n2", "n3"].map((id) => ({ id, incarnation: `${id}-1` }));
+    const [first] = members;
+    const proposal = { clusterId: "abandoned", proposer: first, members, leaseMs: 300 };
+    const message = { from: first, size: 3, leaseMs: 300, body: { type: "proposing", proposal } };
+    lab.at(1).inbox = [message];
+    lab.do({ type: "deliver", to: 1, which: 0, keep: false });
+    lab.do({ type: "save", node: 1 });
+    expect(lab.at(1).disk.type).toBe("bound");
+    lab.at(1).inbox = [{ ...message, body: { type: "abandoned", clusterId: "abandoned" } }];
+    lab.do({ type: "deliver", to: 1, which: 0, keep: false });
+    lab.do({ type: "save", node: 1 });
+    expect([lab.at(1).disk.type, lab.at(1).state?.saving]).toEqual(["free", null]);
+  });
+
   test("a yes binds also over a restart of who gave it, and nobody but the proposer lifts it", () => {
     const lab = played(4, 3, []);
     proposedByFirst(lab);

@@ -125,7 +125,8 @@ export class FormationLab {
     for (const endMs = this.nowMs + ms; this.nowMs < endMs; this.nowMs += CALM_STEP_MS) {
       for (const node of this.nodes)
         if (node.state !== null && formationWakesAtMs(node.state) <= this.nowMs) this.#step(node, { type: "wake" });
-      for (let busy = true; busy; ) {
+      for (let busy = true, rounds = 0; busy; rounds++) {
+        if (rounds > 1_000) throw new Error("the nodes keep answering each other while no time passes");
         busy = false;
         for (const node of this.nodes) {
           busy ||= node.state !== null && (node.state.saving !== null || node.inbox.length > 0);
