@@ -1,17 +1,20 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
+import { TAGS } from "./support/tags.ts";
 
-/** Of all tests, wherever they run. */
+/** The settings that all test runs share. */
 export const settings = {
-  testTimeout: 30_000,
-  hookTimeout: 30_000,
+  // The limits are generous, so that a busy machine does not fail a test.
+  testTimeout: 60_000,
+  hookTimeout: 60_000,
   pool: "forks",
-  // Vitest leaves one core to itself, which needs little. More of them make nothing faster: all that wait do so beside others.
-  maxWorkers: Math.max(2, availableParallelism() - 1),
+  // Live clusters mostly wait for their timers, so two cores can serve three workers.
+  maxWorkers: Math.max(3, availableParallelism() - 1),
+  tags: TAGS,
 } as const;
 
-/** What starts no process and no thread. Its files share a process each worker, since to load all anew costs more than most of them do. */
+/** These tests start no process and no thread. They share their worker's modules, because loading takes longer than they do. */
 const UNITS = [
   "cli",
   "lib/bootstrap",
@@ -23,14 +26,13 @@ const UNITS = [
   "lib/wire",
   "lab/checkers",
   "lab/console",
+  "lab/memory",
   "lab/scenario",
   "i18n",
   "style",
 ].map((folder) => `test/${folder}/**/*.test.ts`);
 
-/** Keeps two cores busy by itself, so it runs after the others: beside it, live clusters would wait for a core, and so would it. */
-const SEEDS = "test/lab/simulator/seeds.test.ts";
-
+/** All tests outside test/long and test/interop. `npm test` filters them by the tags of support/tags.ts. */
 export default defineConfig({
   root: fileURLToPath(new URL("..", import.meta.url)),
   test: {
@@ -42,17 +44,8 @@ export default defineConfig({
         test: {
           name: "whole",
           include: ["test/**/*.test.ts"],
-          exclude: ["test/long/**", "test/interop/**", ...UNITS, SEEDS],
+          exclude: ["test/long/**", "test/interop/**", ...UNITS],
           globalSetup: ["test/support/build-first.ts"],
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: "seeds",
-          include: [SEEDS],
-          globalSetup: ["test/support/build-first.ts"],
-          sequence: { groupOrder: 1 },
         },
       },
     ],

@@ -1,6 +1,8 @@
 /**
  * Calls the whole public API with wrong arguments, as a JavaScript program may. Each call must be refused with a GraftError that
  * blames the argument, or, where `public-api.ts` tolerates the value, be answered. No call may end in another exception.
+ *
+ * @module-tag long
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -129,7 +131,7 @@ async function problemWith(owner: Owner, name: string, { args, expected }: Call)
   }
 }
 
-test("the table has every class that the package exports, as a value or as a type", () => {
+test("the table has every class that the package exports, as a value or as a type", { tags: ["sample"] }, () => {
   const index = SOURCES.find(({ path }) => path === "src/index.ts")?.text ?? "";
   const exported = [...index.matchAll(/\{([^}]*)\} from "\.\/(.*?)"/g)].flatMap(([, names = "", file]) => {
     const text = SOURCES.find(({ path }) => path === `src/${file}`)?.text ?? "";
@@ -146,7 +148,7 @@ describe.each(Object.keys(PUBLIC_API) as Owner[])("%s", (owner) => {
     PUBLIC_API[owner],
   );
 
-  test("has a row for each public method", () => {
+  test("has a row for each public method", { tags: ["sample"] }, () => {
     const internal = NOT_PUBLIC[withoutNote(owner)] ?? [];
     const methods = publicMethodsOf(targets[owner]).filter((name) => !internal.includes(name));
     expect(new Set(rows.map(([row]) => withoutNote(row)))).toEqual(new Set(methods));

@@ -37,7 +37,9 @@ describe("Go graft's timeouts", () => {
 });
 
 describe.each([["graft-ts", graftTs] as const, ["Go graft", goGraft] as const])("processes of %s", (_name, kind) => {
-  test("elect another leader when theirs is killed, twice", { timeout: CLUSTER_MS_MAX }, async ({ skip }) => {
+  test("elect another leader when theirs is killed, twice", { tags: ["long"], timeout: CLUSTER_MS_MAX }, async ({
+    skip,
+  }) => {
     const reason = kind.absent();
     skip(reason !== null, `${kind.name}: ${reason}`);
     const cluster = await ElectionCluster.start(kind, { minMs: 150, maxMs: 300, heartbeatMs: 30 }, 3);
@@ -50,7 +52,10 @@ describe.each([["graft-ts", graftTs] as const, ["Go graft", goGraft] as const])(
   });
 });
 
-test("our nodes in threads elect another leader when theirs crashes, twice", { timeout: CLUSTER_MS_MAX }, async () => {
+test("our nodes in threads elect another leader when theirs crashes, twice", {
+  tags: ["long"],
+  timeout: CLUSTER_MS_MAX,
+}, async () => {
   const cluster = await ThreadCluster.start({ minMs: 150, maxMs: 300, heartbeatMs: 30 }, 3, "embedded");
   try {
     for (let time = 0; time < 2; time += 1) expect(await cluster.failOver()).toBeGreaterThan(0);
@@ -81,7 +86,7 @@ if (number === "0" && !existsSync(file)) {
 } else setInterval(() => {}, 1000);
 `;
 
-test("the last words of a leader that was killed are not taken for another's", async ({ skip }) => {
+test("the last words of a leader that was killed are not taken for another's", { tags: ["long"] }, async ({ skip }) => {
   const reason = graftTs.absent();
   skip(reason !== null, `${reason}`);
   const talkative: ElectionKind = {

@@ -1,4 +1,8 @@
-/** Each peer that is here does what a benchmark asks of it, and is gone afterwards. */
+/**
+ * Each peer that is here does what a benchmark asks of it, and is gone afterwards.
+ *
+ * @module-tag long
+ */
 import { readdirSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { etcd } from "../../bench/peers/etcd.ts";

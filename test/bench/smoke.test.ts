@@ -1,4 +1,8 @@
-/** The built command, as a user runs it: a trial or two of what takes little. */
+/**
+ * The built command, as a user runs it: a trial or two of what takes little.
+ *
+ * @module-tag long
+ */
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
@@ -21,7 +25,7 @@ async function bench(...args: string[]): Promise<Summary> {
 }
 
 describe("npm run bench", () => {
-  test("-- election: from the start of a process to its leader", { timeout: 100_000 }, async () => {
+  test("-- election: from the start of a process to its leader", { tags: ["sample"], timeout: 100_000 }, async () => {
     const { cases } = await bench("election", "--trials", "1");
     expect(cases.map(({ n }) => n)).toEqual([1, 1]);
     expect(cases[0]?.p50).toBeGreaterThan(cases[1]?.p50 ?? 0);

@@ -1,4 +1,8 @@
-/** What a server does to a client that takes too much, says too little, or may not come in. */
+/**
+ * What a server does to a client that takes too much, says too little, or may not come in.
+ *
+ * @module-tag long
+ */
 import { afterEach, describe, expect, test } from "vitest";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { CONNECT, connectLine, RawClient } from "./raw-client.ts";
@@ -33,7 +37,9 @@ for (const kind of SERVER_KINDS) {
   describe.skipIf(kind.missing)(kind.name, () => {
     const start = async (limits: ServerLimits = {}): Promise<TestServer> => kept(await kind.start(0, limits));
 
-    test("the largest message is told in INFO and goes through; one byte more ends the connection", async () => {
+    test("the largest message is told in INFO and goes through; one byte more ends the connection", {
+      tags: ["sample"],
+    }, async () => {
       const server = await start({ payloadBytesMax: 1000, pendingBytesMax: 64 * MIB });
       const [client, greedy] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
       expect(client.info).toMatchObject({ max_payload: 1000 });

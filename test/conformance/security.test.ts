@@ -1,4 +1,8 @@
-/** Every way to prove who we are, to real servers: the right one is let in, and of a wrong one the error names the cause. */
+/**
+ * Every way to prove who we are, to real servers: the right one is let in, and of a wrong one the error names the cause.
+ *
+ * @module-tag long
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -63,7 +67,7 @@ for (const kind of REAL_SERVERS) {
 
     const VIOLATION = /Authorization Violation/;
 
-    test("user and password", async () => {
+    test("user and password", { tags: ["sample"] }, async () => {
       const server = await serve('authorization { users: [ {user: "me", password: "s3cret-right"} ] }\n');
       await admitted(server, { user: "me", pass: "s3cret-right" });
       const { port } = server;

@@ -1,4 +1,8 @@
-/** Chaos on a live cluster: short, but whole. The long runs are `test/long/chaos.test.ts`. */
+/**
+ * Chaos on a live cluster: short, but whole. The long runs are `test/long/chaos.test.ts`.
+ *
+ * @module-tag long
+ */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -51,7 +55,9 @@ test("it can be ended at any time, and judges what it has seen", { timeout: 90_0
   expect(cluster.nodeIds.every((id) => cluster.node(id).running)).toBe(true);
 });
 
-test("a second run of the same seed is not confused by what the first has left behind", async () => {
+test("a second run of the same seed is not confused by what the first has left behind", {
+  tags: ["sample"],
+}, async () => {
   const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent" });
   onTestFinished(() => cluster.close());
   await cluster.waitForLeader();

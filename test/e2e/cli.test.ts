@@ -1,3 +1,4 @@
+/** @module-tag long */
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -66,7 +67,7 @@ describe("node dist/cluster.js", () => {
     expect(mostMiB).toBeLessThan(220);
   });
 
-  test("comes back from its data, in a later term", async () => {
+  test("comes back from its data, in a later term", { tags: ["sample"] }, async () => {
     const data = mkdtempSync(join(tmpdir(), "graft-data-"));
     const first = await runCluster("--data", data, "--duration", "1s", "--json");
     const second = await runCluster("--data", data, "--duration", "1s", "--json");

@@ -1,4 +1,8 @@
-/** A cluster whose nodes sign what they say to each other; and two clusters that were given one name (SCENARIO 19). */
+/**
+ * A cluster whose nodes sign what they say to each other; and two clusters that were given one name (SCENARIO 19).
+ *
+ * @module-tag long
+ */
 import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -68,7 +72,9 @@ const reportsOf = (cluster: Cluster) => Promise.all(cluster.nodeIds.map((id) => 
 const trafficOf = async (cluster: Cluster) => (await reportsOf(cluster)).map(({ traffic }) => traffic);
 const termsOf = async (cluster: Cluster) => (await reportsOf(cluster)).map(({ term }) => term);
 
-test("frames that nobody signed, or that were altered, are counted, complained of once, and change nothing", async () => {
+test("frames that nobody signed, or that were altered, are counted, complained of once, and change nothing", {
+  tags: ["sample"],
+}, async () => {
   const url = await servers();
   const keys = keyFile();
   keys.put(A);

@@ -1,6 +1,8 @@
 /**
  * The leader crashes, again and again: its worker is terminated where it stands, and started again on what its disk has
  * kept. Real threads, disks and NATS messages.
+ *
+ * @module-tag long
  */
 import { expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";

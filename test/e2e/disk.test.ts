@@ -1,4 +1,8 @@
-/** Running nodes whose data folder goes away, or whose application occupies libuv's thread pool. */
+/**
+ * Running nodes whose data folder goes away, or whose application occupies libuv's thread pool.
+ *
+ * @module-tag long
+ */
 import { existsSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { open, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -36,7 +40,9 @@ function blockPool(): () => void {
 }
 
 describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
-  test("an idle node stops when its folder is deleted, and its recording does not bring the folder back", async () => {
+  test("an idle node stops when its folder is deleted, and its recording does not bring the folder back", {
+    tags: ["sample"],
+  }, async () => {
     const options = await alone();
     const node = await startNode({ ...options, thread, logLevel: "silent", record: true });
     onTestFinished(() => node.close());

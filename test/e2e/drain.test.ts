@@ -1,4 +1,8 @@
-/** Every planned hand-over waits for the `lead()` work: on real nodes, in both thread modes and in a supervised cluster. */
+/**
+ * Every planned hand-over waits for the `lead()` work: on real nodes, in both thread modes and in a supervised cluster.
+ *
+ * @module-tag long
+ */
 import { once } from "node:events";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
@@ -27,7 +31,7 @@ async function startWork(node: Pick<RaftNode, "lead" | "isLeader">, servers: str
 }
 
 describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
-  test("close() waits for the work", async () => {
+  test("close() waits for the work", { tags: ["sample"] }, async () => {
     const { leader, url } = await ownCluster(2, { thread });
     const { ended } = await startWork(leader, url);
     await leader.close();

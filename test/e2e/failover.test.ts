@@ -1,4 +1,8 @@
-/** Failover on what NATS tells, on real workers: who is gone is followed at once; who only stands still is not taken for gone. */
+/**
+ * Failover on what NATS tells, on real workers: who is gone is followed at once; who only stands still is not taken for gone.
+ *
+ * @module-tag long
+ */
 import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";

@@ -1,4 +1,8 @@
-/** The replicated log end to end: real workers, disks and NATS; what a client was told is written stays written. */
+/**
+ * The replicated log end to end: real workers, disks and NATS; what a client was told is written stays written.
+ *
+ * @module-tag long
+ */
 import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -115,7 +119,9 @@ test("a cluster that was stopped in good order comes back with its log: written 
   expect(told[1]).toContain("你好");
 }, 30_000);
 
-test("values, revisions and compare-and-set hold, also over a hand-over of the lead", async () => {
+test("values, revisions and compare-and-set hold, also over a hand-over of the lead", {
+  tags: ["sample"],
+}, async () => {
   const { cluster, client } = await clusterWithClient({ size: 3 });
   const first = await client.put("a", text("1"));
   expect(await client.compareAndSet("a", { type: "revision", revision: first }, text("2"))).toMatchObject({
@@ -131,7 +137,7 @@ test("values, revisions and compare-and-set hold, also over a hand-over of the l
   await cluster.node(leader).transferLeadership();
   await client.put("b", text("after the hand-over"));
   expect((await client.list({ prefix: "b" })).items).toHaveLength(1);
-}, 30_000);
+});
 
 test("node dist/kv.js writes and reads over NATS", async () => {
   const running = new Running(["--json"]);

@@ -1,4 +1,8 @@
-/** The lease on real workers: one node at a time says that it leads, and none that hangs, is dead, or has lost NATS. */
+/**
+ * The lease on real workers: one node at a time says that it leads, and none that hangs, is dead, or has lost NATS.
+ *
+ * @module-tag long
+ */
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
@@ -49,7 +53,7 @@ describe("the lease", () => {
     expect([...seen]).toEqual([id]);
   });
 
-  test("passes to another after a crash, with a larger token, and never to two", async () => {
+  test("passes to another after a crash, with a larger token, and never to two", { tags: ["sample"] }, async () => {
     const running = await cluster();
     const { id, fencingToken, lost } = await anyLead(running);
     const others = running.nodeIds.filter((other) => other !== id);

@@ -1,4 +1,8 @@
-/** `close({ leave: true })` on real nodes. */
+/**
+ * `close({ leave: true })` on real nodes.
+ *
+ * @module-tag long
+ */
 import { once } from "node:events";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -43,7 +47,7 @@ test("ten replicas shrink to three at once, the leader among them, and its work 
   await expect.poll(() => votersOf(staying[0] as RaftNode), { timeout: 20_000 }).toEqual(ids);
 });
 
-test("when all replicas leave at once, the last voter stays a member, and all stop", async () => {
+test("when all replicas leave at once, the last voter stays a member, and all stop", { tags: ["sample"] }, async () => {
   const { nodes } = await ownCluster(3);
   const outcomes = await Promise.all(
     nodes.map((node) =>

@@ -1,4 +1,8 @@
-/** A machine of the user's own, loaded by each worker. */
+/**
+ * A machine of the user's own, loaded by each worker.
+ *
+ * @module-tag long
+ */
 import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";
@@ -28,7 +32,9 @@ const bytes = (text: string): Uint8Array => Buffer.from(text);
 const textOf = ({ result }: { readonly result: Uint8Array }): string => Buffer.from(result).toString();
 
 describe("a state machine of the user's own", () => {
-  test("executes commands and answers queries, and is there again after a restart, snapshot and all", async () => {
+  test("executes commands and answers queries, and is there again after a restart, snapshot and all", {
+    tags: ["sample"],
+  }, async () => {
     const dataDir = await testFolder();
     const first = await live({ size: 3, dataDir, stateMachine: COUNTER, snapshotEvery: 100 });
     for (let number = 1; number <= 150; number++) await first.client.execute(bytes(String(number)));

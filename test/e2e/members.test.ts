@@ -1,4 +1,8 @@
-/** Members change while the cluster runs: real workers, disks and NATS, and what was acknowledged stays. */
+/**
+ * Members change while the cluster runs: real workers, disks and NATS, and what was acknowledged stays.
+ *
+ * @module-tag long
+ */
 import { readdirSync } from "node:fs";
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
@@ -68,7 +72,9 @@ const followerOf = (cluster: Cluster, leader: NodeId): NodeId =>
   cluster.nodeIds.find((id) => id !== leader) ?? expect.fail("no follower");
 
 describe("a node is added", () => {
-  test("under the next id; it votes when the call resolves, and holds the same state", async () => {
+  test("under the next id; it votes when the call resolves, and holds the same state", {
+    tags: ["sample"],
+  }, async () => {
     const { cluster, client } = await live({ size: 3 });
     await client.put("before", bytes("1"));
     expect(await cluster.add()).toBe("n4");
@@ -94,7 +100,7 @@ describe("a node is added", () => {
 });
 
 describe("a node is removed", () => {
-  test("a follower: its worker ends, its folder stays, its id is not used again", async () => {
+  test("a follower: its worker ends, its folder stays, its id is not used again", { tags: ["sample"] }, async () => {
     const dataDir = await testFolder();
     const { cluster, client, events } = await live({ size: 3, dataDir });
     const follower = followerOf(cluster, await cluster.waitForLeader());

@@ -1,3 +1,4 @@
+/** @module-tag long */
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
@@ -6,7 +7,7 @@ import { runCluster } from "./run-cluster.ts";
 const missing = spawnSync("nats-server", ["--version"]).error !== undefined;
 
 describe.skipIf(missing)("with a real nats-server (skipped where none is on PATH)", () => {
-  test("--broker nats-server starts one and ends it", async () => {
+  test("--broker nats-server starts one and ends it", { tags: ["sample"] }, async () => {
     const { code, lines, stderr } = await runCluster("--broker", "nats-server", "--duration", "2s", "--json");
     expect(stderr).toBe("");
     expect(code).toBe(0);

@@ -1,4 +1,8 @@
-/** `startNode` under protocol raft: nodes that nobody supervises, over one broker. */
+/**
+ * `startNode` under protocol raft: nodes that nobody supervises, over one broker.
+ *
+ * @module-tag long
+ */
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -65,7 +69,9 @@ function uncaught(): readonly Error[] {
 }
 
 describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) => {
-  test("form a cluster by themselves, elect a leader, and serve commands and reads through any of them", async () => {
+  test("form a cluster by themselves, elect a leader, and serve commands and reads through any of them", {
+    tags: ["sample"],
+  }, async () => {
     const { start } = await bench();
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread, timing: STEADY })));
     const [leader] = await Promise.all(nodes.map(leaderOf));
@@ -86,7 +92,9 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
     expect(nodes.filter((node) => node.isLeader()).map(({ id }) => id)).toEqual([leader]);
   });
 
-  test("a closed node comes back on its folder without a size, and hands over first where it leads", async () => {
+  test("a closed node comes back on its folder without a size, and hands over first where it leads", {
+    tags: ["sample"],
+  }, async () => {
     const { start } = await bench();
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread })));
     const leader = await leaderOf(nodes[0] as RaftNode);

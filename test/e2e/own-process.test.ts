@@ -1,4 +1,8 @@
-/** `node dist/node.js`: a cluster of processes that nobody supervises. */
+/**
+ * `node dist/node.js`: a cluster of processes that nobody supervises.
+ *
+ * @module-tag long
+ */
 import { mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -40,7 +44,9 @@ const follows = ({ type }: Line): boolean => type === "leaderChange";
 const started = ({ type }: Line): boolean => type === "nodeStarted";
 
 describe("three processes", () => {
-  test("form a cluster, survive kill -9 of the leader, and take it back on its data, without a size", async () => {
+  test("form a cluster, survive kill -9 of the leader, and take it back on its data, without a size", {
+    tags: ["sample"],
+  }, async () => {
     const { start, kv } = await house();
     const nodes = new Map(["n1", "n2", "n3"].map((id) => [id, start(id, "--size", "3")]));
     const leaders = await Promise.all([...nodes.values()].map((node) => node.line(follows)));

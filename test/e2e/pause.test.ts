@@ -1,6 +1,8 @@
 /**
  * A pause is no reason to campaign: a thread that was frozen finds its timer expired and the leader's heartbeats unread. It
  * must read them before it looks at the clock. n3 is the one that is frozen, so it runs in the test's own thread.
+ *
+ * @module-tag long
  */
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";

@@ -1,4 +1,8 @@
-/** Commands of the prompt, done to a cluster of worker threads. */
+/**
+ * Commands of the prompt, done to a cluster of worker threads.
+ *
+ * @module-tag long
+ */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { thisProcess } from "../../src/cli/this-process.ts";
 import type { Language } from "../../src/i18n/language.ts";
@@ -115,7 +119,7 @@ const statements = (): string[] => faults.seen(0).map(({ statement }) => stateme
 const follower = (leader: string): string => cluster.nodeIds.find((id) => id !== leader) ?? "";
 
 describe("faults", () => {
-  test("a leader that is cut off is followed by another one, and why says so", async () => {
+  test("a leader that is cut off is followed by another one, and why says so", { tags: ["sample"] }, async () => {
     const leader = await cluster.waitForLeader();
     const blamed = event((one): one is Why => one.type === "why" && one.why.previous === leader && one.why.final);
     expect(await did("partition leader | followers 30s")).toMatch(

@@ -1,6 +1,8 @@
 /**
  * Recordings of real nodes, in their threads: asked for, and left behind by a node that broke an invariant; each replayed by the
  * command that a user has.
+ *
+ * @module-tag long
  */
 import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -72,7 +74,9 @@ async function started(options: ClusterOptions): Promise<Started> {
 }
 
 describe("a cluster that records", () => {
-  test("writes down what a node has done when it is asked, and that replays bit for bit", async () => {
+  test("writes down what a node has done when it is asked, and that replays bit for bit", {
+    tags: ["sample"],
+  }, async () => {
     const dataDir = testFolder();
     const { cluster } = await started({ dataDir, record: true });
     const leader = await cluster.waitForLeader();

@@ -1,4 +1,8 @@
-/** The built commands against servers that ask who they are: what they are told stays secret, whatever they print. */
+/**
+ * The built commands against servers that ask who they are: what they are told stays secret, whatever they print.
+ *
+ * @module-tag long
+ */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -177,7 +181,9 @@ for (const kind of REAL_SERVERS) {
         return told.join();
       }
 
-      test("and one that names no node's own subjects for clients serves them all the same, and says so", async () => {
+      test("and one that names no node's own subjects for clients serves them all the same, and says so", {
+        tags: ["sample"],
+      }, async () => {
         const { url } = await serve(
           kind.executable,
           configured().replace(/"graft\.graft\.((propose|read)\.[^"]+|who)",?/g, ""),

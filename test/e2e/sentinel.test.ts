@@ -1,4 +1,8 @@
-/** A sentinel beside live clusters: it hears, finds nothing in an honest one, and tells of a liar. */
+/**
+ * A sentinel beside live clusters: it hears, finds nothing in an honest one, and tells of a liar.
+ *
+ * @module-tag long
+ */
 import { randomBytes } from "node:crypto";
 import { EventEmitter } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -49,7 +53,9 @@ const keyFile = (): string => {
   return join(folder, "key");
 };
 
-test("it follows an honest cluster through a crash, and compares what the nodes have applied", async () => {
+test("it follows an honest cluster through a crash, and compares what the nodes have applied", {
+  tags: ["sample"],
+}, async () => {
   const { cluster, server } = await clusterWith();
   const { watch, breaches } = await watching(server);
   const leader = await cluster.waitForLeader();

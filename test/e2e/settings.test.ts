@@ -1,4 +1,8 @@
-/** The lease duration and the feature level of a running cluster, and the warnings for options that the cluster overrides. */
+/**
+ * The lease duration and the feature level of a running cluster, and the warnings for options that the cluster overrides.
+ *
+ * @module-tag long
+ */
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { type RaftNodeOptions, startCluster, startNode } from "../../src/index.ts";
@@ -40,7 +44,7 @@ test("the lease follows the timeouts up and down in rolling restarts", { timeout
   expect(warnings()).toEqual([]);
 });
 
-test("an option that the cluster overrides is warned of, and the node starts", async () => {
+test("an option that the cluster overrides is warned of, and the node starts", { tags: ["sample"] }, async () => {
   const { start, warnings } = await setUp();
   const [first] = await Promise.all(IDS.map((id) => start(id)));
   await eventually(async () => expect((await first?.report())?.featureLevel).toBe(2));

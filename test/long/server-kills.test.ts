@@ -17,9 +17,9 @@ import { isGraftError } from "../../src/lib/errors.ts";
 import type { KvClient } from "../../src/lib/kv/client.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";
 import { random } from "../e2e/workload.ts";
+import { repeats } from "../support/repeats.ts";
 import { OwnNodes } from "./own-nodes.ts";
 import { ServerCluster } from "./server-routes.ts";
-import { repeats } from "../support/repeats.ts";
 
 const SECONDS = Number(process.env.GRAFT_KILL_SECONDS ?? repeats(25, 600));
 const SEED = Number(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 2 ** 31));

@@ -2,6 +2,7 @@
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
+import { TAGS } from "../support/tags.ts";
 
 interface Edit {
   readonly file: string;
@@ -22,5 +23,12 @@ function transform(source: string, path: string): string | null {
 export default defineConfig({
   root,
   plugins: [{ name: "mutant", enforce: "pre", transform }],
-  test: { include: ["test/**/*.test.ts"], cache: false, testTimeout: 30_000, hookTimeout: 30_000, pool: "forks" },
+  test: {
+    include: ["test/**/*.test.ts"],
+    cache: false,
+    testTimeout: 30_000,
+    hookTimeout: 30_000,
+    pool: "forks",
+    tags: TAGS,
+  },
 });

@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import { startBroker } from "../../../src/lab/broker/server.ts";
 import { CONNECT, RawClient } from "../../conformance/raw-client.ts";
 import { randomOf } from "../../conformance/rng.ts";
-import { hearMangled, mangled } from "./mangled.ts";
 import { repeats } from "../../support/repeats.ts";
+import { hearMangled, mangled } from "./mangled.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
 const STREAMS = Number(process.env.FUZZ_STREAMS ?? repeats(4_000, 20_000));

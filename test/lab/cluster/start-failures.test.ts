@@ -1,4 +1,8 @@
-/** Where a start fails, nothing is left of it: no thread, no connection, no folder; and it says what was wrong. */
+/**
+ * Where a start fails, nothing is left of it: no thread, no connection, no folder; and it says what was wrong.
+ *
+ * @module-tag long
+ */
 import { cp, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -24,7 +28,9 @@ const resources = (): string[] =>
     .sort();
 
 describe("a folder in use", () => {
-  test("refuses the second cluster with DATA_FOLDER_IN_USE, and leaves the first as it is", async () => {
+  test("refuses the second cluster with DATA_FOLDER_IN_USE, and leaves the first as it is", {
+    tags: ["sample"],
+  }, async () => {
     const dataDir = await testFolder();
     const first = await started({ dataDir });
     const leader = await first.waitForLeader();

@@ -1,4 +1,8 @@
-/** Workers that die, or hang, without being asked to. */
+/**
+ * Workers that die, or hang, without being asked to.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test } from "vitest";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
 import { Restarts } from "../../../src/lab/cluster/restarts.ts";
@@ -12,7 +16,7 @@ const of =
     event.type === type && "node" in event && event.node === node;
 
 describe("restart intensity", () => {
-  test("is so many restarts within so long, of each node", () => {
+  test("is so many restarts within so long, of each node", { tags: ["sample"] }, () => {
     const restarts = new Restarts({ max: 2, withinMs: 1_000 });
     expect(restarts.next("n1", 0)).toBe(0);
     expect(restarts.next("n1", 500)).toBe(50);
@@ -28,7 +32,7 @@ describe("a worker that dies by itself", () => {
     ["throw", { class: "TypeError", errorCode: "SABOTAGED", reason: "sabotage" }, "saboteur.mjs"],
     ["reject", { class: "RangeError", reason: "nobody waits for this" }, "saboteur.mjs"],
     ["exit", { exitCode: 7 }, null],
-  ])("of %s tells its supervisor of what, and is started again", async (harm, values, place) => {
+  ])("of %s tells its supervisor of what, and is started again", { tags: ["sample"] }, async (harm, values, place) => {
     const sabotage = new Sabotage();
     const cluster = await sabotage.cluster;
     const { leader } = await sabotage.harmLeader(harm);
@@ -43,7 +47,7 @@ describe("a worker that dies by itself", () => {
     expect(cluster.node(leader).running).toBe(true);
   });
 
-  test("too often is given up", async () => {
+  test("too often is given up", { tags: ["sample"] }, async () => {
     const sabotage = new Sabotage({ restart: { max: 0, withinMs: 60_000 } });
     const { leader } = await sabotage.harmLeader("throw");
     const { error } = await sabotage.event(of("nodeGivenUp", leader));

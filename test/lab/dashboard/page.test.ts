@@ -1,4 +1,8 @@
-/** The page in a browser, with a cluster behind it. */
+/**
+ * The page in a browser, with a cluster behind it.
+ *
+ * @module-tag long
+ */
 import { expect, onTestFinished, test } from "vitest";
 import { openDashboard } from "../../../src/lab/dashboard/server.ts";
 import { Running } from "../../e2e/run-cluster.ts";
@@ -10,6 +14,7 @@ const SOON = { timeout: 20_000 };
 
 test.skipIf(chromium === null)(
   "in a browser (chromium): shows who leads, and its buttons do what they say",
+  { tags: ["sample"] },
   async () => {
     const running = new Running(["--size", "3", "--json", "--dashboard", "0"]);
     onTestFinished(() => void running.child.kill("SIGINT"));

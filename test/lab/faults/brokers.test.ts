@@ -1,4 +1,8 @@
-/** Brokers that stop, stand still, and come back where they were. */
+/**
+ * Brokers that stop, stand still, and come back where they were.
+ *
+ * @module-tag long
+ */
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { connectKv } from "../../../src/lib/client/connect.ts";
@@ -21,7 +25,7 @@ describe.each(KINDS)("the broker, %s,", (broker) => {
     await putMs();
   });
 
-  test("is restarted: every node has lost it, and finds it again", async () => {
+  test("is restarted: every node has lost it, and finds it again", { tags: ["sample"] }, async () => {
     const { cluster, until, putMs } = await faultBench({ broker });
     await cluster.broker.restart("50ms");
     for (const id of cluster.nodeIds) await until(id, ({ connected, traffic }) => connected && traffic.reconnects > 0);

@@ -76,7 +76,9 @@ test("a worker whose clock runs twice as fast ages twice as fast, until it is he
   expect(await gain(400)).toBeLessThan(1.5);
 });
 
-test("a leader whose calendar leaps ahead takes it for a sleep, and holds no lease until it has asked again", async () => {
+test("a leader whose calendar leaps ahead takes it for a sleep, and holds no lease until it has asked again", {
+  tags: ["long"],
+}, async () => {
   const { cluster, leader, event } = await faultBench();
   const lost = cluster
     .node(leader)

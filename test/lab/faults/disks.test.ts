@@ -1,4 +1,8 @@
-/** Disks that are slow, stuck, full, failing, torn or damaged, under real workers. */
+/**
+ * Disks that are slow, stuck, full, failing, torn or damaged, under real workers.
+ *
+ * @module-tag long
+ */
 import { expect, test } from "vitest";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { playLive } from "../../../src/lab/scenario/live/backend.ts";
@@ -30,7 +34,9 @@ test("a leader whose disk is stuck steps down, and is in step again once it answ
   await until(leader, (report) => report.leader === cluster.leader && report.commitIndex >= commitIndex);
 });
 
-test("a follower whose disk is full takes nothing more, and all of it once there is room", async () => {
+test("a follower whose disk is full takes nothing more, and all of it once there is room", {
+  tags: ["sample"],
+}, async () => {
   const { cluster, leader, followers, until, putMs } = await faultBench();
   const [one = nobody()] = followers;
   await cluster.node(one).disk("full");

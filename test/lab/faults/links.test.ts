@@ -1,4 +1,8 @@
-/** Messages that are lost, late, doubled or spoilt, between real workers. */
+/**
+ * Messages that are lost, late, doubled or spoilt, between real workers.
+ *
+ * @module-tag long
+ */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -18,7 +22,9 @@ async function growth(bench: Bench, value: (node: string) => Promise<number>, no
   return (await value(node)) - before;
 }
 
-test("a leader that is parted from the others leads no more; they have another one, and it follows after the healing", async () => {
+test("a leader that is parted from the others leads no more; they have another one, and it follows after the healing", {
+  tags: ["sample"],
+}, async () => {
   const { cluster, leader, followers, event, events, until, putMs } = await faultBench();
   const from = events.length;
   await cluster.partition([leader], followers);

@@ -1,4 +1,8 @@
-/** Nodes that stand still, are slow, fall, or lose NATS; real workers. */
+/**
+ * Nodes that stand still, are slow, fall, or lose NATS; real workers.
+ *
+ * @module-tag long
+ */
 import { expect, test } from "vitest";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
 import { becomes, ended, faultBench, leads, nobody } from "./bench.ts";
@@ -22,7 +26,7 @@ test("a paused leader stands still with its sockets open, is replaced, and follo
   await until(leader, ({ leader: heard }) => heard === cluster.leader && heard !== leader);
 });
 
-test("a paused node goes on at once where it is resumed, and so by heal", async () => {
+test("a paused node goes on at once where it is resumed, and so by heal", { tags: ["sample"] }, async () => {
   const { cluster, followers } = await faultBench();
   const [one = nobody()] = followers;
   for (const resume of [() => cluster.node(one).resume(), () => cluster.heal()]) {

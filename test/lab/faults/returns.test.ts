@@ -1,4 +1,8 @@
-/** Who comes back once nothing holds them down any more, and when. */
+/**
+ * Who comes back once nothing holds them down any more, and when.
+ *
+ * @module-tag long
+ */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { LogCopies } from "../../../src/lab/cluster/faults/log-copies.ts";
 import { Restarts } from "../../../src/lab/cluster/faults/restarts.ts";

@@ -11,7 +11,10 @@ import { Trace } from "../../../src/lab/simulator/trace.ts";
 import { bareCode, type Source, sourcesUnder } from "../../style/sources.ts";
 
 // Two tasks: one of ten seeds, and the rest.
-test("the same seeds have the same traces on one, two and three threads", { timeout: 240_000 }, async () => {
+test("the same seeds have the same traces on one, two and three threads", {
+  tags: ["long"],
+  timeout: 240_000,
+}, async () => {
   const hashes: string[] = [];
   for (const threads of [1, 2, 3]) {
     const campaign = await runCampaign({ from: 501, count: 12, nodes: null, threads, onProgress: () => undefined });

@@ -55,6 +55,7 @@ test("a path that takes no large frames passes the small ones, the other way all
 });
 
 test("of nodes whose log or snapshot has a flipped bit some refuse to start, and come back as new members", {
+  tags: ["long"],
   timeout: 120_000,
 }, async () => {
   const lines: string[] = [];

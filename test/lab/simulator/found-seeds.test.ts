@@ -1,4 +1,8 @@
-/** Seeds that failed once, and what each has found. What a seed draws may change with the code; what it found has a test of its own. */
+/**
+ * Seeds that failed once, and what each has found. What a seed draws may change with the code; what it found has a test of its own.
+ *
+ * @module-tag long
+ */
 import { expect, test } from "vitest";
 import { simulate } from "../../../src/lab/simulator/run.ts";
 

@@ -28,7 +28,10 @@ const DEPTH = 10;
 const OPTIONS: ModelOptions = { depth: DEPTH, statesMax: 5_000_000, termMax: 2, crashes: 1 };
 
 describe("the election of three servers", () => {
-  test(`breaks no rule in any of the states that ${DEPTH} events can lead to`, { timeout: 120_000 }, () => {
+  test(`breaks no rule in any of the states that ${DEPTH} events can lead to`, {
+    tags: ["long"],
+    timeout: 120_000,
+  }, () => {
     const { violation, depth, states, transitions, isCut, termsLed } = checkModel(OPTIONS);
     expect(violation?.what ?? null).toBe(null);
     expect({ depth, isCut }).toEqual({ depth: DEPTH, isCut: false });
@@ -38,7 +41,10 @@ describe("the election of three servers", () => {
     expect(termsLed).toEqual([1]);
   });
 
-  test("goes on also where who hears a request has not heard its leader for long", { timeout: 120_000 }, async () => {
+  test("goes on also where who hears a request has not heard its leader for long", {
+    tags: ["long"],
+    timeout: 120_000,
+  }, async () => {
     vi.resetModules();
     vi.doMock("../../../src/lab/simulator/model-node.ts", async (original) => ({
       ...(await original<object>()),
@@ -138,7 +144,7 @@ describe("the search", () => {
     expect(counts).toEqual(naiveCounts(depth));
   });
 
-  test("may take servers for each other: none of them does other things for its name", () => {
+  test("may take servers for each other: none of them does other things for its name", { tags: ["long"] }, () => {
     const random = { seed: 1 };
     const pick = <T>(from: readonly T[]): T | undefined => from[Math.floor(nextRandom(random) * from.length)];
     const heard = new Set<string>();
@@ -195,7 +201,7 @@ describe("a known bug", () => {
     expect(lines.filter((line) => /^ +\d+\. /.test(line))).toHaveLength(9);
   });
 
-  test("that an election of three cannot meet is not found, and the hunt says so", () => {
+  test("that an election of three cannot meet is not found, and the hunt says so", { tags: ["long"] }, () => {
     const args = [MUTANTS, "--mutants", "--model", "--only", "no-sessions", "--depth", "4", "--json"];
     expect(spawnSync(process.execPath, args, { encoding: "utf8" }).status).toBe(1);
   });

@@ -1,6 +1,8 @@
 /**
  * The recorder over whole simulated clusters, driven by the production driver through crashes, snapshots, changes of members and
  * disks that fail: each life of each node replays bit for bit. What changes the core's state behind its back would show here.
+ *
+ * @module-tag long
  */
 import { afterEach, expect, test, vi } from "vitest";
 import { replay } from "../../../src/lab/simulator/replay.ts";

@@ -8,7 +8,7 @@ import { simulate } from "../../../src/lab/simulator/run.ts";
 import { runSimulateCommand } from "../../cli/commands.ts";
 
 describe("a run", () => {
-  test("has the same trace whenever it is run, and another with another seed", async () => {
+  test("has the same trace whenever it is run, and another with another seed", { tags: ["long"] }, async () => {
     const lines: string[] = [];
     const first = await simulate({ seed: 7, nodes: null, onLine: (line) => lines.push(line) });
     const again = await simulate({ seed: 7, nodes: null });
@@ -18,7 +18,7 @@ describe("a run", () => {
     expect((await simulate({ seed: 8, nodes: null })).traceHash).not.toBe(first.traceHash);
   });
 
-  test("can be about what is wanted: above all those faults happen", async () => {
+  test("can be about what is wanted: above all those faults happen", { tags: ["long"] }, async () => {
     const { faults } = await runCampaign({
       from: 1,
       count: 4,
@@ -81,7 +81,7 @@ describe("the command", () => {
     expect(parseSummary(asked.out.join(""))).toMatchObject({ firstSeed: 5, nextSeed: 7 });
   });
 
-  test("once it is stopped tells what came out so far, and where to go on", async () => {
+  test("once it is stopped tells what came out so far, and where to go on", { tags: ["long"] }, async () => {
     const asked = world("--seeds", "40", "--seed", "5", "--json", "--threads", "1");
     expect(await runSimulateCommand({ ...asked, isStopped: () => true })).toBe(130);
     expect(JSON.parse(asked.out.join(""))).toMatchObject({ seeds: 0, firstSeed: 5, nextSeed: 5 });
@@ -98,7 +98,9 @@ describe("the command", () => {
     expect(asked.errors).toEqual([]);
   });
 
-  test("begins no more worlds once its minutes are over, and says nothing of its progress in a pipe", async () => {
+  test("begins no more worlds once its minutes are over, and says nothing of its progress in a pipe", {
+    tags: ["long"],
+  }, async () => {
     const asked = world("--minutes", "1", "--json", "--threads", "1");
     expect(await runSimulateCommand(asked)).toBe(0);
     // Each look at the clock takes 20 s: the third task would begin after a minute.
@@ -106,7 +108,9 @@ describe("the command", () => {
     expect(asked.errors).toEqual([]);
   });
 
-  test("on a terminal says how far it is, how fast, and how much time it has simulated", async () => {
+  test("on a terminal says how far it is, how fast, and how much time it has simulated", {
+    tags: ["long"],
+  }, async () => {
     const asked = world("--seeds", "20", "--threads", "1");
     expect(await runSimulateCommand({ ...asked, stderr: { ...asked.stderr, isTTY: true } })).toBe(0);
     expect(asked.errors[0]).toMatch(/^\r\[#{10}\.{10}\] 10 seeds, \d+\.\d a second, \d+\.\d{3} h simulated$/);

@@ -36,7 +36,9 @@ describe("a plan", () => {
     expect(again.plan).toEqual(drawn.plan);
   });
 
-  test("with a fault left out has none of it, and the first of the others as they were", async () => {
+  test("with a fault left out has none of it, and the first of the others as they were", {
+    tags: ["long"],
+  }, async () => {
     const { plan, lines } = await planOf({ seed: 11, nodes: 3 });
     const half = plan.filter(({ number }) => number % 2 === 1);
     const thinned = await planOf({ seed: 11, nodes: 3, plan: half });

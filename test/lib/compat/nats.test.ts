@@ -1,4 +1,8 @@
-/** Nodes of protocol `graft` over NATS, by the public door; the original's own test of that among them (nats_rpc_test.go). */
+/**
+ * Nodes of protocol `graft` over NATS, by the public door; the original's own test of that among them (nats_rpc_test.go).
+ *
+ * @module-tag long
+ */
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -54,20 +58,24 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
     cleanups.push(() => server.close());
   });
 
-  test.skipIf(missing)("TestNatsLeaderElection: five elect one, keep it, and elect another when it goes", async () => {
-    const ids = ["n1", "n2", "n3", "n4", "n5"];
-    const nodes = await Promise.all(ids.map((id) => start(id, { servers: server.url }, 5)));
-    const told = await Promise.all(nodes.map((node) => leaderOf(node)));
-    expect(new Set(told).size).toBe(1);
-    const leader = nodes.find((node) => node.isLeader());
-    expect(leader?.id).toBe(told[0]);
-    await leader?.close();
-    const rest = nodes.filter((node) => node !== leader);
-    const next = await Promise.all(rest.map((node) => leaderOf(node, leader?.id)));
-    expect(new Set(next).size).toBe(1);
-    expect(rest.find((node) => node.isLeader())?.term).toBeGreaterThan(leader?.term ?? 0);
-    expect(rest.map((node) => node.report().rivalries)).toEqual([0, 0, 0, 0]);
-  });
+  test.skipIf(missing)(
+    "TestNatsLeaderElection: five elect one, keep it, and elect another when it goes",
+    { tags: ["sample"] },
+    async () => {
+      const ids = ["n1", "n2", "n3", "n4", "n5"];
+      const nodes = await Promise.all(ids.map((id) => start(id, { servers: server.url }, 5)));
+      const told = await Promise.all(nodes.map((node) => leaderOf(node)));
+      expect(new Set(told).size).toBe(1);
+      const leader = nodes.find((node) => node.isLeader());
+      expect(leader?.id).toBe(told[0]);
+      await leader?.close();
+      const rest = nodes.filter((node) => node !== leader);
+      const next = await Promise.all(rest.map((node) => leaderOf(node, leader?.id)));
+      expect(new Set(next).size).toBe(1);
+      expect(rest.find((node) => node.isLeader())?.term).toBeGreaterThan(leader?.term ?? 0);
+      expect(rest.map((node) => node.report().rivalries)).toEqual([0, 0, 0, 0]);
+    },
+  );
 
   test.skipIf(missing)("a node keeps its votes where it was told to, wherever the process works later", async () => {
     const before = process.cwd();

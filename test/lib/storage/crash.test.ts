@@ -7,6 +7,7 @@ import { type Choose, MemoryFileSystem } from "../../../src/lab/memory/memory-fi
 import { configurationOfVoters } from "../../../src/lib/core/types.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";
 import type { Recovered, StorageBatch } from "../../../src/lib/ports/storage.ts";
+import { repeats } from "../../support/repeats.ts";
 import {
   append,
   chooser,
@@ -129,7 +130,7 @@ describe("after a crash", () => {
     const operations = await countOperations();
     expect(operations).toBeGreaterThan(70);
     for (let stop = 1; stop <= operations; stop++) {
-      for (let seed = 0; seed < 16; seed++) {
+      for (let seed = 0; seed < repeats(6, 16); seed++) {
         const where = `cut after operation ${stop}, seed ${seed}`;
         const choose = fate(seed);
         const disk = new MemoryFileSystem();

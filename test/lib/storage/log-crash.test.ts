@@ -14,6 +14,7 @@ import type { LogPosition } from "../../../src/lib/core/types.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";
 import type { Recovered, Storage, StorageBatch } from "../../../src/lib/ports/storage.ts";
 import { END_MARK_BYTES, SEAL_BYTES } from "../../../src/lib/storage/segment.ts";
+import { repeats } from "../../support/repeats.ts";
 import {
   append,
   chooser,
@@ -194,7 +195,7 @@ describe("a log with entries, after a crash", () => {
     const operations = await countOperations();
     expect(operations).toBeGreaterThan(90);
     for (let stop = 1; stop <= operations; stop++) {
-      for (let seed = 0; seed < 3; seed++) {
+      for (let seed = 0; seed < repeats(1, 3); seed++) {
         const where = `cut after operation ${stop}, seed ${seed}`;
         const choose = fate(3 * stop + seed);
         const disk = new MemoryFileSystem();

@@ -10,8 +10,8 @@ import type { ClientRequest, ClientResponse } from "../../../src/lib/ports/clien
 import type { Frame } from "../../../src/lib/ports/codec.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
-import { toHex } from "./bytes.ts";
 import { repeats } from "../../support/repeats.ts";
+import { toHex } from "./bytes.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? (Date.now() ^ (process.pid << 16)) >>> 0) >>> 0;
 const FRAMES = Number(process.env.FUZZ_FRAMES ?? repeats(100_000, 1_000_000));

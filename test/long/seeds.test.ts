@@ -1,0 +1,15 @@
+/** A campaign of simulator seeds, with all kinds of faults. */
+import { expect, test } from "vitest";
+import { seedFailureText } from "../../src/cli/commands/simulate/command.ts";
+import { runCampaign } from "../../src/lab/simulator/campaign.ts";
+import { repeats } from "../support/repeats.ts";
+
+const SEEDS = repeats(300, 2_000);
+
+test(`a campaign of ${SEEDS} seeds finds no violation`, { timeout: 1_500_000 }, async () => {
+  const campaign = await runCampaign({ from: 1, count: SEEDS, nodes: null, threads: 2, onProgress: () => undefined });
+  expect(campaign.failed === null ? "" : seedFailureText(campaign.failed, { nodes: null })).toBe("");
+  expect(campaign.seeds).toBe(SEEDS);
+  expect(Object.keys(campaign.faults).length).toBeGreaterThan(15);
+  expect(campaign.operations).toBeGreaterThan(1_000);
+});
