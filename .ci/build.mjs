@@ -1,12 +1,12 @@
 // Builds dist/.
 //   node .ci/build.mjs                 the whole package
-//   node .ci/build.mjs --bundles       only the ES modules, which is all that tests and commands need
+//   node .ci/build.mjs --bundles       only the ES modules and workers, which is all that tests and commands need
 //   node .ci/build.mjs --proto         generates src/lib/wire/generated from proto/
 //   node .ci/build.mjs --check-proto   fails if the generated code is out of date
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { bundleViolations } from "./bundle-rules.mjs";
-import { bundleCommonJs, bundleModules, PACKAGE_ENTRIES } from "./bundles.mjs";
+import { bundleCommonJs, bundleModules, bundleNodeWorker, PACKAGE_ENTRIES } from "./bundles.mjs";
 import { thirdPartyNotices } from "./notices.mjs";
 import { ROOT, readJson, runTool, withScratchFolder } from "./project.mjs";
 import { withoutDependencies } from "./source-maps.mjs";
@@ -83,9 +83,10 @@ function install(files, isOwned) {
 
 async function build({ isWholePackage }) {
   const modules = await bundleModules(version, { outdir: DIST, write: false });
-  const violations = bundleViolations(modules.metafile);
+  const nodeWorker = await bundleNodeWorker(version, { outfile: join(DIST, "workers/raft-node.cjs"), write: false });
+  const violations = bundleViolations({ ...modules.metafile.outputs, ...nodeWorker.metafile.outputs });
   if (violations.length > 0) throw new Error(`The bundles break the import rules:\n${violations.join("\n")}`);
-  const files = [...filesOf(modules), ...dashboardFiles()];
+  const files = [...filesOf(modules), ...filesOf(nodeWorker), ...dashboardFiles()];
   if (isWholePackage) install([...files, ...(await packageFiles(modules.metafile))], () => true);
   else install(files, (name) => CHUNK.test(name));
 }

@@ -31,8 +31,8 @@ const misplacedFiles = (outputs) =>
     );
 
 /** Returns one sentence for each violation. */
-export const bundleViolations = ({ outputs }) => [
-  ...labFilesIn(outputs, "dist/workers/raft-node.js", ["import-statement", "dynamic-import"]),
+export const bundleViolations = (outputs) => [
+  ...labFilesIn(outputs, "dist/workers/raft-node.cjs", ["import-statement", "dynamic-import"]),
   ...labFilesIn(outputs, "dist/index.js", ["import-statement"]),
   ...misplacedFiles(outputs),
 ];

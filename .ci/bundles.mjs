@@ -9,9 +9,11 @@ export const PACKAGE_ENTRIES = { index: "src/index.ts", lab: "src/lab/index.ts" 
 
 const COMMANDS = ["cluster", "node", "kv", "members", "simulate"];
 
+const NODE_WORKER = "workers/raft-node.ts";
+
 const workerEntries = () =>
   readdirSync(`${ROOT}/workers`)
-    .filter((file) => file.endsWith(".ts"))
+    .filter((file) => file.endsWith(".ts") && `workers/${file}` !== NODE_WORKER)
     .map((file) => [`workers/${basename(file, ".ts")}`, `workers/${file}`]);
 
 /** JetStream is a third of the NATS client. No code here uses it, and every thread would load it. */
@@ -91,6 +93,22 @@ export function bundleModules(version, { plugins = [], ...options }) {
     ...options,
   });
 }
+
+/**
+ * Bundles the worker of `startNode` as one CommonJS file. Node reads ES modules through libuv's thread pool, so an ES module
+ * could not start while the application keeps that pool busy.
+ */
+export const bundleNodeWorker = (version, options) =>
+  build({
+    ...moduleOptions(version),
+    entryPoints: [NODE_WORKER],
+    format: "cjs",
+    banner: { js: '"use strict";' },
+    sourcemap: "linked",
+    sourcesContent: false,
+    metafile: true,
+    ...options,
+  });
 
 /**
  * Bundles the package entries for require(), which cannot load an ES module before Node 20.19. esbuild cannot split CommonJS, so

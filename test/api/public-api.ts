@@ -202,7 +202,7 @@ export const PUBLIC_API = {
   "CommandClient (concurrent)": COMMAND_CLIENT,
   MembersClient: { list: [], remove: [nodeId], lead: [absent(nodeId)] },
   ClientConnection: { close: [] },
-  GraftNode: { isLeader: [], report: [], on, off, start: [], close: [] },
+  GraftNode: { isLeader: [], report: [], on, off, close: [] },
   "RaftNode (worker)": { ...RAFT_NODE, close: [] },
   "RaftNode (same thread)": { ...RAFT_NODE, close: [] },
   LinkFaults: {

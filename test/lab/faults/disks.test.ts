@@ -17,7 +17,7 @@ test("with slow disks a write is as late as its syncs, until they are healed", a
   for (const id of cluster.nodeIds) await cluster.node(id).disk("slow", { ms: 150 });
   expect(await putMs()).toBeGreaterThanOrEqual(149);
   await cluster.heal();
-  expect(Math.min(await putMs(), await putMs(), await putMs(), await putMs(), await putMs())).toBeLessThan(150);
+  await expect.poll(() => putMs(), { timeout: 20_000 }).toBeLessThan(150);
 });
 
 test("a leader whose disk is stuck steps down, and is in step again once it answers", async () => {

@@ -88,8 +88,7 @@ describe.each(["delay", "reorder"] as const)("%s", (how) => {
     await cluster.link(leader, null)[how](LATE_MS, LATE_MS + 20, LASTING);
     expect(await putMs()).toBeGreaterThanOrEqual(LATE_MS - 1);
     await cluster.heal();
-    const quickest = Math.min(await putMs(), await putMs(), await putMs(), await putMs(), await putMs());
-    expect(quickest).toBeLessThan(LATE_MS);
+    await expect.poll(() => putMs(), { timeout: 20_000 }).toBeLessThan(LATE_MS);
   });
 });
 

@@ -3,8 +3,8 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { BusyLoop } from "../../../src/lab/faults/busy-loop.ts";
 import { FaultyLink } from "../../../src/lab/faults/faulty-link.ts";
 import type { LinkEffect } from "../../../src/lab/faults/node-faults.ts";
-import { MemoryNats } from "../../../src/lab/memory/memory-nats.ts";
 import { fromAll, subscriptionToAll } from "../../../src/lib/nats/subjects.ts";
+import { MemoryNats } from "../../support/memory-nats.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -1,7 +1,6 @@
 /** How nodes hear each other before they are a cluster, over the embedded broker. */
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../../src/lab/broker/server.ts";
-import { MemoryNats } from "../../../src/lab/memory/memory-nats.ts";
 import { FormationDriver } from "../../../src/lib/bootstrap/formation-driver.ts";
 import { createFormationTransport } from "../../../src/lib/bootstrap/formation-transport.ts";
 import { connectNats } from "../../../src/lib/nats/connection.ts";
@@ -11,6 +10,7 @@ import type { FormationMessage } from "../../../src/lib/ports/formation.ts";
 import type { LinkWatcher } from "../../../src/lib/ports/nats-link.ts";
 import { createFormationCodec } from "../../../src/lib/wire/formation-codec.ts";
 import { noKeys } from "../../../src/lib/wire/signature.ts";
+import { MemoryNats } from "../../support/memory-nats.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";
 
 const wordOf = (id: string): FormationMessage => ({

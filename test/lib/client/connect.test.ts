@@ -1,7 +1,6 @@
 import { connect } from "nats";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { startBroker } from "../../../src/lab/broker/server.ts";
-import { MemoryNats } from "../../../src/lab/memory/memory-nats.ts";
 import {
   type ClientConnectionOptions,
   connectClient,
@@ -12,6 +11,7 @@ import {
 import type { LinkFrame } from "../../../src/lib/ports/nats-link.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { nobodysAddress } from "../../support/live-cluster.ts";
+import { MemoryNats } from "../../support/memory-nats.ts";
 import { VirtualClock } from "../driver/virtual-clock.ts";
 
 /** Nobody listens there: who tried to connect would be told so. */

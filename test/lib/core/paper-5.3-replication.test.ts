@@ -320,6 +320,15 @@ describe("§5.3: the leader", () => {
     expect(sentMessages(receiveFrom(state, b, 1, heartbeatAck(2, 1, 0), nowMs + 101))).toEqual([]);
   });
 
+  test("keeps probing a follower that has received the probe but has not stored it", () => {
+    const { state, nowMs } = leader();
+    on(state, { type: "wake" }, nowMs + 100);
+    expect(sentMessages(receiveFrom(state, b, 1, heartbeatAck(2, 0), nowMs + 101))).toMatchObject([{ to: "b" }]);
+    on(state, { type: "wake" }, nowMs + 200);
+    receiveFrom(state, b, 1, heartbeatAck(3, 1, 0), nowMs + 201);
+    expect(sentMessages(propose(state, nowMs + 202, "x")).map(({ to }) => to)).toEqual(["c"]);
+  });
+
   test("answers each command with its place, and tells followers that it is not the leader", () => {
     const { state, nowMs } = leader();
     expect(answers(propose(state, nowMs, "x", "y"))).toEqual(["accepted at 2:t1", "accepted at 3:t1"]);

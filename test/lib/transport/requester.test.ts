@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { MemoryLink, MemoryNats } from "../../../src/lab/memory/memory-nats.ts";
 import { createRequester, type RequestOutcome } from "../../../src/lib/client/requester.ts";
 import { directSubject, events, LEADERS, whoListens } from "../../../src/lib/nats/subjects.ts";
 import type { LinkWatcher } from "../../../src/lib/ports/nats-link.ts";
 import { createNatsClientListener } from "../../../src/lib/server/client-listener.ts";
 import { RETRY_WAIT_MS } from "../../../src/lib/transport/link-transport.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
+import { MemoryLink, MemoryNats } from "../../support/memory-nats.ts";
 import { VirtualClock } from "../driver/virtual-clock.ts";
 
 const PROPOSE = "graft.zy.propose";

@@ -21,9 +21,9 @@ export interface NodeWorkerOptions extends Omit<NodeSettings, "drainMs"> {
   readonly logLevel: LogLevel;
 }
 
-/** Selects the file in workers/ that calls `serveNode`. `data` is added to its `workerData`. */
+/** Selects the built worker that calls `serveNode`. `data` is added to its `workerData`. */
 export interface WorkerScript {
-  readonly name: string;
+  readonly file: string;
   readonly data?: object;
 }
 
@@ -68,7 +68,7 @@ export class NodeWorker<Api extends NodeApi = NodeApi> {
   constructor(
     options: NodeWorkerOptions,
     onEvent: (event: NodeEvent) => void,
-    script: WorkerScript = { name: "raft-node" },
+    script: WorkerScript = { file: "raft-node.cjs" },
   ) {
     const { nodeId, drainMs = DRAIN_MS_DEFAULT } = options;
     this.#nodeId = nodeId;
@@ -77,7 +77,7 @@ export class NodeWorker<Api extends NodeApi = NodeApi> {
     const lease = newLeaseBuffer();
     this.guard = new LeaseGuard(nodeId, new LeaseCell(lease), drainMs);
     const workerData: NodeWorkerData = { ...options, ...script.data, drainMs, lease, events: port2 };
-    this.#worker = new Worker(workerFile(script.name), {
+    this.#worker = new Worker(workerFile(script.file), {
       workerData,
       transferList: [port2],
       name: nodeId,

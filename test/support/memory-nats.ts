@@ -6,11 +6,11 @@
  * and one member of each queue group. Frames are lost only during `flap`.
  */
 
-import { DISCONNECTS } from "../../lib/nats/subjects.ts";
-import type { Clock } from "../../lib/ports/clock.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/ports/nats-link.ts";
-import { connectionName } from "../../lib/transport/failure-detector.ts";
-import { matches } from "../../lib/wire/subject-pattern.ts";
+import { DISCONNECTS } from "../../src/lib/nats/subjects.ts";
+import type { Clock } from "../../src/lib/ports/clock.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../src/lib/ports/nats-link.ts";
+import { connectionName } from "../../src/lib/transport/failure-detector.ts";
+import { matches } from "../../src/lib/wire/subject-pattern.ts";
 
 interface Subscription {
   readonly link: MemoryLink;
