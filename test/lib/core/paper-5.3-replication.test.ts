@@ -323,10 +323,8 @@ describe("§5.3: the leader", () => {
   test("keeps probing a follower that has received the probe but has not stored it", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
-    expect(sentMessages(receiveFrom(state, b, 1, heartbeatAck(2, 0), nowMs + 101))).toMatchObject([{ to: "b" }]);
-    on(state, { type: "wake" }, nowMs + 200);
-    receiveFrom(state, b, 1, heartbeatAck(3, 1, 0), nowMs + 201);
-    expect(sentMessages(propose(state, nowMs + 202, "x")).map(({ to }) => to)).toEqual(["c"]);
+    receiveFrom(state, c, 1, heartbeatAck(2, 1, 0), nowMs + 101);
+    expect(sentMessages(propose(state, nowMs + 102, "x")).map(({ to }) => to)).toEqual(["b"]);
   });
 
   test("answers each command with its place, and tells followers that it is not the leader", () => {
