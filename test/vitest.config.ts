@@ -14,38 +14,35 @@ export const settings = {
   tags: TAGS,
 } as const;
 
-/** These tests start no process and no thread. They share their worker's modules, because loading takes longer than they do. */
+/** These tests start no cluster. They share their worker's modules, because loading takes longer than the tests do. */
 const UNITS = [
   "cli",
-  "lib/bootstrap",
-  "lib/client",
-  "lib/core",
-  "lib/driver",
-  "lib/kv",
-  "lib/storage",
-  "lib/wire",
-  "lab/checkers",
-  "lab/console",
-  "lab/memory",
-  "lab/scenario",
   "i18n",
+  "lab/{broker,chaos,checkers,console,memory,scenario,simulator}",
+  "lib/{bootstrap,client,core,driver,input,kv,platform,server,storage,transport,wire}",
+  "mutants",
+  "released",
   "style",
 ].map((folder) => `test/${folder}/**/*.test.ts`);
+
+/** These tests replace modules, so they cannot share them. */
+const MOCKING = ["model-check", "recorded-runs"].map((name) => `test/lab/simulator/${name}.test.ts`);
 
 /** All tests outside test/long and test/interop. `npm test` filters them by the tags of support/tags.ts. */
 export default defineConfig({
   root: fileURLToPath(new URL("..", import.meta.url)),
   test: {
     ...settings,
+    globalSetup: ["test/support/build-first.ts"],
     projects: [
-      { extends: true, test: { name: "units", include: UNITS, isolate: false } },
+      { test: { ...settings, name: "units", include: UNITS, exclude: MOCKING, isolate: false } },
+      { test: { ...settings, name: "mocking", include: MOCKING } },
       {
-        extends: true,
         test: {
-          name: "whole",
+          ...settings,
+          name: "live",
           include: ["test/**/*.test.ts"],
           exclude: ["test/long/**", "test/interop/**", ...UNITS],
-          globalSetup: ["test/support/build-first.ts"],
         },
       },
     ],

@@ -29,8 +29,7 @@ export default defineConfig({
     ...settings,
     globalSetup: ["test/support/build-first.ts"],
     projects: projects.map((project, groupOrder) => ({
-      extends: true,
-      test: { ...project, sequence: { groupOrder } },
+      test: { ...settings, ...project, sequence: { groupOrder } },
     })),
   },
 });

@@ -30,5 +30,6 @@ export default defineConfig({
     hookTimeout: 30_000,
     pool: "forks",
     tags: TAGS,
+    env: { GRAFT_FULL: "1" },
   },
 });

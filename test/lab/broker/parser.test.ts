@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { TRANSCRIPTS } from "../../conformance/transcripts.ts";
+import { repeats } from "../../support/repeats.ts";
 import { cutAt, LIMITS, parsed, recordedParser } from "./recorded-parser.ts";
 
 const CONVERSATION = Buffer.from(
@@ -146,7 +147,7 @@ describe("bytes that mean nothing", () => {
         expect(record.filter((line) => line.startsWith("!")).length).toBeLessThanOrEqual(1);
         expect(record).toEqual(parsed([bytes]));
       }),
-      { numRuns: 20_000 },
+      { numRuns: repeats(4000, 20_000) },
     );
   });
 

@@ -32,7 +32,7 @@ describe("a worker that dies by itself", () => {
     ["throw", { class: "TypeError", errorCode: "SABOTAGED", reason: "sabotage" }, "saboteur.mjs"],
     ["reject", { class: "RangeError", reason: "nobody waits for this" }, "saboteur.mjs"],
     ["exit", { exitCode: 7 }, null],
-  ])("of %s tells its supervisor of what, and is started again", { tags: ["sample"] }, async (harm, values, place) => {
+  ])("of %s tells its supervisor of what, and is started again", async (harm, values, place) => {
     const sabotage = new Sabotage();
     const cluster = await sabotage.cluster;
     const { leader } = await sabotage.harmLeader(harm);

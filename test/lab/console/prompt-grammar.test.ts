@@ -20,6 +20,7 @@ import {
   PROMPT_KEYWORDS,
 } from "../../../src/lab/console/prompt-tokens.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
+import { repeats } from "../../support/repeats.ts";
 
 const NODES = ["n1", "n2", "n3"];
 
@@ -210,7 +211,7 @@ describe("a line that is not understood says where, and what is possible", () =>
         for (const language of LANGUAGES)
           expect(problemLines(translatorFor(language), understood.problem, NODES).join("\n")).not.toMatch(/\{\w+\}/);
       }),
-      { numRuns: 1_000 },
+      { numRuns: repeats(100, 1_000) },
     );
   });
 });

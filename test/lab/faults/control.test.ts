@@ -43,7 +43,9 @@ test("what would take the quorum away is refused with the reason, changes nothin
   expect(cluster.faults).toHaveLength(2);
 });
 
-test("what is harmless while another fault lasts is refused where it would take the quorum away once that is over", async () => {
+test("what is harmless while another fault lasts is refused where it would take the quorum away once that is over", {
+  tags: ["long"],
+}, async () => {
   const { cluster, leader, followers } = await faultBench();
   const [one = nobody(), other = nobody()] = followers;
   await cluster.broker.pause("60s", { force: true });
@@ -105,7 +107,9 @@ test("a fault has an end: as told, or 60 s, or none; and is told of as it begins
   expect(events.filter(({ type }) => type === "faultEnded")).toHaveLength(3);
 });
 
-test("of several lost disks one is replaced after the other, and who was refused is tried again by the next heal", async () => {
+test("of several lost disks one is replaced after the other, and who was refused is tried again by the next heal", {
+  tags: ["long"],
+}, async () => {
   const nodes = new Map(["n1", "n2", "n3", "n4", "n5"].map((id) => [id, { running: true }]));
   const replaced: string[] = [];
   let isChanging = false;
@@ -153,7 +157,9 @@ test("of several lost disks one is replaced after the other, and who was refused
   expect(replaced).toEqual(["n2", "n1"]);
 });
 
-test("where nobody leads who could make up for a lost disk, who heals waits for one try, and is told so", async () => {
+test("where nobody leads who could make up for a lost disk, who heals waits for one try, and is told so", {
+  tags: ["long"],
+}, async () => {
   let tries = 0;
   const nothing = async (): Promise<void> => undefined;
   const node = {
@@ -226,7 +232,9 @@ test("a cluster that is closed takes no more faults, and waits for none", async 
   expect(events).toHaveLength(told);
 });
 
-test("a node that hangs is not waited for: it hears of a fault as soon as it hears anything", async () => {
+test("a node that hangs is not waited for: it hears of a fault as soon as it hears anything", {
+  tags: ["long"],
+}, async () => {
   const { cluster, followers } = await faultBench();
   const [hung = nobody(), other = nobody()] = followers;
   await cluster.node(hung).freeze(60_000);

@@ -193,7 +193,7 @@ describe("a known bug", () => {
     ["vote-before-sync", /has voted for n\d and for n\d in term 1/],
     ["vote-forgotten", /the vote on the disk for n\d in term 1 is written over/],
     ["vote-cleared", /the vote on the disk for n\d in term 1 is written over/],
-  ])("is found: %s, by a shortest path", (name, what) => {
+  ])("is found: %s, by a shortest path", { tags: ["long"] }, (name, what) => {
     const args = [MUTANTS, "--mutants", "--model", "--only", name, "--depth", "10", "--json"];
     const found = JSON.parse(execFileSync(process.execPath, args, { encoding: "utf8" }));
     expect(found.violation).toMatchObject({ what: expect.stringMatching(what), events: 9 });

@@ -33,7 +33,7 @@ describe("a run", () => {
     expect(times(true)).toBeGreaterThan(times(false));
   });
 
-  test("can be of as many nodes as are wanted", async () => {
+  test("can be of as many nodes as are wanted", { tags: ["long"] }, async () => {
     const lines: string[] = [];
     await simulate({ seed: 3, nodes: 6, onLine: (line) => lines.push(line) });
     expect(lines.filter((line) => /^\S+ n6#1 starts/.test(line))).toHaveLength(1);
@@ -91,7 +91,7 @@ describe("the command", () => {
     expect(byTime.errors).toEqual(["stopped; resume with --seed 1\n"]);
   });
 
-  test("that is stopped when all have run has nothing to go on with", async () => {
+  test("that is stopped when all have run has nothing to go on with", { tags: ["long"] }, async () => {
     const asked = world("--seeds", "1", "--json", "--threads", "1");
     let looks = 0;
     expect(await runSimulateCommand({ ...asked, isStopped: () => ++looks > 1 })).toBe(0);
@@ -124,7 +124,9 @@ describe("the command", () => {
     expect(asked.files.get("t.txt")).toMatch(/is leader in term/);
   });
 
-  test("writes a trace of one seed without some of its faults, and with an early end of them", async () => {
+  test("writes a trace of one seed without some of its faults, and with an early end of them", {
+    tags: ["long"],
+  }, async () => {
     const asked = world("--seed", "5", "--trace", "t.txt", "--skip", "1-200", "--fault-ms", "400");
     expect(await runSimulateCommand(asked)).toBe(0);
     const trace = asked.files.get("t.txt") ?? "";

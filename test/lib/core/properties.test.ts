@@ -11,6 +11,7 @@ import { allMembers } from "../../../src/lib/core/quorum.ts";
 import { knownLeader } from "../../../src/lib/core/state.ts";
 import { step } from "../../../src/lib/core/step.ts";
 import { isJoint } from "../../../src/lib/core/types.ts";
+import { repeats } from "../../support/repeats.ts";
 import type { Lab } from "./lab.ts";
 import type { Instance } from "./lab-node.ts";
 import { actionsOf, calm, histories, laggard, perform, play } from "./schedule.ts";
@@ -36,7 +37,7 @@ describe("whatever is delivered, lost, repeated, reordered, cut, crashed and res
         seen.joint += lab.log.committed.filter(isJointEntry).length;
         seen.lost += lab.lines.filter((line) => line.includes(" and loses #")).length;
       }),
-      { ...BOUNDED, numRuns: 1_000 },
+      { ...BOUNDED, numRuns: repeats(200, 1_000) },
     );
     // A property over histories in which nothing happens would hold as well.
     expect(seen.leaders).toBeGreaterThan(200);
@@ -65,7 +66,7 @@ describe("a server that needs what the log no longer holds", () => {
         seen.installed += lines.split("takes up snapshot").length - 1;
         seen.pieces += lines.split("installSnapshot").length - 1;
       }),
-      { ...BOUNDED, numRuns: 150 },
+      { ...BOUNDED, numRuns: repeats(30, 150) },
     );
     expect(seen.installed).toBeGreaterThan(100);
     expect(seen.pieces).toBeGreaterThan(500);
@@ -92,7 +93,7 @@ describe("determinism", () => {
         for (const instance of instances) replay(instance);
         steps += instances.reduce((sum, { taken }) => sum + taken.length, 0);
       }),
-      { ...BOUNDED, numRuns: 100 },
+      { ...BOUNDED, numRuns: repeats(20, 100) },
     );
     expect(steps).toBeGreaterThan(5000);
   });
@@ -102,7 +103,7 @@ describe("determinism", () => {
       fc.property(histories({ actionsMax: 200 }), (history) => {
         expect(play(history).lines).toEqual(play(history).lines);
       }),
-      { ...BOUNDED, numRuns: 50 },
+      { ...BOUNDED, numRuns: repeats(10, 50) },
     );
   });
 });
@@ -169,7 +170,7 @@ describe("liveness", () => {
         expect(lab.changes.slice(changes)).toEqual([]);
         expect(soleLeader(lab)).toBe(leader);
       }),
-      { ...BOUNDED, numRuns: 50 },
+      { ...BOUNDED, numRuns: repeats(10, 50) },
     );
   });
 

@@ -126,30 +126,34 @@ describe("after a crash", () => {
     ["any part of it survives", chooser],
     ["its first bytes survive", (seed) => keepPrefix(seed * 7 + 25)],
   ];
-  test.each(fates)("at any operation, when %s, the state is one that was appended", async (_, fate) => {
-    const operations = await countOperations();
-    expect(operations).toBeGreaterThan(70);
-    for (let stop = 1; stop <= operations; stop++) {
-      for (let seed = 0; seed < repeats(6, 16); seed++) {
-        const where = `cut after operation ${stop}, seed ${seed}`;
-        const choose = fate(seed);
-        const disk = new MemoryFileSystem();
-        cutAfter(disk, stop);
-        const ran = await run(disk);
-        disk.onOperation = null;
-        disk.crash(choose);
-        const recovered = await recoverThroughCrashes(disk, choose, seed % 3);
-        expectOneOfItsStates(recovered, ran, where);
-        disk.crash(choose);
-        await expectGoesOn(disk, recovered, where);
+  test.each(fates)(
+    "at any operation, when %s, the state is one that was appended",
+    { tags: ["long"] },
+    async (_, fate) => {
+      const operations = await countOperations();
+      expect(operations).toBeGreaterThan(70);
+      for (let stop = 1; stop <= operations; stop++) {
+        for (let seed = 0; seed < 16; seed++) {
+          const where = `cut after operation ${stop}, seed ${seed}`;
+          const choose = fate(seed);
+          const disk = new MemoryFileSystem();
+          cutAfter(disk, stop);
+          const ran = await run(disk);
+          disk.onOperation = null;
+          disk.crash(choose);
+          const recovered = await recoverThroughCrashes(disk, choose, seed % 3);
+          expectOneOfItsStates(recovered, ran, where);
+          disk.crash(choose);
+          await expectGoesOn(disk, recovered, where);
+        }
       }
-    }
-  });
+    },
+  );
 
   test("of the process alone, what the next one recovers survives a later loss of power", async () => {
     const operations = await countOperations();
     for (let stop = 1; stop <= operations; stop++) {
-      for (let seed = 0; seed < 6; seed++) {
+      for (let seed = 0; seed < repeats(2, 6); seed++) {
         const where = `killed after operation ${stop}, seed ${seed}`;
         const disk = new MemoryFileSystem();
         cutAfter(disk, stop);

@@ -14,7 +14,6 @@ import type { LogPosition } from "../../../src/lib/core/types.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";
 import type { Recovered, Storage, StorageBatch } from "../../../src/lib/ports/storage.ts";
 import { END_MARK_BYTES, SEAL_BYTES } from "../../../src/lib/storage/segment.ts";
-import { repeats } from "../../support/repeats.ts";
 import {
   append,
   chooser,
@@ -191,25 +190,29 @@ describe("a log with entries, after a crash", () => {
     ["any part of it survives", chooser],
     ["its first bytes survive", (seed) => keepPrefix(seed * 67 + 25)],
   ];
-  test.each(fates)("at any operation, when %s, holds what one of its batches left", async (_, fate) => {
-    const operations = await countOperations();
-    expect(operations).toBeGreaterThan(90);
-    for (let stop = 1; stop <= operations; stop++) {
-      for (let seed = 0; seed < repeats(1, 3); seed++) {
-        const where = `cut after operation ${stop}, seed ${seed}`;
-        const choose = fate(3 * stop + seed);
-        const disk = new MemoryFileSystem();
-        cutAfter(disk, stop);
-        const ran = await run(disk);
-        disk.onOperation = null;
-        disk.crash(choose);
-        await recoverThroughCrashes(disk, choose, seed % 3);
-        const recovered = await expectRecovers(disk, ran, where);
-        disk.crash(choose);
-        await expectGoesOn(disk, recovered, where);
+  test.each(fates)(
+    "at any operation, when %s, holds what one of its batches left",
+    { tags: ["long"] },
+    async (_, fate) => {
+      const operations = await countOperations();
+      expect(operations).toBeGreaterThan(90);
+      for (let stop = 1; stop <= operations; stop++) {
+        for (let seed = 0; seed < 3; seed++) {
+          const where = `cut after operation ${stop}, seed ${seed}`;
+          const choose = fate(3 * stop + seed);
+          const disk = new MemoryFileSystem();
+          cutAfter(disk, stop);
+          const ran = await run(disk);
+          disk.onOperation = null;
+          disk.crash(choose);
+          await recoverThroughCrashes(disk, choose, seed % 3);
+          const recovered = await expectRecovers(disk, ran, where);
+          disk.crash(choose);
+          await expectGoesOn(disk, recovered, where);
+        }
       }
-    }
-  });
+    },
+  );
 
   test("of the process alone, holds it, and still does after a loss of power", async () => {
     const operations = await countOperations();
@@ -226,7 +229,7 @@ describe("a log with entries, after a crash", () => {
     }
   });
 
-  test("when any one operation had failed, holds what one of its batches left", async () => {
+  test("when any one operation had failed, holds what one of its batches left", { tags: ["long"] }, async () => {
     const operations = await countOperations();
     for (let failing = 1; failing <= operations; failing++) {
       const disk = new MemoryFileSystem();
@@ -236,7 +239,9 @@ describe("a log with entries, after a crash", () => {
     }
   });
 
-  test("of a disk that was full at any one operation, misses nothing, and all had gone on", async () => {
+  test("of a disk that was full at any one operation, misses nothing, and all had gone on", {
+    tags: ["long"],
+  }, async () => {
     const operations = await countOperations();
     for (const landed of [0, 7, Number.POSITIVE_INFINITY]) {
       for (let failing = 1; failing <= operations; failing++) {

@@ -14,7 +14,7 @@ import { repeats } from "../../support/repeats.ts";
 import { toHex } from "./bytes.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? (Date.now() ^ (process.pid << 16)) >>> 0) >>> 0;
-const FRAMES = Number(process.env.FUZZ_FRAMES ?? repeats(100_000, 1_000_000));
+const FRAMES = Number(process.env.FUZZ_FRAMES ?? repeats(50_000, 1_000_000));
 
 /** xorshift32; state is never 0. */
 function randomOf(seed: number): (bound: number) => number {

@@ -40,7 +40,7 @@ describe("the summary of a campaign", () => {
     expect(parseSummary(JSON.stringify(told))).toEqual(told);
   });
 
-  test("of parts is, added up, that of the whole", async () => {
+  test("of parts is, added up, that of the whole", { tags: ["long"] }, async () => {
     const [whole, first, second] = [await campaign(3, 2), await campaign(3, 1), await campaign(4, 1)];
     const sum = summed([summaryOf(second, 3_000, 500), summaryOf(first, 1_000, 1_500)]);
     const { traceHash: _, simulatedHours, timesRealTimePerCore, ...rest } = summaryOf(whole, 4_000, 2_000);

@@ -309,7 +309,7 @@ describe("a snapshot", () => {
 test("an entry of no known kind has the same answer everywhere, and reaches no machine", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 30 }), (noise) => {
-      fc.pre(noise[0] !== 3 && !(noise[0] === 1 && noise.length === 1));
+      fc.pre(noise[0] !== 3 && noise[0] !== 4 && !(noise[0] === 1 && noise.length === 1));
       const { machine, sessions } = rig();
       const response = sessions.apply(noise, 1);
       expect(response).toMatchObject({ type: "error", code: expect.stringMatching(/INVALID_REQUEST|SESSION_EXPIRED/) });
