@@ -19,7 +19,7 @@ const UNITS = [
   "cli",
   "i18n",
   "lab/{broker,chaos,checkers,console,memory,scenario,simulator}",
-  "lib/{bootstrap,client,core,driver,input,kv,platform,server,storage,transport,wire}",
+  "lib/{bootstrap,client,core,driver,input,kv,server,storage,transport,wire}",
   "mutants",
   "released",
   "style",

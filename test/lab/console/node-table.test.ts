@@ -122,7 +122,7 @@ describe("the table", () => {
   test("is one line where there is no room for more", () =>
     expect(drawn("en", { columns: 30, rows: 4 })).toBe("graft  6 nodes  term 4  lead…"));
 
-  test("never takes more than the terminal has, one line left for the cursor", () => {
+  test("never takes more than the terminal has, one line left for the cursor", { tags: ["long"] }, () => {
     for (const language of ["en", "zh"] as const) {
       for (let rows = 1; rows < 14; rows += 1) {
         for (let columns = 1; columns < 90; columns += 1) {

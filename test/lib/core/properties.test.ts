@@ -11,7 +11,6 @@ import { allMembers } from "../../../src/lib/core/quorum.ts";
 import { knownLeader } from "../../../src/lib/core/state.ts";
 import { step } from "../../../src/lib/core/step.ts";
 import { isJoint } from "../../../src/lib/core/types.ts";
-import { repeats } from "../../support/repeats.ts";
 import type { Lab } from "./lab.ts";
 import type { Instance } from "./lab-node.ts";
 import { actionsOf, calm, histories, laggard, perform, play } from "./schedule.ts";
@@ -23,7 +22,9 @@ const isJointEntry = (entry: Entry): boolean => entry.type === "configuration" &
 const BOUNDED = { interruptAfterTimeLimit: 20_000 };
 
 describe("whatever is delivered, lost, repeated, reordered, cut, crashed and restarted", () => {
-  test("no law of elections or of the log is broken, no promise is made that is not durable, no read is stale, and no two leases overlap", () => {
+  test("no law of elections or of the log is broken, no promise is made that is not durable, no read is stale, and no two leases overlap", {
+    tags: ["long"],
+  }, () => {
     const seen = { leaders: 0, terms: 0, lost: 0, committed: 0, reads: 0, joint: 0, leases: 0, delayed: 0 };
     fc.assert(
       fc.property(histories({ actionsMax: 300 }), (history) => {
@@ -37,7 +38,7 @@ describe("whatever is delivered, lost, repeated, reordered, cut, crashed and res
         seen.joint += lab.log.committed.filter(isJointEntry).length;
         seen.lost += lab.lines.filter((line) => line.includes(" and loses #")).length;
       }),
-      { ...BOUNDED, numRuns: repeats(200, 1_000) },
+      { ...BOUNDED, numRuns: 1_000 },
     );
     // A property over histories in which nothing happens would hold as well.
     expect(seen.leaders).toBeGreaterThan(200);
@@ -66,7 +67,7 @@ describe("a server that needs what the log no longer holds", () => {
         seen.installed += lines.split("takes up snapshot").length - 1;
         seen.pieces += lines.split("installSnapshot").length - 1;
       }),
-      { ...BOUNDED, numRuns: repeats(30, 150) },
+      { ...BOUNDED, numRuns: 150 },
     );
     expect(seen.installed).toBeGreaterThan(100);
     expect(seen.pieces).toBeGreaterThan(500);
@@ -93,7 +94,7 @@ describe("determinism", () => {
         for (const instance of instances) replay(instance);
         steps += instances.reduce((sum, { taken }) => sum + taken.length, 0);
       }),
-      { ...BOUNDED, numRuns: repeats(20, 100) },
+      { ...BOUNDED, numRuns: 100 },
     );
     expect(steps).toBeGreaterThan(5000);
   });
@@ -103,7 +104,7 @@ describe("determinism", () => {
       fc.property(histories({ actionsMax: 200 }), (history) => {
         expect(play(history).lines).toEqual(play(history).lines);
       }),
-      { ...BOUNDED, numRuns: repeats(10, 50) },
+      { ...BOUNDED, numRuns: 50 },
     );
   });
 });
@@ -149,7 +150,9 @@ const CALM_MS = 3000;
 const OFFERS_MS = 6000;
 
 describe("liveness", () => {
-  test("once the faults end, all follow one leader in a few election timeouts, all logs agree, and nothing changes any more", () => {
+  test("once the faults end, all follow one leader in a few election timeouts, all logs agree, and nothing changes any more", {
+    tags: ["long"],
+  }, () => {
     fc.assert(
       fc.property(histories({ actionsMax: 150, without: ["wipe"] }), (history) => {
         const lab = play(history);
@@ -170,7 +173,7 @@ describe("liveness", () => {
         expect(lab.changes.slice(changes)).toEqual([]);
         expect(soleLeader(lab)).toBe(leader);
       }),
-      { ...BOUNDED, numRuns: repeats(10, 50) },
+      { ...BOUNDED, numRuns: 50 },
     );
   });
 

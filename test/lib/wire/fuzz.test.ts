@@ -1,6 +1,8 @@
 /**
  * Frames that nobody should send. Replay a failure with `FUZZ_SEED=<seed>` and the same command; FUZZ_FRAMES sets
  * how many.
+ *
+ * @module-tag long
  */
 import { expect, test } from "vitest";
 import type { Entry } from "../../../src/lib/core/entry.ts";
@@ -10,11 +12,10 @@ import type { ClientRequest, ClientResponse } from "../../../src/lib/ports/clien
 import type { Frame } from "../../../src/lib/ports/codec.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
-import { repeats } from "../../support/repeats.ts";
 import { toHex } from "./bytes.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? (Date.now() ^ (process.pid << 16)) >>> 0) >>> 0;
-const FRAMES = Number(process.env.FUZZ_FRAMES ?? repeats(50_000, 1_000_000));
+const FRAMES = Number(process.env.FUZZ_FRAMES ?? 1_000_000);
 
 /** xorshift32; state is never 0. */
 function randomOf(seed: number): (bound: number) => number {

@@ -6,7 +6,6 @@ import { putBody } from "../../../src/lib/wire/bodies.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { encodeEntries } from "../../../src/lib/wire/entries.ts";
 import { AppendEntries, Envelope } from "../../../src/lib/wire/schema.ts";
-import { repeats } from "../../support/repeats.ts";
 import { frame } from "./arbitraries.ts";
 
 const HOT: readonly (string | undefined)[] = ["heartbeat", "heartbeatAck", "appendEntries", "appendAck"];
@@ -43,11 +42,11 @@ test("what is written by hand is what protobufjs writes, to the byte", () => {
     fc.property(hot, (sent) => {
       expect(Buffer.from(codec.encode(sent)).toString("hex")).toBe(byProtobuf(sent).toString("hex"));
     }),
-    { numRuns: repeats(100, 1000) },
+    { numRuns: 1000 },
   );
 });
 
-test("what is read by hand is read as by protobufjs, however it is damaged", () => {
+test("what is read by hand is read as by protobufjs, however it is damaged", { tags: ["long"] }, () => {
   const damage = fc.record({ fromEnd: fc.integer({ min: 1, max: 40 }), value: fc.nat({ max: 255 }) });
   let damaged = 0;
   fc.assert(
@@ -61,7 +60,7 @@ test("what is read by hand is read as by protobufjs, however it is damaged", () 
       if (!expected.ok) damaged += 1;
       expect(knowing.decode(bad)).toEqual(expected);
     }),
-    { numRuns: repeats(500, 5000) },
+    { numRuns: 5000 },
   );
   expect(damaged).toBeGreaterThan(500);
 });
