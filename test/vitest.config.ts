@@ -18,12 +18,13 @@ export const settings = {
 const UNITS = [
   "cli",
   "i18n",
-  "lab/{broker,chaos,checkers,console,memory,scenario,simulator}",
-  "lib/{bootstrap,client,core,driver,input,kv,server,storage,transport,wire}",
-  "mutants",
-  "released",
+  "lab/{checkers,console,memory,scenario}",
+  "lib/{bootstrap,client,core,driver,kv,storage,wire}",
   "style",
 ].map((folder) => `test/${folder}/**/*.test.ts`);
+
+/** A simulation forbids real timers and randomness in its process, so nothing that other tests leave behind may run there. */
+const SIMULATOR = "test/lab/simulator/*.test.ts";
 
 /** These tests replace modules, so they cannot share them. */
 const MOCKING = ["model-check", "recorded-runs"].map((name) => `test/lab/simulator/${name}.test.ts`);
@@ -35,14 +36,15 @@ export default defineConfig({
     ...settings,
     globalSetup: ["test/support/build-first.ts"],
     projects: [
-      { test: { ...settings, name: "units", include: UNITS, exclude: MOCKING, isolate: false } },
+      { test: { ...settings, name: "units", include: UNITS, isolate: false } },
+      { test: { ...settings, name: "simulator", include: [SIMULATOR], exclude: MOCKING, isolate: false } },
       { test: { ...settings, name: "mocking", include: MOCKING } },
       {
         test: {
           ...settings,
           name: "live",
           include: ["test/**/*.test.ts"],
-          exclude: ["test/long/**", "test/interop/**", ...UNITS],
+          exclude: ["test/long/**", "test/interop/**", ...UNITS, SIMULATOR],
         },
       },
     ],
