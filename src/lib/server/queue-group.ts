@@ -111,9 +111,11 @@ export class QueueGroup {
 
   /** Leaves the group on all subjects. Requests that the server has already sent still arrive. */
   leave(): void {
+    const wasProtected = this.#events !== null;
     this.#stopProtection();
     for (const { member } of this.#memberships) member.drain();
     this.#memberships = [];
+    if (wasProtected) this.#publish("left");
   }
 
   #stopProtection(): void {
@@ -216,13 +218,15 @@ export class QueueGroup {
   #onEvent({ bytes }: LinkFrame): void {
     const { type, token } = objectIn(bytes, EVENT_BYTES_MAX) ?? {};
     if (this.#events === null || token === this.#token) return;
+    // The sender was alive and has taken the requests that this node missed, but it answers no roll call any more.
+    if (type === "left") for (const { unmatched } of this.#memberships) unmatched.clear();
     if (type !== "listens" && type !== "rollCall" && type !== "present") return;
     this.#isAlone = false;
     if (type === "rollCall") this.#publish("present");
     if (type === "listens") for (const membership of this.#memberships) this.#observe(membership);
   }
 
-  #publish(type: "rollCall" | "present"): void {
+  #publish(type: "rollCall" | "present" | "left"): void {
     const { link, clusterName, nodeId } = this.#options;
     const event = JSON.stringify({ type, node: nodeId, token: this.#token });
     link.publish(events(clusterName, nodeId), new TextEncoder().encode(event));

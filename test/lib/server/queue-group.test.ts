@@ -53,7 +53,7 @@ async function leader(nodeId: string, link?: NatsLink) {
     clock,
   });
   const node = {
-    door: clientListener,
+    listener: clientListener,
     executed: 0,
     open: () => clientListener.open((_, respond) => respond(done(++node.executed))),
   };
@@ -116,6 +116,18 @@ test.each([
   expect([older.executed, newer.executed]).toEqual([20, 20]);
 });
 
+test("a leader that takes a request and then stops listening is not taken for a dead member", async () => {
+  const link = await connect();
+  const older = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1", clock });
+  older.open((_, respond) => {
+    respond(done(1));
+    older.close();
+  });
+  await settle();
+  await leader("n2");
+  expect(await send("graft.zy.propose", 1)).toEqual({ ok: 1 });
+});
+
 test("a node never executes a request that went to a member that it takes for dead", async () => {
   let executedElsewhere = 0;
   (await connect()).subscribe("graft.zy.propose.n1", () => executedElsewhere++, ignore, LEADERS);
@@ -136,7 +148,7 @@ test("the additional subscriptions end when the dead member has gone, and when t
   expect(await send(subject, CLEAN_REQUESTS)).toEqual({ ok: CLEAN_REQUESTS });
   // Each `send` leaves its inbox behind.
   expect(broker.stats().subscriptions).toBe(before + 1 - (EXTRA_MEMBERS + 1));
-  node.door.close();
+  node.listener.close();
   await settle();
   expect(broker.stats().subscriptions).toBe(2);
 });
@@ -144,7 +156,7 @@ test("the additional subscriptions end when the dead member has gone, and when t
 test("a leader that has stopped comparing starts again when another node announces that it listens", async () => {
   await leader("n1");
   await send("graft.zy.propose", CLEAN_REQUESTS);
-  (await leader("n2")).door.close();
+  (await leader("n2")).listener.close();
   await deadMember("graft.zy.propose");
   expect(await send("graft.zy.propose", 20)).toEqual({ ok: 10, "UNCERTAIN:true": 10 });
 });
