@@ -23,6 +23,11 @@ const UNITS = [
   "style",
 ].map((folder) => `test/${folder}/**/*.test.ts`);
 
+/** These tests use sockets and threads, but no cluster. They share their modules with each other only. */
+const SOCKETS = ["lab/{broker,chaos}", "lib/{server,transport}", "mutants", "released"].map(
+  (folder) => `test/${folder}/**/*.test.ts`,
+);
+
 /** A simulation forbids real timers and randomness in its process, so nothing that other tests leave behind may run there. */
 const SIMULATOR = "test/lab/simulator/*.test.ts";
 
@@ -37,6 +42,7 @@ export default defineConfig({
     globalSetup: ["test/support/build-first.ts"],
     projects: [
       { test: { ...settings, name: "units", include: UNITS, isolate: false } },
+      { test: { ...settings, name: "sockets", include: SOCKETS, isolate: false } },
       { test: { ...settings, name: "simulator", include: [SIMULATOR], exclude: MOCKING, isolate: false } },
       { test: { ...settings, name: "mocking", include: MOCKING } },
       {
@@ -44,7 +50,7 @@ export default defineConfig({
           ...settings,
           name: "live",
           include: ["test/**/*.test.ts"],
-          exclude: ["test/long/**", "test/interop/**", ...UNITS, SIMULATOR],
+          exclude: ["test/long/**", "test/interop/**", ...UNITS, ...SOCKETS, SIMULATOR],
         },
       },
     ],

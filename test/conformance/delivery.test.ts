@@ -138,7 +138,7 @@ for (const kind of SERVER_KINDS) {
     });
     afterAll(() => server.close());
 
-    test("random conversations bring each message to whom it is due, once", async () => {
+    test("random conversations bring each message to whom it is due, once", { tags: ["long"] }, async () => {
       const random = randomOf(SEED);
       for (let conversation = 0; conversation < 20; conversation++) await converse(server.port, random, 80);
     });

@@ -121,6 +121,10 @@ const follower = (leader: string): string => cluster.nodeIds.find((id) => id !==
 describe("faults", () => {
   test("a leader that is cut off is followed by another one, and why says so", { tags: ["sample"] }, async () => {
     const leader = await cluster.waitForLeader();
+    // A node that starts after the leader's last contact with a majority looks like one that crashed and came back.
+    for (const id of cluster.nodeIds)
+      await expect.poll(async () => (await cluster.node(id).report()).leader, { timeout: 20_000 }).toBe(leader);
+    await did("put settled yes");
     const blamed = event((one): one is Why => one.type === "why" && one.why.previous === leader && one.why.final);
     expect(await did("partition leader | followers 30s")).toMatch(
       /^no message passes between n\d and n\d, n\d for 30\.0 s$/,

@@ -68,7 +68,9 @@ for (const kind of SERVER_KINDS) {
       }
     });
 
-    test("what is asked in the name of the cluster's own subjects is not answered there", async () => {
+    test("what is asked in the name of the cluster's own subjects is not answered there", {
+      tags: ["long"],
+    }, async () => {
       const { cluster, connection } = await world();
       const before = await cluster.node("n1").report();
       connection.publish("$SRV.PING", undefined, { reply: "graft.zy.from.n2.to.n1" });

@@ -85,20 +85,24 @@ const underWay: Readonly<Record<string, (cluster: Cluster) => Promise<{ readonly
   },
 };
 
-test.each(Object.keys(underWay))("%s is told so, and no worker and no folder is left", async (name) => {
-  const temporary = await ownTemporaryFolder();
-  const events: ClusterEvent[] = [];
-  const onEvent = (event: ClusterEvent): void => void events.push(event);
-  const cluster = await startCluster({ size: 3, timing: STEADY, logLevel: "silent", onEvent });
-  onTestFinished(() => cluster.close());
-  await cluster.waitForLeader();
-  const { work } = (await underWay[name]?.(cluster)) ?? expect.fail("no such work");
-  const refused = expect(work).rejects.toMatchObject({ code: expect.stringMatching(/^(CLUSTER|NODE)_STOPPED$/) });
-  await cluster.close();
-  expect(events.at(-1)).toEqual({ type: "clusterStopped" });
-  await refused;
-  expect(cluster.nodeIds.filter((id) => cluster.node(id).running)).toEqual([]);
-  expect(await readdir(temporary)).toEqual([]);
-  await expect(cluster.waitForLeader()).rejects.toMatchObject({ code: "CLUSTER_STOPPED", values: { name: "graft" } });
-  await expect(cluster.node("n1").restart()).rejects.toMatchObject({ code: "CLUSTER_STOPPED" });
-});
+test.each(Object.keys(underWay))(
+  "%s is told so, and no worker and no folder is left",
+  { tags: ["long"] },
+  async (name) => {
+    const temporary = await ownTemporaryFolder();
+    const events: ClusterEvent[] = [];
+    const onEvent = (event: ClusterEvent): void => void events.push(event);
+    const cluster = await startCluster({ size: 3, timing: STEADY, logLevel: "silent", onEvent });
+    onTestFinished(() => cluster.close());
+    await cluster.waitForLeader();
+    const { work } = (await underWay[name]?.(cluster)) ?? expect.fail("no such work");
+    const refused = expect(work).rejects.toMatchObject({ code: expect.stringMatching(/^(CLUSTER|NODE)_STOPPED$/) });
+    await cluster.close();
+    expect(events.at(-1)).toEqual({ type: "clusterStopped" });
+    await refused;
+    expect(cluster.nodeIds.filter((id) => cluster.node(id).running)).toEqual([]);
+    expect(await readdir(temporary)).toEqual([]);
+    await expect(cluster.waitForLeader()).rejects.toMatchObject({ code: "CLUSTER_STOPPED", values: { name: "graft" } });
+    await expect(cluster.node("n1").restart()).rejects.toMatchObject({ code: "CLUSTER_STOPPED" });
+  },
+);

@@ -69,7 +69,7 @@ function world(...args: readonly string[]) {
 }
 
 describe("the command", () => {
-  test("tells its summary as one line of JSON", async () => {
+  test("tells its summary as one line of JSON", { tags: ["long"] }, async () => {
     const asked = world("--seeds", "2", "--seed", "5", "--json");
     expect(await runSimulateCommand(asked)).toBe(0);
     const summary: unknown = JSON.parse(asked.out.join(""));

@@ -53,7 +53,7 @@ describe("a story in which nothing goes wrong any more", () => {
     .filter((file) => /^(paper|outage|thesis)-/.test(file) && file !== "paper-calendar.scenario")
     .filter((file) => textOf(file).split("\n").some(isFault));
 
-  test.each(stories)("%s does not come out as it says", async (file) => {
+  test.each(stories)("%s does not come out as it says", { tags: ["long"] }, async (file) => {
     const lines = textOf(file).split("\n");
     const harmless = parseScenario(lines.filter((line) => !isFault(line)).join("\n"));
     expect((await simulateScenario(harmless, { seed: 1 })).failure).not.toBeNull();
