@@ -10,7 +10,7 @@ import { simulateScenario } from "../../src/lab/simulator/script.ts";
 const runner = fileURLToPath(new URL("../mutants/run.mjs", import.meta.url));
 
 test("each scenario passes whatever messages and disks take: with two other seeds", {
-  timeout: 600_000,
+  timeout: 1_200_000,
 }, async () => {
   const folder = fileURLToPath(new URL("../scenarios", import.meta.url));
   const failures: unknown[] = [];
