@@ -430,9 +430,13 @@ const keysOf = (options: NodeOptions, { clock }: World): KeySource =>
 export async function openNode(options: NodeOptions, world: World = realWorld): Promise<OpenNode> {
   const { clusterName, nodeId, natsServers, security = {} } = options;
   const keys = keysOf(options, world);
+  const access = {
+    ...securityFor(nodeId, security),
+    servers: [...natsServers],
+    name: `graft-${clusterName}-${nodeId}`,
+  };
   const opening = openFolder(options, world, (state) => refuseDouble(state, world, connecting, keys));
-  const name = `graft-${clusterName}-${nodeId}`;
-  const connecting = world.connect({ ...securityFor(nodeId, security), servers: [...natsServers], name });
+  const connecting = world.connect(access);
   const [storage, link] = await Promise.allSettled([opening, connecting]);
   if (storage.status === "fulfilled" && link.status === "fulfilled")
     return withMachine(options, world, { storage: storage.value, link: link.value, keys });

@@ -18,7 +18,7 @@ export const RANDOM_IDS_LEVEL = 2;
 const OFFSET_BYTES = 6;
 const RANDOM_HEX_DIGITS = 13;
 /** Random ids are the safe integers from this one on. */
-const FIRST_RANDOM_ID = 16 ** RANDOM_HEX_DIGITS;
+const FIRST_RANDOM_ID = 2 ** 52;
 
 export class ClientIds {
   readonly #offset: number;

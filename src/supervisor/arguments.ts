@@ -31,9 +31,18 @@ export function checkSignal(signal: unknown): void {
 /** Returns the signal of `{ signal }`. A signal that is passed without the braces is accepted as well. */
 export function signalOf(options: { readonly signal?: AbortSignal } | undefined): AbortSignal | undefined {
   if (options === undefined || isSignal(options)) return options;
-  if (!isObject(options)) throw invalidOption("options", options, "an object such as { signal }");
+  if (!isObject(options) || Array.isArray(options))
+    throw invalidOption("options", options, "an object such as { signal }");
   checkSignal(options.signal);
   return options.signal ?? undefined;
+}
+
+export function checkTransferable(option: string, value: unknown): void {
+  try {
+    structuredClone(value);
+  } catch {
+    throw invalidOption(option, value, "plain values without functions, because they are copied to a worker thread");
+  }
 }
 
 export function checkTarget(to: unknown): void {

@@ -121,7 +121,7 @@ export class Cluster {
    */
   async waitForLeader(options: { readonly timeoutMs?: number } = {}): Promise<NodeId> {
     // JavaScript callers also pass the time by itself, or as a string from the environment.
-    const given: unknown = isObject(options) ? options.timeoutMs : options;
+    const given: unknown = isObject(options) && !Array.isArray(options) ? options.timeoutMs : options;
     const timeoutMs = typeof given === "string" ? Number(given) : (given ?? WAIT_FOR_LEADER_MS);
     if (typeof timeoutMs !== "number" || Number.isNaN(timeoutMs)) throw invalidOption("timeoutMs", given, "ms");
     return this.#leaders.wait(timeoutMs);

@@ -6,11 +6,11 @@ import type { MemberChange } from "../core/event.ts";
 import type { Member, NodeId } from "../core/types.ts";
 import type { NodeReport } from "../driver/report.ts";
 import type { StateHash } from "../driver/state-hash.ts";
-import { GraftError } from "../errors.ts";
+import { GraftError, shownValue } from "../errors.ts";
 import type { ClientRequest, ClientResponse } from "../ports/client-door.ts";
 import type { FormationAsked } from "../ports/formation.ts";
 import type { Formation } from "../ports/storage.ts";
-import { checkedChange, checkedRequest, checkFile, checkTarget } from "./arguments.ts";
+import { checkedChange, checkedRequest, checkFile, checkTarget, checkTransferable } from "./arguments.ts";
 import { requireLog } from "./data-folder.ts";
 import type { LeadOptions, RunOptions, Work } from "./lead.ts";
 import { type LifeEnd, NodeLife, type NodeLifeOptions } from "./node-life.ts";
@@ -49,6 +49,7 @@ export class NodeHandle {
 
   /** Spawns the worker at once. */
   constructor(options: NodeLifeOptions, natsServers: () => Promise<readonly string[]>, hooks: NodeHooks) {
+    checkTransferable("nats", options.security);
     this.id = options.nodeId;
     this.#options = options;
     this.#natsServers = natsServers;
@@ -323,7 +324,7 @@ const stoppedAgain = (node: string): GraftError =>
   new GraftError("NODE_STOPPED", `${node} was stopped again before it could start`, { node });
 
 export const unknownNode = (node: string, known: readonly string[]): GraftError =>
-  new GraftError("UNKNOWN_NODE", `there is no node ${String(node)}: this cluster has ${known.join(", ")}`, {
-    node: String(node),
+  new GraftError("UNKNOWN_NODE", `there is no node ${shownValue("id", node)}: this cluster has ${known.join(", ")}`, {
+    node: String(shownValue("id", node)),
     known: known.join(", "),
   });

@@ -12,7 +12,7 @@ import {
   timingProblem,
   WAIT_MS_MAX,
 } from "../core/types.ts";
-import { GraftError } from "../errors.ts";
+import { type GraftError, invalidOption, isRecord, shownValue } from "../errors.ts";
 import type { NatsAccess, NatsSecurity } from "../ports/nats.ts";
 import type { HintSources } from "../ports/transport.ts";
 import { checkFunction, isName, isObject, warnOfIgnored, warnOfUnknown } from "./arguments.ts";
@@ -167,11 +167,7 @@ export interface Recording {
 }
 
 const invalid = (option: string, value: unknown, allowed: string): GraftError =>
-  new GraftError("INVALID_OPTION", `${option} is ${String(value)}: allowed is ${allowed}`, {
-    option,
-    value: String(value),
-    allowed,
-  });
+  invalidOption(option, typeof value === "number" ? String(value) : value, allowed);
 
 function must(holds: boolean, option: string, value: unknown, allowed: string): void {
   if (!holds) throw invalid(option, value, allowed);
@@ -238,16 +234,16 @@ export const preferencesOf = ({ featureLevel, leaseMs }: CheckedOptions): Prefer
 
 /** Checks what the compiler checks for TypeScript callers. A mistake that a node can start with causes a warning, not an error. */
 function checkTypes(options: ClusterOptions): void {
-  must(isObject(options), "options", options, "an object such as { size: 3 }");
+  must(isRecord(options), "options", options, "an object such as { size: 3 }");
   warnOfUnknown("", options, OPTION_NAMES);
   const { timing = {}, priorities = {}, record = false, restart = true, onEvent = null, onLog } = options;
   for (const [option, value] of Object.entries({ timing, priorities, record, restart }))
     must(value !== null, option, value, "an object");
   for (const [option, value] of Object.entries({ timing, priorities }))
-    if (!isObject(value)) warnOfIgnored(option, `it is ${String(value)}, but must be an object`);
+    if (!isObject(value)) warnOfIgnored(option, `it is ${shownValue(option, value)}, but must be an object`);
   if (isObject(record)) warnOfUnknown("record.", record, { bytes: true, folder: true });
   else if (typeof record !== "boolean")
-    warnOfIgnored("record", `${String(record)} counts as true; pass true, false or an object`);
+    warnOfIgnored("record", `${shownValue("record", record)} counts as true; pass true, false or an object`);
   if (isObject(timing)) warnOfUnknown("timing.", timing, DEFAULT_TIMING);
   for (const [wait, ms] of Object.entries(filledTiming(timing)))
     must(typeof ms === "number", `timing.${wait}`, ms, `a number of ms, not a ${typeof ms}`);
@@ -278,7 +274,7 @@ function locatedSecurity(security: NatsSecurity): NatsSecurity {
   const { tls } = security;
   must(tls !== null, "nats.tls", tls, "an object");
   const files = located(security, ["nkeyFile", "credsFile"]);
-  return tls === undefined ? files : { ...files, tls: located(tls, ["caFile", "certFile", "keyFile"]) };
+  return !isRecord(tls) ? files : { ...files, tls: located(tls, ["caFile", "certFile", "keyFile"]) };
 }
 
 function checkRestart(restart: ClusterOptions["restart"] = true): RestartOptions | null {

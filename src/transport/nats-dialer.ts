@@ -183,7 +183,7 @@ export class Dialer<Connection extends Dialed> {
       return connection;
     } catch (error) {
       if (isRefused) {
-        const waitMs = Math.min(REFUSED_WAIT_FIRST_MS * 2 ** server.refusals, REFUSED_WAIT_MAX_MS);
+        const waitMs = Math.min(REFUSED_WAIT_FIRST_MS * (1 << Math.min(server.refusals, 20)), REFUSED_WAIT_MAX_MS);
         server.refusals += 1;
         server.notBeforeMs = clock.nowMs() + jittered(waitMs);
       }

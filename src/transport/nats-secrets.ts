@@ -8,7 +8,7 @@
 import { X509Certificate } from "node:crypto";
 import { createSecureContext } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
-import { invalidOption, reasonOf } from "../errors.ts";
+import { invalidOption, isRecord, reasonOf } from "../errors.ts";
 import { readTextFile } from "../input/text-file.ts";
 import type { NatsSecurity, NatsTls } from "../ports/nats.ts";
 
@@ -55,11 +55,11 @@ export function securityFor(id: string, security: NatsSecurity): NatsSecurity {
   const { tls, user, nkeyFile, credsFile, inboxPrefix } = security;
   return {
     ...security,
-    ...(user === undefined ? {} : { user: filled(user) }),
+    ...(typeof user === "string" ? { user: filled(user) } : {}),
     ...(typeof inboxPrefix === "string" ? { inboxPrefix: filled(inboxPrefix) } : {}),
-    ...(nkeyFile === undefined ? {} : { nkeyFile: filled(nkeyFile) }),
-    ...(credsFile === undefined ? {} : { credsFile: filled(credsFile) }),
-    ...(tls === undefined
+    ...(typeof nkeyFile === "string" ? { nkeyFile: filled(nkeyFile) } : {}),
+    ...(typeof credsFile === "string" ? { credsFile: filled(credsFile) } : {}),
+    ...(!isRecord(tls)
       ? {}
       : {
           tls: Object.fromEntries(

@@ -57,8 +57,9 @@ const timing = absent(
 
 const natsFields = (servers: string): Record<string, Parameter> => ({
   servers: text(servers),
-  user: absent(text()),
-  token: absent(text()),
+  // The NATS client calls a credential that is a function.
+  user: tolerating(absent(text()), "function"),
+  token: tolerating(absent(text()), "function"),
   nkeyFile: absent(text()),
   credsFile: absent(text()),
   tls: skipping(absent(record({ caFile: absent(text()), handshakeFirst: absent(flag()) })), "boolean"),
@@ -76,14 +77,18 @@ const clientOptions = ({ servers, cluster }: Environment): Parameter[] => [
   }),
 ];
 
+/** Version 0.1 starts with these values in place of an object, so they cause a warning instead of an error. */
+const warnedOf = (parameter: Parameter): Parameter =>
+  tolerating(parameter, "boolean", "number", "NaN", "string", "array", "function", "symbol");
+
 /** The options that `startNode` and `startCluster` share. */
 const raftFields = {
-  timing,
+  timing: warnedOf(timing),
   leaseMs: absent(number()),
   snapshotEvery: absent(number()),
   clusterKeyFile: absent(text()),
   stateMachine: absent(text()),
-  record: skipping(absent(record({ bytes: absent(number()), folder: absent(text()) })), "boolean"),
+  record: warnedOf(skipping(absent(record({ bytes: absent(number()), folder: absent(text()) })), "boolean")),
   logLevel: optional(only("silent")),
   onLog: handler,
 };
@@ -140,7 +145,7 @@ const FUNCTIONS: Methods = {
         nats: skipping(absent(only(undefined)), "string"),
         broker: absent(only("embedded")),
         dataDir: absent(text()),
-        priorities: absent(record({ n1: absent(number()) })),
+        priorities: warnedOf(absent(record({ n1: absent(number()) }))),
         restart: skipping(absent(record({ max: number(1), withinMs: number(1000) })), "boolean"),
         hungAfterMs: absent(number()),
         onEvent: handler,
@@ -234,7 +239,7 @@ export const PUBLIC_API = {
   Cluster: {
     node: [nodeId],
     why: [],
-    waitForLeader: [absent(record({ timeoutMs: absent(number()) }))],
+    waitForLeader: [tolerating(absent(record({ timeoutMs: absent(number()) })), "number")],
     access: [],
     observe: [work],
     remove: [nodeId],

@@ -130,14 +130,14 @@ describe("the command", () => {
 
   test.each([
     [["--seeds", "0"], /--seeds 0: allowed/],
-    [["--minutes", "0.5"], /--minutes 0.5: allowed is a whole number from 1/],
+    [["--minutes", "0.5"], /--minutes 0.5: allowed is a time from/],
     [["--nodes", "9"], /--nodes 9: allowed is a whole number from 3 to 7/],
     [["--faults", "weather"], /--faults weather: allowed are any, crashes/],
     [["--sedes", "9"], /sedes/],
     [["--lang", "fr"], /--lang fr: allowed are en, zh/],
     [["--skip", "1-3"], /--skip and --fault-ms go with --trace/],
     [["--skip", "x", "--trace", "t"], /--skip x: its form is 1-3,7/],
-    [["--fault-ms", "soon", "--trace", "t"], /--fault-ms soon: allowed is a whole number/],
+    [["--fault-ms", "soon", "--trace", "t"], /--fault-ms soon: allowed is a time from/],
   ])("refuses %s", async (args, message) => {
     const asked = world(...args);
     expect(await runSimulateCommand(asked)).toBe(2);
