@@ -4,8 +4,8 @@
  *
  *   node disk-node.mjs FOLDER       propose COUNT BYTES | report | journal | close
  */
+import { randomBytes } from "node:crypto";
 import { createInterface } from "node:readline";
-import { realWorld } from "../../src/compose-world.ts";
 import { initialState } from "../../src/core/state.ts";
 import { configurationOfVoters } from "../../src/core/types.ts";
 import { Driver } from "../../src/driver/driver.ts";
@@ -57,7 +57,7 @@ const driver = new Driver({
   storage,
   door,
   machine: new Sessions(machine),
-  randomHex: realWorld.randomHex,
+  randomHex: () => randomBytes(16).toString("hex"),
   snapshotEvery: Number.POSITIVE_INFINITY,
   transport: nobody,
   clock: realClock,
