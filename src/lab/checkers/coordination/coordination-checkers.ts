@@ -1,0 +1,62 @@
+/**
+ * Records what clients saw of locks, elections, watches and TTLs, and checks every promise at the end of a run. The
+ * simulator, scenarios and live chaos runs all use this class. `events.ts` defines what to report.
+ */
+import { DRIFT_MAX } from "../../../lib/core/types.ts";
+import type { ReportViolation } from "../server-view.ts";
+import { grantedClaims } from "./claims.ts";
+import { checkEarlyExpiry } from "./early-expiry.ts";
+import { type CoordinationEvent, groupedBy } from "./events.ts";
+import { checkExclusion } from "./exclusion.ts";
+import { checkFencing } from "./fencing.ts";
+import { checkGrantOrder } from "./grant-order.ts";
+import { checkTokens } from "./tokens.ts";
+import { checkWatches } from "./watches.ts";
+
+export interface CoordinationViolation {
+  readonly checker: string;
+  readonly what: string;
+}
+
+export interface CoordinationCheckOptions {
+  /** How long a real process may need after a pause to run its overdue timers. Default: 0, for virtual time. */
+  readonly reactionMs?: number;
+  /** True if `written` events name every change of the store. The watches are then checked more strictly. */
+  readonly areAllWritesReported?: boolean;
+}
+
+export class CoordinationCheckers {
+  readonly #options: CoordinationCheckOptions;
+  readonly #events: CoordinationEvent[] = [];
+
+  constructor(options: CoordinationCheckOptions = {}) {
+    this.#options = options;
+  }
+
+  record(event: CoordinationEvent): void {
+    this.#events.push(event);
+  }
+
+  /** Checks all events so far. A claim without an `ended` event counts as still held. */
+  violations(): CoordinationViolation[] {
+    const { reactionMs = 0, areAllWritesReported = false } = this.#options;
+    const found: CoordinationViolation[] = [];
+    const as =
+      (checker: string): ReportViolation =>
+      (what) =>
+        void found.push({ checker, what });
+    const events = [...this.#events].sort((a, b) => a.atMs - b.atMs);
+    const claims = grantedClaims(events, reactionMs);
+    const queues = events.filter((event) => event.type === "queue");
+    const writes = events.filter((event) => event.type === "fenced-write");
+    for (const ofLock of groupedBy(claims.values(), ({ lock }) => lock).values()) {
+      checkExclusion(ofLock, as("one holder"));
+      checkGrantOrder(ofLock, queues, as("grant order"));
+      checkTokens(ofLock, as("tokens grow"));
+      checkFencing(ofLock, writes, as("fencing"));
+    }
+    checkWatches(events, areAllWritesReported, as("watch"));
+    checkEarlyExpiry(events, claims, DRIFT_MAX, as("early expiry"));
+    return found;
+  }
+}

@@ -1,0 +1,22 @@
+/**
+ * Checks that a lock has one holder at a time in real time, and a semaphore at most `limit`. Holders with
+ * `releaseOnDisconnect` are not counted, because they may learn late that they have lost their claim.
+ */
+import type { ReportViolation } from "../server-view.ts";
+import type { GrantedClaim } from "./claims.ts";
+
+/** `claims` are the claims of one lock. */
+export function checkExclusion(claims: readonly GrantedClaim[], report: ReportViolation): void {
+  const holds = claims
+    .filter(({ isFencedOnly }) => !isFencedOnly)
+    .flatMap((claim) => claim.held.map((interval) => ({ claim, ...interval })))
+    .sort((a, b) => a.fromMs - b.fromMs);
+  let current: typeof holds = [];
+  for (const hold of holds) {
+    current = [...current.filter(({ untilMs }) => untilMs > hold.fromMs), hold];
+    const { lock, limit } = hold.claim;
+    if (current.length <= limit) continue;
+    const holders = current.map(({ claim }) => claim.id).join(" and ");
+    return report(`${holders} hold ${lock} together at ${hold.fromMs.toFixed(3)} ms, but its limit is ${limit}`);
+  }
+}

@@ -1,0 +1,202 @@
+/** Each coordination checker accepts a correct history, and names the promise that a wrong one breaks. */
+import { describe, expect, it } from "vitest";
+import {
+  CoordinationCheckers,
+  type CoordinationCheckOptions,
+} from "../../../../src/lab/checkers/coordination/coordination-checkers.ts";
+import type {
+  ClaimRequested,
+  CoordinationEvent,
+  SeenChange,
+} from "../../../../src/lab/checkers/coordination/events.ts";
+
+type Events = readonly (CoordinationEvent | readonly CoordinationEvent[])[];
+
+function broken(events: Events, options: CoordinationCheckOptions = {}): string[] {
+  const checkers = new CoordinationCheckers(options);
+  for (const event of events.flat()) checkers.record(event);
+  return checkers.violations().map(({ checker }) => checker);
+}
+
+/** A claim of a client with the same name, requested at time 0 unless `request` says otherwise. */
+const hold = (
+  claim: string,
+  token: number,
+  fromMs: number,
+  untilMs: number,
+  request: Partial<ClaimRequested> = {},
+): CoordinationEvent[] => [
+  { type: "requested", atMs: 0, claim, client: claim, lock: "door", ...request },
+  { type: "granted", atMs: fromMs, claim, token },
+  { type: "ended", atMs: untilMs, claim },
+];
+
+const put = (key: string, revision: number): SeenChange => ({ key, revision, value: `v${revision}` });
+const written = (...changes: SeenChange[]): CoordinationEvent => ({ type: "written", atMs: 0, changes });
+const watch = { atMs: 0, watcher: "w", prefix: "a" };
+const reset = (revision: number, ...changes: SeenChange[]): CoordinationEvent => ({
+  ...watch,
+  type: "reset",
+  changes,
+  revision,
+});
+const batch = (...changes: SeenChange[]): CoordinationEvent => ({ ...watch, type: "changes", changes });
+
+describe("one holder", () => {
+  it("allows a successor at the same instant, and holders of other locks", () => {
+    expect(broken([hold("b", 2, 5, 9), hold("a", 1, 1, 5), hold("c", 3, 1, 9, { lock: "other" })])).toEqual([]);
+  });
+
+  it("reports an overlap", () => {
+    expect(broken([hold("a", 1, 1, 5), hold("b", 2, 4, 9)])).toEqual(["one holder"]);
+  });
+
+  it("allows a semaphore its limit and no more", () => {
+    const two = [hold("a", 1, 1, 5, { limit: 2 }), hold("b", 1, 2, 9, { limit: 2 })];
+    expect(broken([...two, hold("c", 3, 5, 9, { limit: 2 })])).toEqual([]);
+    expect(broken([...two, hold("c", 3, 4, 9, { limit: 2 })])).toEqual(["one holder"]);
+  });
+
+  it("does not count a holder that is killed or fenced only", () => {
+    expect(broken([hold("a", 1, 1, 9), { type: "killed", atMs: 3, client: "a" }, hold("b", 2, 4, 9)])).toEqual([]);
+    expect(broken([hold("a", 1, 1, 9, { isFencedOnly: true }), hold("b", 2, 4, 9)])).toEqual([]);
+  });
+
+  it("counts a paused holder again once it has had time to react", () => {
+    const events: Events = [
+      hold("a", 1, 1, 8),
+      { type: "paused", atMs: 2, client: "a" },
+      { type: "resumed", atMs: 7, client: "a" },
+      hold("b", 2, 4, 9),
+    ];
+    expect(broken(events, { reactionMs: 1 })).toEqual([]);
+    expect(broken(events)).toEqual(["one holder"]);
+  });
+
+  it("refuses a grant that was never requested", () => {
+    expect(() => broken([{ type: "granted", atMs: 1, claim: "a", token: 1 }])).toThrow("claim a is granted");
+  });
+});
+
+describe("grant order", () => {
+  const grants = [hold("a", 1, 3, 4, { atMs: 2 }), hold("b", 2, 5, 6)];
+
+  it("follows the queue", () => {
+    expect(broken([...grants, { type: "queue", atMs: 2, claims: ["gone", "a", "b"] }])).toEqual([]);
+    expect(broken([...grants, { type: "queue", atMs: 2, claims: ["b", "a"] }])).toEqual(["grant order"]);
+  });
+
+  it("puts a waiting claim ahead of later requests only", () => {
+    expect(broken([...grants, { type: "queue", atMs: 1, claims: ["b"] }])).toEqual(["grant order"]);
+    expect(broken([...grants, { type: "queue", atMs: 2.5, claims: ["b"] }])).toEqual([]);
+  });
+});
+
+describe("tokens grow", () => {
+  it("reports a token that goes back or repeats", () => {
+    expect(broken([hold("a", 2, 1, 2), hold("b", 1, 3, 4)])).toEqual(["tokens grow"]);
+    expect(broken([hold("a", 2, 1, 2), hold("b", 2, 3, 4, { isFencedOnly: true })])).toEqual(["tokens grow"]);
+  });
+
+  it("lets holders of a semaphore start in any order, unless one asked after the other started", () => {
+    const first = hold("a", 2, 1, 2, { limit: 2 });
+    expect(broken([first, hold("b", 1, 3, 4, { limit: 2 })])).toEqual([]);
+    expect(broken([first, hold("b", 2, 3, 4, { limit: 2, atMs: 2 })])).toEqual(["tokens grow"]);
+  });
+});
+
+describe("fencing", () => {
+  const write = (claim: string, revision: number): CoordinationEvent => ({
+    type: "fenced-write",
+    atMs: 9,
+    claim,
+    revision,
+  });
+
+  it("reports a write after the successor's grant, also from a holder that is fenced only", () => {
+    const grants = [hold("a", 1, 1, 2, { isFencedOnly: true }), hold("b", 5, 3, 4)];
+    expect(broken([...grants, write("a", 4), write("b", 6)])).toEqual([]);
+    expect(broken([...grants, write("a", 6)])).toEqual(["fencing"]);
+  });
+
+  it("allows a semaphore as many writers as its limit", () => {
+    const grants = [1, 2, 3].map((n) => hold(`c${n}`, n, n, n + 1, { limit: 2 }));
+    expect(broken([...grants, write("c1", 7), write("c3", 8)])).toEqual([]);
+    expect(broken([...grants, write("c1", 7), write("c2", 8)])).toEqual(["fencing"]);
+  });
+});
+
+describe("watch", () => {
+  const [a1, a2, ab2, a4] = [put("a", 1), put("a", 2), put("ab", 2), put("a", 4)];
+  const history = written(a1, a2, ab2, put("other", 3), a4);
+
+  it("accepts every change in order, progress, and a gap behind a reset", () => {
+    expect(broken([history, reset(0), batch(a1), batch(), batch(a2, ab2, a4)])).toEqual([]);
+    expect(broken([history, reset(0), reset(3, a2, ab2), batch(a4)], { areAllWritesReported: true })).toEqual([]);
+  });
+
+  it("accepts a reset of unknown revision that hides a put and its delete", () => {
+    const hidden = written(a1, { key: "a", revision: 2, value: null });
+    expect(broken([hidden, { ...watch, type: "reset", changes: [] }, batch(), batch(a4)])).toEqual([]);
+  });
+
+  it.each<[string, Events]>([
+    ["no reset at the start", [batch(a1)]],
+    ["a gap", [reset(0), batch(a1), batch(a4)]],
+    ["a repeat", [reset(0), batch(a1), batch(a1)]],
+    ["a repeat in one batch", [reset(0), batch(a1, a1)]],
+    ["a wrong order", [reset(0), batch(a2, ab2, a1)]],
+    ["a split transaction", [reset(1, a1), batch(a2), batch(ab2)]],
+    ["progress past a change", [reset(0), { ...watch, type: "changes", changes: [], revision: 1 }]],
+    ["a wrong value", [reset(0), batch({ ...a1, value: "other" })]],
+    ["a key outside the prefix", [reset(2, a2, ab2), batch(put("other", 3))]],
+    ["a stale reset", [reset(2, a1, ab2)]],
+    ["a reset that goes back", [reset(2, a2, ab2), reset(1, a1)]],
+  ])("reports %s", (_, events) => {
+    expect(broken([history, ...events])).toEqual(["watch"]);
+  });
+
+  it("learns of changes from other watchers", () => {
+    const other: CoordinationEvent = { ...watch, watcher: "other", type: "reset", changes: [a1] };
+    expect(broken([other, reset(0), batch(a4)])).toEqual(["watch"]);
+  });
+
+  it("reports an invented change or a missing entry only if all writes are known", () => {
+    for (const events of [
+      [history, reset(4, a4, ab2), batch(put("a", 5))],
+      [history, reset(2, a2)],
+    ]) {
+      expect(broken(events)).toEqual([]);
+      expect(broken(events, { areAllWritesReported: true })).toEqual(["watch"]);
+    }
+  });
+});
+
+describe("early expiry", () => {
+  const called = { type: "put", atMs: 0, key: "a", value: "v1" } as const;
+  const expiresAt = (atMs: number): CoordinationEvent[] => [
+    reset(1, put("a", 1)),
+    { ...watch, type: "changes", atMs, changes: [{ key: "a", revision: 2, value: null, isExpired: true }] },
+  ];
+
+  it("holds a key to its TTL, less the drift of clocks", () => {
+    expect(broken([{ ...called, ttlMs: 1_000 }, expiresAt(995)])).toEqual([]);
+    expect(broken([{ ...called, ttlMs: 1_000 }, expiresAt(980)])).toEqual(["early expiry"]);
+  });
+
+  it("reports the expiry of a key without a TTL", () => {
+    expect(broken([called, expiresAt(5_000)])).toEqual(["early expiry"]);
+  });
+
+  it("reports a lease that ends under its holder", () => {
+    const ephemeral = { ...called, isEphemeral: true, claim: "a" };
+    expect(broken([hold("a", 1, 0, 5), ephemeral, expiresAt(5)])).toEqual([]);
+    expect(broken([hold("a", 1, 0, 5), ephemeral, expiresAt(4)])).toEqual(["early expiry"]);
+  });
+
+  it("reports a claim that ends under its holder, unless the holder is fenced only", () => {
+    const revoked: CoordinationEvent = { type: "revoked", atMs: 4, claim: "a" };
+    expect(broken([hold("a", 1, 0, 5), revoked])).toEqual(["early expiry"]);
+    expect(broken([hold("a", 1, 0, 5, { isFencedOnly: true }), revoked])).toEqual([]);
+  });
+});
