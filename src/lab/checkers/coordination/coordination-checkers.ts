@@ -4,12 +4,14 @@
  */
 import { DRIFT_MAX } from "../../../lib/core/types.ts";
 import type { ReportViolation } from "../server-view.ts";
+import { checkCallOrder } from "./call-order.ts";
 import { grantedClaims } from "./claims.ts";
 import { checkEarlyExpiry } from "./early-expiry.ts";
 import { type CoordinationEvent, groupedBy } from "./events.ts";
 import { checkExclusion } from "./exclusion.ts";
 import { checkFencing } from "./fencing.ts";
 import { checkGrantOrder } from "./grant-order.ts";
+import { checkOnce } from "./once.ts";
 import { checkTokens } from "./tokens.ts";
 import { checkWatches } from "./watches.ts";
 
@@ -55,6 +57,8 @@ export class CoordinationCheckers {
       checkTokens(ofLock, as("tokens grow"));
       checkFencing(ofLock, writes, as("fencing"));
     }
+    checkOnce(events, claims, DRIFT_MAX, as("once"));
+    checkCallOrder(events, as("call order"));
     checkWatches(events, areAllWritesReported, as("watch"));
     checkEarlyExpiry(events, claims, DRIFT_MAX, as("early expiry"));
     return found;

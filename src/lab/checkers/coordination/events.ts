@@ -73,6 +73,8 @@ export interface PutCalled {
   readonly isEphemeral?: boolean;
   /** For an ephemeral key that is put through a claim's `kv`: that claim, which hangs on the same lease. */
   readonly claim?: string;
+  /** If it is given, the puts of this client must be executed in the order of their events. */
+  readonly client?: string;
 }
 
 export interface SeenChange {
@@ -103,7 +105,25 @@ export interface WatchBatch {
   readonly revision?: number;
 }
 
+/** The work of `once` has returned without an error. */
+export interface WorkFinished {
+  readonly type: "finished";
+  readonly atMs: number;
+  readonly claim: string;
+}
+
+/** A call of `once` has returned. */
+export interface OnceReturned {
+  readonly type: "once";
+  readonly atMs: number;
+  readonly claim: string;
+  readonly ran: boolean;
+  readonly keepMs: number;
+}
+
 export type CoordinationEvent =
+  | WorkFinished
+  | OnceReturned
   | ClaimRequested
   | QueueSeen
   | ClaimGranted

@@ -200,3 +200,39 @@ describe("early expiry", () => {
     expect(broken([hold("a", 1, 0, 5, { isFencedOnly: true }), revoked])).toEqual([]);
   });
 });
+
+describe("once", () => {
+  const finished: CoordinationEvent = { type: "finished", atMs: 2, claim: "a" };
+  const returned = { type: "once", atMs: 3, claim: "a", ran: true, keepMs: 100 } as const;
+
+  it("lets the work run again only after keepMs", () => {
+    const first = [...hold("a", 1, 1, 2), finished, returned];
+    expect(broken([first, hold("b", 2, 102, 103)])).toEqual([]);
+    expect(broken([first, hold("b", 2, 90, 91)])).toEqual(["once"]);
+  });
+
+  it("lets another caller return only after the work has finished", () => {
+    const other: Events = [
+      hold("a", 1, 1, 2),
+      { type: "requested", atMs: 0, claim: "b", client: "b", lock: "door" },
+      { ...returned, claim: "b", ran: false },
+    ];
+    expect(broken([...other, finished])).toEqual([]);
+    expect(broken(other)).toEqual(["once"]);
+  });
+});
+
+describe("call order", () => {
+  const calls = (...values: string[]): CoordinationEvent[] =>
+    values.map((value) => ({ type: "put", atMs: 0, client: "c", key: "a", value }));
+
+  it("follows the calls, of which some may never be executed", () => {
+    const history = written(put("a", 1), put("a", 2));
+    expect(broken([history, calls("v1", "lost", "v2")])).toEqual([]);
+    expect(broken([history, calls("v2", "v1")])).toEqual(["call order"]);
+  });
+
+  it("reports a put that is executed twice", () => {
+    expect(broken([written(put("a", 1), { ...put("a", 1), revision: 2 })])).toEqual(["call order"]);
+  });
+});
