@@ -33,6 +33,22 @@ export type {
   NatsSource,
   StateChange,
 } from "./lib/compat/graft-node.ts";
+export { type ConnectOptions, connect } from "./lib/coordination/connect.ts";
+export type { Election, ElectionLeader, ElectionOptions } from "./lib/coordination/election.ts";
+export type { Graft } from "./lib/coordination/graft.ts";
+export type { Kv } from "./lib/coordination/kv.ts";
+export type { Limits } from "./lib/coordination/limits.ts";
+export type { LockOptions, LockState, Locks } from "./lib/coordination/locks.ts";
+export type { OnceOptions } from "./lib/coordination/once.ts";
+export type {
+  KvCondition,
+  KvTransaction,
+  KvWrite,
+  PutOptions,
+  TransactOutcome,
+} from "./lib/coordination/transactions.ts";
+export type { KvChange, WatchBatch, WatchOptions } from "./lib/coordination/watch.ts";
+export type { Grant } from "./lib/coordination/work.ts";
 export type { Cause, RoleName } from "./lib/core/effect.ts";
 export type { MemberChange } from "./lib/core/event.ts";
 export { DEFAULT_TIMING, type Member, type NodeId, type Term, type Timing } from "./lib/core/types.ts";
@@ -40,7 +56,8 @@ export type { Why, WhyCause, WhyEvidence } from "./lib/diagnostics/leader-change
 export type { StateHash } from "./lib/driver/apply/state-hash.ts";
 export type { NodeReport } from "./lib/driver/report.ts";
 export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
-export { type CasOutcome, KvClient, type KvEntry, type KvKey, type ListOptions, type Page } from "./lib/kv/client.ts";
+export { type CasOutcome, KvClient, type KvKey, type ListOptions, type Page } from "./lib/kv/client.ts";
+export type { KvEntry } from "./lib/kv/entry.ts";
 export type { Expectation } from "./lib/kv/format.ts";
 export type { Nats2Connection as NatsConnection } from "./lib/node/environment.ts";
 export type { Lead, LeadOptions, RunOptions } from "./lib/node/lease-guard.ts";
@@ -55,6 +72,7 @@ export type { MemberReport, MembersReport } from "./lib/ports/members.ts";
 export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/ports/nats.ts";
 export type { NatsClientConnection } from "./lib/ports/nats-connection.ts";
 export type { StateMachine, StateMachineFactory } from "./lib/ports/state-machine.ts";
+export type { StoreLimits } from "./lib/store/limits.ts";
 
 /**
  * Starts a cluster of `size` nodes in this process, and resolves once all nodes are connected. `waitForLeader` waits for the

@@ -142,6 +142,20 @@ export type ErrorCode =
    * Stop the work that depends on leadership.
    */
   | "LEAD_LOST"
+  /**
+   * The claim on a lock, an election or a `once` is over, and another client may hold it. A write that fails with this code
+   * changed nothing. Stop the work that depends on the claim.
+   */
+  | "LOCK_LOST"
+  /** The client's lease had ended, so nothing was changed. The next call takes a new lease. */
+  | "LEASE_EXPIRED"
+  /**
+   * The request would exceed the limit `values.limit` of the built-in store. Nothing was changed. Use less, or raise the limit
+   * with `limits.set`.
+   */
+  | "LIMIT_EXCEEDED"
+  /** The nodes in `values.nodes` do not support the request yet. Nothing was executed. Upgrade those nodes. */
+  | "FEATURE_NOT_ENABLED"
   /** The operation needs a stopped node, and this node is running. Nothing was changed. Stop the node first. */
   | "NODE_RUNNING"
   /** This incarnation is already a learner or a voter. Nothing was changed, and nothing needs to be done. */
@@ -248,6 +262,13 @@ export function invalidOption(option: string, given: unknown, allowed: string, d
   const message = `Invalid ${option}: got ${value === "" ? "an empty value" : value}, expected ${allowed}.`;
   return new GraftError("INVALID_OPTION", message, { option, value, allowed, ...details });
 }
+
+export const limitExceeded = (limit: string, value: number, allowed: number): GraftError =>
+  new GraftError("LIMIT_EXCEEDED", `The limit ${limit} allows ${allowed}, and the request needs ${value}.`, {
+    limit,
+    value,
+    allowed,
+  });
 
 /** An error message shows at most this many characters of a value. */
 const SHOWN_CHARACTERS_MAX = 400;

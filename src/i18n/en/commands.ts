@@ -320,6 +320,10 @@ export const EN = {
   "error.OVERLOADED": "the cluster is not accepting commands now ({reason}); nothing was executed.",
   "error.TOO_LARGE": "the request has {bytes} bytes, but the limit is {allowedBytes}; nothing was executed.",
   "error.SESSION_EXPIRED": "the session of this client has expired; the command was not executed. Try again.",
+  "error.LOCK_LOST": "The claim on {name} is over, and another client may hold it.",
+  "error.LEASE_EXPIRED": "The client's lease had ended, so nothing was changed. Try again.",
+  "error.LIMIT_EXCEEDED": "The limit {limit} allows {allowed}, and the request needs {value}. Nothing was changed.",
+  "error.FEATURE_NOT_ENABLED": "These nodes do not support the request yet: {nodes}. Upgrade them. ({reason})",
   "error.UNCERTAIN":
     "the outcome is not known: the command may have been executed, or may still be executed later ({reason}).",
   "error.CLIENT_CLOSED": "the client was closed; nothing was executed.",

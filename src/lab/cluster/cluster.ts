@@ -5,9 +5,11 @@
  * temporary folder that it created, even if a start fails half-way.
  */
 import { join } from "node:path";
+import { type ConnectOptions, connect } from "../../lib/coordination/connect.ts";
+import type { Graft } from "../../lib/coordination/graft.ts";
 import type { NodeId, Timing } from "../../lib/core/types.ts";
 import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
-import { GraftError, invalidOption, isRecord } from "../../lib/errors.ts";
+import { GraftError, invalidOption, isRecord, optionalOptions } from "../../lib/errors.ts";
 import { checkFunction } from "../../lib/node/arguments.ts";
 import { toStderr } from "../../lib/node/json-log.ts";
 import { preferencesOf } from "../../lib/node/options.ts";
@@ -67,6 +69,7 @@ export class Cluster {
   readonly #nodes: ClusterNodes;
   readonly #leaders = new LeaderWatch();
   readonly #monitor: WorkerMonitor;
+  readonly #clients = new Set<Graft>();
   readonly #listeners = new Set<(event: ClusterEvent) => void>();
   readonly #faults: FaultInjector;
   readonly #membership: MembershipManager;
@@ -277,12 +280,24 @@ export class Cluster {
   }
 
   /**
+   * Connects a coordination client to this cluster. The client is closed with the cluster, unless it has been closed before.
+   * @example const graft = await cluster.connect({ ttlMs: 1000 });
+   */
+  async connect(options?: Omit<ConnectOptions, "cluster" | "servers" | "connection">): Promise<Graft> {
+    const given = optionalOptions("options", options, "the options of connect");
+    const graft = await connect({ ...(await this.access()).nats, ...given, cluster: this.name });
+    this.#clients.add(graft);
+    return graft;
+  }
+
+  /**
    * Drains all `lead()` work, stops the nodes and then the broker, and removes the temporary folder. May be called more
    * than once.
    * @example await cluster.close();
    */
   close(): Promise<void> {
     // Every call drains, because the caller may be work that an earlier call is waiting for.
+    for (const client of this.#clients) client.beginDrain();
     const drained = Promise.all(this.#nodes.all.map((node) => node.drain()));
     this.#closing ??= this.#close(drained);
     return this.#closing;
@@ -294,6 +309,7 @@ export class Cluster {
    */
   kill(): void {
     this.#beginEnd();
+    for (const client of this.#clients) void client.close();
     const ended = this.#nodes.all.map((node) => node.crash());
     void this.#broker.then((broker) => broker.kill()).catch(() => undefined);
     // A folder that cannot be removed yet is removed when the process exits.
@@ -307,6 +323,7 @@ export class Cluster {
     this.#beginEnd();
     // The leader needs its followers for its lease and its writes until the work has returned.
     await drained;
+    await Promise.all([...this.#clients].map((client) => client.close()));
     const { leader } = this;
     await Promise.all(this.#nodes.all.filter(({ id }) => id !== leader).map((node) => node.stop()));
     if (leader !== null) await this.#nodes.find(leader)?.stop();

@@ -8,7 +8,6 @@ import type { Message } from "../../lib/core/message.ts";
 import type { ServerState } from "../../lib/core/state.ts";
 import type { Timing } from "../../lib/core/types.ts";
 import type { Driver } from "../../lib/driver/driver.ts";
-import { KvMachine } from "../../lib/kv/state-machine.ts";
 import type { NodeEnvironment, NodeSizes } from "../../lib/node/environment.ts";
 import type { OpenNode } from "../../lib/node/open-node.ts";
 import type { FormationWait } from "../../lib/ports/formation.ts";
@@ -23,7 +22,7 @@ import type { EventLoop } from "./event-loop.ts";
 import { Host } from "./host.ts";
 import { LeaseHold } from "./lease-hold.ts";
 import type { SimulatedLink } from "./link.ts";
-import { observedCodec, observedStateMachine, observedStorage } from "./observers.ts";
+import { observedCodec, observedStorage, observedStore } from "./observers.ts";
 import type { Trace } from "./trace.ts";
 
 /** What all instances of a simulation share. */
@@ -106,7 +105,7 @@ export function environmentOf(
         checkers.onSend(name, message, instance.state);
         onSend(message);
       }),
-    createStateMachine: () => observedStateMachine(new KvMachine(), name, checkers),
+    watchStore: (store) => observedStore(store, name, checkers),
     randomHex: () => rng.hex(),
     randomSeed: () => rng.bits(),
     watchStorage: (storage) => observedStorage(storage, name, checkers),

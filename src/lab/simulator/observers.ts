@@ -8,6 +8,7 @@ import type { Codec } from "../../lib/ports/codec.ts";
 import type { SnapshotStore } from "../../lib/ports/snapshots.ts";
 import type { StateMachine } from "../../lib/ports/state-machine.ts";
 import type { Storage, StorageBatch } from "../../lib/ports/storage.ts";
+import type { ReplicatedStore } from "../../lib/ports/store.ts";
 import type { Checkers } from "./checkers.ts";
 
 export function observedStorage(storage: Storage, instance: string, checkers: Checkers): Storage {
@@ -70,7 +71,14 @@ export const observedCodec = (codec: Codec, onSend: (message: Message) => void):
   },
 });
 
-export const observedStateMachine = (machine: StateMachine, instance: string, checkers: Checkers): StateMachine => ({
+export const observedStore = (store: ReplicatedStore, instance: string, checkers: Checkers): ReplicatedStore => ({
+  ...observedStateMachine(store, instance, checkers),
+  kv: observedStateMachine(store.kv, instance, checkers),
+  applyLeaderCommand: (command, index) => store.applyLeaderCommand(command, index),
+  clear: () => store.clear(),
+});
+
+const observedStateMachine = (machine: StateMachine, instance: string, checkers: Checkers): StateMachine => ({
   apply: (command, index) => {
     const result = machine.apply(command, index);
     checkers.executes(instance, index, command, result);

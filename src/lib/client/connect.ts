@@ -14,7 +14,7 @@ import { createClientCodec } from "../wire/client-codec.ts";
 import { isName } from "../wire/names.ts";
 import { MembersClient } from "./members-client.ts";
 import { createRequester } from "./requester.ts";
-import { type CommandClient, type ProposalClient, SessionClient } from "./session-client.ts";
+import { type CommandClient, type ProposalClient, SessionClient, storeClientOf } from "./session-client.ts";
 import { SessionPool } from "./session-pool.ts";
 
 const CONCURRENCY_MAX = 1024;
@@ -28,13 +28,13 @@ export interface ClientConnectionOptions extends NatsOptions {
    */
   readonly callTimeoutMs?: number;
   /**
-   * How many commands may be in flight at once, from 1 to 1024. With the default of 1, commands are executed in the
-   * order of the calls. With a higher value, concurrent calls may be executed in any order.
+   * How many commands may be in flight at once, from 1 to 1024. With a value above 1, concurrent calls may be executed in any order.
+   * @deprecated Leave it out. From feature level 2 on, up to 1024 commands are then in flight, and they keep the order of the calls.
    */
   readonly concurrency?: number;
 }
 
-const OPTIONS: Readonly<Record<keyof ClientConnectionOptions, true>> = {
+export const OPTIONS: Readonly<Record<keyof ClientConnectionOptions, true>> = {
   servers: true,
   cluster: true,
   name: true,
@@ -93,7 +93,7 @@ export const connectClient = async (options: ClientConnectionOptions): Promise<C
 
 /** Creates a key-value client over an existing link. */
 export const kvOver = (deps: ClientDeps): ClientConnection<KvClient> =>
-  clientOver(deps, (commands) => new KvClient(commands));
+  clientOver(deps, (commands) => new KvClient(storeClientOf(commands)));
 
 /** A membership change takes two commits, and may have to wait for an election. */
 const MEMBERS_TIMEOUT_MS = 10_000;
@@ -133,7 +133,10 @@ async function openLink(options: ClientConnectionOptions): Promise<ClientDeps> {
 }
 
 /** Checks types at run time too, for JavaScript callers. `connectNats` checks the options of the connection. */
-function checkOptions(options: ClientConnectionOptions): void {
+export function checkOptions(
+  options: Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs" | "concurrency">,
+  known: Readonly<Record<string, true>> = OPTIONS,
+): void {
   if (typeof options !== "object" || options === null || Array.isArray(options))
     throw invalidOption(
       "options",
@@ -147,11 +150,11 @@ function checkOptions(options: ClientConnectionOptions): void {
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
     throw invalidOption("concurrency", concurrency, `1 to ${CONCURRENCY_MAX}`);
   // This is a warning instead of an error, because a program may pass a larger configuration object.
-  const unknown = Object.keys(options).filter((option) => !Object.hasOwn(OPTIONS, option));
+  const unknown = Object.keys(options).filter((option) => !Object.hasOwn(known, option));
   if (unknown.length > 0)
     process.emitWarning(`graft-ts ignores unknown client options: ${unknown.join(", ")}`, {
       code: "GRAFT_UNKNOWN_OPTION",
-      detail: `The options are ${Object.keys(OPTIONS).join(", ")}.`,
+      detail: `The options are ${Object.keys(known).join(", ")}.`,
     });
 }
 
@@ -160,7 +163,7 @@ export const commandsOver = (deps: ClientDeps): ClientConnection<ProposalClient>
   clientOver(deps, (commands) => commands);
 
 function clientOver<Client>(
-  { cluster, link, clock, random, callTimeoutMs, concurrency = 1 }: ClientDeps,
+  { cluster, link, clock, random, callTimeoutMs, concurrency }: ClientDeps,
   make: (commands: ProposalClient) => Client,
 ): ClientConnection<Client> {
   const subjects = { propose: proposals(cluster), read: reads(cluster) };
@@ -173,13 +176,18 @@ function clientOver<Client>(
       get leaderAnnouncements() {
         return requester.leaderAnnouncements;
       },
+      get listener() {
+        return requester.listener;
+      },
     },
     codec: createClientCodec(),
     clock,
     random,
     ...(callTimeoutMs === undefined ? {} : { timeoutMs: callTimeoutMs }),
   };
-  const client = make(concurrency === 1 ? new SessionClient(deps) : new SessionPool(deps, concurrency));
+  const client = make(
+    concurrency === undefined ? new SessionClient(deps) : new SessionPool({ ...deps, window: 1 }, concurrency),
+  );
   return {
     client,
     async close() {

@@ -62,6 +62,8 @@ export interface Requester {
   onLeader(callback: () => void): () => void;
   /** How many such announcements have arrived. */
   readonly leaderAnnouncements: number;
+  /** The node that last announced that it listens, or null. */
+  readonly listener: string | null;
   /** The number of unsettled requests. */
   readonly waiting: number;
   /** Settles pending and later requests as "closed". The link stays open. */
@@ -182,6 +184,10 @@ class LinkRequester implements Requester {
 
   get waiting(): number {
     return this.#held === null ? this.#waiting : this.#waiting - 1;
+  }
+
+  get listener(): string | null {
+    return this.#listener;
   }
 
   get leaderAnnouncements(): number {

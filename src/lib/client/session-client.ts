@@ -1,39 +1,24 @@
 /**
- * A client for any replicated state machine. It executes commands exactly once (Raft thesis, section 6.3), and retries
- * commands and reads until their deadline.
- *
- * Invariant: errors are truthful (docs/architecture.md, rule 10). Only UNCERTAIN means that a command may have been
- * executed or may still be. After one attempt with an unknown outcome, the call can fail only with UNCERTAIN, whatever
- * later attempts are refused for.
- *
- * Invariant: a command keeps its sequence number through all attempts, and is the only command in its session until it
- * is answered or abandoned. If an abandoned command is still in transit, the next sequence number makes the cluster
- * ignore it.
- *
- * The commands of one client therefore run one at a time; `session-pool.ts` uses several sessions for concurrency.
- * Reads never queue.
+ * A client of a cluster's state machine and of its built-in store. Commands for both share one session, and are executed exactly
+ * once and in the order of the calls (`pipeline.ts`). Reads never queue. Both are retried until their deadline.
  */
-import { type ErrorCode, GraftError, reasonOf } from "../errors.ts";
-import type { ClientRequest, ClientResponse, Consistency } from "../ports/client-listener.ts";
-import type { Clock } from "../ports/clock.ts";
+import { isGraftError } from "../errors.ts";
+import { type Consistency, type Target, WINDOW_MAX } from "../ports/client-listener.ts";
+import { isKvFormat } from "../ports/store.ts";
 import { proposalOf } from "../wire/client-codec.ts";
 import type { ClientProposal } from "../wire/proposal.ts";
 import { checkedConsistency } from "./arguments.ts";
-import type { ClientTransport, Reply, SessionCodec } from "./transport.ts";
+import { type AttemptDeps, type Outcome, retry } from "./attempts.ts";
+import { Fallback } from "./fallback.ts";
+import { Pipeline } from "./pipeline.ts";
 
-export interface SessionClientDeps {
-  readonly transport: ClientTransport;
-  readonly codec: SessionCodec;
-  readonly clock: Clock;
-  /** Returns a number in [0, 1). It spreads the retries of many clients over time. */
-  readonly random: () => number;
+export type { Outcome };
+
+export interface SessionClientDeps extends AttemptDeps {
   /** The time limit of each call, measured from its start. The default is 5000. */
   readonly timeoutMs?: number;
-}
-
-export interface Outcome {
-  readonly index: number;
-  readonly result: Uint8Array;
+  /** The most commands in flight. The default is 1024. */
+  readonly window?: number;
 }
 
 /**
@@ -56,217 +41,74 @@ export interface CommandClient {
   query(query: Uint8Array, consistency: Consistency): Promise<Outcome>;
 }
 
-/** For callers that must copy a command before the client is connected. */
+export interface StoreQueryOptions {
+  readonly consistency?: Consistency;
+  /** How long the leader may hold a query that waits for a change. The call's time limit is extended by this much. */
+  readonly waitMs?: number;
+  /** Replaces the client's time limit. */
+  readonly timeoutMs?: number;
+  /** Ends the retries. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Reaches both the state machine and the built-in store. */
 export interface ProposalClient extends CommandClient {
-  /** Works like `execute`, for a command that is already copied. */
-  submit(proposal: ClientProposal): Promise<Outcome>;
+  /** Works like `execute`, for a command that is already copied. The default target is the state machine. */
+  submit(proposal: ClientProposal, target?: Target): Promise<Outcome>;
+  queryStore(query: Uint8Array, options?: StoreQueryOptions): Promise<Outcome>;
 }
 
-const TIMEOUT_MS = 5_000;
-/** The first attempt times out after this time. The timeout doubles with each attempt, up to `ATTEMPT_MS_MAX`. */
-const ATTEMPT_MS_MIN = 1_000;
-const ATTEMPT_MS_MAX = 4_000;
-const BACKOFF_MS_MIN = 20;
-const BACKOFF_MS_MAX = 500;
+/** Returns a client whose commands and queries go to the built-in store. */
+export const storeClientOf = (client: ProposalClient): CommandClient => ({
+  execute: async (command) => client.submit(proposalOf(command), "store"),
+  query: (query, consistency) => client.queryStore(query, { consistency }),
+});
 
-/** Describes an attempt that did not succeed. */
-interface Failure {
-  readonly code: ErrorCode;
-  readonly reason: string;
-  /** The command may have been executed. */
-  readonly inDoubt: boolean;
-  /** Another attempt cannot succeed. */
-  readonly final: boolean;
-}
-
-interface Session {
-  readonly clientId: number;
-  lastSequence: number;
-}
-
-/** The retry state of one call. */
-interface Attempts {
-  readonly deadlineMs: number;
-  count: number;
-  inDoubt: boolean;
-}
+export const CALL_TIMEOUT_MS = 5_000;
 
 export class SessionClient implements ProposalClient {
   readonly #deps: SessionClientDeps;
-  #session: Session | null = null;
-  /** Settles when all earlier commands have been answered or abandoned. */
-  #queueTail: Promise<unknown> = Promise.resolve();
+  readonly #timeoutMs: number;
+  readonly #fallback: Fallback;
+  readonly #pipeline: Pipeline;
 
   constructor(deps: SessionClientDeps) {
     this.#deps = deps;
+    this.#timeoutMs = deps.timeoutMs ?? CALL_TIMEOUT_MS;
+    this.#fallback = new Fallback(deps);
+    this.#pipeline = new Pipeline(deps, this.#fallback, deps.window ?? WINDOW_MAX);
   }
 
   async execute(command: Uint8Array): Promise<Outcome> {
     return this.submit(proposalOf(command));
   }
 
-  submit(proposal: ClientProposal): Promise<Outcome> {
-    const attempts = this.#attempts();
-    const outcome = this.#queueTail.then(() => this.#inSession(proposal, attempts));
-    this.#queueTail = outcome.catch(() => undefined);
-    return outcome;
+  submit(proposal: ClientProposal, target: Target = "machine"): Promise<Outcome> {
+    return this.#pipeline.submit(proposal, target, this.#deps.clock.nowMs() + this.#timeoutMs);
   }
 
   async query(query: Uint8Array, consistency: Consistency): Promise<Outcome> {
-    const bytes = this.#deps.codec.encodeRequest({
-      type: "read",
-      consistency: checkedConsistency(consistency),
-      query,
-    });
-    return this.#retry(this.#attempts(), "read", bytes);
+    const { codec, clock } = this.#deps;
+    const bytes = codec.encodeRequest({ type: "read", consistency: checkedConsistency(consistency), query });
+    return retry(this.#deps, bytes, { subject: "read", deadlineMs: clock.nowMs() + this.#timeoutMs });
   }
 
-  #attempts(): Attempts {
-    const { clock, timeoutMs = TIMEOUT_MS } = this.#deps;
-    return { deadlineMs: clock.nowMs() + timeoutMs, count: 0, inDoubt: false };
-  }
-
-  async #inSession(proposal: ClientProposal, attempts: Attempts): Promise<Outcome> {
-    for (;;) {
-      const session = this.#session ?? (await this.#register(attempts.deadlineMs));
-      const { clientId } = session;
-      session.lastSequence += 1;
-      try {
-        return await this.#retry(attempts, "propose", proposal.inSession(clientId, session.lastSequence));
-      } catch (error) {
-        if (!isExpired(error)) throw error;
-        this.#session = null;
-        if (attempts.deadlineMs <= this.#deps.clock.nowMs()) throw error;
-      }
-    }
-  }
-
-  /** A registration with an unknown outcome is harmless. It is repeated, and the unused session expires. */
-  async #register(deadlineMs: number): Promise<Session> {
-    const attempts = { deadlineMs, count: 0, inDoubt: false };
-    const { index } = await this.#retry(attempts, "register", this.#deps.codec.encodeRequest({ type: "register" }));
-    this.#session = { clientId: index, lastSequence: 0 };
-    return this.#session;
-  }
-
-  /** Sends a request until it succeeds, fails permanently, or runs out of time. */
-  async #retry(attempts: Attempts, type: ClientRequest["type"], bytes: Uint8Array): Promise<Outcome> {
-    const { clock, transport } = this.#deps;
-    let failure: Failure = NOT_SENT;
-    for (let leftMs = attempts.deadlineMs - clock.nowMs(); leftMs > 0; leftMs = attempts.deadlineMs - clock.nowMs()) {
-      const timeoutMs = Math.min(leftMs, doubled(ATTEMPT_MS_MIN, attempts.count, ATTEMPT_MS_MAX));
-      const { leaderAnnouncements } = transport;
-      const answer = this.#classify(await this.#send(type, bytes, timeoutMs, attempts));
-      if ("result" in answer) return answer;
-      failure = answer;
-      attempts.count += 1;
-      attempts.inDoubt ||= failure.inDoubt && type === "propose";
-      if (failure.final) break;
-      // Skip the backoff if a leader has announced itself since the attempt began, even in the same turn as the
-      // failure.
-      if (transport.leaderAnnouncements === leaderAnnouncements) await this.#backOff(attempts);
-    }
-    throw errorOf(failure, attempts.inDoubt);
-  }
-
-  async #send(
-    type: ClientRequest["type"],
-    bytes: Uint8Array,
-    timeoutMs: number,
-    { inDoubt }: Attempts,
-  ): Promise<Reply> {
-    const { transport } = this.#deps;
+  async queryStore(query: Uint8Array, options: StoreQueryOptions = {}): Promise<Outcome> {
+    const { codec, clock } = this.#deps;
+    const { consistency = "linearizable", waitMs = 0, timeoutMs = this.#timeoutMs, signal } = options;
+    const request = { type: "read", consistency, query } as const;
+    const retries = {
+      subject: "read",
+      deadlineMs: clock.nowMs() + waitMs + timeoutMs,
+      holdMs: waitMs,
+      signal,
+    } as const;
     try {
-      return await (type === "read" ? transport.read(bytes, timeoutMs) : transport.propose(bytes, timeoutMs));
+      return await retry(this.#deps, codec.encodeRequest({ ...request, store: { waitMs } }), retries);
     } catch (error) {
-      if (!inDoubt) throw error;
-      throw uncertain(reasonOf(error));
+      if (!isGraftError(error) || error.code !== "FEATURE_NOT_ENABLED" || !isKvFormat(query)) throw error;
+      if (!(await this.#fallback.reachesStore(retries.deadlineMs))) throw error;
+      return retry(this.#deps, codec.encodeRequest(request), retries);
     }
   }
-
-  #classify(reply: Reply): Outcome | Failure {
-    if (reply.kind !== "reply") return unanswered(reply);
-    const decoded = this.#deps.codec.decodeResponse(reply.bytes);
-    if (!decoded.ok) return GARBLED;
-    return decoded.response.type === "ok" ? decoded.response : refusal(decoded.response);
-  }
-
-  /** Waits for a random time between half and all of the backoff. The deadline or a new leader ends the wait early. */
-  #backOff({ count, deadlineMs }: Attempts): Promise<void> {
-    const { clock, random, transport } = this.#deps;
-    const fullMs = doubled(BACKOFF_MS_MIN, count - 1, BACKOFF_MS_MAX);
-    const untilMs = Math.min(deadlineMs, clock.nowMs() + fullMs * (0.5 + random() / 2));
-    return new Promise((resolve) => {
-      const timer = clock.at(untilMs, () => {
-        forget();
-        resolve();
-      });
-      const forget = transport.onLeader(() => {
-        timer.cancel();
-        resolve();
-      });
-    });
-  }
 }
-
-const doubled = (first: number, times: number, max: number): number => Math.min(max, first * 2 ** Math.min(times, 20));
-
-const failing = (code: ErrorCode, reason: string, inDoubt: boolean, final = false): Failure => ({
-  code,
-  reason,
-  inDoubt,
-  final,
-});
-
-const NOT_SENT = failing("TIMED_OUT", "the time was up before it could be sent", false);
-const GARBLED = failing("TIMED_OUT", "the answer was not understood", true);
-
-const NO_RESPONDERS = failing("NO_LEADER", "nobody leads the cluster", false);
-const NO_ANSWER = failing("TIMED_OUT", "no answer in time", true);
-/** The new leader already listens, so the retry does not wait. */
-const LEADER_CHANGED = failing("TIMED_OUT", "the leader changed before it answered", true);
-
-function unanswered(reply: Exclude<Reply, { kind: "reply" }>): Failure {
-  switch (reply.kind) {
-    case "noResponders":
-      return NO_RESPONDERS;
-    case "timedOut":
-      return NO_ANSWER;
-    case "leaderChanged":
-      return LEADER_CHANGED;
-    case "disconnected":
-      return failing("TIMED_OUT", "the connection to NATS was lost", reply.wasSent);
-    case "closed":
-      return failing("CLIENT_CLOSED", "the client was closed", reply.wasSent, true);
-  }
-}
-
-/**
- * Converts an error response. SESSION_EXPIRED means that this attempt was not executed. Its `mayHaveExecuted` flag
- * refers to earlier attempts, and is ignored because the client knows more about those than the cluster does.
- */
-function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure {
-  const { code, message, mayHaveExecuted } = response;
-  switch (code) {
-    case "SESSION_EXPIRED":
-      return failing(code, message, false, true);
-    case "TOO_LARGE":
-    case "INVALID_REQUEST":
-      return failing(code, message, mayHaveExecuted, true);
-    case "OVERLOADED":
-      return failing(code, message, mayHaveExecuted);
-    case "UNCERTAIN":
-      return failing("TIMED_OUT", message, true);
-    case "NOT_LEADER":
-    case "NODE_STOPPED":
-      return failing("NO_LEADER", message, mayHaveExecuted);
-  }
-}
-
-const errorOf = ({ code, reason }: Failure, inDoubt: boolean): GraftError =>
-  inDoubt ? uncertain(reason) : new GraftError(code, reason, { reason });
-
-const uncertain = (reason: string): GraftError =>
-  new GraftError("UNCERTAIN", `the outcome is not known: ${reason}`, { reason });
-
-const isExpired = (error: unknown): boolean => error instanceof GraftError && error.code === "SESSION_EXPIRED";

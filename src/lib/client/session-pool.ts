@@ -1,12 +1,18 @@
 /**
  * Runs commands concurrently over several sessions on one connection. Each command has a session to itself while it is
  * in flight, so it is executed exactly once (see `session-client.ts`). Concurrent commands may be executed in any
- * order.
+ * order. This serves the option `concurrency`, which is needed only below feature level 2.
  */
-import type { Consistency } from "../ports/client-listener.ts";
+import type { Consistency, Target } from "../ports/client-listener.ts";
 import { proposalOf } from "../wire/client-codec.ts";
 import type { ClientProposal } from "../wire/proposal.ts";
-import { type Outcome, type ProposalClient, SessionClient, type SessionClientDeps } from "./session-client.ts";
+import {
+  type Outcome,
+  type ProposalClient,
+  SessionClient,
+  type SessionClientDeps,
+  type StoreQueryOptions,
+} from "./session-client.ts";
 
 interface Slot {
   readonly client: SessionClient;
@@ -30,11 +36,11 @@ export class SessionPool implements ProposalClient {
     return this.submit(proposalOf(command));
   }
 
-  async submit(proposal: ClientProposal): Promise<Outcome> {
+  async submit(proposal: ClientProposal, target?: Target): Promise<Outcome> {
     const slot = this.#leastBusy();
     slot.inFlight += 1;
     try {
-      return await slot.client.submit(proposal);
+      return await slot.client.submit(proposal, target);
     } finally {
       slot.inFlight -= 1;
     }
@@ -42,6 +48,10 @@ export class SessionPool implements ProposalClient {
 
   query(query: Uint8Array, consistency: Consistency): Promise<Outcome> {
     return (this.#slots[0] ?? this.#open()).client.query(query, consistency);
+  }
+
+  queryStore(query: Uint8Array, options?: StoreQueryOptions): Promise<Outcome> {
+    return (this.#slots[0] ?? this.#open()).client.queryStore(query, options);
   }
 
   #leastBusy(): Slot {

@@ -24,6 +24,8 @@ export interface ClientTransport {
   onLeader(callback: () => void): () => void;
   /** How many such announcements have arrived. */
   readonly leaderAnnouncements: number;
+  /** The node that requests go to, if it is known. */
+  readonly listener?: string | null;
 }
 
 export type SessionCodec = Pick<WholeCodec, "encodeRequest" | "decodeResponse">;

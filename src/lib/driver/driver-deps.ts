@@ -9,6 +9,7 @@ import type { LeaderChangeObserverFactory } from "../ports/leader-change.ts";
 import type { Logger } from "../ports/log.ts";
 import type { StepRecorder } from "../ports/step-recorder.ts";
 import type { Storage } from "../ports/storage.ts";
+import type { Coordinator, CoordinatorHost } from "../ports/store.ts";
 import type { Transport, TransportIdentity } from "../ports/transport.ts";
 import type { Sessions } from "./apply/sessions.ts";
 
@@ -44,6 +45,8 @@ export interface DriverDeps {
   readonly storage: Storage;
   readonly listener: ClientListener;
   readonly stateMachine: Sessions;
+  /** Creates the coordinator of the store in `stateMachine`. */
+  readonly coordinator: (host: CoordinatorHost) => Coordinator;
   /** The number of entries between two snapshots. Large entries trigger a snapshot sooner. */
   readonly snapshotEvery: number;
   /** The maximum size of a snapshot chunk on the wire. The default is SNAPSHOT_CHUNK_BYTES. */

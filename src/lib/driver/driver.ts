@@ -29,6 +29,7 @@ import type { DepartureHost } from "../ports/departure-host.ts";
 import type { LeaderChangeObserver, TransferBy } from "../ports/leader-change.ts";
 import type { MembersReport } from "../ports/members.ts";
 import type { Formation, Storage } from "../ports/storage.ts";
+import type { Coordinator } from "../ports/store.ts";
 import type { Transport } from "../ports/transport.ts";
 import { AppliedBlocks } from "./apply/applied-blocks.ts";
 import { hashOf, type StateHash } from "./apply/state-hash.ts";
@@ -71,6 +72,7 @@ export class Driver {
   readonly #requests: PendingProposals;
   readonly #admission: Admission;
   readonly #host: StateMachineHost;
+  readonly #coordinator: Coordinator;
   readonly #snapshots: SnapshotManager;
   readonly #diskSpace: DiskSpace;
   readonly #inbox: Inbox<Event>;
@@ -128,12 +130,18 @@ export class Driver {
       this.transferLeadership(to, "diskFull").catch((err: unknown) => deps.log.info({ err, to }, LEADERSHIP_NOT_TAKEN));
     });
     this.#diskSpace = new DiskSpace(deps, this.#persister, this.#snapshots, offers);
+    this.#coordinator = deps.coordinator({
+      leadingTerm: () => this.#leadingTerm(),
+      appliedIndex: () => this.#host.appliedIndex,
+      requestPoll: () => this.#inbox.requestDrain(),
+    });
     this.#admission = new Admission({
       state,
       clock: deps.clock,
       requests: this.#requests,
       clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
       host: this.#host,
+      coordinator: this.#coordinator,
       diskSpace: this.#diskSpace,
       snapshots: this.#snapshots,
       leader: () => this.#announced.leader,
@@ -304,17 +312,25 @@ export class Driver {
       for (const event of this.#admission.take(nowMs)) this.#step(event, nowMs);
       if (firedAtMs !== null && this.#deps.state.wakeAtMs <= firedAtMs) this.#step({ type: "wake" }, nowMs);
       this.#takeApplied(nowMs);
+      const leaderCommands = this.#admission.takeLeaderCommands(nowMs);
+      if (leaderCommands !== null) this.#step(leaderCommands, nowMs);
       // Start the write now, so that the disk works in parallel with the rest of the drain.
       this.#persister.flush();
       this.#updateListener();
       this.#handovers.poll();
       this.#settings.logChanges();
       this.#requests.expire(nowMs);
-      this.#inbox.wakeAt(Math.min(this.#deps.state.wakeAtMs, this.#requests.expiresAtMs), nowMs);
+      const wakeAtMs = Math.min(this.#deps.state.wakeAtMs, this.#requests.expiresAtMs, this.#coordinator.wakeAtMs);
+      this.#inbox.wakeAt(wakeAtMs, nowMs);
       this.#diskSpace.watch();
     } catch (error) {
       this.#fail(withErrorCode(error, "INVARIANT_BROKEN"));
     }
+  }
+
+  #leadingTerm(): number | null {
+    const { role, term } = this.#deps.state;
+    return role.name === "leader" && this.#host.appliedIndex >= role.firstIndex ? term : null;
   }
 
   #hasSlept(nowMs: number): boolean {
@@ -472,6 +488,7 @@ export class Driver {
     this.#handovers.close();
     this.#requests.close();
     this.#admission.close();
+    this.#coordinator.poll(); // The node no longer leads, so this refuses the held queries.
   }
 
   /** Closes the transport and the storage independently, and notifies the observer even if either fails to close. */

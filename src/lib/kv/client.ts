@@ -2,28 +2,21 @@
 
 import { checkedConsistency } from "../client/arguments.ts";
 import type { CommandClient } from "../client/session-client.ts";
-import { GraftError, invalidOption, isRecord } from "../errors.ts";
+import { GraftError, invalidOption, isRecord, limitExceeded } from "../errors.ts";
 import type { Consistency } from "../ports/client-listener.ts";
-import { checkedBytes, tooLarge } from "../wire/client-codec.ts";
-import { byteStringOf, textOf } from "./bytes.ts";
+import { checkedExpectation, checkedKey, checkedText, checkedValue, type Value } from "./arguments.ts";
+import { textOf } from "./bytes.ts";
+import { entryOf, type KvEntry } from "./entry.ts";
 import {
   decodeResult,
   type Expectation,
   encodeCommand,
   encodeQuery,
-  KEY_BYTES_MAX,
   type KvCommand,
   type KvQuery,
   type KvResult,
   PAGE_KEYS_MAX,
-  VALUE_BYTES_MAX,
 } from "./format.ts";
-
-export interface KvEntry {
-  readonly key: string;
-  readonly revision: number;
-  readonly value: Uint8Array;
-}
 
 export interface KvKey {
   readonly key: string;
@@ -48,19 +41,21 @@ export interface Page<Item> {
   readonly items: readonly Item[];
   /** The `after` option for the next page, or null if this is the last page. */
   readonly next: string | null;
+  /** The revision at which the page was read. It shows every change up to that revision, and no later one. */
+  readonly revision: number;
 }
 
 /**
  * A client of the built-in key-value store. `connectKv` creates it.
  *
- * Keys are strings of 1 to 1024 bytes in UTF-8, and values are bytes. The revision of a key is the index of the log
+ * Keys are strings of 1 to 1024 bytes in UTF-8, and values are bytes or strings, which are stored as UTF-8. The revision of a key is the index of the log
  * entry that last wrote it. Revisions grow with every write, even if the key is deleted in between.
  *
  * A change is applied at most once, however often it has to be sent. If a change fails with UNCERTAIN, it may have been
  * applied or may still be. Any other error means that it was not applied.
  * @example
- * const revision = await kv.put("mode", Buffer.from("on"));
- * const { done } = await kv.compareAndSet("mode", { type: "revision", revision }, Buffer.from("off"));
+ * const revision = await kv.put("mode", "on");
+ * const { done } = await kv.compareAndSet("mode", { type: "revision", revision }, "off");
  * const entry = await kv.get("mode");
  */
 export class KvClient {
@@ -77,7 +72,7 @@ export class KvClient {
   }
 
   /** Writes a value and returns the new revision. */
-  async put(key: string, value: Uint8Array): Promise<number> {
+  async put(key: string, value: Value): Promise<number> {
     const result = await this.#change({ type: "put", key: checkedKey(key), value: checkedValue(value) });
     return result.type === "written" ? result.revision : unexpected(result);
   }
@@ -89,7 +84,7 @@ export class KvClient {
   }
 
   /** Atomically writes the value if the key meets the expectation. */
-  async compareAndSet(key: string, expectation: Expectation, value: Uint8Array): Promise<CasOutcome> {
+  async compareAndSet(key: string, expectation: Expectation<Value>, value: Value): Promise<CasOutcome> {
     const expected = checkedExpectation(expectation);
     return this.#compared({
       type: "cas",
@@ -100,7 +95,10 @@ export class KvClient {
   }
 
   /** Atomically deletes the key if it meets the expectation. On success, `revision` is the deleted revision. */
-  async compareAndDelete(key: string, expectation: Exclude<Expectation, { type: "absent" }>): Promise<CasOutcome> {
+  async compareAndDelete(
+    key: string,
+    expectation: Exclude<Expectation<Value>, { type: "absent" }>,
+  ): Promise<CasOutcome> {
     const expected = checkedExpectation(expectation);
     if (expected.type === "absent") throw invalidOption("expectation.type", expected.type, "revision, value");
     return this.#compared({ type: "cad", key: checkedKey(key), expectation: expected });
@@ -114,10 +112,10 @@ export class KvClient {
 
   /** Returns the entry, or null if the key is absent. */
   async get(key: string, consistency: Consistency = "linearizable"): Promise<KvEntry | null> {
-    const result = await this.#query({ type: "get", key: checkedKey(key) }, consistency);
+    const { result } = await this.#query({ type: "get", key: checkedKey(key) }, consistency);
     if (result.type === "absent") return null;
     if (result.type !== "found") return unexpected(result, refused);
-    return { key, revision: result.revision, value: result.value };
+    return entryOf(key, result.revision, result.value);
   }
 
   /**
@@ -134,8 +132,8 @@ export class KvClient {
 
   /** Works like `list`, but leaves out the values. */
   async listKeys(prefixOrOptions?: string | ListOptions, options?: Omit<ListOptions, "prefix">): Promise<Page<KvKey>> {
-    const { items, next } = await this.#page(listOptions(prefixOrOptions, options), false);
-    return { items: items.map(({ key, revision }) => ({ key, revision })), next };
+    const page = await this.#page(listOptions(prefixOrOptions, options), false);
+    return { ...page, items: page.items.map(({ key, revision }) => ({ key, revision })) };
   }
 
   async #page(options: ListOptions, withValues: boolean): Promise<Page<KvEntry>> {
@@ -144,18 +142,19 @@ export class KvClient {
       throw invalidOption("limit", limit, `1 to ${PAGE_KEYS_MAX}`);
     const range = { prefix: checkedText("prefix", prefix), after: checkedText("after", after) };
     const query = { type: "list", ...range, limit, withValues } as const;
-    const result = await this.#query(query, consistency);
+    const { result, revision } = await this.#query(query, consistency);
     if (result.type !== "page") return unexpected(result, refused);
-    const items = result.items.map((item) => ({ ...item, key: textOf(item.key) }));
-    return { items, next: result.more ? (items.at(-1)?.key ?? null) : null };
+    const items = result.items.map((item) => entryOf(textOf(item.key), item.revision, item.value));
+    return { items, next: result.more ? (items.at(-1)?.key ?? null) : null, revision };
   }
 
   async #change(command: KvCommand): Promise<KvResult> {
     return checkedResult(await this.#client.execute(encodeCommand(command)), uncertain);
   }
 
-  async #query(query: KvQuery, consistency: Consistency): Promise<KvResult> {
-    return checkedResult(await this.#client.query(encodeQuery(query), checkedConsistency(consistency)), refused);
+  async #query(query: KvQuery, consistency: Consistency): Promise<{ result: KvResult; revision: number }> {
+    const outcome = await this.#client.query(encodeQuery(query), checkedConsistency(consistency));
+    return { result: checkedResult(outcome, refused), revision: outcome.index };
   }
 }
 
@@ -169,6 +168,7 @@ function checkedResult({ result }: { readonly result: Uint8Array }, toError: Err
   const decoded = decodeResult(result);
   if (decoded === null) throw toError("the answer is not of the key-value format");
   if (decoded.type === "invalid") throw refused("the machine does not know this command");
+  if (decoded.type === "full") throw limitExceeded("storeBytes", decoded.bytes, decoded.allowed);
   return decoded;
 }
 
@@ -188,39 +188,4 @@ function listOptions(first: string | ListOptions = {}, second: ListOptions = {})
   if (options.prefix !== undefined)
     throw invalidOption("prefix", options.prefix, "one prefix, as an argument or as an option");
   return { ...options, prefix: first };
-}
-
-function checkedKey(key: string): string {
-  if (key === "") throw invalidOption("key", key, `1 to ${KEY_BYTES_MAX} bytes`);
-  return checkedText("key", key);
-}
-
-/** Rejects lone surrogates too, because UTF-8 encoding would silently turn such a key into another key. */
-function checkedText(option: "key" | "prefix" | "after", text: string): string {
-  const bytes = typeof text === "string" ? byteStringOf(text) : null;
-  if (bytes === null || bytes.length > KEY_BYTES_MAX || textOf(bytes) !== text)
-    throw invalidOption(option, text, `a text of ${option === "key" ? 1 : 0} to ${KEY_BYTES_MAX} bytes in UTF-8`);
-  return bytes;
-}
-
-/** An unknown expectation would be encoded as "absent" and might be met, so it is rejected. */
-function checkedExpectation(expectation: Expectation): Expectation {
-  switch (expectation?.type) {
-    case "absent":
-      return expectation;
-    case "revision":
-      if (Number.isSafeInteger(expectation.revision) && expectation.revision >= 0) return expectation;
-      throw invalidOption("expectation.revision", expectation.revision, "a revision");
-    case "value":
-      checkedValue(expectation.value);
-      return expectation;
-    default:
-      throw invalidOption("expectation.type", Object(expectation).type, "absent, revision, value");
-  }
-}
-
-function checkedValue(value: Uint8Array): Uint8Array {
-  const { length } = checkedBytes("value", value);
-  if (length > VALUE_BYTES_MAX) throw tooLarge(length, VALUE_BYTES_MAX);
-  return value;
 }

@@ -20,6 +20,7 @@
  *        found    4   revision u64 | value
  *        absent   5
  *        page     6   more u8 | count u16 | count x (key | revision u64 | value)
+ *        full     7   bytes u64 | allowed u64      the store would exceed its quota; clients of version 0.1 get `invalid`
  *
  *     key, prefix, after = length u16 | UTF-8; a key has 1 to 1024 bytes, the others 0 to 1024
  *     value              = length u32 | bytes, at most 250 KiB
@@ -33,10 +34,11 @@ export const KEY_BYTES_MAX = 1024;
 export const VALUE_BYTES_MAX = 250 * 1024;
 export const PAGE_KEYS_MAX = 1000;
 
-export type Expectation =
+/** A condition on a key. */
+export type Expectation<Value = Uint8Array> =
   | { readonly type: "absent" }
   | { readonly type: "revision"; readonly revision: number }
-  | { readonly type: "value"; readonly value: Uint8Array };
+  | { readonly type: "value"; readonly value: Value };
 
 export type KvCommand =
   | { readonly type: "put"; readonly key: ByteString; readonly value: Uint8Array }
@@ -75,11 +77,12 @@ export type KvResult =
   | { readonly type: "invalid" }
   | { readonly type: "found"; readonly revision: number; readonly value: Uint8Array }
   | { readonly type: "absent" }
-  | { readonly type: "page"; readonly more: boolean; readonly items: readonly KvItem[] };
+  | { readonly type: "page"; readonly more: boolean; readonly items: readonly KvItem[] }
+  | { readonly type: "full"; readonly bytes: number; readonly allowed: number };
 
 const VERSION = 1;
 const KIND = { put: 1, delete: 2, cas: 3, cad: 4, get: 16, list: 17 } as const;
-const STATUS = { written: 1, conflict: 2, invalid: 3, found: 4, absent: 5, page: 6 } as const;
+const STATUS = { written: 1, conflict: 2, invalid: 3, found: 4, absent: 5, page: 6, full: 7 } as const;
 const EXPECTATION = { absent: 0, revision: 1, value: 2 } as const;
 
 export function encodeCommand(command: KvCommand): Uint8Array {
@@ -175,6 +178,7 @@ export function encodeResult(result: KvResult): Uint8Array {
   const writer = new ByteWriter(REVISION_RESULT_BYTES + valueBytes).u8(VERSION).u8(STATUS[result.type]);
   if (result.type === "written" || result.type === "conflict") writer.u64(result.revision);
   if (result.type === "found") writer.u64(result.revision).value(result.value);
+  if (result.type === "full") writer.u64(result.bytes).u64(result.allowed);
   if (result.type === "page") {
     writer.u8(result.more ? 1 : 0).u16(result.items.length);
     for (const item of result.items) putItem(writer, item);
@@ -203,6 +207,8 @@ function resultBody(reader: ByteReader, status: number): KvResult | null {
       return { type: "absent" };
     case STATUS.page:
       return readPage(reader);
+    case STATUS.full:
+      return { type: "full", bytes: reader.u64(), allowed: reader.u64() };
     default:
       return null;
   }
@@ -223,3 +229,5 @@ export const readItem = (reader: ByteReader): KvItem => ({
   revision: reader.u64(),
   value: reader.value(VALUE_BYTES_MAX),
 });
+
+export const isFullResult = (result: Uint8Array): boolean => result[1] === STATUS.full;

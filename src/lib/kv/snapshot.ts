@@ -27,10 +27,14 @@ export function* encodeSnapshot(count: number, items: Iterable<KvItem>): Iterabl
 }
 
 /** @throws GraftError SNAPSHOT_UNREADABLE */
-export async function* decodeSnapshot(chunks: AsyncIterable<Uint8Array>): AsyncIterableIterator<KvItem> {
+export const decodeSnapshot = (chunks: AsyncIterable<Uint8Array>): AsyncIterableIterator<KvItem> =>
+  decodeItems(records(chunks));
+
+/** @throws GraftError SNAPSHOT_UNREADABLE */
+export async function* decodeItems(source: AsyncIterable<Uint8Array>): AsyncIterableIterator<KvItem> {
   let expected: number | null = null;
   let read = 0;
-  for await (const record of records(chunks)) {
+  for await (const record of source) {
     if (expected === null) {
       expected = countOf(record);
       continue;
@@ -52,7 +56,8 @@ function countOf(header: Uint8Array): number {
   return count;
 }
 
-async function* records(chunks: AsyncIterable<Uint8Array>): AsyncIterableIterator<Uint8Array> {
+/** Splits a stream into its records. */
+export async function* records(chunks: AsyncIterable<Uint8Array>): AsyncIterableIterator<Uint8Array> {
   let left: Buffer = Buffer.alloc(0);
   for await (const chunk of chunks) {
     left = left.length === 0 ? Buffer.from(chunk) : Buffer.concat([left, chunk]);
@@ -74,5 +79,5 @@ function endOfRecord(bytes: Buffer, at: number): number | null {
   return at + 4 + length <= bytes.length ? at + 4 + length : null;
 }
 
-const unreadable = (reason: string): GraftError =>
+export const unreadable = (reason: string): GraftError =>
   new GraftError("SNAPSHOT_UNREADABLE", `the snapshot of the key-value store is unreadable: ${reason}`, { reason });

@@ -1,5 +1,5 @@
 /**
- * The replicated state machine of the key-value store. It is deterministic, as `ports/state-machine.ts` requires.
+ * The keys of the built-in store, as a replicated state machine. It is deterministic, as `ports/state-machine.ts` requires.
  *
  * The revision of a key is the index of the log entry that last wrote it. Revisions therefore only grow, and never
  * repeat for a key.
@@ -42,9 +42,35 @@ const PAGE_BYTES_MAX = 256 * 1024;
 const ITEM_OVERHEAD_BYTES = 16;
 const NOTHING = new Uint8Array();
 
+/** What a key is taken to cost in memory, besides its bytes and those of its value. */
+const KEY_OVERHEAD_BYTES = 256;
+
+/** The size of a key with its value, as the store's quota counts it. */
+export const storedBytes = (key: ByteString, value: Uint8Array | null | undefined): number =>
+  value === null || value === undefined ? 0 : key.length + value.length + KEY_OVERHEAD_BYTES;
+
+/** The store that the keys are part of. It takes part in each command that `apply` executes. */
+export interface KvOwner {
+  /** Returns the result that refuses a write which adds `bytes`, or null if there is space. */
+  refuseGrowth(bytes: number): Extract<KvResult, { type: "full" }> | null;
+  /** `value` is null if the key was deleted. */
+  changed(key: ByteString, value: Uint8Array | null, revision: number): void;
+}
+
 export class KvMachine implements StateMachine {
+  readonly #owner: KvOwner | undefined;
   #tree = new Tree<Stored>();
+  #bytes = 0;
   #snapshots = 0;
+
+  constructor(owner?: KvOwner) {
+    this.#owner = owner;
+  }
+
+  /** The sum of `storedBytes` over all keys. */
+  get bytes(): number {
+    return this.#bytes;
+  }
 
   /** The number of keys. */
   get size(): number {
@@ -59,7 +85,7 @@ export class KvMachine implements StateMachine {
   query(query: Uint8Array): Uint8Array {
     const decoded = decodeQuery(query);
     if (decoded === null) throw invalidOption("query", "?", "a query of the key-value format");
-    return encodeResult(decoded.type === "get" ? this.#get(decoded.key) : this.#list(decoded));
+    return encodeResult(decoded.type === "get" ? this.#get(decoded.key) : this.list(decoded));
   }
 
   snapshot(): Iterable<Uint8Array> {
@@ -69,12 +95,21 @@ export class KvMachine implements StateMachine {
   }
 
   /** Replaces the state after the whole stream has been read. If reading fails, the old state stays. */
-  async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+  restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    return this.load(decodeSnapshot(chunks));
+  }
+
+  /** Works like `restore`, for items that are already decoded. */
+  async load(items: AsyncIterable<KvItem>): Promise<void> {
     const tree = new Tree<Stored>();
     const snapshots = this.#snapshots;
-    for await (const { key, revision, value } of decodeSnapshot(chunks))
+    let bytes = 0;
+    for await (const { key, revision, value } of items) {
       tree.set(key, { revision, value: pooledCopy(value), snapshots });
+      bytes += storedBytes(key, value);
+    }
     this.#tree = tree;
+    this.#bytes = bytes;
   }
 
   /** Returns the SHA-256 of the state in hex. The hash depends only on the keys, values and revisions. */
@@ -84,17 +119,37 @@ export class KvMachine implements StateMachine {
     return hash.digest("hex");
   }
 
+  /** The returned value is valid only until the next change. */
+  get(key: ByteString): Omit<KvItem, "key"> | null {
+    return this.#tree.get(key);
+  }
+
+  /** Writes a key, or deletes it if `value` is null. The owner is not involved. */
+  set(key: ByteString, value: Uint8Array | null, revision: number): void {
+    const stored = this.#tree.get(key);
+    this.#bytes += storedBytes(key, value) - storedBytes(key, stored?.value);
+    if (value === null) this.#tree.delete(key);
+    else this.#put(key, value, revision, stored);
+  }
+
   #execute(command: KvCommand, index: number): KvResult {
     const { key } = command;
     const stored = this.#tree.get(key);
     if ((command.type === "cas" || command.type === "cad") && !isMet(command.expectation, stored))
       return { type: "conflict", revision: stored?.revision ?? 0 };
     if (command.type === "delete" || command.type === "cad") {
-      this.#tree.delete(key);
+      if (stored !== null) this.#change(key, null, index);
       return { type: "written", revision: stored?.revision ?? 0 };
     }
-    this.#put(key, command.value, index, stored);
+    const refusal = this.#owner?.refuseGrowth(storedBytes(key, command.value) - storedBytes(key, stored?.value));
+    if (refusal) return refusal;
+    this.#change(key, command.value, index);
     return { type: "written", revision: index };
+  }
+
+  #change(key: ByteString, value: Uint8Array | null, revision: number): void {
+    this.set(key, value, revision);
+    this.#owner?.changed(key, value, revision);
   }
 
   #put(key: ByteString, value: Uint8Array, revision: number, stored: Stored | null): void {
@@ -110,7 +165,13 @@ export class KvMachine implements StateMachine {
     return stored === null ? { type: "absent" } : { type: "found", revision: stored.revision, value: stored.value };
   }
 
-  #list({ prefix, after, limit, withValues }: Extract<KvQuery, { type: "list" }>): KvResult {
+  /** The returned values are valid only until the next change. */
+  list({
+    prefix,
+    after,
+    limit,
+    withValues,
+  }: Omit<Extract<KvQuery, { type: "list" }>, "type">): Extract<KvResult, { type: "page" }> {
     const items: KvItem[] = [];
     let bytes = 0;
     for (const [key, stored] of this.#tree.from(after > prefix ? after : prefix)) {
@@ -126,8 +187,6 @@ export class KvMachine implements StateMachine {
   }
 }
 
-export const createStateMachine = (): KvMachine => new KvMachine();
-
 /** Yields all items, and repacks their values on the way so that mostly unused pages can be freed. */
 function* itemsOf(tree: Tree<Stored>): IterableIterator<KvItem> {
   for (const [key, stored] of tree.from("")) {
@@ -136,7 +195,7 @@ function* itemsOf(tree: Tree<Stored>): IterableIterator<KvItem> {
   }
 }
 
-function isMet(expectation: Expectation, stored: Stored | null): boolean {
+export function isMet(expectation: Expectation, stored: Omit<KvItem, "key"> | null): boolean {
   switch (expectation.type) {
     case "absent":
       return stored === null;

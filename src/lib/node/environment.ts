@@ -10,7 +10,6 @@ import type { Preferences, Timing } from "../core/types.ts";
 import type { WhyUpdate } from "../diagnostics/leader-change/history.ts";
 import type { Observation } from "../diagnostics/leader-change/observation.ts";
 import type { DriverObserver } from "../driver/driver-deps.ts";
-import { createStateMachine } from "../kv/state-machine.ts";
 import { connectNats } from "../nats/connection.ts";
 import type { NatsOptions } from "../nats/options.ts";
 import { realClock } from "../platform/real-clock.ts";
@@ -21,8 +20,9 @@ import type { FileSystem } from "../ports/file-system.ts";
 import type { Logger } from "../ports/log.ts";
 import type { NatsSecurity } from "../ports/nats.ts";
 import type { NatsLink } from "../ports/nats-link.ts";
-import type { StateMachine, StateMachineFactory } from "../ports/state-machine.ts";
+import type { StateMachineFactory } from "../ports/state-machine.ts";
 import type { Storage } from "../ports/storage.ts";
+import type { ReplicatedStore } from "../ports/store.ts";
 import type { ThreadMeter } from "../ports/thread-meter.ts";
 import type { HintSources } from "../ports/transport.ts";
 import { realFileSystem } from "../storage/file-system.ts";
@@ -35,13 +35,14 @@ export interface NodeEnvironment {
   readonly clock: Clock & WallClock;
   connect(options: NatsOptions): Promise<NatsLink>;
   createCodec(keys: KeySource): Codec;
-  createStateMachine(): StateMachine;
   /** Returns 16 random bytes in hex. */
   randomHex(): string;
   /** Returns 32 random bits. */
   randomSeed(): number;
   /** Receives the storage once it is open, and returns the storage that the node uses in its place. */
   watchStorage?(storage: Storage): Storage;
+  /** Receives the built-in store, and returns the store that the node applies its entries to. */
+  watchStore?(store: ReplicatedStore): ReplicatedStore;
   /** The version that the node reports as a NATS micro service. Without a version, the service is not started. */
   readonly serviceVersion?: string;
   /** Starts measuring the node's thread. Without this method, the node does not explain leader changes. */
@@ -65,7 +66,6 @@ export const realEnvironment: NodeEnvironment = {
   clock: realClock,
   connect: connectNats,
   createCodec: (keys) => createCodec({ keys }),
-  createStateMachine,
   randomHex: () => randomBytes(16).toString("hex"),
   randomSeed: () => randomInt(2 ** 32),
   openThreadMeter,

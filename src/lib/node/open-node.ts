@@ -39,14 +39,15 @@ import type { ClientListener } from "../ports/client-listener.ts";
 import type { FormationRequest, FormationTransport } from "../ports/formation.ts";
 import type { MembersHost } from "../ports/members.ts";
 import type { NatsLink } from "../ports/nats-link.ts";
-import type { StateMachineFactory } from "../ports/state-machine.ts";
 import type { Formation, Identity, Storage } from "../ports/storage.ts";
 import { ALL_HINTS } from "../ports/transport.ts";
 import { createNatsClientListener } from "../server/client-listener.ts";
+import { StoreCoordinator } from "../server/coordinator/coordinator.ts";
 import { MembersListener } from "../server/members-listener.ts";
 import { type FormationFile, openFormationFile } from "../storage/formation-file.ts";
 import { openStorage } from "../storage/open-storage.ts";
 import type { LogState } from "../storage/record.ts";
+import { Store } from "../store/store.ts";
 import { openClusterKeys } from "../transport/cluster-keys.ts";
 import { hasDuplicate } from "../transport/duplicate-check.ts";
 import { LinkTransport } from "../transport/link-transport.ts";
@@ -71,14 +72,8 @@ interface NodeResources {
   readonly storage: Storage;
   readonly link: NatsLink;
   readonly machine: Sessions;
+  readonly store: Store;
   readonly keys: KeySource;
-}
-
-/** Creates the state machine and restores the latest snapshot into it. */
-async function restored({ snapshots }: Storage, create: StateMachineFactory): Promise<Sessions> {
-  const machine = new Sessions(create());
-  if (snapshots.latest !== null) await machine.restore(latestChunks(snapshots));
-  return machine;
 }
 
 /** Returns the last position of the log and the newest configuration, whether committed or not. */
@@ -106,6 +101,7 @@ export class OpenNode {
   readonly #storage: Storage;
   readonly #link: NatsLink;
   readonly #machine: Sessions;
+  readonly #store: Store;
   readonly #keys: KeySource;
   readonly #warn: TransportLog;
   /** True if independent processes join and leave the cluster. False if one supervisor decides who the members are. */
@@ -117,12 +113,17 @@ export class OpenNode {
   /** Aborted, with DATA_FOLDER_LOST as the reason, when the folder is deleted, replaced or unmounted. */
   readonly #folderLost = new AbortController();
 
-  constructor(options: NodeOptions, environment: NodeEnvironment, { storage, link, machine, keys }: NodeResources) {
+  constructor(
+    options: NodeOptions,
+    environment: NodeEnvironment,
+    { storage, link, machine, store, keys }: NodeResources,
+  ) {
     this.#options = options;
     this.#environment = environment;
     this.#storage = storage;
     this.#link = link;
     this.#machine = machine;
+    this.#store = store;
     this.#keys = keys;
     this.#warn = warningsOf(options);
     this.identity = storage.recovered.identity;
@@ -242,7 +243,8 @@ export class OpenNode {
     const environment = this.#environment;
     const { id: nodeId, incarnation } = this.#self;
     const state = this.#stateOf(configuration);
-    const boot = environment.randomHex();
+    const randomHex = (): string => environment.randomHex();
+    const boot = randomHex();
     const recorderDeps = this.#recorderDeps(boot);
     return new Driver({
       state,
@@ -259,10 +261,12 @@ export class OpenNode {
       }),
       listener: this.#openService(),
       stateMachine: this.#machine,
+      coordinator: (host) =>
+        new StoreCoordinator({ host, store: this.#store, link: this.#link, clock: environment.clock, randomHex }),
       snapshotEvery,
       ...(sizes.chunkBytes === undefined ? {} : { chunkBytesMax: sizes.chunkBytes }),
       clock: environment.clock,
-      randomHex: () => environment.randomHex(),
+      randomHex,
       log,
       observer,
       recorder: recorderOf(this.#options, environment, state),
@@ -476,13 +480,15 @@ export async function openNode(
 async function withMachine(
   options: NodeOptions,
   environment: NodeEnvironment,
-  deps: Omit<NodeResources, "machine">,
+  deps: Omit<NodeResources, "machine" | "store">,
 ): Promise<OpenNode> {
   const { link } = deps;
   const storage = environment.watchStorage?.(deps.storage) ?? deps.storage;
   try {
-    const machine = await restored(storage, options.createStateMachine ?? (() => environment.createStateMachine()));
-    return new OpenNode(options, environment, { ...deps, storage, machine });
+    const store = new Store();
+    const machine = new Sessions(options.createStateMachine?.() ?? null, environment.watchStore?.(store) ?? store);
+    if (storage.snapshots.latest !== null) await machine.restore(latestChunks(storage.snapshots));
+    return new OpenNode(options, environment, { ...deps, storage, machine, store });
   } catch (error) {
     await Promise.allSettled([link.close(), storage.close()]);
     throw error;

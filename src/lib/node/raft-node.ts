@@ -9,6 +9,8 @@ import { resolve } from "node:path";
 import { type ClientConnection, commandsOver } from "../client/connect.ts";
 import type { Outcome, ProposalClient } from "../client/session-client.ts";
 import type { GraftNodeEvents } from "../compat/graft-node.ts";
+import { secureRandom } from "../coordination/connect.ts";
+import { Graft, LEASE_TTL_MS } from "../coordination/graft.ts";
 import type { Cause, RoleName, RoleStatus } from "../core/effect.ts";
 import type { MemberChange } from "../core/event.ts";
 import { type Configuration, type NodeId, type Term, WAIT_MS_MAX } from "../core/types.ts";
@@ -110,6 +112,7 @@ export class RaftNode {
   #leaving: Promise<void> | null = null;
   #client: Promise<ClientConnection<ProposalClient>> | null = null;
   #clientClosed: Promise<void> = Promise.resolve();
+  #graft: Graft | null = null;
   readonly #listeners: ListenersOf<RaftNodeEvents> = {
     stateChange: new Listeners(),
     leaderChange: new Listeners(),
@@ -143,6 +146,15 @@ export class RaftNode {
    */
   isLeader(): boolean {
     return this.#deps.engine.isLeader();
+  }
+
+  /**
+   * The coordination client of this process, as `connect` would return it. `close` drains and closes it before the node stops.
+   * @example await node.client.locks.request("invoice/42", () => pay(42));
+   */
+  get client(): Graft {
+    this.#graft ??= this.#openGraft();
+    return this.#graft;
   }
 
   /** The explanations of the last 32 leader changes that this node has seen since its start, newest first. */
@@ -298,9 +310,10 @@ export class RaftNode {
   async close(options?: CloseOptions): Promise<void> {
     const { leave, timeoutMs } = checkedClose(options);
     const { engine } = this.#deps;
-    void engine.drain();
+    const drained = engine.drain();
+    this.#graft?.beginDrain();
     if (leave && this.#closing === null) this.#leaving = engine.leave(timeoutMs);
-    this.#closing ??= this.#close();
+    this.#closing ??= this.#close(drained);
     await this.#closing;
     if (!leave || this.#failure?.code === "NODE_REMOVED") return;
     if (this.#leaving !== null) return this.#leaving;
@@ -345,7 +358,8 @@ export class RaftNode {
   }
 
   /** The client is closed last, because `lead()` work may use it for as long as the node leads. */
-  async #close(): Promise<void> {
+  async #close(drained: Promise<void>): Promise<void> {
+    if (this.#graft !== null) await drained.then(() => this.#graft?.close());
     if (this.#leaving !== null) await this.#leaving.catch(() => undefined);
     await this.#deps.engine.close();
     this.stopped(null);
@@ -354,10 +368,29 @@ export class RaftNode {
 
   /** The client's open connection would keep the process alive after the node has stopped by itself. */
   async #closeClient(): Promise<void> {
+    void this.#graft?.close();
     const opened = this.#client;
     this.#client = null;
     const client = await opened?.catch(() => null);
     await client?.close().catch(() => undefined);
+  }
+
+  /** The client shares the connection and the session of `propose`, which are opened by the first call. */
+  #openGraft(): Graft {
+    const client: ProposalClient = {
+      execute: (command) => this.propose(command),
+      query: (query, consistency) => this.read(query, consistency),
+      submit: async (proposal, target) => (await this.#commands()).submit(proposal, target),
+      queryStore: async (query, options) => (await this.#commands()).queryStore(query, options),
+    };
+    const settings = { cluster: this.#deps.clusterName, name: this.id, ttlMs: LEASE_TTL_MS, presence: "" };
+    return new Graft({
+      ...settings,
+      client,
+      clock: realClock,
+      random: secureRandom,
+      closeConnection: async () => undefined,
+    });
   }
 
   async #commands(): Promise<ProposalClient> {

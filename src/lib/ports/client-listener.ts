@@ -12,16 +12,43 @@
  */
 export type Consistency = "linearizable" | "stale";
 
+/** A request is for the application's state machine, or for the built-in store. Without a state machine, both reach the store. */
+export type Target = "machine" | "store";
+
+/** The most commands that a session may have in flight. */
+export const WINDOW_MAX = 1024;
+
+/** The longest time for which the leader holds a query. */
+export const HOLD_MS_MAX = 30_000;
+
+export interface Pipelining {
+  /** The lowest sequence that the client still waits for. */
+  readonly floor: number;
+  readonly target: Target;
+}
+
 export type ClientRequest =
   /** Creates a session. The response's `index` is the client's id. */
   | { readonly type: "register" }
   /**
    * With `clientId` 0 there is no session, and the command is executed at most once each time it is sent. Otherwise
    * (`clientId`, `sequence`) is executed once, however often it is sent. Sequences count from 1, and a higher one
-   * confirms that the client has the responses to all lower ones.
+   * confirms that the client has the responses to all lower ones, unless `pipelining` (feature level 2) says otherwise.
    */
-  | { readonly type: "propose"; readonly clientId: number; readonly sequence: number; readonly command: Uint8Array }
-  | { readonly type: "read"; readonly consistency: Consistency; readonly query: Uint8Array };
+  | {
+      readonly type: "propose";
+      readonly clientId: number;
+      readonly sequence: number;
+      readonly command: Uint8Array;
+      readonly pipelining?: Pipelining;
+    }
+  /** With `store`, the query is for the built-in store, and may be held for `waitMs` while it waits for a change. */
+  | {
+      readonly type: "read";
+      readonly consistency: Consistency;
+      readonly query: Uint8Array;
+      readonly store?: { readonly waitMs: number };
+    };
 
 export type ClientErrorCode =
   | "NOT_LEADER"
@@ -30,7 +57,9 @@ export type ClientErrorCode =
   | "SESSION_EXPIRED"
   | "UNCERTAIN"
   | "INVALID_REQUEST"
-  | "NODE_STOPPED";
+  | "NODE_STOPPED"
+  | "FEATURE_NOT_ENABLED"
+  | "OUT_OF_ORDER";
 
 export type ClientResponse =
   /** `index` is the executed entry, or the last applied entry that a read saw. For `register` it is the client's id. */
@@ -43,6 +72,8 @@ export type ClientResponse =
       readonly mayHaveExecuted: boolean;
       /** The current leader, if known. */
       readonly leader: string | null;
+      /** For FEATURE_NOT_ENABLED: the ids of the nodes that lack the feature, separated by ", ". */
+      readonly nodes?: string;
     };
 
 export type Respond = (response: ClientResponse) => void;

@@ -9,7 +9,13 @@
  */
 import { types } from "node:util";
 import { GraftError, invalidOption } from "../errors.ts";
-import type { ClientErrorCode, ClientRequest, ClientResponse } from "../ports/client-listener.ts";
+import {
+  type ClientErrorCode,
+  type ClientRequest,
+  type ClientResponse,
+  HOLD_MS_MAX,
+  WINDOW_MAX,
+} from "../ports/client-listener.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
 import { boundsProblem } from "./bounds.ts";
 import { checkedCount, isCount } from "./counts.ts";
@@ -80,9 +86,17 @@ const refused = (problem: DecodeProblem) => ({ ok: false, problem }) as const;
 function encodeRequest(request: ClientRequest, commandBytesMax: number): Uint8Array {
   if (request.type === "register") return RequestSchema.encode({ register: {} }).finish();
   if (request.type === "propose")
-    return proposalOf(request.command, commandBytesMax).inSession(request.clientId, request.sequence);
+    return proposalOf(request.command, commandBytesMax).inSession(
+      request.clientId,
+      request.sequence,
+      request.pipelining,
+    );
   const query = bounded(checkedBytes("query", request.query), commandBytesMax);
-  return RequestSchema.encode({ read: { stale: request.consistency === "stale", query } }).finish();
+  const stale = request.consistency === "stale";
+  if (request.store === undefined) return RequestSchema.encode({ read: { stale, query } }).finish();
+  return RequestSchema.encode({
+    storeRead: { stale, query, waitMs: checkedCount(request.store.waitMs, "waitMs") },
+  }).finish();
 }
 
 /**
@@ -133,29 +147,55 @@ function parseRequest(bytes: Uint8Array): ClientRequest | DecodeProblem {
   return wire === null ? "malformed" : requestFrom(wire);
 }
 
-function requestFrom({ body, propose, read }: WireRequest): ClientRequest | DecodeProblem {
+function requestFrom({ body, propose, read, submit, storeRead }: WireRequest): ClientRequest | DecodeProblem {
   switch (body) {
     case "register":
       return { type: "register" };
-    case "propose": {
-      const clientId = propose?.clientId ?? 0;
-      const sequence = propose?.sequence ?? 0;
-      if (!isCount(clientId) || !isCount(sequence)) return "outOfRange";
-      // Commands in a session are numbered from 1. Without a session, a sequence number would promise deduplication
-      // that never happens.
-      if ((clientId === 0) !== (sequence === 0)) return "outOfRange";
-      return { type: "propose", clientId, sequence, command: bytesFrom(propose?.command) };
-    }
+    case "propose":
+      return proposeFrom(propose);
+    case "submit":
+      return submitFrom(submit);
     case "read":
-      return {
-        type: "read",
-        consistency: read?.stale === true ? "stale" : "linearizable",
-        query: copyOf(bytesFrom(read?.query)),
-      };
+      return readFrom(read);
+    case "storeRead": {
+      const waitMs = storeRead?.waitMs ?? 0;
+      return isCount(waitMs) && waitMs <= HOLD_MS_MAX ? { ...readFrom(storeRead), store: { waitMs } } : "outOfRange";
+    }
     default:
       return "unknownBody";
   }
 }
+
+function proposeFrom(wire: WireRequest["propose"]): Extract<ClientRequest, { type: "propose" }> | DecodeProblem {
+  const clientId = wire?.clientId ?? 0;
+  const sequence = wire?.sequence ?? 0;
+  if (!isCount(clientId) || !isCount(sequence)) return "outOfRange";
+  // Commands in a session are numbered from 1. Without a session, a sequence number would promise deduplication
+  // that never happens.
+  if ((clientId === 0) !== (sequence === 0)) return "outOfRange";
+  return { type: "propose", clientId, sequence, command: bytesFrom(wire?.command) };
+}
+
+function submitFrom(wire: WireRequest["submit"]): ClientRequest | DecodeProblem {
+  const request = proposeFrom(wire);
+  if (typeof request === "string") return request;
+  const { clientId, sequence, command } = request;
+  const floor = wire?.floor ?? 0;
+  if ((floor === 0) !== (sequence === 0) || floor > sequence || sequence - floor >= WINDOW_MAX) return "outOfRange";
+  return {
+    type: "propose",
+    clientId,
+    sequence,
+    command,
+    pipelining: { floor, target: wire?.store ? "store" : "machine" },
+  };
+}
+
+const readFrom = (wire: WireRequest["read"]): Extract<ClientRequest, { type: "read" }> => ({
+  type: "read",
+  consistency: wire?.stale === true ? "stale" : "linearizable",
+  query: copyOf(bytesFrom(wire?.query)),
+});
 
 /** In the order of their numbers in raft.proto, which start at 1. */
 const CODES: readonly ClientErrorCode[] = [
@@ -166,6 +206,8 @@ const CODES: readonly ClientErrorCode[] = [
   "UNCERTAIN",
   "INVALID_REQUEST",
   "NODE_STOPPED",
+  "FEATURE_NOT_ENABLED",
+  "OUT_OF_ORDER",
 ];
 
 function encodeResponse(response: ClientResponse, responseBytesMax: number): Uint8Array {
@@ -184,6 +226,7 @@ const wireFailure = (response: Extract<ClientResponse, { type: "error" }>): Wire
     message: cut(response.message),
     notExecuted: !response.mayHaveExecuted,
     leader: response.leader ?? "",
+    nodes: cut(response.nodes ?? ""),
   },
 });
 
@@ -213,5 +256,6 @@ function responseFrom({ body, done, failure }: WireResponse): ClientResponse | D
   // For a code from a later version, only the flag matters: it says whether the request may have been executed.
   const code = CODES[(failure?.code ?? 0) - 1] ?? (mayHaveExecuted ? "UNCERTAIN" : "INVALID_REQUEST");
   const leader = isName(failure?.leader) ? failure.leader : null;
-  return { type: "error", code, message: failure?.message ?? "", mayHaveExecuted, leader };
+  const response = { type: "error", code, message: failure?.message ?? "", mayHaveExecuted, leader } as const;
+  return failure?.nodes ? { ...response, nodes: failure.nodes } : response;
 }

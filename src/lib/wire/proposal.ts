@@ -1,23 +1,24 @@
 /** Holds a client's command from the moment of the call until a session is free to send it. */
+import type { Pipelining } from "../ports/client-listener.ts";
 import { checkedCount } from "./counts.ts";
 import { ClientRequest, copyOf } from "./schema.ts";
 
 export class ClientProposal {
-  readonly #command: Uint8Array;
+  readonly command: Uint8Array;
 
   /** Copies `command`, so the caller may change its bytes immediately. */
   constructor(command: Uint8Array) {
-    this.#command = copyOf(command);
+    this.command = copyOf(command);
   }
 
-  /** Encodes the command as a ClientRequest of the given session. */
-  inSession(clientId: number, sequence: number): Uint8Array {
-    return ClientRequest.encode({
-      propose: {
-        clientId: checkedCount(clientId, "clientId"),
-        sequence: checkedCount(sequence, "sequence"),
-        command: this.#command,
-      },
-    }).finish();
+  /** Encodes the command as a ClientRequest of the given session. Without `pipelining`, nodes of every version understand it. */
+  inSession(clientId: number, sequence: number, pipelining?: Pipelining): Uint8Array {
+    const { command } = this;
+    checkedCount(clientId, "clientId");
+    checkedCount(sequence, "sequence");
+    if (pipelining === undefined) return ClientRequest.encode({ propose: { clientId, sequence, command } }).finish();
+    const floor = checkedCount(pipelining.floor, "floor");
+    const store = pipelining.target === "store";
+    return ClientRequest.encode({ submit: { clientId, sequence, floor, store, command } }).finish();
   }
 }

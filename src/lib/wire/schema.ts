@@ -10,6 +10,9 @@ export const { Envelope, AppendEntries, Configuration, ClientRequest, ClientResp
   graft.raft.v1;
 /** The messages of nats-io/graft, for protocol `graft`. */
 export const { VoteRequest: GoVoteRequest, VoteResponse: GoVoteResponse, Heartbeat: GoHeartbeat } = graft.compat.v1;
+/** The messages of the built-in store. */
+export const storeSchema = graft.store.v1;
+export type { graft };
 export type WireEnvelope = graft.raft.v1.Envelope.$Properties;
 export type WireEntry = graft.raft.v1.Entry.$Properties;
 export type WireMember = graft.raft.v1.Member.$Properties;

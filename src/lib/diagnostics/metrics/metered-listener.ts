@@ -34,7 +34,10 @@ export class MeteredListener implements ClientListener {
   open(onRequest: (request: ClientRequest, respond: Respond) => void): void {
     this.isOpen = true;
     this.#listener.open((request, respond) => {
-      onRequest(request, this.#metered(request.type === "read" ? this.reads : this.proposals, respond));
+      const tally = request.type === "read" ? this.reads : this.proposals;
+      // A query that waits for a change would only distort the latency.
+      const mayBeHeld = request.type === "read" && (request.store?.waitMs ?? 0) > 0;
+      onRequest(request, mayBeHeld ? respond : this.#metered(tally, respond));
     });
   }
 

@@ -12,11 +12,14 @@ import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../../core/propo
 import type { ServerState } from "../../core/state.ts";
 import type { ClientRequest, Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
-import { encodeEnvelope, encodeRegistration, SESSION_EXPIRED } from "../apply/sessions.ts";
+import { type Coordinator, isKvFormat, STORE_LEVEL } from "../../ports/store.ts";
+import { encodeEnvelope, encodeLeaderCommand, encodeRegistration } from "../apply/envelope.ts";
+import { SESSION_EXPIRED } from "../apply/sessions.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import type { DiskSpace } from "../disk-space.ts";
 import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
+import { levelRefusal, levelUnsettled } from "./level-refusal.ts";
 import { failure, type PendingProposals, refused, STOPPED, type WriteRequest } from "./pending-proposals.ts";
 import { ReadQueue } from "./read-queue.ts";
 
@@ -38,9 +41,14 @@ const EXECUTED_WITHIN_MS = 1_000;
 
 const SLOW_STATE_MACHINE = "the state machine is behind, so the command was not executed: try again later";
 
-const NOT_READY = "the new leader has not settled the feature level yet, so the request was not executed: try again";
-
 const NOTHING: readonly Event[] = [];
+
+type ReadRequest = Extract<ClientRequest, { type: "read" }>;
+
+function needsStoreLevel(request: ClientRequest): boolean {
+  if (request.type === "propose") return request.pipelining !== undefined;
+  return request.type === "read" && request.store !== undefined && !isKvFormat(request.query);
+}
 
 export interface AdmissionDeps {
   readonly state: ServerState;
@@ -48,6 +56,7 @@ export interface AdmissionDeps {
   readonly requests: PendingProposals;
   readonly clientIds: ClientIds;
   readonly host: StateMachineHost;
+  readonly coordinator: Coordinator;
   readonly diskSpace: DiskSpace;
   readonly snapshots: SnapshotManager;
   /** Returns the leader that was last announced. */
@@ -78,7 +87,9 @@ export class Admission {
 
   /** Handles a client request. `respond` is called exactly once, possibly synchronously. */
   request(request: ClientRequest, respond: Respond): void {
-    const { clientIds } = this.#deps;
+    const { clientIds, state, clock } = this.#deps;
+    const refusal = needsStoreLevel(request) ? levelRefusal(state, STORE_LEVEL, clock.nowMs()) : null;
+    if (refusal !== null) return respond(refusal);
     if (request.type === "read") return this.#admitRead(request, respond);
     if (request.type === "register") return this.#register(request, respond);
     if (request.clientId === 0) return this.#admitCommand(request, respond);
@@ -95,8 +106,7 @@ export class Admission {
     const { state, clock, clientIds, leader } = this.#deps;
     if (enabledFeatureLevel(state) >= RANDOM_IDS_LEVEL)
       return this.#admitCommand(request, respond, () => encodeRegistration(clientIds.draw()));
-    if (isFeatureLevelImminent(state, RANDOM_IDS_LEVEL, clock.nowMs()))
-      return respond(failure("NOT_LEADER", NOT_READY, false, leader()));
+    if (isFeatureLevelImminent(state, RANDOM_IDS_LEVEL, clock.nowMs())) return respond(levelUnsettled(leader()));
     this.#admitCommand(request, clientIds.withOffset(respond));
   }
 
@@ -126,17 +136,43 @@ export class Admission {
     this.#deps.onWaiting();
   }
 
-  #admitRead({ consistency, query }: Extract<ClientRequest, { type: "read" }>, respond: Respond): void {
+  #admitRead(request: ReadRequest, respond: Respond): void {
+    const { consistency, query } = request;
     const { requests, clock, leader } = this.#deps;
-    if (consistency === "stale") return this.#readQueue.serve(query, respond);
+    if (consistency === "stale") return this.#openRead(request, respond)();
     if (this.#queryBytes >= QUERY_BYTES_MAX) return respond(refused("overloaded", leader()));
     this.#queryBytes += query.length;
     const answer: Respond = (response) => {
       this.#queryBytes -= query.length;
       respond(response);
     };
-    this.#reads.push(requests.openRead(clock.nowMs(), answer, () => this.#readQueue.serve(query, answer)));
+    this.#reads.push(requests.openRead(clock.nowMs(), answer, this.#openRead(request, answer)));
     this.#deps.onWaiting();
+  }
+
+  /** Returns the function that serves a read once the applied state is recent enough. */
+  #openRead({ consistency, query, store }: ReadRequest, respond: Respond): () => void {
+    const { host, coordinator } = this.#deps;
+    if (store === undefined) return () => this.#readQueue.serve(() => respond(host.query(query)), respond);
+    const read = coordinator.open(query, { waitMs: store.waitMs, isLinearizable: consistency !== "stale" }, respond);
+    return read.isUrgent ? read.serve : () => this.#readQueue.serve(read.serve, respond);
+  }
+
+  /**
+   * Returns the event that appends the coordinator's commands, or null if none is due. The caller must give it to the core at
+   * once: the commands are valid only in the current term.
+   */
+  takeLeaderCommands(nowMs: number): Event | null {
+    const { coordinator, requests, diskSpace } = this.#deps;
+    const proposals: Proposal[] = [];
+    for (const { command, respond } of coordinator.poll())
+      if (diskSpace.full) respond(diskSpace.refusal(null));
+      else
+        proposals.push({
+          requestId: requests.openCommand(nowMs, respond, null),
+          command: encodeLeaderCommand(command),
+        });
+    return proposals.length === 0 ? null : { type: "propose", proposals };
   }
 
   beginTurn(): void {

@@ -53,8 +53,8 @@ export class PendingProposals {
   readonly #pending = new NumberedQueue<Pending>();
   /** Commands that the core has accepted, by log index. */
   readonly #accepted = new NumberedQueue<Pending>();
-  /** The newest command of each session in `#pending` or `#accepted`. */
-  readonly #latestByClient = new Map<number, Pending>();
+  /** The commands in `#pending` and `#accepted`, by client id and sequence. */
+  readonly #bySession = new Map<number, Map<number, Pending>>();
   #reads: WaitingRead[] = [];
   #appliedIndex: Index;
 
@@ -81,19 +81,20 @@ export class PendingProposals {
     });
   }
 
-  /** Registers a command and returns its request id. */
-  openCommand(nowMs: number, respond: Respond, request: WriteRequest): number {
-    const { clientId, sequence } = request.type === "propose" ? request : { clientId: NO_SESSION, sequence: 0 };
+  /** Registers a command and returns its request id. `request` is null for the leader's own commands. */
+  openCommand(nowMs: number, respond: Respond, request: WriteRequest | null): number {
+    const { clientId, sequence } = request?.type === "propose" ? request : { clientId: NO_SESSION, sequence: 0 };
     const pending: Pending = { openedMs: nowMs, respond, serve: null, term: 0, clientId, sequence, duplicates: null };
-    if (clientId !== NO_SESSION) this.#latestByClient.set(clientId, pending);
+    if (clientId !== NO_SESSION)
+      this.#bySession.set(clientId, (this.#bySession.get(clientId) ?? new Map()).set(sequence, pending));
     return this.#open(pending);
   }
 
   /** Returns whether the same command is already pending. If so, `respond` will receive that command's answer. */
   joins(request: WriteRequest, respond: Respond): boolean {
     if (request.type !== "propose" || request.clientId === NO_SESSION) return false;
-    const waiting = this.#latestByClient.get(request.clientId);
-    if (waiting === undefined || waiting.sequence !== request.sequence) return false;
+    const waiting = this.#bySession.get(request.clientId)?.get(request.sequence);
+    if (waiting === undefined) return false;
     waiting.duplicates ??= [];
     if (waiting.duplicates.length < DUPLICATES_MAX) waiting.duplicates.push(respond);
     else
@@ -110,7 +111,9 @@ export class PendingProposals {
   }
 
   #settle(pending: Pending, response: ClientResponse): void {
-    if (this.#latestByClient.get(pending.clientId) === pending) this.#latestByClient.delete(pending.clientId);
+    const session = this.#bySession.get(pending.clientId);
+    session?.delete(pending.sequence);
+    if (session?.size === 0) this.#bySession.delete(pending.clientId);
     pending.respond(response);
     if (pending.duplicates !== null) for (const respond of pending.duplicates) respond(response);
   }

@@ -17,13 +17,12 @@ const SERVED_WITHIN_MS = 500;
 const TOO_MANY = failure("OVERLOADED", "the state machine cannot keep up with the reads: try again later", false, null);
 
 interface Waiting {
-  readonly query: Uint8Array;
+  readonly run: () => void;
   readonly respond: Respond;
   readonly sinceMs: number;
 }
 
 export interface ReadQueueDeps {
-  readonly host: { query(query: Uint8Array): ClientResponse };
   readonly clock: Pick<Clock, "nowMs">;
   /** Called when reads are left for the next turn. */
   readonly onWaiting: () => void;
@@ -43,24 +42,25 @@ export class ReadQueue {
     this.#turnEndsMs = null;
   }
 
-  /** Serves the read at once if this turn has time left, and queues it otherwise. */
-  serve(query: Uint8Array, respond: Respond): void {
+  /** Calls `run` at once if this turn has time left, and queues it otherwise. `respond` receives the refusal if it is never called. */
+  serve(run: () => void, respond: Respond): void {
     const nowMs = this.#deps.clock.nowMs();
-    if (this.#waiting.length === 0 && this.#hasTime(nowMs)) return respond(this.#deps.host.query(query));
-    this.#waiting.push({ query, respond, sinceMs: nowMs });
+    if (this.#waiting.length === 0 && this.#hasTime(nowMs)) return run();
+    this.#waiting.push({ run, respond, sinceMs: nowMs });
     if (this.#waiting.length === 1) this.#deps.onWaiting();
   }
 
   /** Serves the reads left over from earlier turns, as far as this turn's time budget allows. */
   serveWaiting(): void {
-    const { host, clock, onWaiting } = this.#deps;
+    const { clock, onWaiting } = this.#deps;
     if (this.#waiting.length === 0) return;
     let done = 0;
-    for (const { query, respond, sinceMs } of this.#waiting) {
+    for (const { run, respond, sinceMs } of this.#waiting) {
       const nowMs = clock.nowMs();
       if (!this.#hasTime(nowMs)) break;
       done += 1;
-      respond(nowMs - sinceMs < SERVED_WITHIN_MS ? host.query(query) : TOO_MANY);
+      if (nowMs - sinceMs < SERVED_WITHIN_MS) run();
+      else respond(TOO_MANY);
     }
     this.#waiting.splice(0, done);
     if (this.#waiting.length > 0) onWaiting();

@@ -2571,8 +2571,14 @@ export namespace graft {
                 /** ClientRequest batch. */
                 batch?: (graft.raft.v1.Batch.$Properties|null);
 
+                /** ClientRequest submit. */
+                submit?: (graft.raft.v1.Submit.$Properties|null);
+
+                /** ClientRequest storeRead. */
+                storeRead?: (graft.raft.v1.StoreRead.$Properties|null);
+
                 /** ClientRequest body. */
-                body?: ("register"|"propose"|"read"|"batch");
+                body?: ("register"|"propose"|"read"|"batch"|"submit"|"storeRead");
 
                 /**
                  * Creates a new ClientRequest instance using the specified properties.
@@ -2618,8 +2624,14 @@ export namespace graft {
                     /** ClientRequest batch */
                     batch?: (graft.raft.v1.Batch.$Properties|null);
 
+                    /** ClientRequest submit */
+                    submit?: (graft.raft.v1.Submit.$Properties|null);
+
+                    /** ClientRequest storeRead */
+                    storeRead?: (graft.raft.v1.StoreRead.$Properties|null);
+
                     /** ClientRequest body */
-                    body?: ("register"|"propose"|"read"|"batch");
+                    body?: ("register"|"propose"|"read"|"batch"|"submit"|"storeRead");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -2631,9 +2643,11 @@ export namespace graft {
                   propose?: graft.raft.v1.Propose.$Shape|null;
                   read?: graft.raft.v1.Read.$Shape|null;
                   batch?: graft.raft.v1.Batch.$Shape|null;
+                  submit?: graft.raft.v1.Submit.$Shape|null;
+                  storeRead?: graft.raft.v1.StoreRead.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; register?: null; propose?: null; read?: null; batch?: null }|{ body?: "register"; register: graft.raft.v1.Register.$Shape; propose?: null; read?: null; batch?: null }|{ body?: "propose"; register?: null; propose: graft.raft.v1.Propose.$Shape; read?: null; batch?: null }|{ body?: "read"; register?: null; propose?: null; read: graft.raft.v1.Read.$Shape; batch?: null }|{ body?: "batch"; register?: null; propose?: null; read?: null; batch: graft.raft.v1.Batch.$Shape })
+                  ({ body?: undefined; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null }|{ body?: "register"; register: graft.raft.v1.Register.$Shape; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null }|{ body?: "propose"; register?: null; propose: graft.raft.v1.Propose.$Shape; read?: null; batch?: null; submit?: null; storeRead?: null }|{ body?: "read"; register?: null; propose?: null; read: graft.raft.v1.Read.$Shape; batch?: null; submit?: null; storeRead?: null }|{ body?: "batch"; register?: null; propose?: null; read?: null; batch: graft.raft.v1.Batch.$Shape; submit?: null; storeRead?: null }|{ body?: "submit"; register?: null; propose?: null; read?: null; batch?: null; submit: graft.raft.v1.Submit.$Shape; storeRead?: null }|{ body?: "storeRead"; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead: graft.raft.v1.StoreRead.$Shape })
                 );
             }
 
@@ -2836,6 +2850,172 @@ export namespace graft {
 
                 /** Shape of a Propose. */
                 type $Shape = graft.raft.v1.Propose.$Properties;
+            }
+
+            /**
+             * Properties of a Submit.
+             * @deprecated Use graft.raft.v1.Submit.$Properties instead.
+             */
+            interface ISubmit extends graft.raft.v1.Submit.$Properties {
+            }
+
+            /** Represents a Submit. */
+            class Submit {
+
+                /**
+                 * Constructs a new Submit.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.raft.v1.Submit.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Submit clientId. */
+                clientId: number;
+
+                /** Submit sequence. */
+                sequence: number;
+
+                /** Submit floor. */
+                floor: number;
+
+                /** Submit store. */
+                store: boolean;
+
+                /** Submit command. */
+                command: Uint8Array;
+
+                /**
+                 * Creates a new Submit instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Submit instance
+                 */
+                static create(properties: graft.raft.v1.Submit.$Shape): graft.raft.v1.Submit & graft.raft.v1.Submit.$Shape;
+                static create(properties?: graft.raft.v1.Submit.$Properties): graft.raft.v1.Submit;
+
+                /**
+                 * Encodes the specified Submit message. Does not implicitly {@link graft.raft.v1.Submit.verify|verify} messages.
+                 * @param message Submit message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.raft.v1.Submit.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Submit message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.raft.v1.Submit & graft.raft.v1.Submit.$Shape} Submit
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.raft.v1.Submit & graft.raft.v1.Submit.$Shape;
+            }
+
+            namespace Submit {
+
+                /** Properties of a Submit. */
+                interface $Properties {
+
+                    /** Submit clientId */
+                    clientId?: (number|null);
+
+                    /** Submit sequence */
+                    sequence?: (number|null);
+
+                    /** Submit floor */
+                    floor?: (number|null);
+
+                    /** Submit store */
+                    store?: (boolean|null);
+
+                    /** Submit command */
+                    command?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Submit. */
+                type $Shape = graft.raft.v1.Submit.$Properties;
+            }
+
+            /**
+             * Properties of a StoreRead.
+             * @deprecated Use graft.raft.v1.StoreRead.$Properties instead.
+             */
+            interface IStoreRead extends graft.raft.v1.StoreRead.$Properties {
+            }
+
+            /** Represents a StoreRead. */
+            class StoreRead {
+
+                /**
+                 * Constructs a new StoreRead.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.raft.v1.StoreRead.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** StoreRead stale. */
+                stale: boolean;
+
+                /** StoreRead query. */
+                query: Uint8Array;
+
+                /** StoreRead waitMs. */
+                waitMs: number;
+
+                /**
+                 * Creates a new StoreRead instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns StoreRead instance
+                 */
+                static create(properties: graft.raft.v1.StoreRead.$Shape): graft.raft.v1.StoreRead & graft.raft.v1.StoreRead.$Shape;
+                static create(properties?: graft.raft.v1.StoreRead.$Properties): graft.raft.v1.StoreRead;
+
+                /**
+                 * Encodes the specified StoreRead message. Does not implicitly {@link graft.raft.v1.StoreRead.verify|verify} messages.
+                 * @param message StoreRead message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.raft.v1.StoreRead.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a StoreRead message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.raft.v1.StoreRead & graft.raft.v1.StoreRead.$Shape} StoreRead
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.raft.v1.StoreRead & graft.raft.v1.StoreRead.$Shape;
+            }
+
+            namespace StoreRead {
+
+                /** Properties of a StoreRead. */
+                interface $Properties {
+
+                    /** StoreRead stale */
+                    stale?: (boolean|null);
+
+                    /** StoreRead query */
+                    query?: (Uint8Array|null);
+
+                    /** StoreRead waitMs */
+                    waitMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a StoreRead. */
+                type $Shape = graft.raft.v1.StoreRead.$Properties;
             }
 
             /**
@@ -3237,6 +3417,9 @@ export namespace graft {
                 /** Failure leader. */
                 leader: string;
 
+                /** Failure nodes. */
+                nodes: string;
+
                 /**
                  * Creates a new Failure instance using the specified properties.
                  * @param [properties] Properties to set
@@ -3281,6 +3464,9 @@ export namespace graft {
                     /** Failure leader */
                     leader?: (string|null);
 
+                    /** Failure nodes */
+                    nodes?: (string|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
@@ -3313,8 +3499,3229 @@ export namespace graft {
                     INVALID_REQUEST = 6,
 
                     /** NODE_STOPPED value */
-                    NODE_STOPPED = 7
+                    NODE_STOPPED = 7,
+
+                    /** FEATURE_NOT_ENABLED value */
+                    FEATURE_NOT_ENABLED = 8,
+
+                    /** OUT_OF_ORDER value */
+                    OUT_OF_ORDER = 9
                 }
+            }
+        }
+    }
+
+    /** Namespace store. */
+    namespace store {
+
+        /** Namespace v1. */
+        namespace v1 {
+
+            /**
+             * Properties of a StoreCommand.
+             * @deprecated Use graft.store.v1.StoreCommand.$Properties instead.
+             */
+            interface IStoreCommand extends graft.store.v1.StoreCommand.$Properties {
+            }
+
+            /** Represents a StoreCommand. */
+            class StoreCommand {
+
+                /**
+                 * Constructs a new StoreCommand.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.StoreCommand.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** StoreCommand transaction. */
+                transaction?: (graft.store.v1.Transaction.$Properties|null);
+
+                /** StoreCommand grantLease. */
+                grantLease?: (graft.store.v1.GrantLease.$Properties|null);
+
+                /** StoreCommand revokeLease. */
+                revokeLease?: (graft.store.v1.RevokeLease.$Properties|null);
+
+                /** StoreCommand acquire. */
+                acquire?: (graft.store.v1.Acquire.$Properties|null);
+
+                /** StoreCommand release. */
+                release?: (graft.store.v1.Release.$Properties|null);
+
+                /** StoreCommand setLimits. */
+                setLimits?: (graft.store.v1.SetLimits.$Properties|null);
+
+                /** StoreCommand body. */
+                body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits");
+
+                /**
+                 * Creates a new StoreCommand instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns StoreCommand instance
+                 */
+                static create(properties: graft.store.v1.StoreCommand.$Shape): graft.store.v1.StoreCommand & graft.store.v1.StoreCommand.$Shape;
+                static create(properties?: graft.store.v1.StoreCommand.$Properties): graft.store.v1.StoreCommand;
+
+                /**
+                 * Encodes the specified StoreCommand message. Does not implicitly {@link graft.store.v1.StoreCommand.verify|verify} messages.
+                 * @param message StoreCommand message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.StoreCommand.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a StoreCommand message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.StoreCommand & graft.store.v1.StoreCommand.$Shape} StoreCommand
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.StoreCommand & graft.store.v1.StoreCommand.$Shape;
+            }
+
+            namespace StoreCommand {
+
+                /** Properties of a StoreCommand. */
+                interface $Properties {
+
+                    /** StoreCommand transaction */
+                    transaction?: (graft.store.v1.Transaction.$Properties|null);
+
+                    /** StoreCommand grantLease */
+                    grantLease?: (graft.store.v1.GrantLease.$Properties|null);
+
+                    /** StoreCommand revokeLease */
+                    revokeLease?: (graft.store.v1.RevokeLease.$Properties|null);
+
+                    /** StoreCommand acquire */
+                    acquire?: (graft.store.v1.Acquire.$Properties|null);
+
+                    /** StoreCommand release */
+                    release?: (graft.store.v1.Release.$Properties|null);
+
+                    /** StoreCommand setLimits */
+                    setLimits?: (graft.store.v1.SetLimits.$Properties|null);
+
+                    /** StoreCommand body */
+                    body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits");
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Narrowed shape of a StoreCommand. */
+                type $Shape = {
+                  transaction?: graft.store.v1.Transaction.$Shape|null;
+                  grantLease?: graft.store.v1.GrantLease.$Shape|null;
+                  revokeLease?: graft.store.v1.RevokeLease.$Shape|null;
+                  acquire?: graft.store.v1.Acquire.$Shape|null;
+                  release?: graft.store.v1.Release.$Shape|null;
+                  setLimits?: graft.store.v1.SetLimits.$Shape|null;
+                  $unknowns?: Uint8Array[];
+                } & (
+                  ({ body?: undefined; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "transaction"; transaction: graft.store.v1.Transaction.$Shape; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "grantLease"; transaction?: null; grantLease: graft.store.v1.GrantLease.$Shape; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "revokeLease"; transaction?: null; grantLease?: null; revokeLease: graft.store.v1.RevokeLease.$Shape; acquire?: null; release?: null; setLimits?: null }|{ body?: "acquire"; transaction?: null; grantLease?: null; revokeLease?: null; acquire: graft.store.v1.Acquire.$Shape; release?: null; setLimits?: null }|{ body?: "release"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release: graft.store.v1.Release.$Shape; setLimits?: null }|{ body?: "setLimits"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits: graft.store.v1.SetLimits.$Shape })
+                );
+            }
+
+            /**
+             * Properties of a StoreQuery.
+             * @deprecated Use graft.store.v1.StoreQuery.$Properties instead.
+             */
+            interface IStoreQuery extends graft.store.v1.StoreQuery.$Properties {
+            }
+
+            /** Represents a StoreQuery. */
+            class StoreQuery {
+
+                /**
+                 * Constructs a new StoreQuery.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.StoreQuery.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** StoreQuery get. */
+                get?: (graft.store.v1.Get.$Properties|null);
+
+                /** StoreQuery watch. */
+                watch?: (graft.store.v1.Watch.$Properties|null);
+
+                /** StoreQuery renewLease. */
+                renewLease?: (graft.store.v1.RenewLease.$Properties|null);
+
+                /** StoreQuery awaitClaim. */
+                awaitClaim?: (graft.store.v1.AwaitClaim.$Properties|null);
+
+                /** StoreQuery observeElection. */
+                observeElection?: (graft.store.v1.ObserveElection.$Properties|null);
+
+                /** StoreQuery listLocks. */
+                listLocks?: (graft.store.v1.ListLocks.$Properties|null);
+
+                /** StoreQuery getLimits. */
+                getLimits?: (graft.store.v1.GetLimits.$Properties|null);
+
+                /** StoreQuery body. */
+                body?: ("get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits");
+
+                /**
+                 * Creates a new StoreQuery instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns StoreQuery instance
+                 */
+                static create(properties: graft.store.v1.StoreQuery.$Shape): graft.store.v1.StoreQuery & graft.store.v1.StoreQuery.$Shape;
+                static create(properties?: graft.store.v1.StoreQuery.$Properties): graft.store.v1.StoreQuery;
+
+                /**
+                 * Encodes the specified StoreQuery message. Does not implicitly {@link graft.store.v1.StoreQuery.verify|verify} messages.
+                 * @param message StoreQuery message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.StoreQuery.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a StoreQuery message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.StoreQuery & graft.store.v1.StoreQuery.$Shape} StoreQuery
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.StoreQuery & graft.store.v1.StoreQuery.$Shape;
+            }
+
+            namespace StoreQuery {
+
+                /** Properties of a StoreQuery. */
+                interface $Properties {
+
+                    /** StoreQuery get */
+                    get?: (graft.store.v1.Get.$Properties|null);
+
+                    /** StoreQuery watch */
+                    watch?: (graft.store.v1.Watch.$Properties|null);
+
+                    /** StoreQuery renewLease */
+                    renewLease?: (graft.store.v1.RenewLease.$Properties|null);
+
+                    /** StoreQuery awaitClaim */
+                    awaitClaim?: (graft.store.v1.AwaitClaim.$Properties|null);
+
+                    /** StoreQuery observeElection */
+                    observeElection?: (graft.store.v1.ObserveElection.$Properties|null);
+
+                    /** StoreQuery listLocks */
+                    listLocks?: (graft.store.v1.ListLocks.$Properties|null);
+
+                    /** StoreQuery getLimits */
+                    getLimits?: (graft.store.v1.GetLimits.$Properties|null);
+
+                    /** StoreQuery body */
+                    body?: ("get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits");
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Narrowed shape of a StoreQuery. */
+                type $Shape = {
+                  get?: graft.store.v1.Get.$Shape|null;
+                  watch?: graft.store.v1.Watch.$Shape|null;
+                  renewLease?: graft.store.v1.RenewLease.$Shape|null;
+                  awaitClaim?: graft.store.v1.AwaitClaim.$Shape|null;
+                  observeElection?: graft.store.v1.ObserveElection.$Shape|null;
+                  listLocks?: graft.store.v1.ListLocks.$Shape|null;
+                  getLimits?: graft.store.v1.GetLimits.$Shape|null;
+                  $unknowns?: Uint8Array[];
+                } & (
+                  ({ body?: undefined; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "get"; get: graft.store.v1.Get.$Shape; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "watch"; get?: null; watch: graft.store.v1.Watch.$Shape; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "renewLease"; get?: null; watch?: null; renewLease: graft.store.v1.RenewLease.$Shape; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "awaitClaim"; get?: null; watch?: null; renewLease?: null; awaitClaim: graft.store.v1.AwaitClaim.$Shape; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "observeElection"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection: graft.store.v1.ObserveElection.$Shape; listLocks?: null; getLimits?: null }|{ body?: "listLocks"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks: graft.store.v1.ListLocks.$Shape; getLimits?: null }|{ body?: "getLimits"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits: graft.store.v1.GetLimits.$Shape })
+                );
+            }
+
+            /**
+             * Properties of a StoreResult.
+             * @deprecated Use graft.store.v1.StoreResult.$Properties instead.
+             */
+            interface IStoreResult extends graft.store.v1.StoreResult.$Properties {
+            }
+
+            /** Represents a StoreResult. */
+            class StoreResult {
+
+                /**
+                 * Constructs a new StoreResult.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.StoreResult.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** StoreResult refusal. */
+                refusal?: (graft.store.v1.Refusal.$Properties|null);
+
+                /** StoreResult leaseVersion. */
+                leaseVersion: number;
+
+                /** StoreResult transaction. */
+                transaction?: (graft.store.v1.TransactionResult.$Properties|null);
+
+                /** StoreResult claim. */
+                claim?: (graft.store.v1.ClaimStatus.$Properties|null);
+
+                /** StoreResult entry. */
+                entry?: (graft.store.v1.Entry.$Properties|null);
+
+                /** StoreResult watch. */
+                watch?: (graft.store.v1.WatchResult.$Properties|null);
+
+                /** StoreResult leader. */
+                leader?: (graft.store.v1.Claim.$Properties|null);
+
+                /** StoreResult locks. */
+                locks?: (graft.store.v1.LockList.$Properties|null);
+
+                /** StoreResult limits. */
+                limits?: (graft.store.v1.Limits.$Properties|null);
+
+                /**
+                 * Creates a new StoreResult instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns StoreResult instance
+                 */
+                static create(properties: graft.store.v1.StoreResult.$Shape): graft.store.v1.StoreResult & graft.store.v1.StoreResult.$Shape;
+                static create(properties?: graft.store.v1.StoreResult.$Properties): graft.store.v1.StoreResult;
+
+                /**
+                 * Encodes the specified StoreResult message. Does not implicitly {@link graft.store.v1.StoreResult.verify|verify} messages.
+                 * @param message StoreResult message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.StoreResult.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a StoreResult message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.StoreResult & graft.store.v1.StoreResult.$Shape} StoreResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.StoreResult & graft.store.v1.StoreResult.$Shape;
+            }
+
+            namespace StoreResult {
+
+                /** Properties of a StoreResult. */
+                interface $Properties {
+
+                    /** StoreResult refusal */
+                    refusal?: (graft.store.v1.Refusal.$Properties|null);
+
+                    /** StoreResult leaseVersion */
+                    leaseVersion?: (number|null);
+
+                    /** StoreResult transaction */
+                    transaction?: (graft.store.v1.TransactionResult.$Properties|null);
+
+                    /** StoreResult claim */
+                    claim?: (graft.store.v1.ClaimStatus.$Properties|null);
+
+                    /** StoreResult entry */
+                    entry?: (graft.store.v1.Entry.$Properties|null);
+
+                    /** StoreResult watch */
+                    watch?: (graft.store.v1.WatchResult.$Properties|null);
+
+                    /** StoreResult leader */
+                    leader?: (graft.store.v1.Claim.$Properties|null);
+
+                    /** StoreResult locks */
+                    locks?: (graft.store.v1.LockList.$Properties|null);
+
+                    /** StoreResult limits */
+                    limits?: (graft.store.v1.Limits.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a StoreResult. */
+                type $Shape = graft.store.v1.StoreResult.$Properties;
+            }
+
+            /**
+             * Properties of a Refusal.
+             * @deprecated Use graft.store.v1.Refusal.$Properties instead.
+             */
+            interface IRefusal extends graft.store.v1.Refusal.$Properties {
+            }
+
+            /** Represents a Refusal. */
+            class Refusal {
+
+                /**
+                 * Constructs a new Refusal.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Refusal.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Refusal code. */
+                code: graft.store.v1.Refusal.Code;
+
+                /** Refusal name. */
+                name: string;
+
+                /** Refusal value. */
+                value: string;
+
+                /** Refusal allowed. */
+                allowed: string;
+
+                /**
+                 * Creates a new Refusal instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Refusal instance
+                 */
+                static create(properties: graft.store.v1.Refusal.$Shape): graft.store.v1.Refusal & graft.store.v1.Refusal.$Shape;
+                static create(properties?: graft.store.v1.Refusal.$Properties): graft.store.v1.Refusal;
+
+                /**
+                 * Encodes the specified Refusal message. Does not implicitly {@link graft.store.v1.Refusal.verify|verify} messages.
+                 * @param message Refusal message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Refusal.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Refusal message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Refusal & graft.store.v1.Refusal.$Shape} Refusal
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Refusal & graft.store.v1.Refusal.$Shape;
+            }
+
+            namespace Refusal {
+
+                /** Properties of a Refusal. */
+                interface $Properties {
+
+                    /** Refusal code */
+                    code?: (graft.store.v1.Refusal.Code|null);
+
+                    /** Refusal name */
+                    name?: (string|null);
+
+                    /** Refusal value */
+                    value?: (string|null);
+
+                    /** Refusal allowed */
+                    allowed?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Refusal. */
+                type $Shape = graft.store.v1.Refusal.$Properties;
+
+                /** Code enum. */
+                enum Code {
+
+                    /** CODE_UNSPECIFIED value */
+                    CODE_UNSPECIFIED = 0,
+
+                    /** INVALID value */
+                    INVALID = 1,
+
+                    /** LEASE_EXPIRED value */
+                    LEASE_EXPIRED = 2,
+
+                    /** LOCK_LOST value */
+                    LOCK_LOST = 3,
+
+                    /** LIMIT_EXCEEDED value */
+                    LIMIT_EXCEEDED = 4
+                }
+            }
+
+            /**
+             * Properties of a Get.
+             * @deprecated Use graft.store.v1.Get.$Properties instead.
+             */
+            interface IGet extends graft.store.v1.Get.$Properties {
+            }
+
+            /** Represents a Get. */
+            class Get {
+
+                /**
+                 * Constructs a new Get.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Get.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Get key. */
+                key: string;
+
+                /**
+                 * Creates a new Get instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Get instance
+                 */
+                static create(properties: graft.store.v1.Get.$Shape): graft.store.v1.Get & graft.store.v1.Get.$Shape;
+                static create(properties?: graft.store.v1.Get.$Properties): graft.store.v1.Get;
+
+                /**
+                 * Encodes the specified Get message. Does not implicitly {@link graft.store.v1.Get.verify|verify} messages.
+                 * @param message Get message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Get.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Get message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Get & graft.store.v1.Get.$Shape} Get
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Get & graft.store.v1.Get.$Shape;
+            }
+
+            namespace Get {
+
+                /** Properties of a Get. */
+                interface $Properties {
+
+                    /** Get key */
+                    key?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Get. */
+                type $Shape = graft.store.v1.Get.$Properties;
+            }
+
+            /**
+             * Properties of an Entry.
+             * @deprecated Use graft.store.v1.Entry.$Properties instead.
+             */
+            interface IEntry extends graft.store.v1.Entry.$Properties {
+            }
+
+            /** Represents an Entry. */
+            class Entry {
+
+                /**
+                 * Constructs a new Entry.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Entry.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Entry key. */
+                key: string;
+
+                /** Entry revision. */
+                revision: number;
+
+                /** Entry value. */
+                value: Uint8Array;
+
+                /**
+                 * Creates a new Entry instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Entry instance
+                 */
+                static create(properties: graft.store.v1.Entry.$Shape): graft.store.v1.Entry & graft.store.v1.Entry.$Shape;
+                static create(properties?: graft.store.v1.Entry.$Properties): graft.store.v1.Entry;
+
+                /**
+                 * Encodes the specified Entry message. Does not implicitly {@link graft.store.v1.Entry.verify|verify} messages.
+                 * @param message Entry message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Entry.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an Entry message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Entry & graft.store.v1.Entry.$Shape} Entry
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Entry & graft.store.v1.Entry.$Shape;
+            }
+
+            namespace Entry {
+
+                /** Properties of an Entry. */
+                interface $Properties {
+
+                    /** Entry key */
+                    key?: (string|null);
+
+                    /** Entry revision */
+                    revision?: (number|null);
+
+                    /** Entry value */
+                    value?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an Entry. */
+                type $Shape = graft.store.v1.Entry.$Properties;
+            }
+
+            /**
+             * Properties of a Transaction.
+             * @deprecated Use graft.store.v1.Transaction.$Properties instead.
+             */
+            interface ITransaction extends graft.store.v1.Transaction.$Properties {
+            }
+
+            /** Represents a Transaction. */
+            class Transaction {
+
+                /**
+                 * Constructs a new Transaction.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Transaction.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Transaction conditions. */
+                conditions: graft.store.v1.Condition.$Properties[];
+
+                /** Transaction writes. */
+                writes: graft.store.v1.Write.$Properties[];
+
+                /** Transaction lease. */
+                lease?: (graft.store.v1.LeaseRef.$Properties|null);
+
+                /** Transaction fence. */
+                fence?: (graft.store.v1.Fence.$Properties|null);
+
+                /**
+                 * Creates a new Transaction instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Transaction instance
+                 */
+                static create(properties: graft.store.v1.Transaction.$Shape): graft.store.v1.Transaction & graft.store.v1.Transaction.$Shape;
+                static create(properties?: graft.store.v1.Transaction.$Properties): graft.store.v1.Transaction;
+
+                /**
+                 * Encodes the specified Transaction message. Does not implicitly {@link graft.store.v1.Transaction.verify|verify} messages.
+                 * @param message Transaction message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Transaction.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Transaction message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Transaction & graft.store.v1.Transaction.$Shape} Transaction
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Transaction & graft.store.v1.Transaction.$Shape;
+            }
+
+            namespace Transaction {
+
+                /** Properties of a Transaction. */
+                interface $Properties {
+
+                    /** Transaction conditions */
+                    conditions?: (graft.store.v1.Condition.$Properties[]|null);
+
+                    /** Transaction writes */
+                    writes?: (graft.store.v1.Write.$Properties[]|null);
+
+                    /** Transaction lease */
+                    lease?: (graft.store.v1.LeaseRef.$Properties|null);
+
+                    /** Transaction fence */
+                    fence?: (graft.store.v1.Fence.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Transaction. */
+                type $Shape = graft.store.v1.Transaction.$Properties;
+            }
+
+            /**
+             * Properties of a Condition.
+             * @deprecated Use graft.store.v1.Condition.$Properties instead.
+             */
+            interface ICondition extends graft.store.v1.Condition.$Properties {
+            }
+
+            /** Represents a Condition. */
+            class Condition {
+
+                /**
+                 * Constructs a new Condition.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Condition.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Condition key. */
+                key: string;
+
+                /** Condition kind. */
+                kind: graft.store.v1.Condition.Kind;
+
+                /** Condition revision. */
+                revision: number;
+
+                /** Condition value. */
+                value: Uint8Array;
+
+                /**
+                 * Creates a new Condition instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Condition instance
+                 */
+                static create(properties: graft.store.v1.Condition.$Shape): graft.store.v1.Condition & graft.store.v1.Condition.$Shape;
+                static create(properties?: graft.store.v1.Condition.$Properties): graft.store.v1.Condition;
+
+                /**
+                 * Encodes the specified Condition message. Does not implicitly {@link graft.store.v1.Condition.verify|verify} messages.
+                 * @param message Condition message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Condition.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Condition message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Condition & graft.store.v1.Condition.$Shape} Condition
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Condition & graft.store.v1.Condition.$Shape;
+            }
+
+            namespace Condition {
+
+                /** Properties of a Condition. */
+                interface $Properties {
+
+                    /** Condition key */
+                    key?: (string|null);
+
+                    /** Condition kind */
+                    kind?: (graft.store.v1.Condition.Kind|null);
+
+                    /** Condition revision */
+                    revision?: (number|null);
+
+                    /** Condition value */
+                    value?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Condition. */
+                type $Shape = graft.store.v1.Condition.$Properties;
+
+                /** Kind enum. */
+                enum Kind {
+
+                    /** KIND_UNSPECIFIED value */
+                    KIND_UNSPECIFIED = 0,
+
+                    /** ABSENT value */
+                    ABSENT = 1,
+
+                    /** REVISION value */
+                    REVISION = 2,
+
+                    /** VALUE value */
+                    VALUE = 3
+                }
+            }
+
+            /**
+             * Properties of a Write.
+             * @deprecated Use graft.store.v1.Write.$Properties instead.
+             */
+            interface IWrite extends graft.store.v1.Write.$Properties {
+            }
+
+            /** Represents a Write. */
+            class Write {
+
+                /**
+                 * Constructs a new Write.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Write.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Write key. */
+                key: string;
+
+                /** Write remove. */
+                remove: boolean;
+
+                /** Write value. */
+                value: Uint8Array;
+
+                /** Write ttlMs. */
+                ttlMs: number;
+
+                /** Write ephemeral. */
+                ephemeral: boolean;
+
+                /**
+                 * Creates a new Write instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Write instance
+                 */
+                static create(properties: graft.store.v1.Write.$Shape): graft.store.v1.Write & graft.store.v1.Write.$Shape;
+                static create(properties?: graft.store.v1.Write.$Properties): graft.store.v1.Write;
+
+                /**
+                 * Encodes the specified Write message. Does not implicitly {@link graft.store.v1.Write.verify|verify} messages.
+                 * @param message Write message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Write.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Write message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Write & graft.store.v1.Write.$Shape} Write
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Write & graft.store.v1.Write.$Shape;
+            }
+
+            namespace Write {
+
+                /** Properties of a Write. */
+                interface $Properties {
+
+                    /** Write key */
+                    key?: (string|null);
+
+                    /** Write remove */
+                    remove?: (boolean|null);
+
+                    /** Write value */
+                    value?: (Uint8Array|null);
+
+                    /** Write ttlMs */
+                    ttlMs?: (number|null);
+
+                    /** Write ephemeral */
+                    ephemeral?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Write. */
+                type $Shape = graft.store.v1.Write.$Properties;
+            }
+
+            /**
+             * Properties of a Fence.
+             * @deprecated Use graft.store.v1.Fence.$Properties instead.
+             */
+            interface IFence extends graft.store.v1.Fence.$Properties {
+            }
+
+            /** Represents a Fence. */
+            class Fence {
+
+                /**
+                 * Constructs a new Fence.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Fence.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Fence leaseId. */
+                leaseId: string;
+
+                /** Fence claim. */
+                claim: number;
+
+                /** Fence token. */
+                token: number;
+
+                /**
+                 * Creates a new Fence instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Fence instance
+                 */
+                static create(properties: graft.store.v1.Fence.$Shape): graft.store.v1.Fence & graft.store.v1.Fence.$Shape;
+                static create(properties?: graft.store.v1.Fence.$Properties): graft.store.v1.Fence;
+
+                /**
+                 * Encodes the specified Fence message. Does not implicitly {@link graft.store.v1.Fence.verify|verify} messages.
+                 * @param message Fence message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Fence.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Fence message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Fence & graft.store.v1.Fence.$Shape} Fence
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Fence & graft.store.v1.Fence.$Shape;
+            }
+
+            namespace Fence {
+
+                /** Properties of a Fence. */
+                interface $Properties {
+
+                    /** Fence leaseId */
+                    leaseId?: (string|null);
+
+                    /** Fence claim */
+                    claim?: (number|null);
+
+                    /** Fence token */
+                    token?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Fence. */
+                type $Shape = graft.store.v1.Fence.$Properties;
+            }
+
+            /**
+             * Properties of a TransactionResult.
+             * @deprecated Use graft.store.v1.TransactionResult.$Properties instead.
+             */
+            interface ITransactionResult extends graft.store.v1.TransactionResult.$Properties {
+            }
+
+            /** Represents a TransactionResult. */
+            class TransactionResult {
+
+                /**
+                 * Constructs a new TransactionResult.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.TransactionResult.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** TransactionResult done. */
+                done: boolean;
+
+                /** TransactionResult revision. */
+                revision: number;
+
+                /** TransactionResult previous. */
+                previous: number[];
+
+                /**
+                 * Creates a new TransactionResult instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns TransactionResult instance
+                 */
+                static create(properties: graft.store.v1.TransactionResult.$Shape): graft.store.v1.TransactionResult & graft.store.v1.TransactionResult.$Shape;
+                static create(properties?: graft.store.v1.TransactionResult.$Properties): graft.store.v1.TransactionResult;
+
+                /**
+                 * Encodes the specified TransactionResult message. Does not implicitly {@link graft.store.v1.TransactionResult.verify|verify} messages.
+                 * @param message TransactionResult message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.TransactionResult.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a TransactionResult message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.TransactionResult & graft.store.v1.TransactionResult.$Shape} TransactionResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.TransactionResult & graft.store.v1.TransactionResult.$Shape;
+            }
+
+            namespace TransactionResult {
+
+                /** Properties of a TransactionResult. */
+                interface $Properties {
+
+                    /** TransactionResult done */
+                    done?: (boolean|null);
+
+                    /** TransactionResult revision */
+                    revision?: (number|null);
+
+                    /** TransactionResult previous */
+                    previous?: (number[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a TransactionResult. */
+                type $Shape = graft.store.v1.TransactionResult.$Properties;
+            }
+
+            /**
+             * Properties of a GrantLease.
+             * @deprecated Use graft.store.v1.GrantLease.$Properties instead.
+             */
+            interface IGrantLease extends graft.store.v1.GrantLease.$Properties {
+            }
+
+            /** Represents a GrantLease. */
+            class GrantLease {
+
+                /**
+                 * Constructs a new GrantLease.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.GrantLease.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** GrantLease id. */
+                id: string;
+
+                /** GrantLease ttlMs. */
+                ttlMs: number;
+
+                /** GrantLease client. */
+                client: string;
+
+                /** GrantLease presence. */
+                presence: string;
+
+                /**
+                 * Creates a new GrantLease instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns GrantLease instance
+                 */
+                static create(properties: graft.store.v1.GrantLease.$Shape): graft.store.v1.GrantLease & graft.store.v1.GrantLease.$Shape;
+                static create(properties?: graft.store.v1.GrantLease.$Properties): graft.store.v1.GrantLease;
+
+                /**
+                 * Encodes the specified GrantLease message. Does not implicitly {@link graft.store.v1.GrantLease.verify|verify} messages.
+                 * @param message GrantLease message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.GrantLease.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a GrantLease message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.GrantLease & graft.store.v1.GrantLease.$Shape} GrantLease
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.GrantLease & graft.store.v1.GrantLease.$Shape;
+            }
+
+            namespace GrantLease {
+
+                /** Properties of a GrantLease. */
+                interface $Properties {
+
+                    /** GrantLease id */
+                    id?: (string|null);
+
+                    /** GrantLease ttlMs */
+                    ttlMs?: (number|null);
+
+                    /** GrantLease client */
+                    client?: (string|null);
+
+                    /** GrantLease presence */
+                    presence?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a GrantLease. */
+                type $Shape = graft.store.v1.GrantLease.$Properties;
+            }
+
+            /**
+             * Properties of a RevokeLease.
+             * @deprecated Use graft.store.v1.RevokeLease.$Properties instead.
+             */
+            interface IRevokeLease extends graft.store.v1.RevokeLease.$Properties {
+            }
+
+            /** Represents a RevokeLease. */
+            class RevokeLease {
+
+                /**
+                 * Constructs a new RevokeLease.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.RevokeLease.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** RevokeLease id. */
+                id: string;
+
+                /**
+                 * Creates a new RevokeLease instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns RevokeLease instance
+                 */
+                static create(properties: graft.store.v1.RevokeLease.$Shape): graft.store.v1.RevokeLease & graft.store.v1.RevokeLease.$Shape;
+                static create(properties?: graft.store.v1.RevokeLease.$Properties): graft.store.v1.RevokeLease;
+
+                /**
+                 * Encodes the specified RevokeLease message. Does not implicitly {@link graft.store.v1.RevokeLease.verify|verify} messages.
+                 * @param message RevokeLease message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.RevokeLease.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a RevokeLease message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.RevokeLease & graft.store.v1.RevokeLease.$Shape} RevokeLease
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.RevokeLease & graft.store.v1.RevokeLease.$Shape;
+            }
+
+            namespace RevokeLease {
+
+                /** Properties of a RevokeLease. */
+                interface $Properties {
+
+                    /** RevokeLease id */
+                    id?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a RevokeLease. */
+                type $Shape = graft.store.v1.RevokeLease.$Properties;
+            }
+
+            /**
+             * Properties of a LeaseRef.
+             * @deprecated Use graft.store.v1.LeaseRef.$Properties instead.
+             */
+            interface ILeaseRef extends graft.store.v1.LeaseRef.$Properties {
+            }
+
+            /** Represents a LeaseRef. */
+            class LeaseRef {
+
+                /**
+                 * Constructs a new LeaseRef.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.LeaseRef.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LeaseRef id. */
+                id: string;
+
+                /** LeaseRef version. */
+                version: number;
+
+                /**
+                 * Creates a new LeaseRef instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LeaseRef instance
+                 */
+                static create(properties: graft.store.v1.LeaseRef.$Shape): graft.store.v1.LeaseRef & graft.store.v1.LeaseRef.$Shape;
+                static create(properties?: graft.store.v1.LeaseRef.$Properties): graft.store.v1.LeaseRef;
+
+                /**
+                 * Encodes the specified LeaseRef message. Does not implicitly {@link graft.store.v1.LeaseRef.verify|verify} messages.
+                 * @param message LeaseRef message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.LeaseRef.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LeaseRef message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.LeaseRef & graft.store.v1.LeaseRef.$Shape} LeaseRef
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.LeaseRef & graft.store.v1.LeaseRef.$Shape;
+            }
+
+            namespace LeaseRef {
+
+                /** Properties of a LeaseRef. */
+                interface $Properties {
+
+                    /** LeaseRef id */
+                    id?: (string|null);
+
+                    /** LeaseRef version */
+                    version?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LeaseRef. */
+                type $Shape = graft.store.v1.LeaseRef.$Properties;
+            }
+
+            /**
+             * Properties of a RenewLease.
+             * @deprecated Use graft.store.v1.RenewLease.$Properties instead.
+             */
+            interface IRenewLease extends graft.store.v1.RenewLease.$Properties {
+            }
+
+            /** Represents a RenewLease. */
+            class RenewLease {
+
+                /**
+                 * Constructs a new RenewLease.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.RenewLease.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** RenewLease lease. */
+                lease?: (graft.store.v1.LeaseRef.$Properties|null);
+
+                /**
+                 * Creates a new RenewLease instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns RenewLease instance
+                 */
+                static create(properties: graft.store.v1.RenewLease.$Shape): graft.store.v1.RenewLease & graft.store.v1.RenewLease.$Shape;
+                static create(properties?: graft.store.v1.RenewLease.$Properties): graft.store.v1.RenewLease;
+
+                /**
+                 * Encodes the specified RenewLease message. Does not implicitly {@link graft.store.v1.RenewLease.verify|verify} messages.
+                 * @param message RenewLease message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.RenewLease.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a RenewLease message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.RenewLease & graft.store.v1.RenewLease.$Shape} RenewLease
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.RenewLease & graft.store.v1.RenewLease.$Shape;
+            }
+
+            namespace RenewLease {
+
+                /** Properties of a RenewLease. */
+                interface $Properties {
+
+                    /** RenewLease lease */
+                    lease?: (graft.store.v1.LeaseRef.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a RenewLease. */
+                type $Shape = graft.store.v1.RenewLease.$Properties;
+            }
+
+            /** LockKind enum. */
+            enum LockKind {
+
+                /** LOCK value */
+                LOCK = 0,
+
+                /** ELECTION value */
+                ELECTION = 1,
+
+                /** ONCE value */
+                ONCE = 2
+            }
+
+            /**
+             * Properties of an Acquire.
+             * @deprecated Use graft.store.v1.Acquire.$Properties instead.
+             */
+            interface IAcquire extends graft.store.v1.Acquire.$Properties {
+            }
+
+            /** Represents an Acquire. */
+            class Acquire {
+
+                /**
+                 * Constructs a new Acquire.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Acquire.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Acquire lease. */
+                lease?: (graft.store.v1.LeaseRef.$Properties|null);
+
+                /** Acquire claim. */
+                claim: number;
+
+                /** Acquire kind. */
+                kind: graft.store.v1.LockKind;
+
+                /** Acquire name. */
+                name: string;
+
+                /** Acquire limit. */
+                limit: number;
+
+                /** Acquire ifAvailable. */
+                ifAvailable: boolean;
+
+                /** Acquire value. */
+                value: Uint8Array;
+
+                /**
+                 * Creates a new Acquire instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Acquire instance
+                 */
+                static create(properties: graft.store.v1.Acquire.$Shape): graft.store.v1.Acquire & graft.store.v1.Acquire.$Shape;
+                static create(properties?: graft.store.v1.Acquire.$Properties): graft.store.v1.Acquire;
+
+                /**
+                 * Encodes the specified Acquire message. Does not implicitly {@link graft.store.v1.Acquire.verify|verify} messages.
+                 * @param message Acquire message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Acquire.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an Acquire message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Acquire & graft.store.v1.Acquire.$Shape} Acquire
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Acquire & graft.store.v1.Acquire.$Shape;
+            }
+
+            namespace Acquire {
+
+                /** Properties of an Acquire. */
+                interface $Properties {
+
+                    /** Acquire lease */
+                    lease?: (graft.store.v1.LeaseRef.$Properties|null);
+
+                    /** Acquire claim */
+                    claim?: (number|null);
+
+                    /** Acquire kind */
+                    kind?: (graft.store.v1.LockKind|null);
+
+                    /** Acquire name */
+                    name?: (string|null);
+
+                    /** Acquire limit */
+                    limit?: (number|null);
+
+                    /** Acquire ifAvailable */
+                    ifAvailable?: (boolean|null);
+
+                    /** Acquire value */
+                    value?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an Acquire. */
+                type $Shape = graft.store.v1.Acquire.$Properties;
+            }
+
+            /**
+             * Properties of a Release.
+             * @deprecated Use graft.store.v1.Release.$Properties instead.
+             */
+            interface IRelease extends graft.store.v1.Release.$Properties {
+            }
+
+            /** Represents a Release. */
+            class Release {
+
+                /**
+                 * Constructs a new Release.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Release.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Release lease. */
+                lease?: (graft.store.v1.LeaseRef.$Properties|null);
+
+                /** Release claim. */
+                claim: number;
+
+                /** Release keepMs. */
+                keepMs: number;
+
+                /**
+                 * Creates a new Release instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Release instance
+                 */
+                static create(properties: graft.store.v1.Release.$Shape): graft.store.v1.Release & graft.store.v1.Release.$Shape;
+                static create(properties?: graft.store.v1.Release.$Properties): graft.store.v1.Release;
+
+                /**
+                 * Encodes the specified Release message. Does not implicitly {@link graft.store.v1.Release.verify|verify} messages.
+                 * @param message Release message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Release.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Release message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Release & graft.store.v1.Release.$Shape} Release
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Release & graft.store.v1.Release.$Shape;
+            }
+
+            namespace Release {
+
+                /** Properties of a Release. */
+                interface $Properties {
+
+                    /** Release lease */
+                    lease?: (graft.store.v1.LeaseRef.$Properties|null);
+
+                    /** Release claim */
+                    claim?: (number|null);
+
+                    /** Release keepMs */
+                    keepMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Release. */
+                type $Shape = graft.store.v1.Release.$Properties;
+            }
+
+            /**
+             * Properties of an AwaitClaim.
+             * @deprecated Use graft.store.v1.AwaitClaim.$Properties instead.
+             */
+            interface IAwaitClaim extends graft.store.v1.AwaitClaim.$Properties {
+            }
+
+            /** Represents an AwaitClaim. */
+            class AwaitClaim {
+
+                /**
+                 * Constructs a new AwaitClaim.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.AwaitClaim.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AwaitClaim leaseId. */
+                leaseId: string;
+
+                /** AwaitClaim claim. */
+                claim: number;
+
+                /**
+                 * Creates a new AwaitClaim instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AwaitClaim instance
+                 */
+                static create(properties: graft.store.v1.AwaitClaim.$Shape): graft.store.v1.AwaitClaim & graft.store.v1.AwaitClaim.$Shape;
+                static create(properties?: graft.store.v1.AwaitClaim.$Properties): graft.store.v1.AwaitClaim;
+
+                /**
+                 * Encodes the specified AwaitClaim message. Does not implicitly {@link graft.store.v1.AwaitClaim.verify|verify} messages.
+                 * @param message AwaitClaim message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.AwaitClaim.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AwaitClaim message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.AwaitClaim & graft.store.v1.AwaitClaim.$Shape} AwaitClaim
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.AwaitClaim & graft.store.v1.AwaitClaim.$Shape;
+            }
+
+            namespace AwaitClaim {
+
+                /** Properties of an AwaitClaim. */
+                interface $Properties {
+
+                    /** AwaitClaim leaseId */
+                    leaseId?: (string|null);
+
+                    /** AwaitClaim claim */
+                    claim?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AwaitClaim. */
+                type $Shape = graft.store.v1.AwaitClaim.$Properties;
+            }
+
+            /**
+             * Properties of a ClaimStatus.
+             * @deprecated Use graft.store.v1.ClaimStatus.$Properties instead.
+             */
+            interface IClaimStatus extends graft.store.v1.ClaimStatus.$Properties {
+            }
+
+            /** Represents a ClaimStatus. */
+            class ClaimStatus {
+
+                /**
+                 * Constructs a new ClaimStatus.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.ClaimStatus.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ClaimStatus state. */
+                state: graft.store.v1.ClaimStatus.State;
+
+                /** ClaimStatus token. */
+                token: number;
+
+                /**
+                 * Creates a new ClaimStatus instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ClaimStatus instance
+                 */
+                static create(properties: graft.store.v1.ClaimStatus.$Shape): graft.store.v1.ClaimStatus & graft.store.v1.ClaimStatus.$Shape;
+                static create(properties?: graft.store.v1.ClaimStatus.$Properties): graft.store.v1.ClaimStatus;
+
+                /**
+                 * Encodes the specified ClaimStatus message. Does not implicitly {@link graft.store.v1.ClaimStatus.verify|verify} messages.
+                 * @param message ClaimStatus message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.ClaimStatus.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ClaimStatus message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ClaimStatus & graft.store.v1.ClaimStatus.$Shape} ClaimStatus
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.ClaimStatus & graft.store.v1.ClaimStatus.$Shape;
+            }
+
+            namespace ClaimStatus {
+
+                /** Properties of a ClaimStatus. */
+                interface $Properties {
+
+                    /** ClaimStatus state */
+                    state?: (graft.store.v1.ClaimStatus.State|null);
+
+                    /** ClaimStatus token */
+                    token?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ClaimStatus. */
+                type $Shape = graft.store.v1.ClaimStatus.$Properties;
+
+                /** State enum. */
+                enum State {
+
+                    /** GONE value */
+                    GONE = 0,
+
+                    /** WAITING value */
+                    WAITING = 1,
+
+                    /** HELD value */
+                    HELD = 2,
+
+                    /** BUSY value */
+                    BUSY = 3,
+
+                    /** COMPLETE value */
+                    COMPLETE = 4
+                }
+            }
+
+            /**
+             * Properties of an ObserveElection.
+             * @deprecated Use graft.store.v1.ObserveElection.$Properties instead.
+             */
+            interface IObserveElection extends graft.store.v1.ObserveElection.$Properties {
+            }
+
+            /** Represents an ObserveElection. */
+            class ObserveElection {
+
+                /**
+                 * Constructs a new ObserveElection.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.ObserveElection.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ObserveElection name. */
+                name: string;
+
+                /** ObserveElection knownToken. */
+                knownToken: number;
+
+                /**
+                 * Creates a new ObserveElection instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ObserveElection instance
+                 */
+                static create(properties: graft.store.v1.ObserveElection.$Shape): graft.store.v1.ObserveElection & graft.store.v1.ObserveElection.$Shape;
+                static create(properties?: graft.store.v1.ObserveElection.$Properties): graft.store.v1.ObserveElection;
+
+                /**
+                 * Encodes the specified ObserveElection message. Does not implicitly {@link graft.store.v1.ObserveElection.verify|verify} messages.
+                 * @param message ObserveElection message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.ObserveElection.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an ObserveElection message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ObserveElection & graft.store.v1.ObserveElection.$Shape} ObserveElection
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.ObserveElection & graft.store.v1.ObserveElection.$Shape;
+            }
+
+            namespace ObserveElection {
+
+                /** Properties of an ObserveElection. */
+                interface $Properties {
+
+                    /** ObserveElection name */
+                    name?: (string|null);
+
+                    /** ObserveElection knownToken */
+                    knownToken?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an ObserveElection. */
+                type $Shape = graft.store.v1.ObserveElection.$Properties;
+            }
+
+            /**
+             * Properties of a Claim.
+             * @deprecated Use graft.store.v1.Claim.$Properties instead.
+             */
+            interface IClaim extends graft.store.v1.Claim.$Properties {
+            }
+
+            /** Represents a Claim. */
+            class Claim {
+
+                /**
+                 * Constructs a new Claim.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Claim.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Claim client. */
+                client: string;
+
+                /** Claim token. */
+                token: number;
+
+                /** Claim value. */
+                value: Uint8Array;
+
+                /**
+                 * Creates a new Claim instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Claim instance
+                 */
+                static create(properties: graft.store.v1.Claim.$Shape): graft.store.v1.Claim & graft.store.v1.Claim.$Shape;
+                static create(properties?: graft.store.v1.Claim.$Properties): graft.store.v1.Claim;
+
+                /**
+                 * Encodes the specified Claim message. Does not implicitly {@link graft.store.v1.Claim.verify|verify} messages.
+                 * @param message Claim message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Claim.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Claim message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Claim & graft.store.v1.Claim.$Shape} Claim
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Claim & graft.store.v1.Claim.$Shape;
+            }
+
+            namespace Claim {
+
+                /** Properties of a Claim. */
+                interface $Properties {
+
+                    /** Claim client */
+                    client?: (string|null);
+
+                    /** Claim token */
+                    token?: (number|null);
+
+                    /** Claim value */
+                    value?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Claim. */
+                type $Shape = graft.store.v1.Claim.$Properties;
+            }
+
+            /**
+             * Properties of a ListLocks.
+             * @deprecated Use graft.store.v1.ListLocks.$Properties instead.
+             */
+            interface IListLocks extends graft.store.v1.ListLocks.$Properties {
+            }
+
+            /** Represents a ListLocks. */
+            class ListLocks {
+
+                /**
+                 * Constructs a new ListLocks.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.ListLocks.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListLocks kind. */
+                kind: graft.store.v1.LockKind;
+
+                /** ListLocks prefix. */
+                prefix: string;
+
+                /** ListLocks after. */
+                after: string;
+
+                /**
+                 * Creates a new ListLocks instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListLocks instance
+                 */
+                static create(properties: graft.store.v1.ListLocks.$Shape): graft.store.v1.ListLocks & graft.store.v1.ListLocks.$Shape;
+                static create(properties?: graft.store.v1.ListLocks.$Properties): graft.store.v1.ListLocks;
+
+                /**
+                 * Encodes the specified ListLocks message. Does not implicitly {@link graft.store.v1.ListLocks.verify|verify} messages.
+                 * @param message ListLocks message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.ListLocks.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListLocks message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ListLocks & graft.store.v1.ListLocks.$Shape} ListLocks
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.ListLocks & graft.store.v1.ListLocks.$Shape;
+            }
+
+            namespace ListLocks {
+
+                /** Properties of a ListLocks. */
+                interface $Properties {
+
+                    /** ListLocks kind */
+                    kind?: (graft.store.v1.LockKind|null);
+
+                    /** ListLocks prefix */
+                    prefix?: (string|null);
+
+                    /** ListLocks after */
+                    after?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListLocks. */
+                type $Shape = graft.store.v1.ListLocks.$Properties;
+            }
+
+            /**
+             * Properties of a LockList.
+             * @deprecated Use graft.store.v1.LockList.$Properties instead.
+             */
+            interface ILockList extends graft.store.v1.LockList.$Properties {
+            }
+
+            /** Represents a LockList. */
+            class LockList {
+
+                /**
+                 * Constructs a new LockList.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.LockList.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LockList locks. */
+                locks: graft.store.v1.Lock.$Properties[];
+
+                /** LockList more. */
+                more: boolean;
+
+                /**
+                 * Creates a new LockList instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LockList instance
+                 */
+                static create(properties: graft.store.v1.LockList.$Shape): graft.store.v1.LockList & graft.store.v1.LockList.$Shape;
+                static create(properties?: graft.store.v1.LockList.$Properties): graft.store.v1.LockList;
+
+                /**
+                 * Encodes the specified LockList message. Does not implicitly {@link graft.store.v1.LockList.verify|verify} messages.
+                 * @param message LockList message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.LockList.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LockList message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.LockList & graft.store.v1.LockList.$Shape} LockList
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.LockList & graft.store.v1.LockList.$Shape;
+            }
+
+            namespace LockList {
+
+                /** Properties of a LockList. */
+                interface $Properties {
+
+                    /** LockList locks */
+                    locks?: (graft.store.v1.Lock.$Properties[]|null);
+
+                    /** LockList more */
+                    more?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LockList. */
+                type $Shape = graft.store.v1.LockList.$Properties;
+            }
+
+            /**
+             * Properties of a Lock.
+             * @deprecated Use graft.store.v1.Lock.$Properties instead.
+             */
+            interface ILock extends graft.store.v1.Lock.$Properties {
+            }
+
+            /** Represents a Lock. */
+            class Lock {
+
+                /**
+                 * Constructs a new Lock.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Lock.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Lock name. */
+                name: string;
+
+                /** Lock limit. */
+                limit: number;
+
+                /** Lock holders. */
+                holders: graft.store.v1.Claim.$Properties[];
+
+                /** Lock waiters. */
+                waiters: graft.store.v1.Claim.$Properties[];
+
+                /** Lock holderCount. */
+                holderCount: number;
+
+                /** Lock waiterCount. */
+                waiterCount: number;
+
+                /**
+                 * Creates a new Lock instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Lock instance
+                 */
+                static create(properties: graft.store.v1.Lock.$Shape): graft.store.v1.Lock & graft.store.v1.Lock.$Shape;
+                static create(properties?: graft.store.v1.Lock.$Properties): graft.store.v1.Lock;
+
+                /**
+                 * Encodes the specified Lock message. Does not implicitly {@link graft.store.v1.Lock.verify|verify} messages.
+                 * @param message Lock message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Lock.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Lock message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Lock & graft.store.v1.Lock.$Shape} Lock
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Lock & graft.store.v1.Lock.$Shape;
+            }
+
+            namespace Lock {
+
+                /** Properties of a Lock. */
+                interface $Properties {
+
+                    /** Lock name */
+                    name?: (string|null);
+
+                    /** Lock limit */
+                    limit?: (number|null);
+
+                    /** Lock holders */
+                    holders?: (graft.store.v1.Claim.$Properties[]|null);
+
+                    /** Lock waiters */
+                    waiters?: (graft.store.v1.Claim.$Properties[]|null);
+
+                    /** Lock holderCount */
+                    holderCount?: (number|null);
+
+                    /** Lock waiterCount */
+                    waiterCount?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Lock. */
+                type $Shape = graft.store.v1.Lock.$Properties;
+            }
+
+            /**
+             * Properties of a Cursor.
+             * @deprecated Use graft.store.v1.Cursor.$Properties instead.
+             */
+            interface ICursor extends graft.store.v1.Cursor.$Properties {
+            }
+
+            /** Represents a Cursor. */
+            class Cursor {
+
+                /**
+                 * Constructs a new Cursor.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Cursor.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Cursor history. */
+                history: number;
+
+                /** Cursor position. */
+                position: number;
+
+                /** Cursor digest. */
+                digest: number;
+
+                /**
+                 * Creates a new Cursor instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Cursor instance
+                 */
+                static create(properties: graft.store.v1.Cursor.$Shape): graft.store.v1.Cursor & graft.store.v1.Cursor.$Shape;
+                static create(properties?: graft.store.v1.Cursor.$Properties): graft.store.v1.Cursor;
+
+                /**
+                 * Encodes the specified Cursor message. Does not implicitly {@link graft.store.v1.Cursor.verify|verify} messages.
+                 * @param message Cursor message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Cursor.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Cursor message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Cursor & graft.store.v1.Cursor.$Shape} Cursor
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Cursor & graft.store.v1.Cursor.$Shape;
+            }
+
+            namespace Cursor {
+
+                /** Properties of a Cursor. */
+                interface $Properties {
+
+                    /** Cursor history */
+                    history?: (number|null);
+
+                    /** Cursor position */
+                    position?: (number|null);
+
+                    /** Cursor digest */
+                    digest?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Cursor. */
+                type $Shape = graft.store.v1.Cursor.$Properties;
+            }
+
+            /**
+             * Properties of a Watch.
+             * @deprecated Use graft.store.v1.Watch.$Properties instead.
+             */
+            interface IWatch extends graft.store.v1.Watch.$Properties {
+            }
+
+            /** Represents a Watch. */
+            class Watch {
+
+                /**
+                 * Constructs a new Watch.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Watch.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Watch prefix. */
+                prefix: string;
+
+                /** Watch after. */
+                after?: (graft.store.v1.Cursor.$Properties|null);
+
+                /** Watch listing. */
+                listing: boolean;
+
+                /** Watch listed. */
+                listed: string;
+
+                /**
+                 * Creates a new Watch instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Watch instance
+                 */
+                static create(properties: graft.store.v1.Watch.$Shape): graft.store.v1.Watch & graft.store.v1.Watch.$Shape;
+                static create(properties?: graft.store.v1.Watch.$Properties): graft.store.v1.Watch;
+
+                /**
+                 * Encodes the specified Watch message. Does not implicitly {@link graft.store.v1.Watch.verify|verify} messages.
+                 * @param message Watch message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Watch.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Watch message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Watch & graft.store.v1.Watch.$Shape} Watch
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Watch & graft.store.v1.Watch.$Shape;
+            }
+
+            namespace Watch {
+
+                /** Properties of a Watch. */
+                interface $Properties {
+
+                    /** Watch prefix */
+                    prefix?: (string|null);
+
+                    /** Watch after */
+                    after?: (graft.store.v1.Cursor.$Properties|null);
+
+                    /** Watch listing */
+                    listing?: (boolean|null);
+
+                    /** Watch listed */
+                    listed?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Watch. */
+                type $Shape = graft.store.v1.Watch.$Properties;
+            }
+
+            /**
+             * Properties of a WatchResult.
+             * @deprecated Use graft.store.v1.WatchResult.$Properties instead.
+             */
+            interface IWatchResult extends graft.store.v1.WatchResult.$Properties {
+            }
+
+            /** Represents a WatchResult. */
+            class WatchResult {
+
+                /**
+                 * Constructs a new WatchResult.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.WatchResult.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** WatchResult cursor. */
+                cursor?: (graft.store.v1.Cursor.$Properties|null);
+
+                /** WatchResult reset. */
+                reset: boolean;
+
+                /** WatchResult changes. */
+                changes: graft.store.v1.Change.$Properties[];
+
+                /** WatchResult entries. */
+                entries: graft.store.v1.Entry.$Properties[];
+
+                /** WatchResult moreEntries. */
+                moreEntries: boolean;
+
+                /**
+                 * Creates a new WatchResult instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns WatchResult instance
+                 */
+                static create(properties: graft.store.v1.WatchResult.$Shape): graft.store.v1.WatchResult & graft.store.v1.WatchResult.$Shape;
+                static create(properties?: graft.store.v1.WatchResult.$Properties): graft.store.v1.WatchResult;
+
+                /**
+                 * Encodes the specified WatchResult message. Does not implicitly {@link graft.store.v1.WatchResult.verify|verify} messages.
+                 * @param message WatchResult message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.WatchResult.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a WatchResult message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.WatchResult & graft.store.v1.WatchResult.$Shape} WatchResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.WatchResult & graft.store.v1.WatchResult.$Shape;
+            }
+
+            namespace WatchResult {
+
+                /** Properties of a WatchResult. */
+                interface $Properties {
+
+                    /** WatchResult cursor */
+                    cursor?: (graft.store.v1.Cursor.$Properties|null);
+
+                    /** WatchResult reset */
+                    reset?: (boolean|null);
+
+                    /** WatchResult changes */
+                    changes?: (graft.store.v1.Change.$Properties[]|null);
+
+                    /** WatchResult entries */
+                    entries?: (graft.store.v1.Entry.$Properties[]|null);
+
+                    /** WatchResult moreEntries */
+                    moreEntries?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a WatchResult. */
+                type $Shape = graft.store.v1.WatchResult.$Properties;
+            }
+
+            /**
+             * Properties of a Change.
+             * @deprecated Use graft.store.v1.Change.$Properties instead.
+             */
+            interface IChange extends graft.store.v1.Change.$Properties {
+            }
+
+            /** Represents a Change. */
+            class Change {
+
+                /**
+                 * Constructs a new Change.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Change.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Change kind. */
+                kind: graft.store.v1.Change.Kind;
+
+                /** Change key. */
+                key: string;
+
+                /** Change revision. */
+                revision: number;
+
+                /** Change value. */
+                value: Uint8Array;
+
+                /**
+                 * Creates a new Change instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Change instance
+                 */
+                static create(properties: graft.store.v1.Change.$Shape): graft.store.v1.Change & graft.store.v1.Change.$Shape;
+                static create(properties?: graft.store.v1.Change.$Properties): graft.store.v1.Change;
+
+                /**
+                 * Encodes the specified Change message. Does not implicitly {@link graft.store.v1.Change.verify|verify} messages.
+                 * @param message Change message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Change.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Change message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Change & graft.store.v1.Change.$Shape} Change
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Change & graft.store.v1.Change.$Shape;
+            }
+
+            namespace Change {
+
+                /** Properties of a Change. */
+                interface $Properties {
+
+                    /** Change kind */
+                    kind?: (graft.store.v1.Change.Kind|null);
+
+                    /** Change key */
+                    key?: (string|null);
+
+                    /** Change revision */
+                    revision?: (number|null);
+
+                    /** Change value */
+                    value?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Change. */
+                type $Shape = graft.store.v1.Change.$Properties;
+
+                /** Kind enum. */
+                enum Kind {
+
+                    /** PUT value */
+                    PUT = 0,
+
+                    /** DELETED value */
+                    DELETED = 1,
+
+                    /** EXPIRED value */
+                    EXPIRED = 2,
+
+                    /** REVOKED value */
+                    REVOKED = 3
+                }
+            }
+
+            /**
+             * Properties of a GetLimits.
+             * @deprecated Use graft.store.v1.GetLimits.$Properties instead.
+             */
+            interface IGetLimits extends graft.store.v1.GetLimits.$Properties {
+            }
+
+            /** Represents a GetLimits. */
+            class GetLimits {
+
+                /**
+                 * Constructs a new GetLimits.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.GetLimits.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new GetLimits instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns GetLimits instance
+                 */
+                static create(properties: graft.store.v1.GetLimits.$Shape): graft.store.v1.GetLimits & graft.store.v1.GetLimits.$Shape;
+                static create(properties?: graft.store.v1.GetLimits.$Properties): graft.store.v1.GetLimits;
+
+                /**
+                 * Encodes the specified GetLimits message. Does not implicitly {@link graft.store.v1.GetLimits.verify|verify} messages.
+                 * @param message GetLimits message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.GetLimits.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a GetLimits message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.GetLimits & graft.store.v1.GetLimits.$Shape} GetLimits
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.GetLimits & graft.store.v1.GetLimits.$Shape;
+            }
+
+            namespace GetLimits {
+
+                /** Properties of a GetLimits. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a GetLimits. */
+                type $Shape = graft.store.v1.GetLimits.$Properties;
+            }
+
+            /**
+             * Properties of a SetLimits.
+             * @deprecated Use graft.store.v1.SetLimits.$Properties instead.
+             */
+            interface ISetLimits extends graft.store.v1.SetLimits.$Properties {
+            }
+
+            /** Represents a SetLimits. */
+            class SetLimits {
+
+                /**
+                 * Constructs a new SetLimits.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.SetLimits.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SetLimits limits. */
+                limits: graft.store.v1.Limit.$Properties[];
+
+                /**
+                 * Creates a new SetLimits instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SetLimits instance
+                 */
+                static create(properties: graft.store.v1.SetLimits.$Shape): graft.store.v1.SetLimits & graft.store.v1.SetLimits.$Shape;
+                static create(properties?: graft.store.v1.SetLimits.$Properties): graft.store.v1.SetLimits;
+
+                /**
+                 * Encodes the specified SetLimits message. Does not implicitly {@link graft.store.v1.SetLimits.verify|verify} messages.
+                 * @param message SetLimits message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.SetLimits.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SetLimits message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.SetLimits & graft.store.v1.SetLimits.$Shape} SetLimits
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.SetLimits & graft.store.v1.SetLimits.$Shape;
+            }
+
+            namespace SetLimits {
+
+                /** Properties of a SetLimits. */
+                interface $Properties {
+
+                    /** SetLimits limits */
+                    limits?: (graft.store.v1.Limit.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SetLimits. */
+                type $Shape = graft.store.v1.SetLimits.$Properties;
+            }
+
+            /**
+             * Properties of a Limits.
+             * @deprecated Use graft.store.v1.Limits.$Properties instead.
+             */
+            interface ILimits extends graft.store.v1.Limits.$Properties {
+            }
+
+            /** Represents a Limits. */
+            class Limits {
+
+                /**
+                 * Constructs a new Limits.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Limits.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Limits limits. */
+                limits: graft.store.v1.Limit.$Properties[];
+
+                /** Limits usedBytes. */
+                usedBytes: number;
+
+                /**
+                 * Creates a new Limits instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Limits instance
+                 */
+                static create(properties: graft.store.v1.Limits.$Shape): graft.store.v1.Limits & graft.store.v1.Limits.$Shape;
+                static create(properties?: graft.store.v1.Limits.$Properties): graft.store.v1.Limits;
+
+                /**
+                 * Encodes the specified Limits message. Does not implicitly {@link graft.store.v1.Limits.verify|verify} messages.
+                 * @param message Limits message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Limits.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Limits message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Limits & graft.store.v1.Limits.$Shape} Limits
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Limits & graft.store.v1.Limits.$Shape;
+            }
+
+            namespace Limits {
+
+                /** Properties of a Limits. */
+                interface $Properties {
+
+                    /** Limits limits */
+                    limits?: (graft.store.v1.Limit.$Properties[]|null);
+
+                    /** Limits usedBytes */
+                    usedBytes?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Limits. */
+                type $Shape = graft.store.v1.Limits.$Properties;
+            }
+
+            /**
+             * Properties of a Limit.
+             * @deprecated Use graft.store.v1.Limit.$Properties instead.
+             */
+            interface ILimit extends graft.store.v1.Limit.$Properties {
+            }
+
+            /** Represents a Limit. */
+            class Limit {
+
+                /**
+                 * Constructs a new Limit.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Limit.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Limit name. */
+                name: string;
+
+                /** Limit value. */
+                value: number;
+
+                /**
+                 * Creates a new Limit instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Limit instance
+                 */
+                static create(properties: graft.store.v1.Limit.$Shape): graft.store.v1.Limit & graft.store.v1.Limit.$Shape;
+                static create(properties?: graft.store.v1.Limit.$Properties): graft.store.v1.Limit;
+
+                /**
+                 * Encodes the specified Limit message. Does not implicitly {@link graft.store.v1.Limit.verify|verify} messages.
+                 * @param message Limit message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Limit.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Limit message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Limit & graft.store.v1.Limit.$Shape} Limit
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Limit & graft.store.v1.Limit.$Shape;
+            }
+
+            namespace Limit {
+
+                /** Properties of a Limit. */
+                interface $Properties {
+
+                    /** Limit name */
+                    name?: (string|null);
+
+                    /** Limit value */
+                    value?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Limit. */
+                type $Shape = graft.store.v1.Limit.$Properties;
+            }
+
+            /**
+             * Properties of a LeaderCommand.
+             * @deprecated Use graft.store.v1.LeaderCommand.$Properties instead.
+             */
+            interface ILeaderCommand extends graft.store.v1.LeaderCommand.$Properties {
+            }
+
+            /** Represents a LeaderCommand. */
+            class LeaderCommand {
+
+                /**
+                 * Constructs a new LeaderCommand.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.LeaderCommand.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LeaderCommand elapsedMs. */
+                elapsedMs: number;
+
+                /** LeaderCommand expiredLeases. */
+                expiredLeases: string[];
+
+                /** LeaderCommand history. */
+                history: number;
+
+                /**
+                 * Creates a new LeaderCommand instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LeaderCommand instance
+                 */
+                static create(properties: graft.store.v1.LeaderCommand.$Shape): graft.store.v1.LeaderCommand & graft.store.v1.LeaderCommand.$Shape;
+                static create(properties?: graft.store.v1.LeaderCommand.$Properties): graft.store.v1.LeaderCommand;
+
+                /**
+                 * Encodes the specified LeaderCommand message. Does not implicitly {@link graft.store.v1.LeaderCommand.verify|verify} messages.
+                 * @param message LeaderCommand message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.LeaderCommand.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LeaderCommand message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.LeaderCommand & graft.store.v1.LeaderCommand.$Shape} LeaderCommand
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.LeaderCommand & graft.store.v1.LeaderCommand.$Shape;
+            }
+
+            namespace LeaderCommand {
+
+                /** Properties of a LeaderCommand. */
+                interface $Properties {
+
+                    /** LeaderCommand elapsedMs */
+                    elapsedMs?: (number|null);
+
+                    /** LeaderCommand expiredLeases */
+                    expiredLeases?: (string[]|null);
+
+                    /** LeaderCommand history */
+                    history?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LeaderCommand. */
+                type $Shape = graft.store.v1.LeaderCommand.$Properties;
+            }
+
+            /**
+             * Properties of a StoreRecord.
+             * @deprecated Use graft.store.v1.StoreRecord.$Properties instead.
+             */
+            interface IStoreRecord extends graft.store.v1.StoreRecord.$Properties {
+            }
+
+            /** Represents a StoreRecord. */
+            class StoreRecord {
+
+                /**
+                 * Constructs a new StoreRecord.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.StoreRecord.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** StoreRecord settings. */
+                settings?: (graft.store.v1.SettingsRecord.$Properties|null);
+
+                /** StoreRecord lease. */
+                lease?: (graft.store.v1.LeaseRecord.$Properties|null);
+
+                /** StoreRecord claim. */
+                claim?: (graft.store.v1.ClaimRecord.$Properties|null);
+
+                /** StoreRecord ephemeral. */
+                ephemeral?: (graft.store.v1.EphemeralRecord.$Properties|null);
+
+                /** StoreRecord keyExpiry. */
+                keyExpiry?: (graft.store.v1.ExpiryRecord.$Properties|null);
+
+                /** StoreRecord completion. */
+                completion?: (graft.store.v1.ExpiryRecord.$Properties|null);
+
+                /** StoreRecord body. */
+                body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion");
+
+                /**
+                 * Creates a new StoreRecord instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns StoreRecord instance
+                 */
+                static create(properties: graft.store.v1.StoreRecord.$Shape): graft.store.v1.StoreRecord & graft.store.v1.StoreRecord.$Shape;
+                static create(properties?: graft.store.v1.StoreRecord.$Properties): graft.store.v1.StoreRecord;
+
+                /**
+                 * Encodes the specified StoreRecord message. Does not implicitly {@link graft.store.v1.StoreRecord.verify|verify} messages.
+                 * @param message StoreRecord message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.StoreRecord.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a StoreRecord message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.StoreRecord & graft.store.v1.StoreRecord.$Shape} StoreRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.StoreRecord & graft.store.v1.StoreRecord.$Shape;
+            }
+
+            namespace StoreRecord {
+
+                /** Properties of a StoreRecord. */
+                interface $Properties {
+
+                    /** StoreRecord settings */
+                    settings?: (graft.store.v1.SettingsRecord.$Properties|null);
+
+                    /** StoreRecord lease */
+                    lease?: (graft.store.v1.LeaseRecord.$Properties|null);
+
+                    /** StoreRecord claim */
+                    claim?: (graft.store.v1.ClaimRecord.$Properties|null);
+
+                    /** StoreRecord ephemeral */
+                    ephemeral?: (graft.store.v1.EphemeralRecord.$Properties|null);
+
+                    /** StoreRecord keyExpiry */
+                    keyExpiry?: (graft.store.v1.ExpiryRecord.$Properties|null);
+
+                    /** StoreRecord completion */
+                    completion?: (graft.store.v1.ExpiryRecord.$Properties|null);
+
+                    /** StoreRecord body */
+                    body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion");
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Narrowed shape of a StoreRecord. */
+                type $Shape = {
+                  settings?: graft.store.v1.SettingsRecord.$Shape|null;
+                  lease?: graft.store.v1.LeaseRecord.$Shape|null;
+                  claim?: graft.store.v1.ClaimRecord.$Shape|null;
+                  ephemeral?: graft.store.v1.EphemeralRecord.$Shape|null;
+                  keyExpiry?: graft.store.v1.ExpiryRecord.$Shape|null;
+                  completion?: graft.store.v1.ExpiryRecord.$Shape|null;
+                  $unknowns?: Uint8Array[];
+                } & (
+                  ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape })
+                );
+            }
+
+            /**
+             * Properties of a SettingsRecord.
+             * @deprecated Use graft.store.v1.SettingsRecord.$Properties instead.
+             */
+            interface ISettingsRecord extends graft.store.v1.SettingsRecord.$Properties {
+            }
+
+            /** Represents a SettingsRecord. */
+            class SettingsRecord {
+
+                /**
+                 * Constructs a new SettingsRecord.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.SettingsRecord.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SettingsRecord limits. */
+                limits: graft.store.v1.Limit.$Properties[];
+
+                /** SettingsRecord clockMs. */
+                clockMs: number;
+
+                /** SettingsRecord cursor. */
+                cursor?: (graft.store.v1.Cursor.$Properties|null);
+
+                /**
+                 * Creates a new SettingsRecord instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SettingsRecord instance
+                 */
+                static create(properties: graft.store.v1.SettingsRecord.$Shape): graft.store.v1.SettingsRecord & graft.store.v1.SettingsRecord.$Shape;
+                static create(properties?: graft.store.v1.SettingsRecord.$Properties): graft.store.v1.SettingsRecord;
+
+                /**
+                 * Encodes the specified SettingsRecord message. Does not implicitly {@link graft.store.v1.SettingsRecord.verify|verify} messages.
+                 * @param message SettingsRecord message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.SettingsRecord.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SettingsRecord message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.SettingsRecord & graft.store.v1.SettingsRecord.$Shape} SettingsRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.SettingsRecord & graft.store.v1.SettingsRecord.$Shape;
+            }
+
+            namespace SettingsRecord {
+
+                /** Properties of a SettingsRecord. */
+                interface $Properties {
+
+                    /** SettingsRecord limits */
+                    limits?: (graft.store.v1.Limit.$Properties[]|null);
+
+                    /** SettingsRecord clockMs */
+                    clockMs?: (number|null);
+
+                    /** SettingsRecord cursor */
+                    cursor?: (graft.store.v1.Cursor.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SettingsRecord. */
+                type $Shape = graft.store.v1.SettingsRecord.$Properties;
+            }
+
+            /**
+             * Properties of a LeaseRecord.
+             * @deprecated Use graft.store.v1.LeaseRecord.$Properties instead.
+             */
+            interface ILeaseRecord extends graft.store.v1.LeaseRecord.$Properties {
+            }
+
+            /** Represents a LeaseRecord. */
+            class LeaseRecord {
+
+                /**
+                 * Constructs a new LeaseRecord.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.LeaseRecord.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LeaseRecord grant. */
+                grant?: (graft.store.v1.GrantLease.$Properties|null);
+
+                /** LeaseRecord version. */
+                version: number;
+
+                /**
+                 * Creates a new LeaseRecord instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LeaseRecord instance
+                 */
+                static create(properties: graft.store.v1.LeaseRecord.$Shape): graft.store.v1.LeaseRecord & graft.store.v1.LeaseRecord.$Shape;
+                static create(properties?: graft.store.v1.LeaseRecord.$Properties): graft.store.v1.LeaseRecord;
+
+                /**
+                 * Encodes the specified LeaseRecord message. Does not implicitly {@link graft.store.v1.LeaseRecord.verify|verify} messages.
+                 * @param message LeaseRecord message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.LeaseRecord.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LeaseRecord message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.LeaseRecord & graft.store.v1.LeaseRecord.$Shape} LeaseRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.LeaseRecord & graft.store.v1.LeaseRecord.$Shape;
+            }
+
+            namespace LeaseRecord {
+
+                /** Properties of a LeaseRecord. */
+                interface $Properties {
+
+                    /** LeaseRecord grant */
+                    grant?: (graft.store.v1.GrantLease.$Properties|null);
+
+                    /** LeaseRecord version */
+                    version?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LeaseRecord. */
+                type $Shape = graft.store.v1.LeaseRecord.$Properties;
+            }
+
+            /**
+             * Properties of a ClaimRecord.
+             * @deprecated Use graft.store.v1.ClaimRecord.$Properties instead.
+             */
+            interface IClaimRecord extends graft.store.v1.ClaimRecord.$Properties {
+            }
+
+            /** Represents a ClaimRecord. */
+            class ClaimRecord {
+
+                /**
+                 * Constructs a new ClaimRecord.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.ClaimRecord.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ClaimRecord acquire. */
+                acquire?: (graft.store.v1.Acquire.$Properties|null);
+
+                /** ClaimRecord token. */
+                token: number;
+
+                /**
+                 * Creates a new ClaimRecord instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ClaimRecord instance
+                 */
+                static create(properties: graft.store.v1.ClaimRecord.$Shape): graft.store.v1.ClaimRecord & graft.store.v1.ClaimRecord.$Shape;
+                static create(properties?: graft.store.v1.ClaimRecord.$Properties): graft.store.v1.ClaimRecord;
+
+                /**
+                 * Encodes the specified ClaimRecord message. Does not implicitly {@link graft.store.v1.ClaimRecord.verify|verify} messages.
+                 * @param message ClaimRecord message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.ClaimRecord.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ClaimRecord message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ClaimRecord & graft.store.v1.ClaimRecord.$Shape} ClaimRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.ClaimRecord & graft.store.v1.ClaimRecord.$Shape;
+            }
+
+            namespace ClaimRecord {
+
+                /** Properties of a ClaimRecord. */
+                interface $Properties {
+
+                    /** ClaimRecord acquire */
+                    acquire?: (graft.store.v1.Acquire.$Properties|null);
+
+                    /** ClaimRecord token */
+                    token?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ClaimRecord. */
+                type $Shape = graft.store.v1.ClaimRecord.$Properties;
+            }
+
+            /**
+             * Properties of an EphemeralRecord.
+             * @deprecated Use graft.store.v1.EphemeralRecord.$Properties instead.
+             */
+            interface IEphemeralRecord extends graft.store.v1.EphemeralRecord.$Properties {
+            }
+
+            /** Represents an EphemeralRecord. */
+            class EphemeralRecord {
+
+                /**
+                 * Constructs a new EphemeralRecord.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.EphemeralRecord.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** EphemeralRecord key. */
+                key: string;
+
+                /** EphemeralRecord leaseId. */
+                leaseId: string;
+
+                /**
+                 * Creates a new EphemeralRecord instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns EphemeralRecord instance
+                 */
+                static create(properties: graft.store.v1.EphemeralRecord.$Shape): graft.store.v1.EphemeralRecord & graft.store.v1.EphemeralRecord.$Shape;
+                static create(properties?: graft.store.v1.EphemeralRecord.$Properties): graft.store.v1.EphemeralRecord;
+
+                /**
+                 * Encodes the specified EphemeralRecord message. Does not implicitly {@link graft.store.v1.EphemeralRecord.verify|verify} messages.
+                 * @param message EphemeralRecord message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.EphemeralRecord.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an EphemeralRecord message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.EphemeralRecord & graft.store.v1.EphemeralRecord.$Shape} EphemeralRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.EphemeralRecord & graft.store.v1.EphemeralRecord.$Shape;
+            }
+
+            namespace EphemeralRecord {
+
+                /** Properties of an EphemeralRecord. */
+                interface $Properties {
+
+                    /** EphemeralRecord key */
+                    key?: (string|null);
+
+                    /** EphemeralRecord leaseId */
+                    leaseId?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an EphemeralRecord. */
+                type $Shape = graft.store.v1.EphemeralRecord.$Properties;
+            }
+
+            /**
+             * Properties of an ExpiryRecord.
+             * @deprecated Use graft.store.v1.ExpiryRecord.$Properties instead.
+             */
+            interface IExpiryRecord extends graft.store.v1.ExpiryRecord.$Properties {
+            }
+
+            /** Represents an ExpiryRecord. */
+            class ExpiryRecord {
+
+                /**
+                 * Constructs a new ExpiryRecord.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.ExpiryRecord.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ExpiryRecord name. */
+                name: string;
+
+                /** ExpiryRecord ttlMs. */
+                ttlMs: number;
+
+                /** ExpiryRecord expiresAtMs. */
+                expiresAtMs: number;
+
+                /**
+                 * Creates a new ExpiryRecord instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ExpiryRecord instance
+                 */
+                static create(properties: graft.store.v1.ExpiryRecord.$Shape): graft.store.v1.ExpiryRecord & graft.store.v1.ExpiryRecord.$Shape;
+                static create(properties?: graft.store.v1.ExpiryRecord.$Properties): graft.store.v1.ExpiryRecord;
+
+                /**
+                 * Encodes the specified ExpiryRecord message. Does not implicitly {@link graft.store.v1.ExpiryRecord.verify|verify} messages.
+                 * @param message ExpiryRecord message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.ExpiryRecord.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an ExpiryRecord message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ExpiryRecord & graft.store.v1.ExpiryRecord.$Shape} ExpiryRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.ExpiryRecord & graft.store.v1.ExpiryRecord.$Shape;
+            }
+
+            namespace ExpiryRecord {
+
+                /** Properties of an ExpiryRecord. */
+                interface $Properties {
+
+                    /** ExpiryRecord name */
+                    name?: (string|null);
+
+                    /** ExpiryRecord ttlMs */
+                    ttlMs?: (number|null);
+
+                    /** ExpiryRecord expiresAtMs */
+                    expiresAtMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an ExpiryRecord. */
+                type $Shape = graft.store.v1.ExpiryRecord.$Properties;
             }
         }
     }

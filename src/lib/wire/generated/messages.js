@@ -6340,7 +6340,9 @@ export const graft = $root.graft = (() => {
                  * @property {graft.raft.v1.Propose.$Properties|null} [propose] ClientRequest propose
                  * @property {graft.raft.v1.Read.$Properties|null} [read] ClientRequest read
                  * @property {graft.raft.v1.Batch.$Properties|null} [batch] ClientRequest batch
-                 * @property {"register"|"propose"|"read"|"batch"} [body] ClientRequest body
+                 * @property {graft.raft.v1.Submit.$Properties|null} [submit] ClientRequest submit
+                 * @property {graft.raft.v1.StoreRead.$Properties|null} [storeRead] ClientRequest storeRead
+                 * @property {"register"|"propose"|"read"|"batch"|"submit"|"storeRead"} [body] ClientRequest body
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -6359,9 +6361,11 @@ export const graft = $root.graft = (() => {
                  *   propose?: graft.raft.v1.Propose.$Shape|null;
                  *   read?: graft.raft.v1.Read.$Shape|null;
                  *   batch?: graft.raft.v1.Batch.$Shape|null;
+                 *   submit?: graft.raft.v1.Submit.$Shape|null;
+                 *   storeRead?: graft.raft.v1.StoreRead.$Shape|null;
                  *   $unknowns?: Array.<Uint8Array>;
                  * } & (
-                 *   ({ body?: undefined; register?: null; propose?: null; read?: null; batch?: null }|{ body?: "register"; register: graft.raft.v1.Register.$Shape; propose?: null; read?: null; batch?: null }|{ body?: "propose"; register?: null; propose: graft.raft.v1.Propose.$Shape; read?: null; batch?: null }|{ body?: "read"; register?: null; propose?: null; read: graft.raft.v1.Read.$Shape; batch?: null }|{ body?: "batch"; register?: null; propose?: null; read?: null; batch: graft.raft.v1.Batch.$Shape })
+                 *   ({ body?: undefined; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null }|{ body?: "register"; register: graft.raft.v1.Register.$Shape; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null }|{ body?: "propose"; register?: null; propose: graft.raft.v1.Propose.$Shape; read?: null; batch?: null; submit?: null; storeRead?: null }|{ body?: "read"; register?: null; propose?: null; read: graft.raft.v1.Read.$Shape; batch?: null; submit?: null; storeRead?: null }|{ body?: "batch"; register?: null; propose?: null; read?: null; batch: graft.raft.v1.Batch.$Shape; submit?: null; storeRead?: null }|{ body?: "submit"; register?: null; propose?: null; read?: null; batch?: null; submit: graft.raft.v1.Submit.$Shape; storeRead?: null }|{ body?: "storeRead"; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead: graft.raft.v1.StoreRead.$Shape })
                  * )} graft.raft.v1.ClientRequest.$Shape
                  */
 
@@ -6412,17 +6416,33 @@ export const graft = $root.graft = (() => {
                  */
                 ClientRequest.prototype.batch = null;
 
+                /**
+                 * ClientRequest submit.
+                 * @member {graft.raft.v1.Submit.$Properties|null|undefined} submit
+                 * @memberof graft.raft.v1.ClientRequest
+                 * @instance
+                 */
+                ClientRequest.prototype.submit = null;
+
+                /**
+                 * ClientRequest storeRead.
+                 * @member {graft.raft.v1.StoreRead.$Properties|null|undefined} storeRead
+                 * @memberof graft.raft.v1.ClientRequest
+                 * @instance
+                 */
+                ClientRequest.prototype.storeRead = null;
+
                 // OneOf field names bound to virtual getters and setters
                 let $oneOfFields;
 
                 /**
                  * ClientRequest body.
-                 * @member {"register"|"propose"|"read"|"batch"|undefined} body
+                 * @member {"register"|"propose"|"read"|"batch"|"submit"|"storeRead"|undefined} body
                  * @memberof graft.raft.v1.ClientRequest
                  * @instance
                  */
                 $Object.defineProperty(ClientRequest.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["register", "propose", "read", "batch"]),
+                    get: $util.oneOfGetter($oneOfFields = ["register", "propose", "read", "batch", "submit", "storeRead"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -6466,6 +6486,10 @@ export const graft = $root.graft = (() => {
                         $root.graft.raft.v1.Read.encode(message.read, writer.uint32(/* id 3, wireType 2 =*/26).fork(), _depth + 1).ldelim();
                     if (message.batch != null && $Object.hasOwnProperty.call(message, "batch"))
                         $root.graft.raft.v1.Batch.encode(message.batch, writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
+                    if (message.submit != null && $Object.hasOwnProperty.call(message, "submit"))
+                        $root.graft.raft.v1.Submit.encode(message.submit, writer.uint32(/* id 5, wireType 2 =*/42).fork(), _depth + 1).ldelim();
+                    if (message.storeRead != null && $Object.hasOwnProperty.call(message, "storeRead"))
+                        $root.graft.raft.v1.StoreRead.encode(message.storeRead, writer.uint32(/* id 6, wireType 2 =*/50).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -6536,6 +6560,20 @@ export const graft = $root.graft = (() => {
                                     break;
                                 message.batch = $root.graft.raft.v1.Batch.decode(reader, reader.size(), $undefined, _depth + 1, message.batch);
                                 message.body = "batch";
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 2)
+                                    break;
+                                message.submit = $root.graft.raft.v1.Submit.decode(reader, reader.size(), $undefined, _depth + 1, message.submit);
+                                message.body = "submit";
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                message.storeRead = $root.graft.raft.v1.StoreRead.decode(reader, reader.size(), $undefined, _depth + 1, message.storeRead);
+                                message.body = "storeRead";
                                 continue;
                             }
                         }
@@ -7030,6 +7068,430 @@ export const graft = $root.graft = (() => {
                 };
 
                 return Propose;
+            })();
+
+            v1.Submit = (function() {
+
+                /**
+                 * Properties of a Submit.
+                 * @typedef {Object} graft.raft.v1.Submit.$Properties
+                 * @property {number|null} [clientId] Submit clientId
+                 * @property {number|null} [sequence] Submit sequence
+                 * @property {number|null} [floor] Submit floor
+                 * @property {boolean|null} [store] Submit store
+                 * @property {Uint8Array|null} [command] Submit command
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Submit.
+                 * @memberof graft.raft.v1
+                 * @interface ISubmit
+                 * @augments graft.raft.v1.Submit.$Properties
+                 * @deprecated Use graft.raft.v1.Submit.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Submit.
+                 * @typedef {graft.raft.v1.Submit.$Properties} graft.raft.v1.Submit.$Shape
+                 */
+
+                /**
+                 * Constructs a new Submit.
+                 * @memberof graft.raft.v1
+                 * @classdesc Represents a Submit.
+                 * @constructor
+                 * @param {graft.raft.v1.Submit.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Submit = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Submit clientId.
+                 * @member {number} clientId
+                 * @memberof graft.raft.v1.Submit
+                 * @instance
+                 */
+                Submit.prototype.clientId = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Submit sequence.
+                 * @member {number} sequence
+                 * @memberof graft.raft.v1.Submit
+                 * @instance
+                 */
+                Submit.prototype.sequence = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Submit floor.
+                 * @member {number} floor
+                 * @memberof graft.raft.v1.Submit
+                 * @instance
+                 */
+                Submit.prototype.floor = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Submit store.
+                 * @member {boolean} store
+                 * @memberof graft.raft.v1.Submit
+                 * @instance
+                 */
+                Submit.prototype.store = false;
+
+                /**
+                 * Submit command.
+                 * @member {Uint8Array} command
+                 * @memberof graft.raft.v1.Submit
+                 * @instance
+                 */
+                Submit.prototype.command = $util.newBuffer([]);
+
+                /**
+                 * Creates a new Submit instance using the specified properties.
+                 * @function create
+                 * @memberof graft.raft.v1.Submit
+                 * @static
+                 * @param {graft.raft.v1.Submit.$Properties=} [properties] Properties to set
+                 * @returns {graft.raft.v1.Submit} Submit instance
+                 * @type {{
+                 *   (properties: graft.raft.v1.Submit.$Shape): graft.raft.v1.Submit & graft.raft.v1.Submit.$Shape;
+                 *   (properties?: graft.raft.v1.Submit.$Properties): graft.raft.v1.Submit;
+                 * }}
+                 */
+                Submit.create = function(properties) {
+                    return new Submit(properties);
+                };
+
+                /**
+                 * Encodes the specified Submit message. Does not implicitly {@link graft.raft.v1.Submit.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.raft.v1.Submit
+                 * @static
+                 * @param {graft.raft.v1.Submit.$Properties} message Submit message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Submit.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.clientId != null && $Object.hasOwnProperty.call(message, "clientId") && (typeof message.clientId === "object" ? message.clientId.low || message.clientId.high : message.clientId !== 0))
+                        writer.uint32(/* id 1, wireType 0 =*/8).uint64(message.clientId);
+                    if (message.sequence != null && $Object.hasOwnProperty.call(message, "sequence") && (typeof message.sequence === "object" ? message.sequence.low || message.sequence.high : message.sequence !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.sequence);
+                    if (message.floor != null && $Object.hasOwnProperty.call(message, "floor") && (typeof message.floor === "object" ? message.floor.low || message.floor.high : message.floor !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.floor);
+                    if (message.store != null && $Object.hasOwnProperty.call(message, "store") && message.store !== false)
+                        writer.uint32(/* id 4, wireType 0 =*/32).bool(message.store);
+                    if (message.command != null && $Object.hasOwnProperty.call(message, "command") && message.command.length)
+                        writer.uint32(/* id 5, wireType 2 =*/42).bytes(message.command);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Submit message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.raft.v1.Submit
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.raft.v1.Submit & graft.raft.v1.Submit.$Shape} Submit
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Submit.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.raft.v1.Submit();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.clientId = value;
+                                else
+                                    delete message.clientId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.sequence = value;
+                                else
+                                    delete message.sequence;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.floor = value;
+                                else
+                                    delete message.floor;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.store = value;
+                                else
+                                    delete message.store;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.bytes()).length)
+                                    message.command = value;
+                                else
+                                    delete message.command;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Submit;
+            })();
+
+            v1.StoreRead = (function() {
+
+                /**
+                 * Properties of a StoreRead.
+                 * @typedef {Object} graft.raft.v1.StoreRead.$Properties
+                 * @property {boolean|null} [stale] StoreRead stale
+                 * @property {Uint8Array|null} [query] StoreRead query
+                 * @property {number|null} [waitMs] StoreRead waitMs
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a StoreRead.
+                 * @memberof graft.raft.v1
+                 * @interface IStoreRead
+                 * @augments graft.raft.v1.StoreRead.$Properties
+                 * @deprecated Use graft.raft.v1.StoreRead.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a StoreRead.
+                 * @typedef {graft.raft.v1.StoreRead.$Properties} graft.raft.v1.StoreRead.$Shape
+                 */
+
+                /**
+                 * Constructs a new StoreRead.
+                 * @memberof graft.raft.v1
+                 * @classdesc Represents a StoreRead.
+                 * @constructor
+                 * @param {graft.raft.v1.StoreRead.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const StoreRead = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * StoreRead stale.
+                 * @member {boolean} stale
+                 * @memberof graft.raft.v1.StoreRead
+                 * @instance
+                 */
+                StoreRead.prototype.stale = false;
+
+                /**
+                 * StoreRead query.
+                 * @member {Uint8Array} query
+                 * @memberof graft.raft.v1.StoreRead
+                 * @instance
+                 */
+                StoreRead.prototype.query = $util.newBuffer([]);
+
+                /**
+                 * StoreRead waitMs.
+                 * @member {number} waitMs
+                 * @memberof graft.raft.v1.StoreRead
+                 * @instance
+                 */
+                StoreRead.prototype.waitMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new StoreRead instance using the specified properties.
+                 * @function create
+                 * @memberof graft.raft.v1.StoreRead
+                 * @static
+                 * @param {graft.raft.v1.StoreRead.$Properties=} [properties] Properties to set
+                 * @returns {graft.raft.v1.StoreRead} StoreRead instance
+                 * @type {{
+                 *   (properties: graft.raft.v1.StoreRead.$Shape): graft.raft.v1.StoreRead & graft.raft.v1.StoreRead.$Shape;
+                 *   (properties?: graft.raft.v1.StoreRead.$Properties): graft.raft.v1.StoreRead;
+                 * }}
+                 */
+                StoreRead.create = function(properties) {
+                    return new StoreRead(properties);
+                };
+
+                /**
+                 * Encodes the specified StoreRead message. Does not implicitly {@link graft.raft.v1.StoreRead.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.raft.v1.StoreRead
+                 * @static
+                 * @param {graft.raft.v1.StoreRead.$Properties} message StoreRead message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                StoreRead.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.stale != null && $Object.hasOwnProperty.call(message, "stale") && message.stale !== false)
+                        writer.uint32(/* id 1, wireType 0 =*/8).bool(message.stale);
+                    if (message.query != null && $Object.hasOwnProperty.call(message, "query") && message.query.length)
+                        writer.uint32(/* id 2, wireType 2 =*/18).bytes(message.query);
+                    if (message.waitMs != null && $Object.hasOwnProperty.call(message, "waitMs") && (typeof message.waitMs === "object" ? message.waitMs.low || message.waitMs.high : message.waitMs !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.waitMs);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a StoreRead message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.raft.v1.StoreRead
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.raft.v1.StoreRead & graft.raft.v1.StoreRead.$Shape} StoreRead
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                StoreRead.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.raft.v1.StoreRead();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.stale = value;
+                                else
+                                    delete message.stale;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.bytes()).length)
+                                    message.query = value;
+                                else
+                                    delete message.query;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.waitMs = value;
+                                else
+                                    delete message.waitMs;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return StoreRead;
             })();
 
             v1.Read = (function() {
@@ -7925,6 +8387,7 @@ export const graft = $root.graft = (() => {
                  * @property {string|null} [message] Failure message
                  * @property {boolean|null} [notExecuted] Failure notExecuted
                  * @property {string|null} [leader] Failure leader
+                 * @property {string|null} [nodes] Failure nodes
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -7989,6 +8452,14 @@ export const graft = $root.graft = (() => {
                 Failure.prototype.leader = "";
 
                 /**
+                 * Failure nodes.
+                 * @member {string} nodes
+                 * @memberof graft.raft.v1.Failure
+                 * @instance
+                 */
+                Failure.prototype.nodes = "";
+
+                /**
                  * Creates a new Failure instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.Failure
@@ -8028,6 +8499,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 3, wireType 0 =*/24).bool(message.notExecuted);
                     if (message.leader != null && $Object.hasOwnProperty.call(message, "leader") && message.leader !== "")
                         writer.uint32(/* id 4, wireType 2 =*/34).string(message.leader);
+                    if (message.nodes != null && $Object.hasOwnProperty.call(message, "nodes") && message.nodes !== "")
+                        writer.uint32(/* id 5, wireType 2 =*/42).string(message.nodes);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -8108,6 +8581,15 @@ export const graft = $root.graft = (() => {
                                     delete message.leader;
                                 continue;
                             }
+                        case 5: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.nodes = value;
+                                else
+                                    delete message.nodes;
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -8137,6 +8619,8 @@ export const graft = $root.graft = (() => {
                  * @property {number} UNCERTAIN=5 UNCERTAIN value
                  * @property {number} INVALID_REQUEST=6 INVALID_REQUEST value
                  * @property {number} NODE_STOPPED=7 NODE_STOPPED value
+                 * @property {number} FEATURE_NOT_ENABLED=8 FEATURE_NOT_ENABLED value
+                 * @property {number} OUT_OF_ORDER=9 OUT_OF_ORDER value
                  */
                 Failure.Code = (function() {
                     const valuesById = $Object.create(null), values = $Object.create(valuesById);
@@ -8148,6 +8632,8 @@ export const graft = $root.graft = (() => {
                     values[valuesById[5] = "UNCERTAIN"] = 5;
                     values[valuesById[6] = "INVALID_REQUEST"] = 6;
                     values[valuesById[7] = "NODE_STOPPED"] = 7;
+                    values[valuesById[8] = "FEATURE_NOT_ENABLED"] = 8;
+                    values[valuesById[9] = "OUT_OF_ORDER"] = 9;
                     return values;
                 })();
 
@@ -8158,6 +8644,7848 @@ export const graft = $root.graft = (() => {
         })();
 
         return raft;
+    })();
+
+    graft.store = (function() {
+
+        /**
+         * Namespace store.
+         * @memberof graft
+         * @namespace
+         */
+        const store = {};
+
+        store.v1 = (function() {
+
+            /**
+             * Namespace v1.
+             * @memberof graft.store
+             * @namespace
+             */
+            const v1 = {};
+
+            v1.StoreCommand = (function() {
+
+                /**
+                 * Properties of a StoreCommand.
+                 * @typedef {Object} graft.store.v1.StoreCommand.$Properties
+                 * @property {graft.store.v1.Transaction.$Properties|null} [transaction] StoreCommand transaction
+                 * @property {graft.store.v1.GrantLease.$Properties|null} [grantLease] StoreCommand grantLease
+                 * @property {graft.store.v1.RevokeLease.$Properties|null} [revokeLease] StoreCommand revokeLease
+                 * @property {graft.store.v1.Acquire.$Properties|null} [acquire] StoreCommand acquire
+                 * @property {graft.store.v1.Release.$Properties|null} [release] StoreCommand release
+                 * @property {graft.store.v1.SetLimits.$Properties|null} [setLimits] StoreCommand setLimits
+                 * @property {"transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"} [body] StoreCommand body
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a StoreCommand.
+                 * @memberof graft.store.v1
+                 * @interface IStoreCommand
+                 * @augments graft.store.v1.StoreCommand.$Properties
+                 * @deprecated Use graft.store.v1.StoreCommand.$Properties instead.
+                 */
+
+                /**
+                 * Narrowed shape of a StoreCommand.
+                 * @typedef {{
+                 *   transaction?: graft.store.v1.Transaction.$Shape|null;
+                 *   grantLease?: graft.store.v1.GrantLease.$Shape|null;
+                 *   revokeLease?: graft.store.v1.RevokeLease.$Shape|null;
+                 *   acquire?: graft.store.v1.Acquire.$Shape|null;
+                 *   release?: graft.store.v1.Release.$Shape|null;
+                 *   setLimits?: graft.store.v1.SetLimits.$Shape|null;
+                 *   $unknowns?: Array.<Uint8Array>;
+                 * } & (
+                 *   ({ body?: undefined; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "transaction"; transaction: graft.store.v1.Transaction.$Shape; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "grantLease"; transaction?: null; grantLease: graft.store.v1.GrantLease.$Shape; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "revokeLease"; transaction?: null; grantLease?: null; revokeLease: graft.store.v1.RevokeLease.$Shape; acquire?: null; release?: null; setLimits?: null }|{ body?: "acquire"; transaction?: null; grantLease?: null; revokeLease?: null; acquire: graft.store.v1.Acquire.$Shape; release?: null; setLimits?: null }|{ body?: "release"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release: graft.store.v1.Release.$Shape; setLimits?: null }|{ body?: "setLimits"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits: graft.store.v1.SetLimits.$Shape })
+                 * )} graft.store.v1.StoreCommand.$Shape
+                 */
+
+                /**
+                 * Constructs a new StoreCommand.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a StoreCommand.
+                 * @constructor
+                 * @param {graft.store.v1.StoreCommand.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const StoreCommand = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * StoreCommand transaction.
+                 * @member {graft.store.v1.Transaction.$Properties|null|undefined} transaction
+                 * @memberof graft.store.v1.StoreCommand
+                 * @instance
+                 */
+                StoreCommand.prototype.transaction = null;
+
+                /**
+                 * StoreCommand grantLease.
+                 * @member {graft.store.v1.GrantLease.$Properties|null|undefined} grantLease
+                 * @memberof graft.store.v1.StoreCommand
+                 * @instance
+                 */
+                StoreCommand.prototype.grantLease = null;
+
+                /**
+                 * StoreCommand revokeLease.
+                 * @member {graft.store.v1.RevokeLease.$Properties|null|undefined} revokeLease
+                 * @memberof graft.store.v1.StoreCommand
+                 * @instance
+                 */
+                StoreCommand.prototype.revokeLease = null;
+
+                /**
+                 * StoreCommand acquire.
+                 * @member {graft.store.v1.Acquire.$Properties|null|undefined} acquire
+                 * @memberof graft.store.v1.StoreCommand
+                 * @instance
+                 */
+                StoreCommand.prototype.acquire = null;
+
+                /**
+                 * StoreCommand release.
+                 * @member {graft.store.v1.Release.$Properties|null|undefined} release
+                 * @memberof graft.store.v1.StoreCommand
+                 * @instance
+                 */
+                StoreCommand.prototype.release = null;
+
+                /**
+                 * StoreCommand setLimits.
+                 * @member {graft.store.v1.SetLimits.$Properties|null|undefined} setLimits
+                 * @memberof graft.store.v1.StoreCommand
+                 * @instance
+                 */
+                StoreCommand.prototype.setLimits = null;
+
+                // OneOf field names bound to virtual getters and setters
+                let $oneOfFields;
+
+                /**
+                 * StoreCommand body.
+                 * @member {"transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|undefined} body
+                 * @memberof graft.store.v1.StoreCommand
+                 * @instance
+                 */
+                $Object.defineProperty(StoreCommand.prototype, "body", {
+                    get: $util.oneOfGetter($oneOfFields = ["transaction", "grantLease", "revokeLease", "acquire", "release", "setLimits"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
+
+                /**
+                 * Creates a new StoreCommand instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.StoreCommand
+                 * @static
+                 * @param {graft.store.v1.StoreCommand.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.StoreCommand} StoreCommand instance
+                 * @type {{
+                 *   (properties: graft.store.v1.StoreCommand.$Shape): graft.store.v1.StoreCommand & graft.store.v1.StoreCommand.$Shape;
+                 *   (properties?: graft.store.v1.StoreCommand.$Properties): graft.store.v1.StoreCommand;
+                 * }}
+                 */
+                StoreCommand.create = function(properties) {
+                    return new StoreCommand(properties);
+                };
+
+                /**
+                 * Encodes the specified StoreCommand message. Does not implicitly {@link graft.store.v1.StoreCommand.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.StoreCommand
+                 * @static
+                 * @param {graft.store.v1.StoreCommand.$Properties} message StoreCommand message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                StoreCommand.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.transaction != null && $Object.hasOwnProperty.call(message, "transaction"))
+                        $root.graft.store.v1.Transaction.encode(message.transaction, writer.uint32(/* id 2, wireType 2 =*/18).fork(), _depth + 1).ldelim();
+                    if (message.grantLease != null && $Object.hasOwnProperty.call(message, "grantLease"))
+                        $root.graft.store.v1.GrantLease.encode(message.grantLease, writer.uint32(/* id 3, wireType 2 =*/26).fork(), _depth + 1).ldelim();
+                    if (message.revokeLease != null && $Object.hasOwnProperty.call(message, "revokeLease"))
+                        $root.graft.store.v1.RevokeLease.encode(message.revokeLease, writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
+                    if (message.acquire != null && $Object.hasOwnProperty.call(message, "acquire"))
+                        $root.graft.store.v1.Acquire.encode(message.acquire, writer.uint32(/* id 5, wireType 2 =*/42).fork(), _depth + 1).ldelim();
+                    if (message.release != null && $Object.hasOwnProperty.call(message, "release"))
+                        $root.graft.store.v1.Release.encode(message.release, writer.uint32(/* id 6, wireType 2 =*/50).fork(), _depth + 1).ldelim();
+                    if (message.setLimits != null && $Object.hasOwnProperty.call(message, "setLimits"))
+                        $root.graft.store.v1.SetLimits.encode(message.setLimits, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a StoreCommand message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.StoreCommand
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.StoreCommand & graft.store.v1.StoreCommand.$Shape} StoreCommand
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                StoreCommand.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.StoreCommand();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                message.transaction = $root.graft.store.v1.Transaction.decode(reader, reader.size(), $undefined, _depth + 1, message.transaction);
+                                message.body = "transaction";
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                message.grantLease = $root.graft.store.v1.GrantLease.decode(reader, reader.size(), $undefined, _depth + 1, message.grantLease);
+                                message.body = "grantLease";
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                message.revokeLease = $root.graft.store.v1.RevokeLease.decode(reader, reader.size(), $undefined, _depth + 1, message.revokeLease);
+                                message.body = "revokeLease";
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 2)
+                                    break;
+                                message.acquire = $root.graft.store.v1.Acquire.decode(reader, reader.size(), $undefined, _depth + 1, message.acquire);
+                                message.body = "acquire";
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                message.release = $root.graft.store.v1.Release.decode(reader, reader.size(), $undefined, _depth + 1, message.release);
+                                message.body = "release";
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 2)
+                                    break;
+                                message.setLimits = $root.graft.store.v1.SetLimits.decode(reader, reader.size(), $undefined, _depth + 1, message.setLimits);
+                                message.body = "setLimits";
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return StoreCommand;
+            })();
+
+            v1.StoreQuery = (function() {
+
+                /**
+                 * Properties of a StoreQuery.
+                 * @typedef {Object} graft.store.v1.StoreQuery.$Properties
+                 * @property {graft.store.v1.Get.$Properties|null} [get] StoreQuery get
+                 * @property {graft.store.v1.Watch.$Properties|null} [watch] StoreQuery watch
+                 * @property {graft.store.v1.RenewLease.$Properties|null} [renewLease] StoreQuery renewLease
+                 * @property {graft.store.v1.AwaitClaim.$Properties|null} [awaitClaim] StoreQuery awaitClaim
+                 * @property {graft.store.v1.ObserveElection.$Properties|null} [observeElection] StoreQuery observeElection
+                 * @property {graft.store.v1.ListLocks.$Properties|null} [listLocks] StoreQuery listLocks
+                 * @property {graft.store.v1.GetLimits.$Properties|null} [getLimits] StoreQuery getLimits
+                 * @property {"get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"} [body] StoreQuery body
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a StoreQuery.
+                 * @memberof graft.store.v1
+                 * @interface IStoreQuery
+                 * @augments graft.store.v1.StoreQuery.$Properties
+                 * @deprecated Use graft.store.v1.StoreQuery.$Properties instead.
+                 */
+
+                /**
+                 * Narrowed shape of a StoreQuery.
+                 * @typedef {{
+                 *   get?: graft.store.v1.Get.$Shape|null;
+                 *   watch?: graft.store.v1.Watch.$Shape|null;
+                 *   renewLease?: graft.store.v1.RenewLease.$Shape|null;
+                 *   awaitClaim?: graft.store.v1.AwaitClaim.$Shape|null;
+                 *   observeElection?: graft.store.v1.ObserveElection.$Shape|null;
+                 *   listLocks?: graft.store.v1.ListLocks.$Shape|null;
+                 *   getLimits?: graft.store.v1.GetLimits.$Shape|null;
+                 *   $unknowns?: Array.<Uint8Array>;
+                 * } & (
+                 *   ({ body?: undefined; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "get"; get: graft.store.v1.Get.$Shape; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "watch"; get?: null; watch: graft.store.v1.Watch.$Shape; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "renewLease"; get?: null; watch?: null; renewLease: graft.store.v1.RenewLease.$Shape; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "awaitClaim"; get?: null; watch?: null; renewLease?: null; awaitClaim: graft.store.v1.AwaitClaim.$Shape; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "observeElection"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection: graft.store.v1.ObserveElection.$Shape; listLocks?: null; getLimits?: null }|{ body?: "listLocks"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks: graft.store.v1.ListLocks.$Shape; getLimits?: null }|{ body?: "getLimits"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits: graft.store.v1.GetLimits.$Shape })
+                 * )} graft.store.v1.StoreQuery.$Shape
+                 */
+
+                /**
+                 * Constructs a new StoreQuery.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a StoreQuery.
+                 * @constructor
+                 * @param {graft.store.v1.StoreQuery.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const StoreQuery = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * StoreQuery get.
+                 * @member {graft.store.v1.Get.$Properties|null|undefined} get
+                 * @memberof graft.store.v1.StoreQuery
+                 * @instance
+                 */
+                StoreQuery.prototype.get = null;
+
+                /**
+                 * StoreQuery watch.
+                 * @member {graft.store.v1.Watch.$Properties|null|undefined} watch
+                 * @memberof graft.store.v1.StoreQuery
+                 * @instance
+                 */
+                StoreQuery.prototype.watch = null;
+
+                /**
+                 * StoreQuery renewLease.
+                 * @member {graft.store.v1.RenewLease.$Properties|null|undefined} renewLease
+                 * @memberof graft.store.v1.StoreQuery
+                 * @instance
+                 */
+                StoreQuery.prototype.renewLease = null;
+
+                /**
+                 * StoreQuery awaitClaim.
+                 * @member {graft.store.v1.AwaitClaim.$Properties|null|undefined} awaitClaim
+                 * @memberof graft.store.v1.StoreQuery
+                 * @instance
+                 */
+                StoreQuery.prototype.awaitClaim = null;
+
+                /**
+                 * StoreQuery observeElection.
+                 * @member {graft.store.v1.ObserveElection.$Properties|null|undefined} observeElection
+                 * @memberof graft.store.v1.StoreQuery
+                 * @instance
+                 */
+                StoreQuery.prototype.observeElection = null;
+
+                /**
+                 * StoreQuery listLocks.
+                 * @member {graft.store.v1.ListLocks.$Properties|null|undefined} listLocks
+                 * @memberof graft.store.v1.StoreQuery
+                 * @instance
+                 */
+                StoreQuery.prototype.listLocks = null;
+
+                /**
+                 * StoreQuery getLimits.
+                 * @member {graft.store.v1.GetLimits.$Properties|null|undefined} getLimits
+                 * @memberof graft.store.v1.StoreQuery
+                 * @instance
+                 */
+                StoreQuery.prototype.getLimits = null;
+
+                // OneOf field names bound to virtual getters and setters
+                let $oneOfFields;
+
+                /**
+                 * StoreQuery body.
+                 * @member {"get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|undefined} body
+                 * @memberof graft.store.v1.StoreQuery
+                 * @instance
+                 */
+                $Object.defineProperty(StoreQuery.prototype, "body", {
+                    get: $util.oneOfGetter($oneOfFields = ["get", "watch", "renewLease", "awaitClaim", "observeElection", "listLocks", "getLimits"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
+
+                /**
+                 * Creates a new StoreQuery instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.StoreQuery
+                 * @static
+                 * @param {graft.store.v1.StoreQuery.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.StoreQuery} StoreQuery instance
+                 * @type {{
+                 *   (properties: graft.store.v1.StoreQuery.$Shape): graft.store.v1.StoreQuery & graft.store.v1.StoreQuery.$Shape;
+                 *   (properties?: graft.store.v1.StoreQuery.$Properties): graft.store.v1.StoreQuery;
+                 * }}
+                 */
+                StoreQuery.create = function(properties) {
+                    return new StoreQuery(properties);
+                };
+
+                /**
+                 * Encodes the specified StoreQuery message. Does not implicitly {@link graft.store.v1.StoreQuery.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.StoreQuery
+                 * @static
+                 * @param {graft.store.v1.StoreQuery.$Properties} message StoreQuery message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                StoreQuery.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.get != null && $Object.hasOwnProperty.call(message, "get"))
+                        $root.graft.store.v1.Get.encode(message.get, writer.uint32(/* id 2, wireType 2 =*/18).fork(), _depth + 1).ldelim();
+                    if (message.watch != null && $Object.hasOwnProperty.call(message, "watch"))
+                        $root.graft.store.v1.Watch.encode(message.watch, writer.uint32(/* id 3, wireType 2 =*/26).fork(), _depth + 1).ldelim();
+                    if (message.renewLease != null && $Object.hasOwnProperty.call(message, "renewLease"))
+                        $root.graft.store.v1.RenewLease.encode(message.renewLease, writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
+                    if (message.awaitClaim != null && $Object.hasOwnProperty.call(message, "awaitClaim"))
+                        $root.graft.store.v1.AwaitClaim.encode(message.awaitClaim, writer.uint32(/* id 5, wireType 2 =*/42).fork(), _depth + 1).ldelim();
+                    if (message.observeElection != null && $Object.hasOwnProperty.call(message, "observeElection"))
+                        $root.graft.store.v1.ObserveElection.encode(message.observeElection, writer.uint32(/* id 6, wireType 2 =*/50).fork(), _depth + 1).ldelim();
+                    if (message.listLocks != null && $Object.hasOwnProperty.call(message, "listLocks"))
+                        $root.graft.store.v1.ListLocks.encode(message.listLocks, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
+                    if (message.getLimits != null && $Object.hasOwnProperty.call(message, "getLimits"))
+                        $root.graft.store.v1.GetLimits.encode(message.getLimits, writer.uint32(/* id 8, wireType 2 =*/66).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a StoreQuery message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.StoreQuery
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.StoreQuery & graft.store.v1.StoreQuery.$Shape} StoreQuery
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                StoreQuery.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.StoreQuery();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                message.get = $root.graft.store.v1.Get.decode(reader, reader.size(), $undefined, _depth + 1, message.get);
+                                message.body = "get";
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                message.watch = $root.graft.store.v1.Watch.decode(reader, reader.size(), $undefined, _depth + 1, message.watch);
+                                message.body = "watch";
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                message.renewLease = $root.graft.store.v1.RenewLease.decode(reader, reader.size(), $undefined, _depth + 1, message.renewLease);
+                                message.body = "renewLease";
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 2)
+                                    break;
+                                message.awaitClaim = $root.graft.store.v1.AwaitClaim.decode(reader, reader.size(), $undefined, _depth + 1, message.awaitClaim);
+                                message.body = "awaitClaim";
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                message.observeElection = $root.graft.store.v1.ObserveElection.decode(reader, reader.size(), $undefined, _depth + 1, message.observeElection);
+                                message.body = "observeElection";
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 2)
+                                    break;
+                                message.listLocks = $root.graft.store.v1.ListLocks.decode(reader, reader.size(), $undefined, _depth + 1, message.listLocks);
+                                message.body = "listLocks";
+                                continue;
+                            }
+                        case 8: {
+                                if (wireType !== 2)
+                                    break;
+                                message.getLimits = $root.graft.store.v1.GetLimits.decode(reader, reader.size(), $undefined, _depth + 1, message.getLimits);
+                                message.body = "getLimits";
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return StoreQuery;
+            })();
+
+            v1.StoreResult = (function() {
+
+                /**
+                 * Properties of a StoreResult.
+                 * @typedef {Object} graft.store.v1.StoreResult.$Properties
+                 * @property {graft.store.v1.Refusal.$Properties|null} [refusal] StoreResult refusal
+                 * @property {number|null} [leaseVersion] StoreResult leaseVersion
+                 * @property {graft.store.v1.TransactionResult.$Properties|null} [transaction] StoreResult transaction
+                 * @property {graft.store.v1.ClaimStatus.$Properties|null} [claim] StoreResult claim
+                 * @property {graft.store.v1.Entry.$Properties|null} [entry] StoreResult entry
+                 * @property {graft.store.v1.WatchResult.$Properties|null} [watch] StoreResult watch
+                 * @property {graft.store.v1.Claim.$Properties|null} [leader] StoreResult leader
+                 * @property {graft.store.v1.LockList.$Properties|null} [locks] StoreResult locks
+                 * @property {graft.store.v1.Limits.$Properties|null} [limits] StoreResult limits
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a StoreResult.
+                 * @memberof graft.store.v1
+                 * @interface IStoreResult
+                 * @augments graft.store.v1.StoreResult.$Properties
+                 * @deprecated Use graft.store.v1.StoreResult.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a StoreResult.
+                 * @typedef {graft.store.v1.StoreResult.$Properties} graft.store.v1.StoreResult.$Shape
+                 */
+
+                /**
+                 * Constructs a new StoreResult.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a StoreResult.
+                 * @constructor
+                 * @param {graft.store.v1.StoreResult.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const StoreResult = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * StoreResult refusal.
+                 * @member {graft.store.v1.Refusal.$Properties|null|undefined} refusal
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.refusal = null;
+
+                /**
+                 * StoreResult leaseVersion.
+                 * @member {number} leaseVersion
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.leaseVersion = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * StoreResult transaction.
+                 * @member {graft.store.v1.TransactionResult.$Properties|null|undefined} transaction
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.transaction = null;
+
+                /**
+                 * StoreResult claim.
+                 * @member {graft.store.v1.ClaimStatus.$Properties|null|undefined} claim
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.claim = null;
+
+                /**
+                 * StoreResult entry.
+                 * @member {graft.store.v1.Entry.$Properties|null|undefined} entry
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.entry = null;
+
+                /**
+                 * StoreResult watch.
+                 * @member {graft.store.v1.WatchResult.$Properties|null|undefined} watch
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.watch = null;
+
+                /**
+                 * StoreResult leader.
+                 * @member {graft.store.v1.Claim.$Properties|null|undefined} leader
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.leader = null;
+
+                /**
+                 * StoreResult locks.
+                 * @member {graft.store.v1.LockList.$Properties|null|undefined} locks
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.locks = null;
+
+                /**
+                 * StoreResult limits.
+                 * @member {graft.store.v1.Limits.$Properties|null|undefined} limits
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.limits = null;
+
+                /**
+                 * Creates a new StoreResult instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.StoreResult
+                 * @static
+                 * @param {graft.store.v1.StoreResult.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.StoreResult} StoreResult instance
+                 * @type {{
+                 *   (properties: graft.store.v1.StoreResult.$Shape): graft.store.v1.StoreResult & graft.store.v1.StoreResult.$Shape;
+                 *   (properties?: graft.store.v1.StoreResult.$Properties): graft.store.v1.StoreResult;
+                 * }}
+                 */
+                StoreResult.create = function(properties) {
+                    return new StoreResult(properties);
+                };
+
+                /**
+                 * Encodes the specified StoreResult message. Does not implicitly {@link graft.store.v1.StoreResult.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.StoreResult
+                 * @static
+                 * @param {graft.store.v1.StoreResult.$Properties} message StoreResult message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                StoreResult.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.refusal != null && $Object.hasOwnProperty.call(message, "refusal"))
+                        $root.graft.store.v1.Refusal.encode(message.refusal, writer.uint32(/* id 2, wireType 2 =*/18).fork(), _depth + 1).ldelim();
+                    if (message.leaseVersion != null && $Object.hasOwnProperty.call(message, "leaseVersion") && (typeof message.leaseVersion === "object" ? message.leaseVersion.low || message.leaseVersion.high : message.leaseVersion !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.leaseVersion);
+                    if (message.transaction != null && $Object.hasOwnProperty.call(message, "transaction"))
+                        $root.graft.store.v1.TransactionResult.encode(message.transaction, writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
+                    if (message.claim != null && $Object.hasOwnProperty.call(message, "claim"))
+                        $root.graft.store.v1.ClaimStatus.encode(message.claim, writer.uint32(/* id 5, wireType 2 =*/42).fork(), _depth + 1).ldelim();
+                    if (message.entry != null && $Object.hasOwnProperty.call(message, "entry"))
+                        $root.graft.store.v1.Entry.encode(message.entry, writer.uint32(/* id 6, wireType 2 =*/50).fork(), _depth + 1).ldelim();
+                    if (message.watch != null && $Object.hasOwnProperty.call(message, "watch"))
+                        $root.graft.store.v1.WatchResult.encode(message.watch, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
+                    if (message.leader != null && $Object.hasOwnProperty.call(message, "leader"))
+                        $root.graft.store.v1.Claim.encode(message.leader, writer.uint32(/* id 8, wireType 2 =*/66).fork(), _depth + 1).ldelim();
+                    if (message.locks != null && $Object.hasOwnProperty.call(message, "locks"))
+                        $root.graft.store.v1.LockList.encode(message.locks, writer.uint32(/* id 9, wireType 2 =*/74).fork(), _depth + 1).ldelim();
+                    if (message.limits != null && $Object.hasOwnProperty.call(message, "limits"))
+                        $root.graft.store.v1.Limits.encode(message.limits, writer.uint32(/* id 10, wireType 2 =*/82).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a StoreResult message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.StoreResult
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.StoreResult & graft.store.v1.StoreResult.$Shape} StoreResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                StoreResult.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.StoreResult();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                message.refusal = $root.graft.store.v1.Refusal.decode(reader, reader.size(), $undefined, _depth + 1, message.refusal);
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.leaseVersion = value;
+                                else
+                                    delete message.leaseVersion;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                message.transaction = $root.graft.store.v1.TransactionResult.decode(reader, reader.size(), $undefined, _depth + 1, message.transaction);
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 2)
+                                    break;
+                                message.claim = $root.graft.store.v1.ClaimStatus.decode(reader, reader.size(), $undefined, _depth + 1, message.claim);
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                message.entry = $root.graft.store.v1.Entry.decode(reader, reader.size(), $undefined, _depth + 1, message.entry);
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 2)
+                                    break;
+                                message.watch = $root.graft.store.v1.WatchResult.decode(reader, reader.size(), $undefined, _depth + 1, message.watch);
+                                continue;
+                            }
+                        case 8: {
+                                if (wireType !== 2)
+                                    break;
+                                message.leader = $root.graft.store.v1.Claim.decode(reader, reader.size(), $undefined, _depth + 1, message.leader);
+                                continue;
+                            }
+                        case 9: {
+                                if (wireType !== 2)
+                                    break;
+                                message.locks = $root.graft.store.v1.LockList.decode(reader, reader.size(), $undefined, _depth + 1, message.locks);
+                                continue;
+                            }
+                        case 10: {
+                                if (wireType !== 2)
+                                    break;
+                                message.limits = $root.graft.store.v1.Limits.decode(reader, reader.size(), $undefined, _depth + 1, message.limits);
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return StoreResult;
+            })();
+
+            v1.Refusal = (function() {
+
+                /**
+                 * Properties of a Refusal.
+                 * @typedef {Object} graft.store.v1.Refusal.$Properties
+                 * @property {graft.store.v1.Refusal.Code|null} [code] Refusal code
+                 * @property {string|null} [name] Refusal name
+                 * @property {string|null} [value] Refusal value
+                 * @property {string|null} [allowed] Refusal allowed
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Refusal.
+                 * @memberof graft.store.v1
+                 * @interface IRefusal
+                 * @augments graft.store.v1.Refusal.$Properties
+                 * @deprecated Use graft.store.v1.Refusal.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Refusal.
+                 * @typedef {graft.store.v1.Refusal.$Properties} graft.store.v1.Refusal.$Shape
+                 */
+
+                /**
+                 * Constructs a new Refusal.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Refusal.
+                 * @constructor
+                 * @param {graft.store.v1.Refusal.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Refusal = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Refusal code.
+                 * @member {graft.store.v1.Refusal.Code} code
+                 * @memberof graft.store.v1.Refusal
+                 * @instance
+                 */
+                Refusal.prototype.code = 0;
+
+                /**
+                 * Refusal name.
+                 * @member {string} name
+                 * @memberof graft.store.v1.Refusal
+                 * @instance
+                 */
+                Refusal.prototype.name = "";
+
+                /**
+                 * Refusal value.
+                 * @member {string} value
+                 * @memberof graft.store.v1.Refusal
+                 * @instance
+                 */
+                Refusal.prototype.value = "";
+
+                /**
+                 * Refusal allowed.
+                 * @member {string} allowed
+                 * @memberof graft.store.v1.Refusal
+                 * @instance
+                 */
+                Refusal.prototype.allowed = "";
+
+                /**
+                 * Creates a new Refusal instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Refusal
+                 * @static
+                 * @param {graft.store.v1.Refusal.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Refusal} Refusal instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Refusal.$Shape): graft.store.v1.Refusal & graft.store.v1.Refusal.$Shape;
+                 *   (properties?: graft.store.v1.Refusal.$Properties): graft.store.v1.Refusal;
+                 * }}
+                 */
+                Refusal.create = function(properties) {
+                    return new Refusal(properties);
+                };
+
+                /**
+                 * Encodes the specified Refusal message. Does not implicitly {@link graft.store.v1.Refusal.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Refusal
+                 * @static
+                 * @param {graft.store.v1.Refusal.$Properties} message Refusal message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Refusal.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.code != null && $Object.hasOwnProperty.call(message, "code") && message.code !== 0)
+                        writer.uint32(/* id 1, wireType 0 =*/8).int32(message.code);
+                    if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
+                        writer.uint32(/* id 2, wireType 2 =*/18).string(message.name);
+                    if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value !== "")
+                        writer.uint32(/* id 3, wireType 2 =*/26).string(message.value);
+                    if (message.allowed != null && $Object.hasOwnProperty.call(message, "allowed") && message.allowed !== "")
+                        writer.uint32(/* id 4, wireType 2 =*/34).string(message.allowed);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Refusal message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Refusal
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Refusal & graft.store.v1.Refusal.$Shape} Refusal
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Refusal.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Refusal();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.code = value;
+                                else
+                                    delete message.code;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.name = value;
+                                else
+                                    delete message.name;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.value = value;
+                                else
+                                    delete message.value;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.allowed = value;
+                                else
+                                    delete message.allowed;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                /**
+                 * Code enum.
+                 * @name graft.store.v1.Refusal.Code
+                 * @enum {number}
+                 * @property {number} CODE_UNSPECIFIED=0 CODE_UNSPECIFIED value
+                 * @property {number} INVALID=1 INVALID value
+                 * @property {number} LEASE_EXPIRED=2 LEASE_EXPIRED value
+                 * @property {number} LOCK_LOST=3 LOCK_LOST value
+                 * @property {number} LIMIT_EXCEEDED=4 LIMIT_EXCEEDED value
+                 */
+                Refusal.Code = (function() {
+                    const valuesById = $Object.create(null), values = $Object.create(valuesById);
+                    values[valuesById[0] = "CODE_UNSPECIFIED"] = 0;
+                    values[valuesById[1] = "INVALID"] = 1;
+                    values[valuesById[2] = "LEASE_EXPIRED"] = 2;
+                    values[valuesById[3] = "LOCK_LOST"] = 3;
+                    values[valuesById[4] = "LIMIT_EXCEEDED"] = 4;
+                    return values;
+                })();
+
+                return Refusal;
+            })();
+
+            v1.Get = (function() {
+
+                /**
+                 * Properties of a Get.
+                 * @typedef {Object} graft.store.v1.Get.$Properties
+                 * @property {string|null} [key] Get key
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Get.
+                 * @memberof graft.store.v1
+                 * @interface IGet
+                 * @augments graft.store.v1.Get.$Properties
+                 * @deprecated Use graft.store.v1.Get.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Get.
+                 * @typedef {graft.store.v1.Get.$Properties} graft.store.v1.Get.$Shape
+                 */
+
+                /**
+                 * Constructs a new Get.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Get.
+                 * @constructor
+                 * @param {graft.store.v1.Get.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Get = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Get key.
+                 * @member {string} key
+                 * @memberof graft.store.v1.Get
+                 * @instance
+                 */
+                Get.prototype.key = "";
+
+                /**
+                 * Creates a new Get instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Get
+                 * @static
+                 * @param {graft.store.v1.Get.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Get} Get instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Get.$Shape): graft.store.v1.Get & graft.store.v1.Get.$Shape;
+                 *   (properties?: graft.store.v1.Get.$Properties): graft.store.v1.Get;
+                 * }}
+                 */
+                Get.create = function(properties) {
+                    return new Get(properties);
+                };
+
+                /**
+                 * Encodes the specified Get message. Does not implicitly {@link graft.store.v1.Get.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Get
+                 * @static
+                 * @param {graft.store.v1.Get.$Properties} message Get message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Get.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.key);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Get message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Get
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Get & graft.store.v1.Get.$Shape} Get
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Get.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Get();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.key = value;
+                                else
+                                    delete message.key;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Get;
+            })();
+
+            v1.Entry = (function() {
+
+                /**
+                 * Properties of an Entry.
+                 * @typedef {Object} graft.store.v1.Entry.$Properties
+                 * @property {string|null} [key] Entry key
+                 * @property {number|null} [revision] Entry revision
+                 * @property {Uint8Array|null} [value] Entry value
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of an Entry.
+                 * @memberof graft.store.v1
+                 * @interface IEntry
+                 * @augments graft.store.v1.Entry.$Properties
+                 * @deprecated Use graft.store.v1.Entry.$Properties instead.
+                 */
+
+                /**
+                 * Shape of an Entry.
+                 * @typedef {graft.store.v1.Entry.$Properties} graft.store.v1.Entry.$Shape
+                 */
+
+                /**
+                 * Constructs a new Entry.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents an Entry.
+                 * @constructor
+                 * @param {graft.store.v1.Entry.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Entry = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Entry key.
+                 * @member {string} key
+                 * @memberof graft.store.v1.Entry
+                 * @instance
+                 */
+                Entry.prototype.key = "";
+
+                /**
+                 * Entry revision.
+                 * @member {number} revision
+                 * @memberof graft.store.v1.Entry
+                 * @instance
+                 */
+                Entry.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Entry value.
+                 * @member {Uint8Array} value
+                 * @memberof graft.store.v1.Entry
+                 * @instance
+                 */
+                Entry.prototype.value = $util.newBuffer([]);
+
+                /**
+                 * Creates a new Entry instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Entry
+                 * @static
+                 * @param {graft.store.v1.Entry.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Entry} Entry instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Entry.$Shape): graft.store.v1.Entry & graft.store.v1.Entry.$Shape;
+                 *   (properties?: graft.store.v1.Entry.$Properties): graft.store.v1.Entry;
+                 * }}
+                 */
+                Entry.create = function(properties) {
+                    return new Entry(properties);
+                };
+
+                /**
+                 * Encodes the specified Entry message. Does not implicitly {@link graft.store.v1.Entry.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Entry
+                 * @static
+                 * @param {graft.store.v1.Entry.$Properties} message Entry message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Entry.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.key);
+                    if (message.revision != null && $Object.hasOwnProperty.call(message, "revision") && (typeof message.revision === "object" ? message.revision.low || message.revision.high : message.revision !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.revision);
+                    if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
+                        writer.uint32(/* id 3, wireType 2 =*/26).bytes(message.value);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes an Entry message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Entry
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Entry & graft.store.v1.Entry.$Shape} Entry
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Entry.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Entry();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.key = value;
+                                else
+                                    delete message.key;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.revision = value;
+                                else
+                                    delete message.revision;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.bytes()).length)
+                                    message.value = value;
+                                else
+                                    delete message.value;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Entry;
+            })();
+
+            v1.Transaction = (function() {
+
+                /**
+                 * Properties of a Transaction.
+                 * @typedef {Object} graft.store.v1.Transaction.$Properties
+                 * @property {Array.<graft.store.v1.Condition.$Properties>|null} [conditions] Transaction conditions
+                 * @property {Array.<graft.store.v1.Write.$Properties>|null} [writes] Transaction writes
+                 * @property {graft.store.v1.LeaseRef.$Properties|null} [lease] Transaction lease
+                 * @property {graft.store.v1.Fence.$Properties|null} [fence] Transaction fence
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Transaction.
+                 * @memberof graft.store.v1
+                 * @interface ITransaction
+                 * @augments graft.store.v1.Transaction.$Properties
+                 * @deprecated Use graft.store.v1.Transaction.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Transaction.
+                 * @typedef {graft.store.v1.Transaction.$Properties} graft.store.v1.Transaction.$Shape
+                 */
+
+                /**
+                 * Constructs a new Transaction.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Transaction.
+                 * @constructor
+                 * @param {graft.store.v1.Transaction.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Transaction = function (properties) {
+                    this.conditions = [];
+                    this.writes = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Transaction conditions.
+                 * @member {Array.<graft.store.v1.Condition.$Properties>} conditions
+                 * @memberof graft.store.v1.Transaction
+                 * @instance
+                 */
+                Transaction.prototype.conditions = $util.emptyArray;
+
+                /**
+                 * Transaction writes.
+                 * @member {Array.<graft.store.v1.Write.$Properties>} writes
+                 * @memberof graft.store.v1.Transaction
+                 * @instance
+                 */
+                Transaction.prototype.writes = $util.emptyArray;
+
+                /**
+                 * Transaction lease.
+                 * @member {graft.store.v1.LeaseRef.$Properties|null|undefined} lease
+                 * @memberof graft.store.v1.Transaction
+                 * @instance
+                 */
+                Transaction.prototype.lease = null;
+
+                /**
+                 * Transaction fence.
+                 * @member {graft.store.v1.Fence.$Properties|null|undefined} fence
+                 * @memberof graft.store.v1.Transaction
+                 * @instance
+                 */
+                Transaction.prototype.fence = null;
+
+                /**
+                 * Creates a new Transaction instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Transaction
+                 * @static
+                 * @param {graft.store.v1.Transaction.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Transaction} Transaction instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Transaction.$Shape): graft.store.v1.Transaction & graft.store.v1.Transaction.$Shape;
+                 *   (properties?: graft.store.v1.Transaction.$Properties): graft.store.v1.Transaction;
+                 * }}
+                 */
+                Transaction.create = function(properties) {
+                    return new Transaction(properties);
+                };
+
+                /**
+                 * Encodes the specified Transaction message. Does not implicitly {@link graft.store.v1.Transaction.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Transaction
+                 * @static
+                 * @param {graft.store.v1.Transaction.$Properties} message Transaction message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Transaction.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.conditions != null && message.conditions.length)
+                        for (let i = 0; i < message.conditions.length; ++i)
+                            $root.graft.store.v1.Condition.encode(message.conditions[i], writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.writes != null && message.writes.length)
+                        for (let i = 0; i < message.writes.length; ++i)
+                            $root.graft.store.v1.Write.encode(message.writes[i], writer.uint32(/* id 2, wireType 2 =*/18).fork(), _depth + 1).ldelim();
+                    if (message.lease != null && $Object.hasOwnProperty.call(message, "lease"))
+                        $root.graft.store.v1.LeaseRef.encode(message.lease, writer.uint32(/* id 3, wireType 2 =*/26).fork(), _depth + 1).ldelim();
+                    if (message.fence != null && $Object.hasOwnProperty.call(message, "fence"))
+                        $root.graft.store.v1.Fence.encode(message.fence, writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Transaction message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Transaction
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Transaction & graft.store.v1.Transaction.$Shape} Transaction
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Transaction.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Transaction();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.conditions && message.conditions.length))
+                                    message.conditions = [];
+                                message.conditions.push($root.graft.store.v1.Condition.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.writes && message.writes.length))
+                                    message.writes = [];
+                                message.writes.push($root.graft.store.v1.Write.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                message.lease = $root.graft.store.v1.LeaseRef.decode(reader, reader.size(), $undefined, _depth + 1, message.lease);
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                message.fence = $root.graft.store.v1.Fence.decode(reader, reader.size(), $undefined, _depth + 1, message.fence);
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Transaction;
+            })();
+
+            v1.Condition = (function() {
+
+                /**
+                 * Properties of a Condition.
+                 * @typedef {Object} graft.store.v1.Condition.$Properties
+                 * @property {string|null} [key] Condition key
+                 * @property {graft.store.v1.Condition.Kind|null} [kind] Condition kind
+                 * @property {number|null} [revision] Condition revision
+                 * @property {Uint8Array|null} [value] Condition value
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Condition.
+                 * @memberof graft.store.v1
+                 * @interface ICondition
+                 * @augments graft.store.v1.Condition.$Properties
+                 * @deprecated Use graft.store.v1.Condition.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Condition.
+                 * @typedef {graft.store.v1.Condition.$Properties} graft.store.v1.Condition.$Shape
+                 */
+
+                /**
+                 * Constructs a new Condition.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Condition.
+                 * @constructor
+                 * @param {graft.store.v1.Condition.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Condition = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Condition key.
+                 * @member {string} key
+                 * @memberof graft.store.v1.Condition
+                 * @instance
+                 */
+                Condition.prototype.key = "";
+
+                /**
+                 * Condition kind.
+                 * @member {graft.store.v1.Condition.Kind} kind
+                 * @memberof graft.store.v1.Condition
+                 * @instance
+                 */
+                Condition.prototype.kind = 0;
+
+                /**
+                 * Condition revision.
+                 * @member {number} revision
+                 * @memberof graft.store.v1.Condition
+                 * @instance
+                 */
+                Condition.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Condition value.
+                 * @member {Uint8Array} value
+                 * @memberof graft.store.v1.Condition
+                 * @instance
+                 */
+                Condition.prototype.value = $util.newBuffer([]);
+
+                /**
+                 * Creates a new Condition instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Condition
+                 * @static
+                 * @param {graft.store.v1.Condition.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Condition} Condition instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Condition.$Shape): graft.store.v1.Condition & graft.store.v1.Condition.$Shape;
+                 *   (properties?: graft.store.v1.Condition.$Properties): graft.store.v1.Condition;
+                 * }}
+                 */
+                Condition.create = function(properties) {
+                    return new Condition(properties);
+                };
+
+                /**
+                 * Encodes the specified Condition message. Does not implicitly {@link graft.store.v1.Condition.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Condition
+                 * @static
+                 * @param {graft.store.v1.Condition.$Properties} message Condition message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Condition.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.key);
+                    if (message.kind != null && $Object.hasOwnProperty.call(message, "kind") && message.kind !== 0)
+                        writer.uint32(/* id 2, wireType 0 =*/16).int32(message.kind);
+                    if (message.revision != null && $Object.hasOwnProperty.call(message, "revision") && (typeof message.revision === "object" ? message.revision.low || message.revision.high : message.revision !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.revision);
+                    if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
+                        writer.uint32(/* id 4, wireType 2 =*/34).bytes(message.value);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Condition message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Condition
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Condition & graft.store.v1.Condition.$Shape} Condition
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Condition.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Condition();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.key = value;
+                                else
+                                    delete message.key;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.kind = value;
+                                else
+                                    delete message.kind;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.revision = value;
+                                else
+                                    delete message.revision;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.bytes()).length)
+                                    message.value = value;
+                                else
+                                    delete message.value;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                /**
+                 * Kind enum.
+                 * @name graft.store.v1.Condition.Kind
+                 * @enum {number}
+                 * @property {number} KIND_UNSPECIFIED=0 KIND_UNSPECIFIED value
+                 * @property {number} ABSENT=1 ABSENT value
+                 * @property {number} REVISION=2 REVISION value
+                 * @property {number} VALUE=3 VALUE value
+                 */
+                Condition.Kind = (function() {
+                    const valuesById = $Object.create(null), values = $Object.create(valuesById);
+                    values[valuesById[0] = "KIND_UNSPECIFIED"] = 0;
+                    values[valuesById[1] = "ABSENT"] = 1;
+                    values[valuesById[2] = "REVISION"] = 2;
+                    values[valuesById[3] = "VALUE"] = 3;
+                    return values;
+                })();
+
+                return Condition;
+            })();
+
+            v1.Write = (function() {
+
+                /**
+                 * Properties of a Write.
+                 * @typedef {Object} graft.store.v1.Write.$Properties
+                 * @property {string|null} [key] Write key
+                 * @property {boolean|null} [remove] Write remove
+                 * @property {Uint8Array|null} [value] Write value
+                 * @property {number|null} [ttlMs] Write ttlMs
+                 * @property {boolean|null} [ephemeral] Write ephemeral
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Write.
+                 * @memberof graft.store.v1
+                 * @interface IWrite
+                 * @augments graft.store.v1.Write.$Properties
+                 * @deprecated Use graft.store.v1.Write.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Write.
+                 * @typedef {graft.store.v1.Write.$Properties} graft.store.v1.Write.$Shape
+                 */
+
+                /**
+                 * Constructs a new Write.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Write.
+                 * @constructor
+                 * @param {graft.store.v1.Write.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Write = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Write key.
+                 * @member {string} key
+                 * @memberof graft.store.v1.Write
+                 * @instance
+                 */
+                Write.prototype.key = "";
+
+                /**
+                 * Write remove.
+                 * @member {boolean} remove
+                 * @memberof graft.store.v1.Write
+                 * @instance
+                 */
+                Write.prototype.remove = false;
+
+                /**
+                 * Write value.
+                 * @member {Uint8Array} value
+                 * @memberof graft.store.v1.Write
+                 * @instance
+                 */
+                Write.prototype.value = $util.newBuffer([]);
+
+                /**
+                 * Write ttlMs.
+                 * @member {number} ttlMs
+                 * @memberof graft.store.v1.Write
+                 * @instance
+                 */
+                Write.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Write ephemeral.
+                 * @member {boolean} ephemeral
+                 * @memberof graft.store.v1.Write
+                 * @instance
+                 */
+                Write.prototype.ephemeral = false;
+
+                /**
+                 * Creates a new Write instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Write
+                 * @static
+                 * @param {graft.store.v1.Write.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Write} Write instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Write.$Shape): graft.store.v1.Write & graft.store.v1.Write.$Shape;
+                 *   (properties?: graft.store.v1.Write.$Properties): graft.store.v1.Write;
+                 * }}
+                 */
+                Write.create = function(properties) {
+                    return new Write(properties);
+                };
+
+                /**
+                 * Encodes the specified Write message. Does not implicitly {@link graft.store.v1.Write.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Write
+                 * @static
+                 * @param {graft.store.v1.Write.$Properties} message Write message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Write.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.key);
+                    if (message.remove != null && $Object.hasOwnProperty.call(message, "remove") && message.remove !== false)
+                        writer.uint32(/* id 2, wireType 0 =*/16).bool(message.remove);
+                    if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
+                        writer.uint32(/* id 3, wireType 2 =*/26).bytes(message.value);
+                    if (message.ttlMs != null && $Object.hasOwnProperty.call(message, "ttlMs") && (typeof message.ttlMs === "object" ? message.ttlMs.low || message.ttlMs.high : message.ttlMs !== 0))
+                        writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.ttlMs);
+                    if (message.ephemeral != null && $Object.hasOwnProperty.call(message, "ephemeral") && message.ephemeral !== false)
+                        writer.uint32(/* id 5, wireType 0 =*/40).bool(message.ephemeral);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Write message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Write
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Write & graft.store.v1.Write.$Shape} Write
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Write.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Write();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.key = value;
+                                else
+                                    delete message.key;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.remove = value;
+                                else
+                                    delete message.remove;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.bytes()).length)
+                                    message.value = value;
+                                else
+                                    delete message.value;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.ttlMs = value;
+                                else
+                                    delete message.ttlMs;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.ephemeral = value;
+                                else
+                                    delete message.ephemeral;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Write;
+            })();
+
+            v1.Fence = (function() {
+
+                /**
+                 * Properties of a Fence.
+                 * @typedef {Object} graft.store.v1.Fence.$Properties
+                 * @property {string|null} [leaseId] Fence leaseId
+                 * @property {number|null} [claim] Fence claim
+                 * @property {number|null} [token] Fence token
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Fence.
+                 * @memberof graft.store.v1
+                 * @interface IFence
+                 * @augments graft.store.v1.Fence.$Properties
+                 * @deprecated Use graft.store.v1.Fence.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Fence.
+                 * @typedef {graft.store.v1.Fence.$Properties} graft.store.v1.Fence.$Shape
+                 */
+
+                /**
+                 * Constructs a new Fence.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Fence.
+                 * @constructor
+                 * @param {graft.store.v1.Fence.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Fence = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Fence leaseId.
+                 * @member {string} leaseId
+                 * @memberof graft.store.v1.Fence
+                 * @instance
+                 */
+                Fence.prototype.leaseId = "";
+
+                /**
+                 * Fence claim.
+                 * @member {number} claim
+                 * @memberof graft.store.v1.Fence
+                 * @instance
+                 */
+                Fence.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Fence token.
+                 * @member {number} token
+                 * @memberof graft.store.v1.Fence
+                 * @instance
+                 */
+                Fence.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new Fence instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Fence
+                 * @static
+                 * @param {graft.store.v1.Fence.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Fence} Fence instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Fence.$Shape): graft.store.v1.Fence & graft.store.v1.Fence.$Shape;
+                 *   (properties?: graft.store.v1.Fence.$Properties): graft.store.v1.Fence;
+                 * }}
+                 */
+                Fence.create = function(properties) {
+                    return new Fence(properties);
+                };
+
+                /**
+                 * Encodes the specified Fence message. Does not implicitly {@link graft.store.v1.Fence.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Fence
+                 * @static
+                 * @param {graft.store.v1.Fence.$Properties} message Fence message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Fence.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.leaseId != null && $Object.hasOwnProperty.call(message, "leaseId") && message.leaseId !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.leaseId);
+                    if (message.claim != null && $Object.hasOwnProperty.call(message, "claim") && (typeof message.claim === "object" ? message.claim.low || message.claim.high : message.claim !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.claim);
+                    if (message.token != null && $Object.hasOwnProperty.call(message, "token") && (typeof message.token === "object" ? message.token.low || message.token.high : message.token !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.token);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Fence message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Fence
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Fence & graft.store.v1.Fence.$Shape} Fence
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Fence.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Fence();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.leaseId = value;
+                                else
+                                    delete message.leaseId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.claim = value;
+                                else
+                                    delete message.claim;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.token = value;
+                                else
+                                    delete message.token;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Fence;
+            })();
+
+            v1.TransactionResult = (function() {
+
+                /**
+                 * Properties of a TransactionResult.
+                 * @typedef {Object} graft.store.v1.TransactionResult.$Properties
+                 * @property {boolean|null} [done] TransactionResult done
+                 * @property {number|null} [revision] TransactionResult revision
+                 * @property {Array.<number>|null} [previous] TransactionResult previous
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a TransactionResult.
+                 * @memberof graft.store.v1
+                 * @interface ITransactionResult
+                 * @augments graft.store.v1.TransactionResult.$Properties
+                 * @deprecated Use graft.store.v1.TransactionResult.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a TransactionResult.
+                 * @typedef {graft.store.v1.TransactionResult.$Properties} graft.store.v1.TransactionResult.$Shape
+                 */
+
+                /**
+                 * Constructs a new TransactionResult.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a TransactionResult.
+                 * @constructor
+                 * @param {graft.store.v1.TransactionResult.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const TransactionResult = function (properties) {
+                    this.previous = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * TransactionResult done.
+                 * @member {boolean} done
+                 * @memberof graft.store.v1.TransactionResult
+                 * @instance
+                 */
+                TransactionResult.prototype.done = false;
+
+                /**
+                 * TransactionResult revision.
+                 * @member {number} revision
+                 * @memberof graft.store.v1.TransactionResult
+                 * @instance
+                 */
+                TransactionResult.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * TransactionResult previous.
+                 * @member {Array.<number>} previous
+                 * @memberof graft.store.v1.TransactionResult
+                 * @instance
+                 */
+                TransactionResult.prototype.previous = $util.emptyArray;
+
+                /**
+                 * Creates a new TransactionResult instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.TransactionResult
+                 * @static
+                 * @param {graft.store.v1.TransactionResult.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.TransactionResult} TransactionResult instance
+                 * @type {{
+                 *   (properties: graft.store.v1.TransactionResult.$Shape): graft.store.v1.TransactionResult & graft.store.v1.TransactionResult.$Shape;
+                 *   (properties?: graft.store.v1.TransactionResult.$Properties): graft.store.v1.TransactionResult;
+                 * }}
+                 */
+                TransactionResult.create = function(properties) {
+                    return new TransactionResult(properties);
+                };
+
+                /**
+                 * Encodes the specified TransactionResult message. Does not implicitly {@link graft.store.v1.TransactionResult.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.TransactionResult
+                 * @static
+                 * @param {graft.store.v1.TransactionResult.$Properties} message TransactionResult message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                TransactionResult.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.done != null && $Object.hasOwnProperty.call(message, "done") && message.done !== false)
+                        writer.uint32(/* id 1, wireType 0 =*/8).bool(message.done);
+                    if (message.revision != null && $Object.hasOwnProperty.call(message, "revision") && (typeof message.revision === "object" ? message.revision.low || message.revision.high : message.revision !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.revision);
+                    if (message.previous != null && message.previous.length)
+                        writer.uint32(/* id 3, wireType 2 =*/26).uint64s(message.previous);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a TransactionResult message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.TransactionResult
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.TransactionResult & graft.store.v1.TransactionResult.$Shape} TransactionResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                TransactionResult.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.TransactionResult();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.done = value;
+                                else
+                                    delete message.done;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.revision = value;
+                                else
+                                    delete message.revision;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType === 2) {
+                                    if (!(message.previous && message.previous.length))
+                                        message.previous = [];
+                                    reader.uint64s(message.previous);
+                                    continue;
+                                }
+                                if (wireType !== 0)
+                                    break;
+                                if (!(message.previous && message.previous.length))
+                                    message.previous = [];
+                                message.previous.push(reader.uint64());
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return TransactionResult;
+            })();
+
+            v1.GrantLease = (function() {
+
+                /**
+                 * Properties of a GrantLease.
+                 * @typedef {Object} graft.store.v1.GrantLease.$Properties
+                 * @property {string|null} [id] GrantLease id
+                 * @property {number|null} [ttlMs] GrantLease ttlMs
+                 * @property {string|null} [client] GrantLease client
+                 * @property {string|null} [presence] GrantLease presence
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a GrantLease.
+                 * @memberof graft.store.v1
+                 * @interface IGrantLease
+                 * @augments graft.store.v1.GrantLease.$Properties
+                 * @deprecated Use graft.store.v1.GrantLease.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a GrantLease.
+                 * @typedef {graft.store.v1.GrantLease.$Properties} graft.store.v1.GrantLease.$Shape
+                 */
+
+                /**
+                 * Constructs a new GrantLease.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a GrantLease.
+                 * @constructor
+                 * @param {graft.store.v1.GrantLease.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const GrantLease = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * GrantLease id.
+                 * @member {string} id
+                 * @memberof graft.store.v1.GrantLease
+                 * @instance
+                 */
+                GrantLease.prototype.id = "";
+
+                /**
+                 * GrantLease ttlMs.
+                 * @member {number} ttlMs
+                 * @memberof graft.store.v1.GrantLease
+                 * @instance
+                 */
+                GrantLease.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * GrantLease client.
+                 * @member {string} client
+                 * @memberof graft.store.v1.GrantLease
+                 * @instance
+                 */
+                GrantLease.prototype.client = "";
+
+                /**
+                 * GrantLease presence.
+                 * @member {string} presence
+                 * @memberof graft.store.v1.GrantLease
+                 * @instance
+                 */
+                GrantLease.prototype.presence = "";
+
+                /**
+                 * Creates a new GrantLease instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.GrantLease
+                 * @static
+                 * @param {graft.store.v1.GrantLease.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.GrantLease} GrantLease instance
+                 * @type {{
+                 *   (properties: graft.store.v1.GrantLease.$Shape): graft.store.v1.GrantLease & graft.store.v1.GrantLease.$Shape;
+                 *   (properties?: graft.store.v1.GrantLease.$Properties): graft.store.v1.GrantLease;
+                 * }}
+                 */
+                GrantLease.create = function(properties) {
+                    return new GrantLease(properties);
+                };
+
+                /**
+                 * Encodes the specified GrantLease message. Does not implicitly {@link graft.store.v1.GrantLease.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.GrantLease
+                 * @static
+                 * @param {graft.store.v1.GrantLease.$Properties} message GrantLease message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                GrantLease.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.id != null && $Object.hasOwnProperty.call(message, "id") && message.id !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.id);
+                    if (message.ttlMs != null && $Object.hasOwnProperty.call(message, "ttlMs") && (typeof message.ttlMs === "object" ? message.ttlMs.low || message.ttlMs.high : message.ttlMs !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.ttlMs);
+                    if (message.client != null && $Object.hasOwnProperty.call(message, "client") && message.client !== "")
+                        writer.uint32(/* id 3, wireType 2 =*/26).string(message.client);
+                    if (message.presence != null && $Object.hasOwnProperty.call(message, "presence") && message.presence !== "")
+                        writer.uint32(/* id 4, wireType 2 =*/34).string(message.presence);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a GrantLease message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.GrantLease
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.GrantLease & graft.store.v1.GrantLease.$Shape} GrantLease
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                GrantLease.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.GrantLease();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.id = value;
+                                else
+                                    delete message.id;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.ttlMs = value;
+                                else
+                                    delete message.ttlMs;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.client = value;
+                                else
+                                    delete message.client;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.presence = value;
+                                else
+                                    delete message.presence;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return GrantLease;
+            })();
+
+            v1.RevokeLease = (function() {
+
+                /**
+                 * Properties of a RevokeLease.
+                 * @typedef {Object} graft.store.v1.RevokeLease.$Properties
+                 * @property {string|null} [id] RevokeLease id
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a RevokeLease.
+                 * @memberof graft.store.v1
+                 * @interface IRevokeLease
+                 * @augments graft.store.v1.RevokeLease.$Properties
+                 * @deprecated Use graft.store.v1.RevokeLease.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a RevokeLease.
+                 * @typedef {graft.store.v1.RevokeLease.$Properties} graft.store.v1.RevokeLease.$Shape
+                 */
+
+                /**
+                 * Constructs a new RevokeLease.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a RevokeLease.
+                 * @constructor
+                 * @param {graft.store.v1.RevokeLease.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const RevokeLease = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * RevokeLease id.
+                 * @member {string} id
+                 * @memberof graft.store.v1.RevokeLease
+                 * @instance
+                 */
+                RevokeLease.prototype.id = "";
+
+                /**
+                 * Creates a new RevokeLease instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.RevokeLease
+                 * @static
+                 * @param {graft.store.v1.RevokeLease.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.RevokeLease} RevokeLease instance
+                 * @type {{
+                 *   (properties: graft.store.v1.RevokeLease.$Shape): graft.store.v1.RevokeLease & graft.store.v1.RevokeLease.$Shape;
+                 *   (properties?: graft.store.v1.RevokeLease.$Properties): graft.store.v1.RevokeLease;
+                 * }}
+                 */
+                RevokeLease.create = function(properties) {
+                    return new RevokeLease(properties);
+                };
+
+                /**
+                 * Encodes the specified RevokeLease message. Does not implicitly {@link graft.store.v1.RevokeLease.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.RevokeLease
+                 * @static
+                 * @param {graft.store.v1.RevokeLease.$Properties} message RevokeLease message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                RevokeLease.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.id != null && $Object.hasOwnProperty.call(message, "id") && message.id !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.id);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a RevokeLease message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.RevokeLease
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.RevokeLease & graft.store.v1.RevokeLease.$Shape} RevokeLease
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                RevokeLease.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.RevokeLease();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.id = value;
+                                else
+                                    delete message.id;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return RevokeLease;
+            })();
+
+            v1.LeaseRef = (function() {
+
+                /**
+                 * Properties of a LeaseRef.
+                 * @typedef {Object} graft.store.v1.LeaseRef.$Properties
+                 * @property {string|null} [id] LeaseRef id
+                 * @property {number|null} [version] LeaseRef version
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a LeaseRef.
+                 * @memberof graft.store.v1
+                 * @interface ILeaseRef
+                 * @augments graft.store.v1.LeaseRef.$Properties
+                 * @deprecated Use graft.store.v1.LeaseRef.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a LeaseRef.
+                 * @typedef {graft.store.v1.LeaseRef.$Properties} graft.store.v1.LeaseRef.$Shape
+                 */
+
+                /**
+                 * Constructs a new LeaseRef.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a LeaseRef.
+                 * @constructor
+                 * @param {graft.store.v1.LeaseRef.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const LeaseRef = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * LeaseRef id.
+                 * @member {string} id
+                 * @memberof graft.store.v1.LeaseRef
+                 * @instance
+                 */
+                LeaseRef.prototype.id = "";
+
+                /**
+                 * LeaseRef version.
+                 * @member {number} version
+                 * @memberof graft.store.v1.LeaseRef
+                 * @instance
+                 */
+                LeaseRef.prototype.version = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new LeaseRef instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.LeaseRef
+                 * @static
+                 * @param {graft.store.v1.LeaseRef.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.LeaseRef} LeaseRef instance
+                 * @type {{
+                 *   (properties: graft.store.v1.LeaseRef.$Shape): graft.store.v1.LeaseRef & graft.store.v1.LeaseRef.$Shape;
+                 *   (properties?: graft.store.v1.LeaseRef.$Properties): graft.store.v1.LeaseRef;
+                 * }}
+                 */
+                LeaseRef.create = function(properties) {
+                    return new LeaseRef(properties);
+                };
+
+                /**
+                 * Encodes the specified LeaseRef message. Does not implicitly {@link graft.store.v1.LeaseRef.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.LeaseRef
+                 * @static
+                 * @param {graft.store.v1.LeaseRef.$Properties} message LeaseRef message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                LeaseRef.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.id != null && $Object.hasOwnProperty.call(message, "id") && message.id !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.id);
+                    if (message.version != null && $Object.hasOwnProperty.call(message, "version") && (typeof message.version === "object" ? message.version.low || message.version.high : message.version !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.version);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a LeaseRef message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.LeaseRef
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.LeaseRef & graft.store.v1.LeaseRef.$Shape} LeaseRef
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                LeaseRef.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.LeaseRef();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.id = value;
+                                else
+                                    delete message.id;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.version = value;
+                                else
+                                    delete message.version;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return LeaseRef;
+            })();
+
+            v1.RenewLease = (function() {
+
+                /**
+                 * Properties of a RenewLease.
+                 * @typedef {Object} graft.store.v1.RenewLease.$Properties
+                 * @property {graft.store.v1.LeaseRef.$Properties|null} [lease] RenewLease lease
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a RenewLease.
+                 * @memberof graft.store.v1
+                 * @interface IRenewLease
+                 * @augments graft.store.v1.RenewLease.$Properties
+                 * @deprecated Use graft.store.v1.RenewLease.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a RenewLease.
+                 * @typedef {graft.store.v1.RenewLease.$Properties} graft.store.v1.RenewLease.$Shape
+                 */
+
+                /**
+                 * Constructs a new RenewLease.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a RenewLease.
+                 * @constructor
+                 * @param {graft.store.v1.RenewLease.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const RenewLease = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * RenewLease lease.
+                 * @member {graft.store.v1.LeaseRef.$Properties|null|undefined} lease
+                 * @memberof graft.store.v1.RenewLease
+                 * @instance
+                 */
+                RenewLease.prototype.lease = null;
+
+                /**
+                 * Creates a new RenewLease instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.RenewLease
+                 * @static
+                 * @param {graft.store.v1.RenewLease.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.RenewLease} RenewLease instance
+                 * @type {{
+                 *   (properties: graft.store.v1.RenewLease.$Shape): graft.store.v1.RenewLease & graft.store.v1.RenewLease.$Shape;
+                 *   (properties?: graft.store.v1.RenewLease.$Properties): graft.store.v1.RenewLease;
+                 * }}
+                 */
+                RenewLease.create = function(properties) {
+                    return new RenewLease(properties);
+                };
+
+                /**
+                 * Encodes the specified RenewLease message. Does not implicitly {@link graft.store.v1.RenewLease.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.RenewLease
+                 * @static
+                 * @param {graft.store.v1.RenewLease.$Properties} message RenewLease message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                RenewLease.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.lease != null && $Object.hasOwnProperty.call(message, "lease"))
+                        $root.graft.store.v1.LeaseRef.encode(message.lease, writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a RenewLease message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.RenewLease
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.RenewLease & graft.store.v1.RenewLease.$Shape} RenewLease
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                RenewLease.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.RenewLease();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                message.lease = $root.graft.store.v1.LeaseRef.decode(reader, reader.size(), $undefined, _depth + 1, message.lease);
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return RenewLease;
+            })();
+
+            /**
+             * LockKind enum.
+             * @name graft.store.v1.LockKind
+             * @enum {number}
+             * @property {number} LOCK=0 LOCK value
+             * @property {number} ELECTION=1 ELECTION value
+             * @property {number} ONCE=2 ONCE value
+             */
+            v1.LockKind = (function() {
+                const valuesById = $Object.create(null), values = $Object.create(valuesById);
+                values[valuesById[0] = "LOCK"] = 0;
+                values[valuesById[1] = "ELECTION"] = 1;
+                values[valuesById[2] = "ONCE"] = 2;
+                return values;
+            })();
+
+            v1.Acquire = (function() {
+
+                /**
+                 * Properties of an Acquire.
+                 * @typedef {Object} graft.store.v1.Acquire.$Properties
+                 * @property {graft.store.v1.LeaseRef.$Properties|null} [lease] Acquire lease
+                 * @property {number|null} [claim] Acquire claim
+                 * @property {graft.store.v1.LockKind|null} [kind] Acquire kind
+                 * @property {string|null} [name] Acquire name
+                 * @property {number|null} [limit] Acquire limit
+                 * @property {boolean|null} [ifAvailable] Acquire ifAvailable
+                 * @property {Uint8Array|null} [value] Acquire value
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of an Acquire.
+                 * @memberof graft.store.v1
+                 * @interface IAcquire
+                 * @augments graft.store.v1.Acquire.$Properties
+                 * @deprecated Use graft.store.v1.Acquire.$Properties instead.
+                 */
+
+                /**
+                 * Shape of an Acquire.
+                 * @typedef {graft.store.v1.Acquire.$Properties} graft.store.v1.Acquire.$Shape
+                 */
+
+                /**
+                 * Constructs a new Acquire.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents an Acquire.
+                 * @constructor
+                 * @param {graft.store.v1.Acquire.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Acquire = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Acquire lease.
+                 * @member {graft.store.v1.LeaseRef.$Properties|null|undefined} lease
+                 * @memberof graft.store.v1.Acquire
+                 * @instance
+                 */
+                Acquire.prototype.lease = null;
+
+                /**
+                 * Acquire claim.
+                 * @member {number} claim
+                 * @memberof graft.store.v1.Acquire
+                 * @instance
+                 */
+                Acquire.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Acquire kind.
+                 * @member {graft.store.v1.LockKind} kind
+                 * @memberof graft.store.v1.Acquire
+                 * @instance
+                 */
+                Acquire.prototype.kind = 0;
+
+                /**
+                 * Acquire name.
+                 * @member {string} name
+                 * @memberof graft.store.v1.Acquire
+                 * @instance
+                 */
+                Acquire.prototype.name = "";
+
+                /**
+                 * Acquire limit.
+                 * @member {number} limit
+                 * @memberof graft.store.v1.Acquire
+                 * @instance
+                 */
+                Acquire.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Acquire ifAvailable.
+                 * @member {boolean} ifAvailable
+                 * @memberof graft.store.v1.Acquire
+                 * @instance
+                 */
+                Acquire.prototype.ifAvailable = false;
+
+                /**
+                 * Acquire value.
+                 * @member {Uint8Array} value
+                 * @memberof graft.store.v1.Acquire
+                 * @instance
+                 */
+                Acquire.prototype.value = $util.newBuffer([]);
+
+                /**
+                 * Creates a new Acquire instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Acquire
+                 * @static
+                 * @param {graft.store.v1.Acquire.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Acquire} Acquire instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Acquire.$Shape): graft.store.v1.Acquire & graft.store.v1.Acquire.$Shape;
+                 *   (properties?: graft.store.v1.Acquire.$Properties): graft.store.v1.Acquire;
+                 * }}
+                 */
+                Acquire.create = function(properties) {
+                    return new Acquire(properties);
+                };
+
+                /**
+                 * Encodes the specified Acquire message. Does not implicitly {@link graft.store.v1.Acquire.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Acquire
+                 * @static
+                 * @param {graft.store.v1.Acquire.$Properties} message Acquire message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Acquire.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.lease != null && $Object.hasOwnProperty.call(message, "lease"))
+                        $root.graft.store.v1.LeaseRef.encode(message.lease, writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.claim != null && $Object.hasOwnProperty.call(message, "claim") && (typeof message.claim === "object" ? message.claim.low || message.claim.high : message.claim !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.claim);
+                    if (message.kind != null && $Object.hasOwnProperty.call(message, "kind") && message.kind !== 0)
+                        writer.uint32(/* id 3, wireType 0 =*/24).int32(message.kind);
+                    if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
+                        writer.uint32(/* id 4, wireType 2 =*/34).string(message.name);
+                    if (message.limit != null && $Object.hasOwnProperty.call(message, "limit") && (typeof message.limit === "object" ? message.limit.low || message.limit.high : message.limit !== 0))
+                        writer.uint32(/* id 5, wireType 0 =*/40).uint64(message.limit);
+                    if (message.ifAvailable != null && $Object.hasOwnProperty.call(message, "ifAvailable") && message.ifAvailable !== false)
+                        writer.uint32(/* id 6, wireType 0 =*/48).bool(message.ifAvailable);
+                    if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
+                        writer.uint32(/* id 7, wireType 2 =*/58).bytes(message.value);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes an Acquire message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Acquire
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Acquire & graft.store.v1.Acquire.$Shape} Acquire
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Acquire.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Acquire();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                message.lease = $root.graft.store.v1.LeaseRef.decode(reader, reader.size(), $undefined, _depth + 1, message.lease);
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.claim = value;
+                                else
+                                    delete message.claim;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.kind = value;
+                                else
+                                    delete message.kind;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.name = value;
+                                else
+                                    delete message.name;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.limit = value;
+                                else
+                                    delete message.limit;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.ifAvailable = value;
+                                else
+                                    delete message.ifAvailable;
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.bytes()).length)
+                                    message.value = value;
+                                else
+                                    delete message.value;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Acquire;
+            })();
+
+            v1.Release = (function() {
+
+                /**
+                 * Properties of a Release.
+                 * @typedef {Object} graft.store.v1.Release.$Properties
+                 * @property {graft.store.v1.LeaseRef.$Properties|null} [lease] Release lease
+                 * @property {number|null} [claim] Release claim
+                 * @property {number|null} [keepMs] Release keepMs
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Release.
+                 * @memberof graft.store.v1
+                 * @interface IRelease
+                 * @augments graft.store.v1.Release.$Properties
+                 * @deprecated Use graft.store.v1.Release.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Release.
+                 * @typedef {graft.store.v1.Release.$Properties} graft.store.v1.Release.$Shape
+                 */
+
+                /**
+                 * Constructs a new Release.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Release.
+                 * @constructor
+                 * @param {graft.store.v1.Release.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Release = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Release lease.
+                 * @member {graft.store.v1.LeaseRef.$Properties|null|undefined} lease
+                 * @memberof graft.store.v1.Release
+                 * @instance
+                 */
+                Release.prototype.lease = null;
+
+                /**
+                 * Release claim.
+                 * @member {number} claim
+                 * @memberof graft.store.v1.Release
+                 * @instance
+                 */
+                Release.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Release keepMs.
+                 * @member {number} keepMs
+                 * @memberof graft.store.v1.Release
+                 * @instance
+                 */
+                Release.prototype.keepMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new Release instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Release
+                 * @static
+                 * @param {graft.store.v1.Release.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Release} Release instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Release.$Shape): graft.store.v1.Release & graft.store.v1.Release.$Shape;
+                 *   (properties?: graft.store.v1.Release.$Properties): graft.store.v1.Release;
+                 * }}
+                 */
+                Release.create = function(properties) {
+                    return new Release(properties);
+                };
+
+                /**
+                 * Encodes the specified Release message. Does not implicitly {@link graft.store.v1.Release.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Release
+                 * @static
+                 * @param {graft.store.v1.Release.$Properties} message Release message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Release.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.lease != null && $Object.hasOwnProperty.call(message, "lease"))
+                        $root.graft.store.v1.LeaseRef.encode(message.lease, writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.claim != null && $Object.hasOwnProperty.call(message, "claim") && (typeof message.claim === "object" ? message.claim.low || message.claim.high : message.claim !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.claim);
+                    if (message.keepMs != null && $Object.hasOwnProperty.call(message, "keepMs") && (typeof message.keepMs === "object" ? message.keepMs.low || message.keepMs.high : message.keepMs !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.keepMs);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Release message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Release
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Release & graft.store.v1.Release.$Shape} Release
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Release.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Release();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                message.lease = $root.graft.store.v1.LeaseRef.decode(reader, reader.size(), $undefined, _depth + 1, message.lease);
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.claim = value;
+                                else
+                                    delete message.claim;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.keepMs = value;
+                                else
+                                    delete message.keepMs;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Release;
+            })();
+
+            v1.AwaitClaim = (function() {
+
+                /**
+                 * Properties of an AwaitClaim.
+                 * @typedef {Object} graft.store.v1.AwaitClaim.$Properties
+                 * @property {string|null} [leaseId] AwaitClaim leaseId
+                 * @property {number|null} [claim] AwaitClaim claim
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of an AwaitClaim.
+                 * @memberof graft.store.v1
+                 * @interface IAwaitClaim
+                 * @augments graft.store.v1.AwaitClaim.$Properties
+                 * @deprecated Use graft.store.v1.AwaitClaim.$Properties instead.
+                 */
+
+                /**
+                 * Shape of an AwaitClaim.
+                 * @typedef {graft.store.v1.AwaitClaim.$Properties} graft.store.v1.AwaitClaim.$Shape
+                 */
+
+                /**
+                 * Constructs a new AwaitClaim.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents an AwaitClaim.
+                 * @constructor
+                 * @param {graft.store.v1.AwaitClaim.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const AwaitClaim = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * AwaitClaim leaseId.
+                 * @member {string} leaseId
+                 * @memberof graft.store.v1.AwaitClaim
+                 * @instance
+                 */
+                AwaitClaim.prototype.leaseId = "";
+
+                /**
+                 * AwaitClaim claim.
+                 * @member {number} claim
+                 * @memberof graft.store.v1.AwaitClaim
+                 * @instance
+                 */
+                AwaitClaim.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new AwaitClaim instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.AwaitClaim
+                 * @static
+                 * @param {graft.store.v1.AwaitClaim.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.AwaitClaim} AwaitClaim instance
+                 * @type {{
+                 *   (properties: graft.store.v1.AwaitClaim.$Shape): graft.store.v1.AwaitClaim & graft.store.v1.AwaitClaim.$Shape;
+                 *   (properties?: graft.store.v1.AwaitClaim.$Properties): graft.store.v1.AwaitClaim;
+                 * }}
+                 */
+                AwaitClaim.create = function(properties) {
+                    return new AwaitClaim(properties);
+                };
+
+                /**
+                 * Encodes the specified AwaitClaim message. Does not implicitly {@link graft.store.v1.AwaitClaim.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.AwaitClaim
+                 * @static
+                 * @param {graft.store.v1.AwaitClaim.$Properties} message AwaitClaim message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                AwaitClaim.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.leaseId != null && $Object.hasOwnProperty.call(message, "leaseId") && message.leaseId !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.leaseId);
+                    if (message.claim != null && $Object.hasOwnProperty.call(message, "claim") && (typeof message.claim === "object" ? message.claim.low || message.claim.high : message.claim !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.claim);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes an AwaitClaim message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.AwaitClaim
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.AwaitClaim & graft.store.v1.AwaitClaim.$Shape} AwaitClaim
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                AwaitClaim.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.AwaitClaim();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.leaseId = value;
+                                else
+                                    delete message.leaseId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.claim = value;
+                                else
+                                    delete message.claim;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return AwaitClaim;
+            })();
+
+            v1.ClaimStatus = (function() {
+
+                /**
+                 * Properties of a ClaimStatus.
+                 * @typedef {Object} graft.store.v1.ClaimStatus.$Properties
+                 * @property {graft.store.v1.ClaimStatus.State|null} [state] ClaimStatus state
+                 * @property {number|null} [token] ClaimStatus token
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a ClaimStatus.
+                 * @memberof graft.store.v1
+                 * @interface IClaimStatus
+                 * @augments graft.store.v1.ClaimStatus.$Properties
+                 * @deprecated Use graft.store.v1.ClaimStatus.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a ClaimStatus.
+                 * @typedef {graft.store.v1.ClaimStatus.$Properties} graft.store.v1.ClaimStatus.$Shape
+                 */
+
+                /**
+                 * Constructs a new ClaimStatus.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a ClaimStatus.
+                 * @constructor
+                 * @param {graft.store.v1.ClaimStatus.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const ClaimStatus = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * ClaimStatus state.
+                 * @member {graft.store.v1.ClaimStatus.State} state
+                 * @memberof graft.store.v1.ClaimStatus
+                 * @instance
+                 */
+                ClaimStatus.prototype.state = 0;
+
+                /**
+                 * ClaimStatus token.
+                 * @member {number} token
+                 * @memberof graft.store.v1.ClaimStatus
+                 * @instance
+                 */
+                ClaimStatus.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new ClaimStatus instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.ClaimStatus
+                 * @static
+                 * @param {graft.store.v1.ClaimStatus.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.ClaimStatus} ClaimStatus instance
+                 * @type {{
+                 *   (properties: graft.store.v1.ClaimStatus.$Shape): graft.store.v1.ClaimStatus & graft.store.v1.ClaimStatus.$Shape;
+                 *   (properties?: graft.store.v1.ClaimStatus.$Properties): graft.store.v1.ClaimStatus;
+                 * }}
+                 */
+                ClaimStatus.create = function(properties) {
+                    return new ClaimStatus(properties);
+                };
+
+                /**
+                 * Encodes the specified ClaimStatus message. Does not implicitly {@link graft.store.v1.ClaimStatus.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.ClaimStatus
+                 * @static
+                 * @param {graft.store.v1.ClaimStatus.$Properties} message ClaimStatus message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                ClaimStatus.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.state != null && $Object.hasOwnProperty.call(message, "state") && message.state !== 0)
+                        writer.uint32(/* id 1, wireType 0 =*/8).int32(message.state);
+                    if (message.token != null && $Object.hasOwnProperty.call(message, "token") && (typeof message.token === "object" ? message.token.low || message.token.high : message.token !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.token);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a ClaimStatus message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.ClaimStatus
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ClaimStatus & graft.store.v1.ClaimStatus.$Shape} ClaimStatus
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                ClaimStatus.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.ClaimStatus();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.state = value;
+                                else
+                                    delete message.state;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.token = value;
+                                else
+                                    delete message.token;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                /**
+                 * State enum.
+                 * @name graft.store.v1.ClaimStatus.State
+                 * @enum {number}
+                 * @property {number} GONE=0 GONE value
+                 * @property {number} WAITING=1 WAITING value
+                 * @property {number} HELD=2 HELD value
+                 * @property {number} BUSY=3 BUSY value
+                 * @property {number} COMPLETE=4 COMPLETE value
+                 */
+                ClaimStatus.State = (function() {
+                    const valuesById = $Object.create(null), values = $Object.create(valuesById);
+                    values[valuesById[0] = "GONE"] = 0;
+                    values[valuesById[1] = "WAITING"] = 1;
+                    values[valuesById[2] = "HELD"] = 2;
+                    values[valuesById[3] = "BUSY"] = 3;
+                    values[valuesById[4] = "COMPLETE"] = 4;
+                    return values;
+                })();
+
+                return ClaimStatus;
+            })();
+
+            v1.ObserveElection = (function() {
+
+                /**
+                 * Properties of an ObserveElection.
+                 * @typedef {Object} graft.store.v1.ObserveElection.$Properties
+                 * @property {string|null} [name] ObserveElection name
+                 * @property {number|null} [knownToken] ObserveElection knownToken
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of an ObserveElection.
+                 * @memberof graft.store.v1
+                 * @interface IObserveElection
+                 * @augments graft.store.v1.ObserveElection.$Properties
+                 * @deprecated Use graft.store.v1.ObserveElection.$Properties instead.
+                 */
+
+                /**
+                 * Shape of an ObserveElection.
+                 * @typedef {graft.store.v1.ObserveElection.$Properties} graft.store.v1.ObserveElection.$Shape
+                 */
+
+                /**
+                 * Constructs a new ObserveElection.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents an ObserveElection.
+                 * @constructor
+                 * @param {graft.store.v1.ObserveElection.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const ObserveElection = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * ObserveElection name.
+                 * @member {string} name
+                 * @memberof graft.store.v1.ObserveElection
+                 * @instance
+                 */
+                ObserveElection.prototype.name = "";
+
+                /**
+                 * ObserveElection knownToken.
+                 * @member {number} knownToken
+                 * @memberof graft.store.v1.ObserveElection
+                 * @instance
+                 */
+                ObserveElection.prototype.knownToken = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new ObserveElection instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.ObserveElection
+                 * @static
+                 * @param {graft.store.v1.ObserveElection.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.ObserveElection} ObserveElection instance
+                 * @type {{
+                 *   (properties: graft.store.v1.ObserveElection.$Shape): graft.store.v1.ObserveElection & graft.store.v1.ObserveElection.$Shape;
+                 *   (properties?: graft.store.v1.ObserveElection.$Properties): graft.store.v1.ObserveElection;
+                 * }}
+                 */
+                ObserveElection.create = function(properties) {
+                    return new ObserveElection(properties);
+                };
+
+                /**
+                 * Encodes the specified ObserveElection message. Does not implicitly {@link graft.store.v1.ObserveElection.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.ObserveElection
+                 * @static
+                 * @param {graft.store.v1.ObserveElection.$Properties} message ObserveElection message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                ObserveElection.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.name);
+                    if (message.knownToken != null && $Object.hasOwnProperty.call(message, "knownToken") && (typeof message.knownToken === "object" ? message.knownToken.low || message.knownToken.high : message.knownToken !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.knownToken);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes an ObserveElection message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.ObserveElection
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ObserveElection & graft.store.v1.ObserveElection.$Shape} ObserveElection
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                ObserveElection.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.ObserveElection();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.name = value;
+                                else
+                                    delete message.name;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.knownToken = value;
+                                else
+                                    delete message.knownToken;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return ObserveElection;
+            })();
+
+            v1.Claim = (function() {
+
+                /**
+                 * Properties of a Claim.
+                 * @typedef {Object} graft.store.v1.Claim.$Properties
+                 * @property {string|null} [client] Claim client
+                 * @property {number|null} [token] Claim token
+                 * @property {Uint8Array|null} [value] Claim value
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Claim.
+                 * @memberof graft.store.v1
+                 * @interface IClaim
+                 * @augments graft.store.v1.Claim.$Properties
+                 * @deprecated Use graft.store.v1.Claim.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Claim.
+                 * @typedef {graft.store.v1.Claim.$Properties} graft.store.v1.Claim.$Shape
+                 */
+
+                /**
+                 * Constructs a new Claim.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Claim.
+                 * @constructor
+                 * @param {graft.store.v1.Claim.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Claim = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Claim client.
+                 * @member {string} client
+                 * @memberof graft.store.v1.Claim
+                 * @instance
+                 */
+                Claim.prototype.client = "";
+
+                /**
+                 * Claim token.
+                 * @member {number} token
+                 * @memberof graft.store.v1.Claim
+                 * @instance
+                 */
+                Claim.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Claim value.
+                 * @member {Uint8Array} value
+                 * @memberof graft.store.v1.Claim
+                 * @instance
+                 */
+                Claim.prototype.value = $util.newBuffer([]);
+
+                /**
+                 * Creates a new Claim instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Claim
+                 * @static
+                 * @param {graft.store.v1.Claim.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Claim} Claim instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Claim.$Shape): graft.store.v1.Claim & graft.store.v1.Claim.$Shape;
+                 *   (properties?: graft.store.v1.Claim.$Properties): graft.store.v1.Claim;
+                 * }}
+                 */
+                Claim.create = function(properties) {
+                    return new Claim(properties);
+                };
+
+                /**
+                 * Encodes the specified Claim message. Does not implicitly {@link graft.store.v1.Claim.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Claim
+                 * @static
+                 * @param {graft.store.v1.Claim.$Properties} message Claim message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Claim.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.client != null && $Object.hasOwnProperty.call(message, "client") && message.client !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.client);
+                    if (message.token != null && $Object.hasOwnProperty.call(message, "token") && (typeof message.token === "object" ? message.token.low || message.token.high : message.token !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.token);
+                    if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
+                        writer.uint32(/* id 3, wireType 2 =*/26).bytes(message.value);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Claim message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Claim
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Claim & graft.store.v1.Claim.$Shape} Claim
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Claim.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Claim();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.client = value;
+                                else
+                                    delete message.client;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.token = value;
+                                else
+                                    delete message.token;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.bytes()).length)
+                                    message.value = value;
+                                else
+                                    delete message.value;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Claim;
+            })();
+
+            v1.ListLocks = (function() {
+
+                /**
+                 * Properties of a ListLocks.
+                 * @typedef {Object} graft.store.v1.ListLocks.$Properties
+                 * @property {graft.store.v1.LockKind|null} [kind] ListLocks kind
+                 * @property {string|null} [prefix] ListLocks prefix
+                 * @property {string|null} [after] ListLocks after
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a ListLocks.
+                 * @memberof graft.store.v1
+                 * @interface IListLocks
+                 * @augments graft.store.v1.ListLocks.$Properties
+                 * @deprecated Use graft.store.v1.ListLocks.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a ListLocks.
+                 * @typedef {graft.store.v1.ListLocks.$Properties} graft.store.v1.ListLocks.$Shape
+                 */
+
+                /**
+                 * Constructs a new ListLocks.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a ListLocks.
+                 * @constructor
+                 * @param {graft.store.v1.ListLocks.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const ListLocks = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * ListLocks kind.
+                 * @member {graft.store.v1.LockKind} kind
+                 * @memberof graft.store.v1.ListLocks
+                 * @instance
+                 */
+                ListLocks.prototype.kind = 0;
+
+                /**
+                 * ListLocks prefix.
+                 * @member {string} prefix
+                 * @memberof graft.store.v1.ListLocks
+                 * @instance
+                 */
+                ListLocks.prototype.prefix = "";
+
+                /**
+                 * ListLocks after.
+                 * @member {string} after
+                 * @memberof graft.store.v1.ListLocks
+                 * @instance
+                 */
+                ListLocks.prototype.after = "";
+
+                /**
+                 * Creates a new ListLocks instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.ListLocks
+                 * @static
+                 * @param {graft.store.v1.ListLocks.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.ListLocks} ListLocks instance
+                 * @type {{
+                 *   (properties: graft.store.v1.ListLocks.$Shape): graft.store.v1.ListLocks & graft.store.v1.ListLocks.$Shape;
+                 *   (properties?: graft.store.v1.ListLocks.$Properties): graft.store.v1.ListLocks;
+                 * }}
+                 */
+                ListLocks.create = function(properties) {
+                    return new ListLocks(properties);
+                };
+
+                /**
+                 * Encodes the specified ListLocks message. Does not implicitly {@link graft.store.v1.ListLocks.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.ListLocks
+                 * @static
+                 * @param {graft.store.v1.ListLocks.$Properties} message ListLocks message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                ListLocks.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.kind != null && $Object.hasOwnProperty.call(message, "kind") && message.kind !== 0)
+                        writer.uint32(/* id 1, wireType 0 =*/8).int32(message.kind);
+                    if (message.prefix != null && $Object.hasOwnProperty.call(message, "prefix") && message.prefix !== "")
+                        writer.uint32(/* id 2, wireType 2 =*/18).string(message.prefix);
+                    if (message.after != null && $Object.hasOwnProperty.call(message, "after") && message.after !== "")
+                        writer.uint32(/* id 3, wireType 2 =*/26).string(message.after);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a ListLocks message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.ListLocks
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ListLocks & graft.store.v1.ListLocks.$Shape} ListLocks
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                ListLocks.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.ListLocks();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.kind = value;
+                                else
+                                    delete message.kind;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.prefix = value;
+                                else
+                                    delete message.prefix;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.after = value;
+                                else
+                                    delete message.after;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return ListLocks;
+            })();
+
+            v1.LockList = (function() {
+
+                /**
+                 * Properties of a LockList.
+                 * @typedef {Object} graft.store.v1.LockList.$Properties
+                 * @property {Array.<graft.store.v1.Lock.$Properties>|null} [locks] LockList locks
+                 * @property {boolean|null} [more] LockList more
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a LockList.
+                 * @memberof graft.store.v1
+                 * @interface ILockList
+                 * @augments graft.store.v1.LockList.$Properties
+                 * @deprecated Use graft.store.v1.LockList.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a LockList.
+                 * @typedef {graft.store.v1.LockList.$Properties} graft.store.v1.LockList.$Shape
+                 */
+
+                /**
+                 * Constructs a new LockList.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a LockList.
+                 * @constructor
+                 * @param {graft.store.v1.LockList.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const LockList = function (properties) {
+                    this.locks = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * LockList locks.
+                 * @member {Array.<graft.store.v1.Lock.$Properties>} locks
+                 * @memberof graft.store.v1.LockList
+                 * @instance
+                 */
+                LockList.prototype.locks = $util.emptyArray;
+
+                /**
+                 * LockList more.
+                 * @member {boolean} more
+                 * @memberof graft.store.v1.LockList
+                 * @instance
+                 */
+                LockList.prototype.more = false;
+
+                /**
+                 * Creates a new LockList instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.LockList
+                 * @static
+                 * @param {graft.store.v1.LockList.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.LockList} LockList instance
+                 * @type {{
+                 *   (properties: graft.store.v1.LockList.$Shape): graft.store.v1.LockList & graft.store.v1.LockList.$Shape;
+                 *   (properties?: graft.store.v1.LockList.$Properties): graft.store.v1.LockList;
+                 * }}
+                 */
+                LockList.create = function(properties) {
+                    return new LockList(properties);
+                };
+
+                /**
+                 * Encodes the specified LockList message. Does not implicitly {@link graft.store.v1.LockList.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.LockList
+                 * @static
+                 * @param {graft.store.v1.LockList.$Properties} message LockList message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                LockList.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.locks != null && message.locks.length)
+                        for (let i = 0; i < message.locks.length; ++i)
+                            $root.graft.store.v1.Lock.encode(message.locks[i], writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.more != null && $Object.hasOwnProperty.call(message, "more") && message.more !== false)
+                        writer.uint32(/* id 2, wireType 0 =*/16).bool(message.more);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a LockList message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.LockList
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.LockList & graft.store.v1.LockList.$Shape} LockList
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                LockList.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.LockList();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.locks && message.locks.length))
+                                    message.locks = [];
+                                message.locks.push($root.graft.store.v1.Lock.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.more = value;
+                                else
+                                    delete message.more;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return LockList;
+            })();
+
+            v1.Lock = (function() {
+
+                /**
+                 * Properties of a Lock.
+                 * @typedef {Object} graft.store.v1.Lock.$Properties
+                 * @property {string|null} [name] Lock name
+                 * @property {number|null} [limit] Lock limit
+                 * @property {Array.<graft.store.v1.Claim.$Properties>|null} [holders] Lock holders
+                 * @property {Array.<graft.store.v1.Claim.$Properties>|null} [waiters] Lock waiters
+                 * @property {number|null} [holderCount] Lock holderCount
+                 * @property {number|null} [waiterCount] Lock waiterCount
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Lock.
+                 * @memberof graft.store.v1
+                 * @interface ILock
+                 * @augments graft.store.v1.Lock.$Properties
+                 * @deprecated Use graft.store.v1.Lock.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Lock.
+                 * @typedef {graft.store.v1.Lock.$Properties} graft.store.v1.Lock.$Shape
+                 */
+
+                /**
+                 * Constructs a new Lock.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Lock.
+                 * @constructor
+                 * @param {graft.store.v1.Lock.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Lock = function (properties) {
+                    this.holders = [];
+                    this.waiters = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Lock name.
+                 * @member {string} name
+                 * @memberof graft.store.v1.Lock
+                 * @instance
+                 */
+                Lock.prototype.name = "";
+
+                /**
+                 * Lock limit.
+                 * @member {number} limit
+                 * @memberof graft.store.v1.Lock
+                 * @instance
+                 */
+                Lock.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Lock holders.
+                 * @member {Array.<graft.store.v1.Claim.$Properties>} holders
+                 * @memberof graft.store.v1.Lock
+                 * @instance
+                 */
+                Lock.prototype.holders = $util.emptyArray;
+
+                /**
+                 * Lock waiters.
+                 * @member {Array.<graft.store.v1.Claim.$Properties>} waiters
+                 * @memberof graft.store.v1.Lock
+                 * @instance
+                 */
+                Lock.prototype.waiters = $util.emptyArray;
+
+                /**
+                 * Lock holderCount.
+                 * @member {number} holderCount
+                 * @memberof graft.store.v1.Lock
+                 * @instance
+                 */
+                Lock.prototype.holderCount = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Lock waiterCount.
+                 * @member {number} waiterCount
+                 * @memberof graft.store.v1.Lock
+                 * @instance
+                 */
+                Lock.prototype.waiterCount = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new Lock instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Lock
+                 * @static
+                 * @param {graft.store.v1.Lock.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Lock} Lock instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Lock.$Shape): graft.store.v1.Lock & graft.store.v1.Lock.$Shape;
+                 *   (properties?: graft.store.v1.Lock.$Properties): graft.store.v1.Lock;
+                 * }}
+                 */
+                Lock.create = function(properties) {
+                    return new Lock(properties);
+                };
+
+                /**
+                 * Encodes the specified Lock message. Does not implicitly {@link graft.store.v1.Lock.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Lock
+                 * @static
+                 * @param {graft.store.v1.Lock.$Properties} message Lock message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Lock.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.name);
+                    if (message.limit != null && $Object.hasOwnProperty.call(message, "limit") && (typeof message.limit === "object" ? message.limit.low || message.limit.high : message.limit !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.limit);
+                    if (message.holders != null && message.holders.length)
+                        for (let i = 0; i < message.holders.length; ++i)
+                            $root.graft.store.v1.Claim.encode(message.holders[i], writer.uint32(/* id 3, wireType 2 =*/26).fork(), _depth + 1).ldelim();
+                    if (message.waiters != null && message.waiters.length)
+                        for (let i = 0; i < message.waiters.length; ++i)
+                            $root.graft.store.v1.Claim.encode(message.waiters[i], writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
+                    if (message.holderCount != null && $Object.hasOwnProperty.call(message, "holderCount") && (typeof message.holderCount === "object" ? message.holderCount.low || message.holderCount.high : message.holderCount !== 0))
+                        writer.uint32(/* id 5, wireType 0 =*/40).uint64(message.holderCount);
+                    if (message.waiterCount != null && $Object.hasOwnProperty.call(message, "waiterCount") && (typeof message.waiterCount === "object" ? message.waiterCount.low || message.waiterCount.high : message.waiterCount !== 0))
+                        writer.uint32(/* id 6, wireType 0 =*/48).uint64(message.waiterCount);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Lock message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Lock
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Lock & graft.store.v1.Lock.$Shape} Lock
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Lock.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Lock();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.name = value;
+                                else
+                                    delete message.name;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.limit = value;
+                                else
+                                    delete message.limit;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.holders && message.holders.length))
+                                    message.holders = [];
+                                message.holders.push($root.graft.store.v1.Claim.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.waiters && message.waiters.length))
+                                    message.waiters = [];
+                                message.waiters.push($root.graft.store.v1.Claim.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.holderCount = value;
+                                else
+                                    delete message.holderCount;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.waiterCount = value;
+                                else
+                                    delete message.waiterCount;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Lock;
+            })();
+
+            v1.Cursor = (function() {
+
+                /**
+                 * Properties of a Cursor.
+                 * @typedef {Object} graft.store.v1.Cursor.$Properties
+                 * @property {number|null} [history] Cursor history
+                 * @property {number|null} [position] Cursor position
+                 * @property {number|null} [digest] Cursor digest
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Cursor.
+                 * @memberof graft.store.v1
+                 * @interface ICursor
+                 * @augments graft.store.v1.Cursor.$Properties
+                 * @deprecated Use graft.store.v1.Cursor.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Cursor.
+                 * @typedef {graft.store.v1.Cursor.$Properties} graft.store.v1.Cursor.$Shape
+                 */
+
+                /**
+                 * Constructs a new Cursor.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Cursor.
+                 * @constructor
+                 * @param {graft.store.v1.Cursor.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Cursor = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Cursor history.
+                 * @member {number} history
+                 * @memberof graft.store.v1.Cursor
+                 * @instance
+                 */
+                Cursor.prototype.history = 0;
+
+                /**
+                 * Cursor position.
+                 * @member {number} position
+                 * @memberof graft.store.v1.Cursor
+                 * @instance
+                 */
+                Cursor.prototype.position = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Cursor digest.
+                 * @member {number} digest
+                 * @memberof graft.store.v1.Cursor
+                 * @instance
+                 */
+                Cursor.prototype.digest = 0;
+
+                /**
+                 * Creates a new Cursor instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Cursor
+                 * @static
+                 * @param {graft.store.v1.Cursor.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Cursor} Cursor instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Cursor.$Shape): graft.store.v1.Cursor & graft.store.v1.Cursor.$Shape;
+                 *   (properties?: graft.store.v1.Cursor.$Properties): graft.store.v1.Cursor;
+                 * }}
+                 */
+                Cursor.create = function(properties) {
+                    return new Cursor(properties);
+                };
+
+                /**
+                 * Encodes the specified Cursor message. Does not implicitly {@link graft.store.v1.Cursor.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Cursor
+                 * @static
+                 * @param {graft.store.v1.Cursor.$Properties} message Cursor message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Cursor.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.history != null && $Object.hasOwnProperty.call(message, "history") && message.history !== 0)
+                        writer.uint32(/* id 1, wireType 5 =*/13).fixed32(message.history);
+                    if (message.position != null && $Object.hasOwnProperty.call(message, "position") && (typeof message.position === "object" ? message.position.low || message.position.high : message.position !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.position);
+                    if (message.digest != null && $Object.hasOwnProperty.call(message, "digest") && message.digest !== 0)
+                        writer.uint32(/* id 3, wireType 5 =*/29).fixed32(message.digest);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Cursor message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Cursor
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Cursor & graft.store.v1.Cursor.$Shape} Cursor
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Cursor.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Cursor();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 5)
+                                    break;
+                                if (value = reader.fixed32())
+                                    message.history = value;
+                                else
+                                    delete message.history;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.position = value;
+                                else
+                                    delete message.position;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 5)
+                                    break;
+                                if (value = reader.fixed32())
+                                    message.digest = value;
+                                else
+                                    delete message.digest;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Cursor;
+            })();
+
+            v1.Watch = (function() {
+
+                /**
+                 * Properties of a Watch.
+                 * @typedef {Object} graft.store.v1.Watch.$Properties
+                 * @property {string|null} [prefix] Watch prefix
+                 * @property {graft.store.v1.Cursor.$Properties|null} [after] Watch after
+                 * @property {boolean|null} [listing] Watch listing
+                 * @property {string|null} [listed] Watch listed
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Watch.
+                 * @memberof graft.store.v1
+                 * @interface IWatch
+                 * @augments graft.store.v1.Watch.$Properties
+                 * @deprecated Use graft.store.v1.Watch.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Watch.
+                 * @typedef {graft.store.v1.Watch.$Properties} graft.store.v1.Watch.$Shape
+                 */
+
+                /**
+                 * Constructs a new Watch.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Watch.
+                 * @constructor
+                 * @param {graft.store.v1.Watch.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Watch = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Watch prefix.
+                 * @member {string} prefix
+                 * @memberof graft.store.v1.Watch
+                 * @instance
+                 */
+                Watch.prototype.prefix = "";
+
+                /**
+                 * Watch after.
+                 * @member {graft.store.v1.Cursor.$Properties|null|undefined} after
+                 * @memberof graft.store.v1.Watch
+                 * @instance
+                 */
+                Watch.prototype.after = null;
+
+                /**
+                 * Watch listing.
+                 * @member {boolean} listing
+                 * @memberof graft.store.v1.Watch
+                 * @instance
+                 */
+                Watch.prototype.listing = false;
+
+                /**
+                 * Watch listed.
+                 * @member {string} listed
+                 * @memberof graft.store.v1.Watch
+                 * @instance
+                 */
+                Watch.prototype.listed = "";
+
+                /**
+                 * Creates a new Watch instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Watch
+                 * @static
+                 * @param {graft.store.v1.Watch.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Watch} Watch instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Watch.$Shape): graft.store.v1.Watch & graft.store.v1.Watch.$Shape;
+                 *   (properties?: graft.store.v1.Watch.$Properties): graft.store.v1.Watch;
+                 * }}
+                 */
+                Watch.create = function(properties) {
+                    return new Watch(properties);
+                };
+
+                /**
+                 * Encodes the specified Watch message. Does not implicitly {@link graft.store.v1.Watch.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Watch
+                 * @static
+                 * @param {graft.store.v1.Watch.$Properties} message Watch message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Watch.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.prefix != null && $Object.hasOwnProperty.call(message, "prefix") && message.prefix !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.prefix);
+                    if (message.after != null && $Object.hasOwnProperty.call(message, "after"))
+                        $root.graft.store.v1.Cursor.encode(message.after, writer.uint32(/* id 2, wireType 2 =*/18).fork(), _depth + 1).ldelim();
+                    if (message.listing != null && $Object.hasOwnProperty.call(message, "listing") && message.listing !== false)
+                        writer.uint32(/* id 3, wireType 0 =*/24).bool(message.listing);
+                    if (message.listed != null && $Object.hasOwnProperty.call(message, "listed") && message.listed !== "")
+                        writer.uint32(/* id 4, wireType 2 =*/34).string(message.listed);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Watch message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Watch
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Watch & graft.store.v1.Watch.$Shape} Watch
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Watch.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Watch();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.prefix = value;
+                                else
+                                    delete message.prefix;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                message.after = $root.graft.store.v1.Cursor.decode(reader, reader.size(), $undefined, _depth + 1, message.after);
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.listing = value;
+                                else
+                                    delete message.listing;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.listed = value;
+                                else
+                                    delete message.listed;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Watch;
+            })();
+
+            v1.WatchResult = (function() {
+
+                /**
+                 * Properties of a WatchResult.
+                 * @typedef {Object} graft.store.v1.WatchResult.$Properties
+                 * @property {graft.store.v1.Cursor.$Properties|null} [cursor] WatchResult cursor
+                 * @property {boolean|null} [reset] WatchResult reset
+                 * @property {Array.<graft.store.v1.Change.$Properties>|null} [changes] WatchResult changes
+                 * @property {Array.<graft.store.v1.Entry.$Properties>|null} [entries] WatchResult entries
+                 * @property {boolean|null} [moreEntries] WatchResult moreEntries
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a WatchResult.
+                 * @memberof graft.store.v1
+                 * @interface IWatchResult
+                 * @augments graft.store.v1.WatchResult.$Properties
+                 * @deprecated Use graft.store.v1.WatchResult.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a WatchResult.
+                 * @typedef {graft.store.v1.WatchResult.$Properties} graft.store.v1.WatchResult.$Shape
+                 */
+
+                /**
+                 * Constructs a new WatchResult.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a WatchResult.
+                 * @constructor
+                 * @param {graft.store.v1.WatchResult.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const WatchResult = function (properties) {
+                    this.changes = [];
+                    this.entries = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * WatchResult cursor.
+                 * @member {graft.store.v1.Cursor.$Properties|null|undefined} cursor
+                 * @memberof graft.store.v1.WatchResult
+                 * @instance
+                 */
+                WatchResult.prototype.cursor = null;
+
+                /**
+                 * WatchResult reset.
+                 * @member {boolean} reset
+                 * @memberof graft.store.v1.WatchResult
+                 * @instance
+                 */
+                WatchResult.prototype.reset = false;
+
+                /**
+                 * WatchResult changes.
+                 * @member {Array.<graft.store.v1.Change.$Properties>} changes
+                 * @memberof graft.store.v1.WatchResult
+                 * @instance
+                 */
+                WatchResult.prototype.changes = $util.emptyArray;
+
+                /**
+                 * WatchResult entries.
+                 * @member {Array.<graft.store.v1.Entry.$Properties>} entries
+                 * @memberof graft.store.v1.WatchResult
+                 * @instance
+                 */
+                WatchResult.prototype.entries = $util.emptyArray;
+
+                /**
+                 * WatchResult moreEntries.
+                 * @member {boolean} moreEntries
+                 * @memberof graft.store.v1.WatchResult
+                 * @instance
+                 */
+                WatchResult.prototype.moreEntries = false;
+
+                /**
+                 * Creates a new WatchResult instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.WatchResult
+                 * @static
+                 * @param {graft.store.v1.WatchResult.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.WatchResult} WatchResult instance
+                 * @type {{
+                 *   (properties: graft.store.v1.WatchResult.$Shape): graft.store.v1.WatchResult & graft.store.v1.WatchResult.$Shape;
+                 *   (properties?: graft.store.v1.WatchResult.$Properties): graft.store.v1.WatchResult;
+                 * }}
+                 */
+                WatchResult.create = function(properties) {
+                    return new WatchResult(properties);
+                };
+
+                /**
+                 * Encodes the specified WatchResult message. Does not implicitly {@link graft.store.v1.WatchResult.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.WatchResult
+                 * @static
+                 * @param {graft.store.v1.WatchResult.$Properties} message WatchResult message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                WatchResult.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.cursor != null && $Object.hasOwnProperty.call(message, "cursor"))
+                        $root.graft.store.v1.Cursor.encode(message.cursor, writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.reset != null && $Object.hasOwnProperty.call(message, "reset") && message.reset !== false)
+                        writer.uint32(/* id 2, wireType 0 =*/16).bool(message.reset);
+                    if (message.changes != null && message.changes.length)
+                        for (let i = 0; i < message.changes.length; ++i)
+                            $root.graft.store.v1.Change.encode(message.changes[i], writer.uint32(/* id 3, wireType 2 =*/26).fork(), _depth + 1).ldelim();
+                    if (message.entries != null && message.entries.length)
+                        for (let i = 0; i < message.entries.length; ++i)
+                            $root.graft.store.v1.Entry.encode(message.entries[i], writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
+                    if (message.moreEntries != null && $Object.hasOwnProperty.call(message, "moreEntries") && message.moreEntries !== false)
+                        writer.uint32(/* id 5, wireType 0 =*/40).bool(message.moreEntries);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a WatchResult message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.WatchResult
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.WatchResult & graft.store.v1.WatchResult.$Shape} WatchResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                WatchResult.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.WatchResult();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                message.cursor = $root.graft.store.v1.Cursor.decode(reader, reader.size(), $undefined, _depth + 1, message.cursor);
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.reset = value;
+                                else
+                                    delete message.reset;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.changes && message.changes.length))
+                                    message.changes = [];
+                                message.changes.push($root.graft.store.v1.Change.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.entries && message.entries.length))
+                                    message.entries = [];
+                                message.entries.push($root.graft.store.v1.Entry.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.moreEntries = value;
+                                else
+                                    delete message.moreEntries;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return WatchResult;
+            })();
+
+            v1.Change = (function() {
+
+                /**
+                 * Properties of a Change.
+                 * @typedef {Object} graft.store.v1.Change.$Properties
+                 * @property {graft.store.v1.Change.Kind|null} [kind] Change kind
+                 * @property {string|null} [key] Change key
+                 * @property {number|null} [revision] Change revision
+                 * @property {Uint8Array|null} [value] Change value
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Change.
+                 * @memberof graft.store.v1
+                 * @interface IChange
+                 * @augments graft.store.v1.Change.$Properties
+                 * @deprecated Use graft.store.v1.Change.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Change.
+                 * @typedef {graft.store.v1.Change.$Properties} graft.store.v1.Change.$Shape
+                 */
+
+                /**
+                 * Constructs a new Change.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Change.
+                 * @constructor
+                 * @param {graft.store.v1.Change.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Change = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Change kind.
+                 * @member {graft.store.v1.Change.Kind} kind
+                 * @memberof graft.store.v1.Change
+                 * @instance
+                 */
+                Change.prototype.kind = 0;
+
+                /**
+                 * Change key.
+                 * @member {string} key
+                 * @memberof graft.store.v1.Change
+                 * @instance
+                 */
+                Change.prototype.key = "";
+
+                /**
+                 * Change revision.
+                 * @member {number} revision
+                 * @memberof graft.store.v1.Change
+                 * @instance
+                 */
+                Change.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Change value.
+                 * @member {Uint8Array} value
+                 * @memberof graft.store.v1.Change
+                 * @instance
+                 */
+                Change.prototype.value = $util.newBuffer([]);
+
+                /**
+                 * Creates a new Change instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Change
+                 * @static
+                 * @param {graft.store.v1.Change.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Change} Change instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Change.$Shape): graft.store.v1.Change & graft.store.v1.Change.$Shape;
+                 *   (properties?: graft.store.v1.Change.$Properties): graft.store.v1.Change;
+                 * }}
+                 */
+                Change.create = function(properties) {
+                    return new Change(properties);
+                };
+
+                /**
+                 * Encodes the specified Change message. Does not implicitly {@link graft.store.v1.Change.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Change
+                 * @static
+                 * @param {graft.store.v1.Change.$Properties} message Change message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Change.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.kind != null && $Object.hasOwnProperty.call(message, "kind") && message.kind !== 0)
+                        writer.uint32(/* id 1, wireType 0 =*/8).int32(message.kind);
+                    if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key !== "")
+                        writer.uint32(/* id 2, wireType 2 =*/18).string(message.key);
+                    if (message.revision != null && $Object.hasOwnProperty.call(message, "revision") && (typeof message.revision === "object" ? message.revision.low || message.revision.high : message.revision !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.revision);
+                    if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
+                        writer.uint32(/* id 4, wireType 2 =*/34).bytes(message.value);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Change message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Change
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Change & graft.store.v1.Change.$Shape} Change
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Change.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Change();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.kind = value;
+                                else
+                                    delete message.kind;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.key = value;
+                                else
+                                    delete message.key;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.revision = value;
+                                else
+                                    delete message.revision;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.bytes()).length)
+                                    message.value = value;
+                                else
+                                    delete message.value;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                /**
+                 * Kind enum.
+                 * @name graft.store.v1.Change.Kind
+                 * @enum {number}
+                 * @property {number} PUT=0 PUT value
+                 * @property {number} DELETED=1 DELETED value
+                 * @property {number} EXPIRED=2 EXPIRED value
+                 * @property {number} REVOKED=3 REVOKED value
+                 */
+                Change.Kind = (function() {
+                    const valuesById = $Object.create(null), values = $Object.create(valuesById);
+                    values[valuesById[0] = "PUT"] = 0;
+                    values[valuesById[1] = "DELETED"] = 1;
+                    values[valuesById[2] = "EXPIRED"] = 2;
+                    values[valuesById[3] = "REVOKED"] = 3;
+                    return values;
+                })();
+
+                return Change;
+            })();
+
+            v1.GetLimits = (function() {
+
+                /**
+                 * Properties of a GetLimits.
+                 * @typedef {Object} graft.store.v1.GetLimits.$Properties
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a GetLimits.
+                 * @memberof graft.store.v1
+                 * @interface IGetLimits
+                 * @augments graft.store.v1.GetLimits.$Properties
+                 * @deprecated Use graft.store.v1.GetLimits.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a GetLimits.
+                 * @typedef {graft.store.v1.GetLimits.$Properties} graft.store.v1.GetLimits.$Shape
+                 */
+
+                /**
+                 * Constructs a new GetLimits.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a GetLimits.
+                 * @constructor
+                 * @param {graft.store.v1.GetLimits.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const GetLimits = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Creates a new GetLimits instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.GetLimits
+                 * @static
+                 * @param {graft.store.v1.GetLimits.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.GetLimits} GetLimits instance
+                 * @type {{
+                 *   (properties: graft.store.v1.GetLimits.$Shape): graft.store.v1.GetLimits & graft.store.v1.GetLimits.$Shape;
+                 *   (properties?: graft.store.v1.GetLimits.$Properties): graft.store.v1.GetLimits;
+                 * }}
+                 */
+                GetLimits.create = function(properties) {
+                    return new GetLimits(properties);
+                };
+
+                /**
+                 * Encodes the specified GetLimits message. Does not implicitly {@link graft.store.v1.GetLimits.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.GetLimits
+                 * @static
+                 * @param {graft.store.v1.GetLimits.$Properties} message GetLimits message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                GetLimits.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a GetLimits message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.GetLimits
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.GetLimits & graft.store.v1.GetLimits.$Shape} GetLimits
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                GetLimits.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.GetLimits();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        reader.skipType(tag & 7, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return GetLimits;
+            })();
+
+            v1.SetLimits = (function() {
+
+                /**
+                 * Properties of a SetLimits.
+                 * @typedef {Object} graft.store.v1.SetLimits.$Properties
+                 * @property {Array.<graft.store.v1.Limit.$Properties>|null} [limits] SetLimits limits
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a SetLimits.
+                 * @memberof graft.store.v1
+                 * @interface ISetLimits
+                 * @augments graft.store.v1.SetLimits.$Properties
+                 * @deprecated Use graft.store.v1.SetLimits.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a SetLimits.
+                 * @typedef {graft.store.v1.SetLimits.$Properties} graft.store.v1.SetLimits.$Shape
+                 */
+
+                /**
+                 * Constructs a new SetLimits.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a SetLimits.
+                 * @constructor
+                 * @param {graft.store.v1.SetLimits.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const SetLimits = function (properties) {
+                    this.limits = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * SetLimits limits.
+                 * @member {Array.<graft.store.v1.Limit.$Properties>} limits
+                 * @memberof graft.store.v1.SetLimits
+                 * @instance
+                 */
+                SetLimits.prototype.limits = $util.emptyArray;
+
+                /**
+                 * Creates a new SetLimits instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.SetLimits
+                 * @static
+                 * @param {graft.store.v1.SetLimits.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.SetLimits} SetLimits instance
+                 * @type {{
+                 *   (properties: graft.store.v1.SetLimits.$Shape): graft.store.v1.SetLimits & graft.store.v1.SetLimits.$Shape;
+                 *   (properties?: graft.store.v1.SetLimits.$Properties): graft.store.v1.SetLimits;
+                 * }}
+                 */
+                SetLimits.create = function(properties) {
+                    return new SetLimits(properties);
+                };
+
+                /**
+                 * Encodes the specified SetLimits message. Does not implicitly {@link graft.store.v1.SetLimits.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.SetLimits
+                 * @static
+                 * @param {graft.store.v1.SetLimits.$Properties} message SetLimits message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                SetLimits.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.limits != null && message.limits.length)
+                        for (let i = 0; i < message.limits.length; ++i)
+                            $root.graft.store.v1.Limit.encode(message.limits[i], writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a SetLimits message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.SetLimits
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.SetLimits & graft.store.v1.SetLimits.$Shape} SetLimits
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                SetLimits.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.SetLimits();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.limits && message.limits.length))
+                                    message.limits = [];
+                                message.limits.push($root.graft.store.v1.Limit.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return SetLimits;
+            })();
+
+            v1.Limits = (function() {
+
+                /**
+                 * Properties of a Limits.
+                 * @typedef {Object} graft.store.v1.Limits.$Properties
+                 * @property {Array.<graft.store.v1.Limit.$Properties>|null} [limits] Limits limits
+                 * @property {number|null} [usedBytes] Limits usedBytes
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Limits.
+                 * @memberof graft.store.v1
+                 * @interface ILimits
+                 * @augments graft.store.v1.Limits.$Properties
+                 * @deprecated Use graft.store.v1.Limits.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Limits.
+                 * @typedef {graft.store.v1.Limits.$Properties} graft.store.v1.Limits.$Shape
+                 */
+
+                /**
+                 * Constructs a new Limits.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Limits.
+                 * @constructor
+                 * @param {graft.store.v1.Limits.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Limits = function (properties) {
+                    this.limits = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Limits limits.
+                 * @member {Array.<graft.store.v1.Limit.$Properties>} limits
+                 * @memberof graft.store.v1.Limits
+                 * @instance
+                 */
+                Limits.prototype.limits = $util.emptyArray;
+
+                /**
+                 * Limits usedBytes.
+                 * @member {number} usedBytes
+                 * @memberof graft.store.v1.Limits
+                 * @instance
+                 */
+                Limits.prototype.usedBytes = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new Limits instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Limits
+                 * @static
+                 * @param {graft.store.v1.Limits.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Limits} Limits instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Limits.$Shape): graft.store.v1.Limits & graft.store.v1.Limits.$Shape;
+                 *   (properties?: graft.store.v1.Limits.$Properties): graft.store.v1.Limits;
+                 * }}
+                 */
+                Limits.create = function(properties) {
+                    return new Limits(properties);
+                };
+
+                /**
+                 * Encodes the specified Limits message. Does not implicitly {@link graft.store.v1.Limits.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Limits
+                 * @static
+                 * @param {graft.store.v1.Limits.$Properties} message Limits message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Limits.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.limits != null && message.limits.length)
+                        for (let i = 0; i < message.limits.length; ++i)
+                            $root.graft.store.v1.Limit.encode(message.limits[i], writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.usedBytes != null && $Object.hasOwnProperty.call(message, "usedBytes") && (typeof message.usedBytes === "object" ? message.usedBytes.low || message.usedBytes.high : message.usedBytes !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.usedBytes);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Limits message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Limits
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Limits & graft.store.v1.Limits.$Shape} Limits
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Limits.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Limits();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.limits && message.limits.length))
+                                    message.limits = [];
+                                message.limits.push($root.graft.store.v1.Limit.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.usedBytes = value;
+                                else
+                                    delete message.usedBytes;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Limits;
+            })();
+
+            v1.Limit = (function() {
+
+                /**
+                 * Properties of a Limit.
+                 * @typedef {Object} graft.store.v1.Limit.$Properties
+                 * @property {string|null} [name] Limit name
+                 * @property {number|null} [value] Limit value
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Limit.
+                 * @memberof graft.store.v1
+                 * @interface ILimit
+                 * @augments graft.store.v1.Limit.$Properties
+                 * @deprecated Use graft.store.v1.Limit.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Limit.
+                 * @typedef {graft.store.v1.Limit.$Properties} graft.store.v1.Limit.$Shape
+                 */
+
+                /**
+                 * Constructs a new Limit.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Limit.
+                 * @constructor
+                 * @param {graft.store.v1.Limit.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Limit = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Limit name.
+                 * @member {string} name
+                 * @memberof graft.store.v1.Limit
+                 * @instance
+                 */
+                Limit.prototype.name = "";
+
+                /**
+                 * Limit value.
+                 * @member {number} value
+                 * @memberof graft.store.v1.Limit
+                 * @instance
+                 */
+                Limit.prototype.value = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new Limit instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Limit
+                 * @static
+                 * @param {graft.store.v1.Limit.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Limit} Limit instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Limit.$Shape): graft.store.v1.Limit & graft.store.v1.Limit.$Shape;
+                 *   (properties?: graft.store.v1.Limit.$Properties): graft.store.v1.Limit;
+                 * }}
+                 */
+                Limit.create = function(properties) {
+                    return new Limit(properties);
+                };
+
+                /**
+                 * Encodes the specified Limit message. Does not implicitly {@link graft.store.v1.Limit.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Limit
+                 * @static
+                 * @param {graft.store.v1.Limit.$Properties} message Limit message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Limit.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.name);
+                    if (message.value != null && $Object.hasOwnProperty.call(message, "value") && (typeof message.value === "object" ? message.value.low || message.value.high : message.value !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.value);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Limit message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Limit
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Limit & graft.store.v1.Limit.$Shape} Limit
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Limit.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Limit();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.name = value;
+                                else
+                                    delete message.name;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.value = value;
+                                else
+                                    delete message.value;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Limit;
+            })();
+
+            v1.LeaderCommand = (function() {
+
+                /**
+                 * Properties of a LeaderCommand.
+                 * @typedef {Object} graft.store.v1.LeaderCommand.$Properties
+                 * @property {number|null} [elapsedMs] LeaderCommand elapsedMs
+                 * @property {Array.<string>|null} [expiredLeases] LeaderCommand expiredLeases
+                 * @property {number|null} [history] LeaderCommand history
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a LeaderCommand.
+                 * @memberof graft.store.v1
+                 * @interface ILeaderCommand
+                 * @augments graft.store.v1.LeaderCommand.$Properties
+                 * @deprecated Use graft.store.v1.LeaderCommand.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a LeaderCommand.
+                 * @typedef {graft.store.v1.LeaderCommand.$Properties} graft.store.v1.LeaderCommand.$Shape
+                 */
+
+                /**
+                 * Constructs a new LeaderCommand.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a LeaderCommand.
+                 * @constructor
+                 * @param {graft.store.v1.LeaderCommand.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const LeaderCommand = function (properties) {
+                    this.expiredLeases = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * LeaderCommand elapsedMs.
+                 * @member {number} elapsedMs
+                 * @memberof graft.store.v1.LeaderCommand
+                 * @instance
+                 */
+                LeaderCommand.prototype.elapsedMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * LeaderCommand expiredLeases.
+                 * @member {Array.<string>} expiredLeases
+                 * @memberof graft.store.v1.LeaderCommand
+                 * @instance
+                 */
+                LeaderCommand.prototype.expiredLeases = $util.emptyArray;
+
+                /**
+                 * LeaderCommand history.
+                 * @member {number} history
+                 * @memberof graft.store.v1.LeaderCommand
+                 * @instance
+                 */
+                LeaderCommand.prototype.history = 0;
+
+                /**
+                 * Creates a new LeaderCommand instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.LeaderCommand
+                 * @static
+                 * @param {graft.store.v1.LeaderCommand.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.LeaderCommand} LeaderCommand instance
+                 * @type {{
+                 *   (properties: graft.store.v1.LeaderCommand.$Shape): graft.store.v1.LeaderCommand & graft.store.v1.LeaderCommand.$Shape;
+                 *   (properties?: graft.store.v1.LeaderCommand.$Properties): graft.store.v1.LeaderCommand;
+                 * }}
+                 */
+                LeaderCommand.create = function(properties) {
+                    return new LeaderCommand(properties);
+                };
+
+                /**
+                 * Encodes the specified LeaderCommand message. Does not implicitly {@link graft.store.v1.LeaderCommand.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.LeaderCommand
+                 * @static
+                 * @param {graft.store.v1.LeaderCommand.$Properties} message LeaderCommand message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                LeaderCommand.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.elapsedMs != null && $Object.hasOwnProperty.call(message, "elapsedMs") && (typeof message.elapsedMs === "object" ? message.elapsedMs.low || message.elapsedMs.high : message.elapsedMs !== 0))
+                        writer.uint32(/* id 1, wireType 0 =*/8).uint64(message.elapsedMs);
+                    if (message.expiredLeases != null && message.expiredLeases.length)
+                        for (let i = 0; i < message.expiredLeases.length; ++i)
+                            writer.uint32(/* id 2, wireType 2 =*/18).string(message.expiredLeases[i]);
+                    if (message.history != null && $Object.hasOwnProperty.call(message, "history") && message.history !== 0)
+                        writer.uint32(/* id 3, wireType 5 =*/29).fixed32(message.history);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a LeaderCommand message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.LeaderCommand
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.LeaderCommand & graft.store.v1.LeaderCommand.$Shape} LeaderCommand
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                LeaderCommand.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.LeaderCommand();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.elapsedMs = value;
+                                else
+                                    delete message.elapsedMs;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.expiredLeases && message.expiredLeases.length))
+                                    message.expiredLeases = [];
+                                message.expiredLeases.push(reader.stringVerify());
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 5)
+                                    break;
+                                if (value = reader.fixed32())
+                                    message.history = value;
+                                else
+                                    delete message.history;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return LeaderCommand;
+            })();
+
+            v1.StoreRecord = (function() {
+
+                /**
+                 * Properties of a StoreRecord.
+                 * @typedef {Object} graft.store.v1.StoreRecord.$Properties
+                 * @property {graft.store.v1.SettingsRecord.$Properties|null} [settings] StoreRecord settings
+                 * @property {graft.store.v1.LeaseRecord.$Properties|null} [lease] StoreRecord lease
+                 * @property {graft.store.v1.ClaimRecord.$Properties|null} [claim] StoreRecord claim
+                 * @property {graft.store.v1.EphemeralRecord.$Properties|null} [ephemeral] StoreRecord ephemeral
+                 * @property {graft.store.v1.ExpiryRecord.$Properties|null} [keyExpiry] StoreRecord keyExpiry
+                 * @property {graft.store.v1.ExpiryRecord.$Properties|null} [completion] StoreRecord completion
+                 * @property {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"} [body] StoreRecord body
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a StoreRecord.
+                 * @memberof graft.store.v1
+                 * @interface IStoreRecord
+                 * @augments graft.store.v1.StoreRecord.$Properties
+                 * @deprecated Use graft.store.v1.StoreRecord.$Properties instead.
+                 */
+
+                /**
+                 * Narrowed shape of a StoreRecord.
+                 * @typedef {{
+                 *   settings?: graft.store.v1.SettingsRecord.$Shape|null;
+                 *   lease?: graft.store.v1.LeaseRecord.$Shape|null;
+                 *   claim?: graft.store.v1.ClaimRecord.$Shape|null;
+                 *   ephemeral?: graft.store.v1.EphemeralRecord.$Shape|null;
+                 *   keyExpiry?: graft.store.v1.ExpiryRecord.$Shape|null;
+                 *   completion?: graft.store.v1.ExpiryRecord.$Shape|null;
+                 *   $unknowns?: Array.<Uint8Array>;
+                 * } & (
+                 *   ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape })
+                 * )} graft.store.v1.StoreRecord.$Shape
+                 */
+
+                /**
+                 * Constructs a new StoreRecord.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a StoreRecord.
+                 * @constructor
+                 * @param {graft.store.v1.StoreRecord.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const StoreRecord = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * StoreRecord settings.
+                 * @member {graft.store.v1.SettingsRecord.$Properties|null|undefined} settings
+                 * @memberof graft.store.v1.StoreRecord
+                 * @instance
+                 */
+                StoreRecord.prototype.settings = null;
+
+                /**
+                 * StoreRecord lease.
+                 * @member {graft.store.v1.LeaseRecord.$Properties|null|undefined} lease
+                 * @memberof graft.store.v1.StoreRecord
+                 * @instance
+                 */
+                StoreRecord.prototype.lease = null;
+
+                /**
+                 * StoreRecord claim.
+                 * @member {graft.store.v1.ClaimRecord.$Properties|null|undefined} claim
+                 * @memberof graft.store.v1.StoreRecord
+                 * @instance
+                 */
+                StoreRecord.prototype.claim = null;
+
+                /**
+                 * StoreRecord ephemeral.
+                 * @member {graft.store.v1.EphemeralRecord.$Properties|null|undefined} ephemeral
+                 * @memberof graft.store.v1.StoreRecord
+                 * @instance
+                 */
+                StoreRecord.prototype.ephemeral = null;
+
+                /**
+                 * StoreRecord keyExpiry.
+                 * @member {graft.store.v1.ExpiryRecord.$Properties|null|undefined} keyExpiry
+                 * @memberof graft.store.v1.StoreRecord
+                 * @instance
+                 */
+                StoreRecord.prototype.keyExpiry = null;
+
+                /**
+                 * StoreRecord completion.
+                 * @member {graft.store.v1.ExpiryRecord.$Properties|null|undefined} completion
+                 * @memberof graft.store.v1.StoreRecord
+                 * @instance
+                 */
+                StoreRecord.prototype.completion = null;
+
+                // OneOf field names bound to virtual getters and setters
+                let $oneOfFields;
+
+                /**
+                 * StoreRecord body.
+                 * @member {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|undefined} body
+                 * @memberof graft.store.v1.StoreRecord
+                 * @instance
+                 */
+                $Object.defineProperty(StoreRecord.prototype, "body", {
+                    get: $util.oneOfGetter($oneOfFields = ["settings", "lease", "claim", "ephemeral", "keyExpiry", "completion"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
+
+                /**
+                 * Creates a new StoreRecord instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.StoreRecord
+                 * @static
+                 * @param {graft.store.v1.StoreRecord.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.StoreRecord} StoreRecord instance
+                 * @type {{
+                 *   (properties: graft.store.v1.StoreRecord.$Shape): graft.store.v1.StoreRecord & graft.store.v1.StoreRecord.$Shape;
+                 *   (properties?: graft.store.v1.StoreRecord.$Properties): graft.store.v1.StoreRecord;
+                 * }}
+                 */
+                StoreRecord.create = function(properties) {
+                    return new StoreRecord(properties);
+                };
+
+                /**
+                 * Encodes the specified StoreRecord message. Does not implicitly {@link graft.store.v1.StoreRecord.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.StoreRecord
+                 * @static
+                 * @param {graft.store.v1.StoreRecord.$Properties} message StoreRecord message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                StoreRecord.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.settings != null && $Object.hasOwnProperty.call(message, "settings"))
+                        $root.graft.store.v1.SettingsRecord.encode(message.settings, writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.lease != null && $Object.hasOwnProperty.call(message, "lease"))
+                        $root.graft.store.v1.LeaseRecord.encode(message.lease, writer.uint32(/* id 2, wireType 2 =*/18).fork(), _depth + 1).ldelim();
+                    if (message.claim != null && $Object.hasOwnProperty.call(message, "claim"))
+                        $root.graft.store.v1.ClaimRecord.encode(message.claim, writer.uint32(/* id 3, wireType 2 =*/26).fork(), _depth + 1).ldelim();
+                    if (message.ephemeral != null && $Object.hasOwnProperty.call(message, "ephemeral"))
+                        $root.graft.store.v1.EphemeralRecord.encode(message.ephemeral, writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
+                    if (message.keyExpiry != null && $Object.hasOwnProperty.call(message, "keyExpiry"))
+                        $root.graft.store.v1.ExpiryRecord.encode(message.keyExpiry, writer.uint32(/* id 5, wireType 2 =*/42).fork(), _depth + 1).ldelim();
+                    if (message.completion != null && $Object.hasOwnProperty.call(message, "completion"))
+                        $root.graft.store.v1.ExpiryRecord.encode(message.completion, writer.uint32(/* id 6, wireType 2 =*/50).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a StoreRecord message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.StoreRecord
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.StoreRecord & graft.store.v1.StoreRecord.$Shape} StoreRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                StoreRecord.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.StoreRecord();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                message.settings = $root.graft.store.v1.SettingsRecord.decode(reader, reader.size(), $undefined, _depth + 1, message.settings);
+                                message.body = "settings";
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                message.lease = $root.graft.store.v1.LeaseRecord.decode(reader, reader.size(), $undefined, _depth + 1, message.lease);
+                                message.body = "lease";
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                message.claim = $root.graft.store.v1.ClaimRecord.decode(reader, reader.size(), $undefined, _depth + 1, message.claim);
+                                message.body = "claim";
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                message.ephemeral = $root.graft.store.v1.EphemeralRecord.decode(reader, reader.size(), $undefined, _depth + 1, message.ephemeral);
+                                message.body = "ephemeral";
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 2)
+                                    break;
+                                message.keyExpiry = $root.graft.store.v1.ExpiryRecord.decode(reader, reader.size(), $undefined, _depth + 1, message.keyExpiry);
+                                message.body = "keyExpiry";
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                message.completion = $root.graft.store.v1.ExpiryRecord.decode(reader, reader.size(), $undefined, _depth + 1, message.completion);
+                                message.body = "completion";
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return StoreRecord;
+            })();
+
+            v1.SettingsRecord = (function() {
+
+                /**
+                 * Properties of a SettingsRecord.
+                 * @typedef {Object} graft.store.v1.SettingsRecord.$Properties
+                 * @property {Array.<graft.store.v1.Limit.$Properties>|null} [limits] SettingsRecord limits
+                 * @property {number|null} [clockMs] SettingsRecord clockMs
+                 * @property {graft.store.v1.Cursor.$Properties|null} [cursor] SettingsRecord cursor
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a SettingsRecord.
+                 * @memberof graft.store.v1
+                 * @interface ISettingsRecord
+                 * @augments graft.store.v1.SettingsRecord.$Properties
+                 * @deprecated Use graft.store.v1.SettingsRecord.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a SettingsRecord.
+                 * @typedef {graft.store.v1.SettingsRecord.$Properties} graft.store.v1.SettingsRecord.$Shape
+                 */
+
+                /**
+                 * Constructs a new SettingsRecord.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a SettingsRecord.
+                 * @constructor
+                 * @param {graft.store.v1.SettingsRecord.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const SettingsRecord = function (properties) {
+                    this.limits = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * SettingsRecord limits.
+                 * @member {Array.<graft.store.v1.Limit.$Properties>} limits
+                 * @memberof graft.store.v1.SettingsRecord
+                 * @instance
+                 */
+                SettingsRecord.prototype.limits = $util.emptyArray;
+
+                /**
+                 * SettingsRecord clockMs.
+                 * @member {number} clockMs
+                 * @memberof graft.store.v1.SettingsRecord
+                 * @instance
+                 */
+                SettingsRecord.prototype.clockMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * SettingsRecord cursor.
+                 * @member {graft.store.v1.Cursor.$Properties|null|undefined} cursor
+                 * @memberof graft.store.v1.SettingsRecord
+                 * @instance
+                 */
+                SettingsRecord.prototype.cursor = null;
+
+                /**
+                 * Creates a new SettingsRecord instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.SettingsRecord
+                 * @static
+                 * @param {graft.store.v1.SettingsRecord.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.SettingsRecord} SettingsRecord instance
+                 * @type {{
+                 *   (properties: graft.store.v1.SettingsRecord.$Shape): graft.store.v1.SettingsRecord & graft.store.v1.SettingsRecord.$Shape;
+                 *   (properties?: graft.store.v1.SettingsRecord.$Properties): graft.store.v1.SettingsRecord;
+                 * }}
+                 */
+                SettingsRecord.create = function(properties) {
+                    return new SettingsRecord(properties);
+                };
+
+                /**
+                 * Encodes the specified SettingsRecord message. Does not implicitly {@link graft.store.v1.SettingsRecord.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.SettingsRecord
+                 * @static
+                 * @param {graft.store.v1.SettingsRecord.$Properties} message SettingsRecord message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                SettingsRecord.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.limits != null && message.limits.length)
+                        for (let i = 0; i < message.limits.length; ++i)
+                            $root.graft.store.v1.Limit.encode(message.limits[i], writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.clockMs != null && $Object.hasOwnProperty.call(message, "clockMs") && (typeof message.clockMs === "object" ? message.clockMs.low || message.clockMs.high : message.clockMs !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.clockMs);
+                    if (message.cursor != null && $Object.hasOwnProperty.call(message, "cursor"))
+                        $root.graft.store.v1.Cursor.encode(message.cursor, writer.uint32(/* id 3, wireType 2 =*/26).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a SettingsRecord message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.SettingsRecord
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.SettingsRecord & graft.store.v1.SettingsRecord.$Shape} SettingsRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                SettingsRecord.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.SettingsRecord();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.limits && message.limits.length))
+                                    message.limits = [];
+                                message.limits.push($root.graft.store.v1.Limit.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.clockMs = value;
+                                else
+                                    delete message.clockMs;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                message.cursor = $root.graft.store.v1.Cursor.decode(reader, reader.size(), $undefined, _depth + 1, message.cursor);
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return SettingsRecord;
+            })();
+
+            v1.LeaseRecord = (function() {
+
+                /**
+                 * Properties of a LeaseRecord.
+                 * @typedef {Object} graft.store.v1.LeaseRecord.$Properties
+                 * @property {graft.store.v1.GrantLease.$Properties|null} [grant] LeaseRecord grant
+                 * @property {number|null} [version] LeaseRecord version
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a LeaseRecord.
+                 * @memberof graft.store.v1
+                 * @interface ILeaseRecord
+                 * @augments graft.store.v1.LeaseRecord.$Properties
+                 * @deprecated Use graft.store.v1.LeaseRecord.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a LeaseRecord.
+                 * @typedef {graft.store.v1.LeaseRecord.$Properties} graft.store.v1.LeaseRecord.$Shape
+                 */
+
+                /**
+                 * Constructs a new LeaseRecord.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a LeaseRecord.
+                 * @constructor
+                 * @param {graft.store.v1.LeaseRecord.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const LeaseRecord = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * LeaseRecord grant.
+                 * @member {graft.store.v1.GrantLease.$Properties|null|undefined} grant
+                 * @memberof graft.store.v1.LeaseRecord
+                 * @instance
+                 */
+                LeaseRecord.prototype.grant = null;
+
+                /**
+                 * LeaseRecord version.
+                 * @member {number} version
+                 * @memberof graft.store.v1.LeaseRecord
+                 * @instance
+                 */
+                LeaseRecord.prototype.version = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new LeaseRecord instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.LeaseRecord
+                 * @static
+                 * @param {graft.store.v1.LeaseRecord.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.LeaseRecord} LeaseRecord instance
+                 * @type {{
+                 *   (properties: graft.store.v1.LeaseRecord.$Shape): graft.store.v1.LeaseRecord & graft.store.v1.LeaseRecord.$Shape;
+                 *   (properties?: graft.store.v1.LeaseRecord.$Properties): graft.store.v1.LeaseRecord;
+                 * }}
+                 */
+                LeaseRecord.create = function(properties) {
+                    return new LeaseRecord(properties);
+                };
+
+                /**
+                 * Encodes the specified LeaseRecord message. Does not implicitly {@link graft.store.v1.LeaseRecord.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.LeaseRecord
+                 * @static
+                 * @param {graft.store.v1.LeaseRecord.$Properties} message LeaseRecord message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                LeaseRecord.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.grant != null && $Object.hasOwnProperty.call(message, "grant"))
+                        $root.graft.store.v1.GrantLease.encode(message.grant, writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.version != null && $Object.hasOwnProperty.call(message, "version") && (typeof message.version === "object" ? message.version.low || message.version.high : message.version !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.version);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a LeaseRecord message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.LeaseRecord
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.LeaseRecord & graft.store.v1.LeaseRecord.$Shape} LeaseRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                LeaseRecord.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.LeaseRecord();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                message.grant = $root.graft.store.v1.GrantLease.decode(reader, reader.size(), $undefined, _depth + 1, message.grant);
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.version = value;
+                                else
+                                    delete message.version;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return LeaseRecord;
+            })();
+
+            v1.ClaimRecord = (function() {
+
+                /**
+                 * Properties of a ClaimRecord.
+                 * @typedef {Object} graft.store.v1.ClaimRecord.$Properties
+                 * @property {graft.store.v1.Acquire.$Properties|null} [acquire] ClaimRecord acquire
+                 * @property {number|null} [token] ClaimRecord token
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a ClaimRecord.
+                 * @memberof graft.store.v1
+                 * @interface IClaimRecord
+                 * @augments graft.store.v1.ClaimRecord.$Properties
+                 * @deprecated Use graft.store.v1.ClaimRecord.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a ClaimRecord.
+                 * @typedef {graft.store.v1.ClaimRecord.$Properties} graft.store.v1.ClaimRecord.$Shape
+                 */
+
+                /**
+                 * Constructs a new ClaimRecord.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a ClaimRecord.
+                 * @constructor
+                 * @param {graft.store.v1.ClaimRecord.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const ClaimRecord = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * ClaimRecord acquire.
+                 * @member {graft.store.v1.Acquire.$Properties|null|undefined} acquire
+                 * @memberof graft.store.v1.ClaimRecord
+                 * @instance
+                 */
+                ClaimRecord.prototype.acquire = null;
+
+                /**
+                 * ClaimRecord token.
+                 * @member {number} token
+                 * @memberof graft.store.v1.ClaimRecord
+                 * @instance
+                 */
+                ClaimRecord.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new ClaimRecord instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.ClaimRecord
+                 * @static
+                 * @param {graft.store.v1.ClaimRecord.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.ClaimRecord} ClaimRecord instance
+                 * @type {{
+                 *   (properties: graft.store.v1.ClaimRecord.$Shape): graft.store.v1.ClaimRecord & graft.store.v1.ClaimRecord.$Shape;
+                 *   (properties?: graft.store.v1.ClaimRecord.$Properties): graft.store.v1.ClaimRecord;
+                 * }}
+                 */
+                ClaimRecord.create = function(properties) {
+                    return new ClaimRecord(properties);
+                };
+
+                /**
+                 * Encodes the specified ClaimRecord message. Does not implicitly {@link graft.store.v1.ClaimRecord.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.ClaimRecord
+                 * @static
+                 * @param {graft.store.v1.ClaimRecord.$Properties} message ClaimRecord message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                ClaimRecord.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.acquire != null && $Object.hasOwnProperty.call(message, "acquire"))
+                        $root.graft.store.v1.Acquire.encode(message.acquire, writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.token != null && $Object.hasOwnProperty.call(message, "token") && (typeof message.token === "object" ? message.token.low || message.token.high : message.token !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.token);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a ClaimRecord message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.ClaimRecord
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ClaimRecord & graft.store.v1.ClaimRecord.$Shape} ClaimRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                ClaimRecord.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.ClaimRecord();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                message.acquire = $root.graft.store.v1.Acquire.decode(reader, reader.size(), $undefined, _depth + 1, message.acquire);
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.token = value;
+                                else
+                                    delete message.token;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return ClaimRecord;
+            })();
+
+            v1.EphemeralRecord = (function() {
+
+                /**
+                 * Properties of an EphemeralRecord.
+                 * @typedef {Object} graft.store.v1.EphemeralRecord.$Properties
+                 * @property {string|null} [key] EphemeralRecord key
+                 * @property {string|null} [leaseId] EphemeralRecord leaseId
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of an EphemeralRecord.
+                 * @memberof graft.store.v1
+                 * @interface IEphemeralRecord
+                 * @augments graft.store.v1.EphemeralRecord.$Properties
+                 * @deprecated Use graft.store.v1.EphemeralRecord.$Properties instead.
+                 */
+
+                /**
+                 * Shape of an EphemeralRecord.
+                 * @typedef {graft.store.v1.EphemeralRecord.$Properties} graft.store.v1.EphemeralRecord.$Shape
+                 */
+
+                /**
+                 * Constructs a new EphemeralRecord.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents an EphemeralRecord.
+                 * @constructor
+                 * @param {graft.store.v1.EphemeralRecord.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const EphemeralRecord = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * EphemeralRecord key.
+                 * @member {string} key
+                 * @memberof graft.store.v1.EphemeralRecord
+                 * @instance
+                 */
+                EphemeralRecord.prototype.key = "";
+
+                /**
+                 * EphemeralRecord leaseId.
+                 * @member {string} leaseId
+                 * @memberof graft.store.v1.EphemeralRecord
+                 * @instance
+                 */
+                EphemeralRecord.prototype.leaseId = "";
+
+                /**
+                 * Creates a new EphemeralRecord instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.EphemeralRecord
+                 * @static
+                 * @param {graft.store.v1.EphemeralRecord.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.EphemeralRecord} EphemeralRecord instance
+                 * @type {{
+                 *   (properties: graft.store.v1.EphemeralRecord.$Shape): graft.store.v1.EphemeralRecord & graft.store.v1.EphemeralRecord.$Shape;
+                 *   (properties?: graft.store.v1.EphemeralRecord.$Properties): graft.store.v1.EphemeralRecord;
+                 * }}
+                 */
+                EphemeralRecord.create = function(properties) {
+                    return new EphemeralRecord(properties);
+                };
+
+                /**
+                 * Encodes the specified EphemeralRecord message. Does not implicitly {@link graft.store.v1.EphemeralRecord.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.EphemeralRecord
+                 * @static
+                 * @param {graft.store.v1.EphemeralRecord.$Properties} message EphemeralRecord message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                EphemeralRecord.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.key);
+                    if (message.leaseId != null && $Object.hasOwnProperty.call(message, "leaseId") && message.leaseId !== "")
+                        writer.uint32(/* id 2, wireType 2 =*/18).string(message.leaseId);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes an EphemeralRecord message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.EphemeralRecord
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.EphemeralRecord & graft.store.v1.EphemeralRecord.$Shape} EphemeralRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                EphemeralRecord.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.EphemeralRecord();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.key = value;
+                                else
+                                    delete message.key;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.leaseId = value;
+                                else
+                                    delete message.leaseId;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return EphemeralRecord;
+            })();
+
+            v1.ExpiryRecord = (function() {
+
+                /**
+                 * Properties of an ExpiryRecord.
+                 * @typedef {Object} graft.store.v1.ExpiryRecord.$Properties
+                 * @property {string|null} [name] ExpiryRecord name
+                 * @property {number|null} [ttlMs] ExpiryRecord ttlMs
+                 * @property {number|null} [expiresAtMs] ExpiryRecord expiresAtMs
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of an ExpiryRecord.
+                 * @memberof graft.store.v1
+                 * @interface IExpiryRecord
+                 * @augments graft.store.v1.ExpiryRecord.$Properties
+                 * @deprecated Use graft.store.v1.ExpiryRecord.$Properties instead.
+                 */
+
+                /**
+                 * Shape of an ExpiryRecord.
+                 * @typedef {graft.store.v1.ExpiryRecord.$Properties} graft.store.v1.ExpiryRecord.$Shape
+                 */
+
+                /**
+                 * Constructs a new ExpiryRecord.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents an ExpiryRecord.
+                 * @constructor
+                 * @param {graft.store.v1.ExpiryRecord.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const ExpiryRecord = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * ExpiryRecord name.
+                 * @member {string} name
+                 * @memberof graft.store.v1.ExpiryRecord
+                 * @instance
+                 */
+                ExpiryRecord.prototype.name = "";
+
+                /**
+                 * ExpiryRecord ttlMs.
+                 * @member {number} ttlMs
+                 * @memberof graft.store.v1.ExpiryRecord
+                 * @instance
+                 */
+                ExpiryRecord.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * ExpiryRecord expiresAtMs.
+                 * @member {number} expiresAtMs
+                 * @memberof graft.store.v1.ExpiryRecord
+                 * @instance
+                 */
+                ExpiryRecord.prototype.expiresAtMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new ExpiryRecord instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.ExpiryRecord
+                 * @static
+                 * @param {graft.store.v1.ExpiryRecord.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.ExpiryRecord} ExpiryRecord instance
+                 * @type {{
+                 *   (properties: graft.store.v1.ExpiryRecord.$Shape): graft.store.v1.ExpiryRecord & graft.store.v1.ExpiryRecord.$Shape;
+                 *   (properties?: graft.store.v1.ExpiryRecord.$Properties): graft.store.v1.ExpiryRecord;
+                 * }}
+                 */
+                ExpiryRecord.create = function(properties) {
+                    return new ExpiryRecord(properties);
+                };
+
+                /**
+                 * Encodes the specified ExpiryRecord message. Does not implicitly {@link graft.store.v1.ExpiryRecord.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.ExpiryRecord
+                 * @static
+                 * @param {graft.store.v1.ExpiryRecord.$Properties} message ExpiryRecord message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                ExpiryRecord.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.name);
+                    if (message.ttlMs != null && $Object.hasOwnProperty.call(message, "ttlMs") && (typeof message.ttlMs === "object" ? message.ttlMs.low || message.ttlMs.high : message.ttlMs !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.ttlMs);
+                    if (message.expiresAtMs != null && $Object.hasOwnProperty.call(message, "expiresAtMs") && (typeof message.expiresAtMs === "object" ? message.expiresAtMs.low || message.expiresAtMs.high : message.expiresAtMs !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.expiresAtMs);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes an ExpiryRecord message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.ExpiryRecord
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ExpiryRecord & graft.store.v1.ExpiryRecord.$Shape} ExpiryRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                ExpiryRecord.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.ExpiryRecord();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.name = value;
+                                else
+                                    delete message.name;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.ttlMs = value;
+                                else
+                                    delete message.ttlMs;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.expiresAtMs = value;
+                                else
+                                    delete message.expiresAtMs;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return ExpiryRecord;
+            })();
+
+            return v1;
+        })();
+
+        return store;
     })();
 
     return graft;

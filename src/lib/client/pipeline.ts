@@ -1,0 +1,240 @@
+/**
+ * Sends the commands of one session, many at a time, so that each is executed exactly once and in the order of the calls (thesis 6.3).
+ * `driver/apply/session.ts` is the cluster's side.
+ *
+ * Commands are sent in rounds. A round sends the unsettled commands in order, and new ones as they come. After a failure it sends
+ * nothing more. When all its attempts have ended, the next round begins again with the oldest unsettled command.
+ *
+ * Invariants:
+ * - A command keeps its sequence number through all attempts in one session.
+ * - The floor that a command carries is the sequence of the oldest unsettled command. An abandoned command that is still in transit
+ *   is therefore executed before its successors or never.
+ * - A command with an unanswered copy is never sent in a new session, and never reported as not executed.
+ */
+import { reasonOf } from "../errors.ts";
+import type { Target } from "../ports/client-listener.ts";
+import { isKvFormat } from "../ports/store.ts";
+import type { ClientProposal } from "../wire/proposal.ts";
+import {
+  type AttemptDeps,
+  type Attempts,
+  attemptTimeoutMs,
+  backOff,
+  classify,
+  errorOf,
+  type Failure,
+  NOT_SENT,
+  OUT_OF_ORDER,
+  type Outcome,
+  retry,
+  uncertain,
+} from "./attempts.ts";
+import type { Fallback } from "./fallback.ts";
+
+/** Renewals of the client's lease share the connection, and must not wait behind more than this. */
+const BYTES_IN_FLIGHT_MAX = 2 * 1024 * 1024;
+
+interface Call extends Attempts {
+  readonly proposal: ClientProposal;
+  readonly target: Target;
+  readonly resolve: (outcome: Outcome) => void;
+  readonly reject: (error: unknown) => void;
+  /** 0 until the command is sent in the current session. */
+  sequence: number;
+  /** A copy of the command may have been executed. */
+  inDoubt: boolean;
+  /** Why the last attempt failed. */
+  failure: Failure;
+  /** The count of leader announcements when the last attempt was sent. */
+  announcements: number;
+  isSettled: boolean;
+  next: Call | null;
+}
+
+interface Session {
+  readonly clientId: number;
+  lastSequence: number;
+  /** The cluster's refusal, once it has said that the session has expired. */
+  expiry: Failure | null;
+}
+
+interface Round {
+  readonly session: Session;
+  readonly end: () => void;
+  /** The next call to send, or null if all have been sent. */
+  unsent: Call | null;
+  inFlight: number;
+  bytesInFlight: number;
+  hasFailed: boolean;
+}
+
+/** Whether a cluster below feature level 2 understands the command. */
+const hasOldForm = ({ target, proposal }: Call): boolean => target === "machine" || isKvFormat(proposal.command);
+
+export class Pipeline {
+  readonly #deps: AttemptDeps;
+  readonly #fallback: Fallback;
+  readonly #window: number;
+  /** The calls form a list from the oldest unsettled one to the newest. */
+  #oldest: Call | null = null;
+  #newest: Call | null = null;
+  #session: Session | null = null;
+  #round: Round | null = null;
+  #isRunning = false;
+  /** The refusal that last made the client fall back to the old form. */
+  #levelRefusal: Failure = NOT_SENT;
+
+  constructor(deps: AttemptDeps, fallback: Fallback, window: number) {
+    this.#deps = deps;
+    this.#fallback = fallback;
+    this.#window = window;
+  }
+
+  /** Deadlines must not decrease from one call to the next. */
+  submit(proposal: ClientProposal, target: Target, deadlineMs: number): Promise<Outcome> {
+    return new Promise((resolve, reject) => {
+      const call: Call = {
+        proposal,
+        target,
+        resolve,
+        reject,
+        deadlineMs,
+        count: 0,
+        sequence: 0,
+        inDoubt: false,
+        failure: NOT_SENT,
+        announcements: 0,
+        isSettled: false,
+        next: null,
+      };
+      if (this.#newest !== null) this.#newest.next = call;
+      this.#newest = call;
+      this.#oldest ??= call;
+      if (!this.#isRunning) return void this.#run();
+      if (this.#round === null) return;
+      this.#round.unsent ??= call;
+      this.#sendMore(this.#round);
+    });
+  }
+
+  async #run(): Promise<void> {
+    this.#isRunning = true;
+    for (let call = this.#oldest; call !== null; call = this.#oldest) {
+      if (this.#deps.clock.nowMs() >= call.deadlineMs) this.#fail(call, call.failure);
+      else if (this.#session === null || this.#needsStoreCheck(call)) await this.#prepare(call);
+      else await this.#sendRound(this.#session);
+    }
+    this.#isRunning = false;
+  }
+
+  #needsStoreCheck(call: Call): boolean {
+    return call.target === "store" && this.#usesOldForm(call) && !this.#fallback.isStoreConfirmed;
+  }
+
+  #usesOldForm(call: Call): boolean {
+    return this.#fallback.isActive && hasOldForm(call);
+  }
+
+  /** Makes the request that must precede `call`. If that fails, the call fails. */
+  async #prepare(call: Call): Promise<void> {
+    try {
+      if (this.#session === null) this.#session = await this.#register(call.deadlineMs);
+      else if (!(await this.#fallback.reachesStore(call.deadlineMs))) this.#fail(call, this.#levelRefusal);
+    } catch (error) {
+      this.#reject(call, error);
+    }
+  }
+
+  /** A registration with an unknown outcome is harmless. It is repeated, and the unused session expires. */
+  async #register(deadlineMs: number): Promise<Session> {
+    const request = this.#deps.codec.encodeRequest({ type: "register" });
+    const { index } = await retry(this.#deps, request, { subject: "propose", deadlineMs });
+    return { clientId: index, lastSequence: 0, expiry: null };
+  }
+
+  async #sendRound(session: Session): Promise<void> {
+    await new Promise<void>((end) => {
+      this.#round = { session, end, unsent: this.#oldest, inFlight: 0, bytesInFlight: 0, hasFailed: false };
+      this.#sendMore(this.#round);
+    });
+    if (session.expiry !== null) return this.#leaveSession(session.expiry);
+    const call = this.#oldest;
+    if (call !== null && !call.failure.final && call.failure !== NOT_SENT && call.failure !== OUT_OF_ORDER)
+      await backOff(this.#deps, call, call.announcements);
+  }
+
+  #leaveSession(expiry: Failure): void {
+    this.#session = null;
+    for (let call = this.#oldest; call !== null; call = call.next)
+      if (call.inDoubt && !call.isSettled) this.#fail(call, expiry);
+      else call.sequence = 0;
+  }
+
+  #sendMore(round: Round): void {
+    for (let call = round.unsent; call !== null && !round.hasFailed; call = round.unsent) {
+      if (!call.isSettled && !this.#maySend(call, round)) break;
+      round.unsent = call.next;
+      if (!call.isSettled) void this.#attempt(call, round);
+    }
+    if (round.inFlight > 0) return;
+    this.#round = null;
+    round.end();
+  }
+
+  #maySend(call: Call, { session, bytesInFlight }: Round): boolean {
+    if (this.#deps.clock.nowMs() >= call.deadlineMs || this.#needsStoreCheck(call)) return false;
+    if (call === this.#oldest) return true;
+    const sequence = call.sequence || session.lastSequence + 1;
+    const window = this.#fallback.isActive ? 1 : this.#window;
+    return sequence - (this.#oldest?.sequence ?? 0) < window && bytesInFlight < BYTES_IN_FLIGHT_MAX;
+  }
+
+  async #attempt(call: Call, round: Round): Promise<void> {
+    const { transport, clock } = this.#deps;
+    const { session } = round;
+    call.sequence ||= ++session.lastSequence;
+    const isOldForm = this.#usesOldForm(call); // Only the oldest call is sent in that form, because it is its own floor.
+    const pipelining = { floor: this.#oldest?.sequence ?? call.sequence, target: call.target };
+    const bytes = call.proposal.inSession(session.clientId, call.sequence, isOldForm ? undefined : pipelining);
+    call.announcements = transport.leaderAnnouncements;
+    round.inFlight += 1;
+    round.bytesInFlight += bytes.length;
+    const answer = await transport.propose(bytes, attemptTimeoutMs(call, clock.nowMs())).then(
+      (reply) => classify(this.#deps, reply),
+      (error: unknown) => this.#reject(call, error),
+    );
+    if (answer !== undefined && "result" in answer) this.#settle(call).resolve(answer);
+    else if (answer !== undefined) this.#handleFailure(call, answer, round, isOldForm);
+    round.inFlight -= 1;
+    round.bytesInFlight -= bytes.length;
+    this.#sendMore(round);
+  }
+
+  #handleFailure(call: Call, failure: Failure, round: Round, isOldForm: boolean): void {
+    call.failure = failure;
+    call.inDoubt ||= failure.inDoubt;
+    if (failure.code === "SESSION_EXPIRED") round.session.expiry = failure;
+    else if (failure.code === "FEATURE_NOT_ENABLED" && !isOldForm && hasOldForm(call)) {
+      this.#levelRefusal = failure;
+      this.#fallback.activate();
+    } else if (failure.final) return this.#fail(call, failure);
+    else if (failure !== OUT_OF_ORDER) call.count += 1;
+    round.hasFailed = true;
+  }
+
+  #fail(call: Call, failure: Failure): void {
+    this.#settle(call).reject(errorOf(failure, call.inDoubt));
+  }
+
+  /** `error` says that no further copy of the command was sent. */
+  #reject(call: Call, error: unknown): undefined {
+    this.#settle(call).reject(call.inDoubt ? uncertain(reasonOf(error)) : error);
+  }
+
+  #settle(call: Call): Call {
+    call.isSettled = true;
+    while (this.#oldest?.isSettled) this.#oldest = this.#oldest.next;
+    if (this.#oldest === null) this.#newest = null;
+    return call;
+  }
+}

@@ -1,0 +1,149 @@
+/**
+ * Acquires and releases a claim on a lock, an election or a `once`.
+ *
+ * Invariants:
+ * - A claim is handed to the caller only while the client's lease is valid, and `lost` aborts when the lease stops being valid.
+ * - Every claim that may exist in the cluster is released, whatever became of the request for it. The client chooses the claim's
+ *   number, so it can release a claim of which it never heard. The release cannot overtake the request, because a client's commands
+ *   are executed in order.
+ */
+import { GraftError, reasonOf } from "../errors.ts";
+import { type Acquire, ClaimState, type Fence } from "../wire/store-codec.ts";
+import type { ClientContext } from "./context.ts";
+import type { Lease } from "./lease.ts";
+import { abortable, sharedController } from "./signals.ts";
+import { hasCode, isTemporary, lockLost } from "./store-access.ts";
+
+export type ClaimRequest = Pick<Acquire, "kind" | "limit" | "ifAvailable" | "value"> & { readonly name: string };
+
+/** A claim ends up as "refused" if the lock is busy and `ifAvailable` is set, or if the `once` is complete. */
+type Attempt = "held" | "refused" | "gone";
+
+/**
+ * Waits for a claim, through any outage once it is queued. Returns null if it is refused.
+ * @throws GraftError NO_LEADER or TIMED_OUT if the claim could not be queued; the reason of `signal`
+ */
+export async function acquire(
+  context: ClientContext,
+  request: ClaimRequest,
+  signal: AbortSignal,
+): Promise<Claim | null> {
+  for (;;) {
+    signal.throwIfAborted();
+    const claim = new Claim(context, request.name);
+    try {
+      const attempt = await claim.request(request, signal);
+      if (attempt === "held") return claim;
+      if (attempt === "refused") return null;
+    } catch (error) {
+      void claim.release();
+      if (hasCode(error, "UNCERTAIN") && error !== signal.reason) throw notAcquired(error);
+      if (!hasCode(error, "LEASE_EXPIRED")) throw error;
+    }
+  }
+}
+
+/** The claim is released in any case, so its outcome is not uncertain to the caller. */
+const notAcquired = (cause: unknown): GraftError =>
+  new GraftError(
+    "TIMED_OUT",
+    `the cluster did not answer the request for a claim: ${reasonOf(cause)}`,
+    { reason: reasonOf(cause) },
+    { cause },
+  );
+
+export class Claim {
+  readonly name: string;
+  /** 0 until the claim is granted. */
+  token = 0;
+  readonly #context: ClientContext;
+  readonly #lease: Lease;
+  readonly #id: number;
+  readonly #lost = sharedController();
+  #stopWatchingLease: () => void = () => {};
+
+  constructor(context: ClientContext, name: string) {
+    this.name = name;
+    this.#context = context;
+    this.#lease = context.lease();
+    this.#id = context.nextClaimId();
+  }
+
+  /** Aborts, with LOCK_LOST, before the claim can pass to another client. */
+  get lost(): AbortSignal {
+    return this.#lost.signal;
+  }
+
+  /**
+   * Returns what the store needs to check that the claim still holds.
+   * @throws GraftError LOCK_LOST
+   */
+  fence(): Fence {
+    if (!this.#lease.isValid) this.lose();
+    this.lost.throwIfAborted();
+    return { leaseId: this.#lease.id, claim: this.#id, token: this.token };
+  }
+
+  lose(): void {
+    this.#stopWatchingLease();
+    this.#lost.abort(lockLost(this.name));
+  }
+
+  async request(request: ClaimRequest, signal: AbortSignal): Promise<Attempt> {
+    const [lease, claim] = [this.#lease, this.#id];
+    let { claim: status } = await abortable(
+      lease.execute((ref) => ({ acquire: { ...request, lease: ref, claim } })),
+      signal,
+    );
+    while (status?.state === ClaimState.WAITING && !lease.hasEnded)
+      ({ claim: status } = await this.#context.store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal));
+    if (status?.state === ClaimState.BUSY || status?.state === ClaimState.COMPLETE) return "refused";
+    if (status?.state !== ClaimState.HELD) return "gone";
+    // The grant may be old news, for example after a pause of this process. Only a valid lease proves that it still stands.
+    while (!lease.isValid && !lease.hasEnded) await this.#leaseChange(signal);
+    if (lease.hasEnded) return "gone";
+    signal.throwIfAborted();
+    this.token = status.token;
+    this.#stopWatchingLease = lease.onChange(() => this.lose());
+    return "held";
+  }
+
+  /**
+   * Gives the claim up, and never rejects. If the first try fails, the release is repeated in the background for as long as the lease
+   * lasts. The caller waits for the first try, unless the claim was lost, which may mean that the cluster cannot be reached.
+   */
+  async release(): Promise<void> {
+    const { store, closed } = this.#context;
+    const wasLost = this.lost.aborted;
+    this.lose();
+    const release = async (): Promise<void> => {
+      if (!this.#lease.hasEnded) await this.#lease.execute((lease) => ({ release: { lease, claim: this.#id } }));
+    };
+    const firstTry = release().catch((error: unknown) => {
+      if (isTemporary(error)) store.persist(release, closed).catch(() => undefined);
+    });
+    if (!wasLost) await firstTry;
+  }
+
+  /**
+   * Releases the claim of a `once`, and records that its work is complete.
+   * @throws GraftError LOCK_LOST if the claim was over; UNCERTAIN if the completion may or may not have been recorded
+   */
+  async complete(keepMs: number): Promise<void> {
+    this.fence();
+    this.lose();
+    try {
+      await this.#lease.execute((lease) => ({ release: { lease, claim: this.#id, keepMs } }), this.name);
+    } catch (error) {
+      throw hasCode(error, "LEASE_EXPIRED") ? lockLost(this.name) : error;
+    }
+  }
+
+  #leaseChange(signal: AbortSignal): Promise<void> {
+    let cancel = (): void => {};
+    const changed = new Promise<void>((resolve) => {
+      cancel = this.#lease.onChange(resolve);
+    });
+    return abortable(changed, signal).finally(() => cancel());
+  }
+}

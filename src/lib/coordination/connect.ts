@@ -1,0 +1,94 @@
+/** Connects a coordination client to a cluster. */
+import { randomInt } from "node:crypto";
+import { hostname } from "node:os";
+import { checkOptions, OPTIONS } from "../client/connect.ts";
+import { invalidOption } from "../errors.ts";
+import { checkedText } from "../kv/arguments.ts";
+import { adoptNats, connectNats, type NatsLink, type NatsOptions } from "../nats/connection.ts";
+import { realClock } from "../platform/real-clock.ts";
+import type { NatsClientConnection } from "../ports/nats-connection.ts";
+import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../store/limits.ts";
+import { checkedFlag, checkedSignal, checkedWhole } from "./arguments.ts";
+import { type Graft, graftOver, LEASE_TTL_MS } from "./graft.ts";
+import { persist } from "./store-access.ts";
+
+export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
+  /** The name of the cluster. */
+  readonly cluster: string;
+  /** The NATS servers. The default is the environment variable NATS_URL, or else nats://127.0.0.1:4222. */
+  readonly servers?: string | readonly string[] | undefined;
+  /** A connection of `nats` 2.x or `@nats-io/transport-node` 3.x, instead of `servers`. The client leaves it open. */
+  readonly connection?: NatsClientConnection;
+  /** The name under which NATS and other clients see this client. The default is the host's name and the process id. */
+  readonly name?: string;
+  /** For how long the client's claims and ephemeral keys outlive its process. From 200 ms; the default is 5000. */
+  readonly ttlMs?: number;
+  /**
+   * Ends the client's claims as soon as its connection is gone, if somebody waits for them. A client that is merely cut off may learn of
+   * that late, so use this only for work that is fenced. The default is false.
+   */
+  readonly releaseOnDisconnect?: boolean;
+  /** The time limit of each call. The default is 5000. A command that exceeds it may fail with UNCERTAIN. */
+  readonly callTimeoutMs?: number;
+  /** Makes `connect` wait until NATS and the cluster are up, or until the signal aborts. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+const { concurrency: _, ...CONNECTION_OPTIONS } = OPTIONS;
+const KNOWN = {
+  ...CONNECTION_OPTIONS,
+  connection: true,
+  ttlMs: true,
+  releaseOnDisconnect: true,
+  signal: true,
+} as const;
+
+const RANDOM_RANGE = 2 ** 47;
+
+/** Returns an unpredictable number in [0, 1). */
+export const secureRandom = (): number => randomInt(RANDOM_RANGE) / RANDOM_RANGE;
+
+/**
+ * Connects to a cluster, for its key-value store, locks and elections. Without `signal`, NATS must be up, but the cluster need not be.
+ * @throws GraftError INVALID_OPTION, NATS_REFUSED; NATS_UNREACHABLE, or with `signal` the reason of that signal
+ * @example
+ * const graft = await connect({ cluster: "billing", servers: "nats://localhost:4222" });
+ * await graft.locks.request("invoice/42", () => pay(42));
+ * await graft.close();
+ */
+export async function connect(options: ConnectOptions): Promise<Graft> {
+  checkOptions(options, KNOWN);
+  const { cluster, connection, ttlMs = LEASE_TTL_MS, releaseOnDisconnect, callTimeoutMs, signal, ...nats } = options;
+  const { name = `${hostname()}:${process.pid}` } = nats;
+  checkedText("name", name, 0, CLIENT_NAME_BYTES_MAX);
+  checkedSignal(signal);
+  if (connection !== undefined && nats.servers !== undefined)
+    throw invalidOption("servers", nats.servers, "either servers or connection");
+  const settings = {
+    cluster,
+    name,
+    ttlMs: checkedWhole("ttlMs", ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX),
+    releaseOnDisconnect: checkedFlag("releaseOnDisconnect", releaseOnDisconnect),
+    ...(callTimeoutMs === undefined ? {} : { callTimeoutMs }),
+  };
+  const servers = nats.servers ?? (process.env.NATS_URL || "nats://127.0.0.1:4222");
+  const link = connection === undefined ? await openLink({ ...nats, servers, name }, signal) : adoptNats(connection);
+  const graft = graftOver({ ...settings, link, clock: realClock, random: secureRandom });
+  try {
+    if (signal !== undefined) await graft.reachCluster(signal);
+    return graft;
+  } catch (error) {
+    await graft.close();
+    throw error;
+  }
+}
+
+function openLink(options: NatsOptions, signal: AbortSignal | undefined): Promise<NatsLink> {
+  if (signal === undefined) return connectNats(options);
+  const attempt = async (): Promise<NatsLink> => {
+    const link = await connectNats(options);
+    if (signal.aborted) await link.close(); // Nobody waits for the link any more.
+    return link;
+  };
+  return persist(attempt, realClock, signal);
+}

@@ -1,0 +1,80 @@
+/** What the features of one client share: its access to the store, its lease, and the signals of its closing. */
+import { GraftError } from "../errors.ts";
+import type { Clock } from "../ports/clock.ts";
+import { Lease } from "./lease.ts";
+import { sharedController } from "./signals.ts";
+import type { StoreAccess } from "./store-access.ts";
+
+export interface LeaseSettings {
+  readonly ttlMs: number;
+  /** The name under which others see the client. */
+  readonly name: string;
+  /** The subject on which the leader probes the client, or "" if its lease ends only by its TTL. */
+  readonly presence: string;
+}
+
+const LEASE_ID_PARTS = 4;
+
+export class ClientContext {
+  readonly store: StoreAccess;
+  readonly clock: Clock;
+  readonly #settings: LeaseSettings;
+  readonly #random: () => number;
+  readonly #closing = sharedController();
+  readonly #closed = sharedController();
+  #lease: Lease | null = null;
+  #lastClaimId = 0;
+
+  constructor(store: StoreAccess, clock: Clock, random: () => number, settings: LeaseSettings) {
+    this.store = store;
+    this.clock = clock;
+    this.#random = random;
+    this.#settings = settings;
+  }
+
+  /** Aborts when `close` is called. Running work may still use the client. */
+  get closing(): AbortSignal {
+    return this.#closing.signal;
+  }
+
+  /** Aborts when the work has been drained. */
+  get closed(): AbortSignal {
+    return this.#closed.signal;
+  }
+
+  /** Returns the client's lease, and requests one if it has none. */
+  lease(): Lease {
+    this.closed.throwIfAborted();
+    if (this.#lease === null || this.#lease.hasEnded) {
+      const { ttlMs, name: client, presence } = this.#settings;
+      const part = (): string =>
+        Math.floor(this.#random() * 2 ** 32)
+          .toString(16)
+          .padStart(8, "0");
+      const id = Array.from({ length: LEASE_ID_PARTS }, part).join("");
+      this.#lease = new Lease({ id, ttlMs, client, presence }, this.store, this.clock);
+    }
+    return this.#lease;
+  }
+
+  nextClaimId(): number {
+    return ++this.#lastClaimId;
+  }
+
+  disconnected(): void {
+    this.#lease?.disconnected();
+  }
+
+  beginClosing(): void {
+    this.#closing.abort(new GraftError("CLIENT_CLOSED", "the client was closed", { reason: "the client was closed" }));
+  }
+
+  /** Gives up all claims and ephemeral keys at once. If that fails, they end with the lease's TTL. */
+  async revokeLease(): Promise<void> {
+    this.#closed.abort(this.closing.reason);
+    const lease = this.#lease;
+    if (lease === null || lease.hasEnded) return;
+    lease.end();
+    await this.store.execute({ revokeLease: { id: lease.id } }).catch(() => undefined);
+  }
+}

@@ -1,0 +1,169 @@
+/** `Graft`, the coordination client that `connect`, `node.client` and `cluster.connect` return. */
+import { type ClientDeps, commandsOver } from "../client/connect.ts";
+import { CALL_TIMEOUT_MS, type ProposalClient, storeClientOf } from "../client/session-client.ts";
+import { within } from "../platform/deadline.ts";
+import type { Clock } from "../ports/clock.ts";
+import { ClientContext, type LeaseSettings } from "./context.ts";
+import { Election } from "./election.ts";
+import { EphemeralKeys } from "./ephemeral-keys.ts";
+import { Kv } from "./kv.ts";
+import { Limits } from "./limits.ts";
+import { Locks } from "./locks.ts";
+import { type OnceOptions, once } from "./once.ts";
+import { hasCode, StoreAccess } from "./store-access.ts";
+import { type Work, WorkRunner } from "./work.ts";
+
+export const LEASE_TTL_MS = 5000;
+
+export interface GraftDeps extends LeaseSettings {
+  readonly cluster: string;
+  readonly client: ProposalClient;
+  readonly clock: Clock;
+  /** Returns a number in [0, 1). Lease ids are drawn from it. */
+  readonly random: () => number;
+  /** Receives the function to call when the connection is lost. */
+  readonly watchConnection?: (onDown: () => void) => void;
+  readonly closeConnection: () => Promise<void>;
+}
+
+/**
+ * A client of a cluster: its key-value store, locks and elections. It has no disk and no vote.
+ * @example
+ * await using graft = await connect({ cluster: "billing" });
+ * await graft.once("report/2026-12-26", sendReport);
+ */
+export class Graft {
+  readonly kv: Kv;
+  readonly locks: Locks;
+  readonly limits: Limits;
+  readonly #deps: GraftDeps;
+  readonly #context: ClientContext;
+  readonly #runner: WorkRunner;
+  /** Reaches the state machine and the store until the client is closed. */
+  readonly #client: ProposalClient;
+  /** Settles after all commands that have been submitted. */
+  #lastCommand: Promise<unknown> = Promise.resolve();
+  #closing: Promise<void> | null = null;
+  #isClosed = false;
+
+  /** Use `connect`. @internal */
+  constructor(deps: GraftDeps) {
+    const { cluster, clock, random } = deps;
+    this.#deps = deps;
+    this.#client = this.#untilClosed(deps.client);
+    const store = new StoreAccess(this.#client, clock);
+    const context = new ClientContext(store, clock, random, deps);
+    const kvDeps = { cluster, context, client: storeClientOf(this.#client), ephemeralKeys: new EphemeralKeys(context) };
+    this.#context = context;
+    this.#runner = new WorkRunner(context, (claim) => new Kv(kvDeps, claim));
+    this.kv = new Kv(kvDeps, null);
+    this.locks = new Locks(context, this.#runner);
+    this.limits = new Limits(store);
+    deps.watchConnection?.(() => context.disconnected());
+  }
+
+  /**
+   * Returns the election of that name. Elections, locks and `once` have separate names.
+   * @example
+   * await graft.election("mailer").run(({ signal }) => sendMails(signal));
+   */
+  election(name: string): Election {
+    return new Election(name, this.#context, this.#runner);
+  }
+
+  /**
+   * Lets one of all callers run `work` for this name. The others wait until it is complete, and get `ran: false`. If the work throws or
+   * its process dies, the next caller runs it, so it runs at least once.
+   * @throws what `work` throws; GraftError LOCK_LOST if the claim was lost before the completion was recorded; the errors of
+   * `locks.request`
+   * @example
+   * const { ran } = await graft.once("report/2026-12-26", sendReport, { keepMs: 86_400_000 });
+   */
+  once(name: string, work: Work<unknown>, options?: OnceOptions): Promise<{ readonly ran: boolean }> {
+    return once({ context: this.#context, runner: this.#runner }, name, work, options);
+  }
+
+  /**
+   * Ends all waiting, aborts the running work and waits for it (10 s, or an election's `drainMs`), releases all claims and ephemeral keys
+   * at once, and closes the connection. Work that calls this is not waited for. May be called more than once.
+   * @example
+   * process.once("SIGTERM", () => graft.close());
+   */
+  close(): Promise<void> {
+    this.#closing ??= Promise.resolve().then(() => this.#close());
+    this.beginDrain();
+    return this.#closing;
+  }
+
+  /** The first step of `close`. Reads and writes still work afterwards. @internal */
+  beginDrain(): void {
+    this.#runner.exemptCaller();
+    this.#context.beginClosing();
+  }
+
+  /** Resolves when the cluster has a leader that a majority confirms. @internal */
+  async reachCluster(signal: AbortSignal): Promise<void> {
+    // An answer that refuses the read proves as much as one that serves it.
+    const read = () =>
+      this.kv
+        .get("-")
+        .catch((error: unknown) => (hasCode(error, "FEATURE_NOT_ENABLED") ? null : Promise.reject(error)));
+    await this.#context.store.persist(read, signal);
+  }
+
+  /** Calls `close`. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #close(): Promise<void> {
+    const { clock, closeConnection } = this.#deps;
+    await this.#runner.drained();
+    // What follows the drained work, such as the completion of a `once`, is submitted in this turn.
+    await new Promise<void>((resolve) => clock.afterInput(resolve));
+    const revoked = this.#context.revokeLease();
+    this.#isClosed = true;
+    await within(Promise.allSettled([revoked, this.#lastCommand]), CALL_TIMEOUT_MS, clock);
+    await closeConnection();
+  }
+
+  #untilClosed(client: ProposalClient): ProposalClient {
+    const open = (): ProposalClient => {
+      if (this.#isClosed) throw this.#context.closed.reason;
+      return client;
+    };
+    return {
+      execute: async (command) => this.#track(open().execute(command)),
+      submit: async (proposal, target) => this.#track(open().submit(proposal, target)),
+      query: async (query, consistency) => open().query(query, consistency),
+      queryStore: async (query, options) => open().queryStore(query, options),
+    };
+  }
+
+  #track<T>(command: Promise<T>): Promise<T> {
+    this.#lastCommand = command;
+    return command;
+  }
+}
+
+export interface GraftOverDeps extends Omit<ClientDeps, "concurrency"> {
+  readonly ttlMs?: number;
+  readonly name?: string;
+  readonly releaseOnDisconnect?: boolean;
+}
+
+/** Creates the client over an existing link, which is closed with it. */
+export function graftOver(deps: GraftOverDeps): Graft {
+  const { cluster, link, clock, random, ttlMs = LEASE_TTL_MS, name = "", releaseOnDisconnect = false } = deps;
+  const { client, close: closeConnection } = commandsOver(deps);
+  const common = { cluster, client, clock, random, ttlMs, name, closeConnection };
+  if (!releaseOnDisconnect) return new Graft({ ...common, presence: "" });
+  // The subscription is all that the leader's probes look for.
+  const presence = link.newInbox();
+  link.subscribe(
+    presence,
+    () => {},
+    () => {},
+  );
+  return new Graft({ ...common, presence, watchConnection: (onDown) => link.watch({ onDown }) });
+}

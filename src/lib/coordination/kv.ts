@@ -1,0 +1,156 @@
+/** The key-value store of the coordination client. It adds TTLs, ephemeral keys, transactions, fencing and watches to `KvClient`. */
+import type { CommandClient } from "../client/session-client.ts";
+import { invalidOption } from "../errors.ts";
+import { checkedExpectation, type Value } from "../kv/arguments.ts";
+import { type CasOutcome, KvClient } from "../kv/client.ts";
+import type { Expectation } from "../kv/format.ts";
+import { checkedOptions } from "./arguments.ts";
+import type { Claim } from "./claim.ts";
+import type { ClientContext } from "./context.ts";
+import type { EphemeralKeys } from "./ephemeral-keys.ts";
+import { hasCode, type Result } from "./store-access.ts";
+import {
+  type CheckedTransaction,
+  checkedTransaction,
+  type KvCondition,
+  type KvTransaction,
+  type KvWrite,
+  type PutOptions,
+  type TransactOutcome,
+} from "./transactions.ts";
+import { type WatchBatch, type WatchOptions, watch } from "./watch.ts";
+
+export interface KvDeps {
+  readonly cluster: string;
+  readonly context: ClientContext;
+  /** Reaches the store with commands in the key-value format. */
+  readonly client: CommandClient;
+  readonly ephemeralKeys: EphemeralKeys;
+}
+
+/**
+ * The built-in key-value store. The writes of one client are executed once each and in the order of the calls, even if the caller
+ * does not wait for one before it makes the next.
+ * @example
+ * await graft.kv.put("config/limit", "10");
+ * const limit = (await graft.kv.get("config/limit"))?.json<number>();
+ */
+export class Kv extends KvClient {
+  readonly #deps: KvDeps;
+  /** The claim that fences all writes, or null. */
+  readonly #claim: Claim | null;
+
+  /** Use `graft.kv`. @internal */
+  constructor(deps: KvDeps, claim: Claim | null) {
+    super(deps.client);
+    this.#deps = deps;
+    this.#claim = claim;
+  }
+
+  /**
+   * Writes a value and returns the new revision.
+   * @example
+   * await graft.kv.put("otp/42", code, { ttlMs: 60_000 });
+   * await graft.kv.put("workers/a", address, { ephemeral: true });
+   */
+  override async put(key: string, value: Value, options?: PutOptions): Promise<number> {
+    const { ttlMs, ephemeral = false } = checkedOptions("options", options, ["ttlMs", "ephemeral"]);
+    if (ttlMs === undefined && ephemeral === false && this.#isPlain(key)) return super.put(key, value);
+    const transaction = checkedTransaction({ write: [{ ...options, put: key, value }] });
+    const [write] = transaction.writes;
+    const isKept = write?.ephemeral === true && ttlMs === undefined && this.#claim === null;
+    return outcomeOf(await (isKept ? this.#deps.ephemeralKeys.put(write) : this.#execute(transaction))).revision;
+  }
+
+  /** Deletes a key. Returns the deleted revision, or null if the key was absent. */
+  override async delete(key: string): Promise<number | null> {
+    if (this.#isPlain(key)) return super.delete(key);
+    return previousOf(await this.#execute(checkedTransaction({ write: [{ delete: key }] })));
+  }
+
+  /** Atomically writes the value if the key meets the expectation. */
+  override async compareAndSet(key: string, expectation: Expectation<Value>, value: Value): Promise<CasOutcome> {
+    if (this.#isPlain(key)) return super.compareAndSet(key, expectation, value);
+    const result = await this.#compare(key, expectation, { put: key, value });
+    const { done, revision } = outcomeOf(result);
+    return done ? { done, revision } : { done, revision: previousOf(result) };
+  }
+
+  /** Atomically deletes the key if it meets the expectation. On success, `revision` is the deleted revision. */
+  override async compareAndDelete(
+    key: string,
+    expectation: Exclude<Expectation<Value>, { type: "absent" }>,
+  ): Promise<CasOutcome> {
+    if (this.#isPlain(key)) return super.compareAndDelete(key, expectation);
+    if (checkedExpectation(expectation).type === "absent")
+      throw invalidOption("expectation.type", "absent", "revision, value");
+    const result = await this.#compare(key, expectation, { delete: key });
+    const revision = previousOf(result);
+    return outcomeOf(result).done ? { done: true, revision: revision ?? 0 } : { done: false, revision };
+  }
+
+  /**
+   * Makes all writes if all conditions hold, and none otherwise. Readers and watchers see all of the writes or none.
+   * @throws GraftError INVALID_OPTION, TOO_LARGE, LIMIT_EXCEEDED, LEASE_EXPIRED, FEATURE_NOT_ENABLED; UNCERTAIN if it may have run
+   * @example
+   * const { done } = await graft.kv.transact({
+   *   expect: [{ key: "a", revision: 7 }, { key: "b", absent: true }],
+   *   write: [{ put: "b", value: "x" }, { delete: "a" }],
+   * });
+   */
+  async transact(transaction: KvTransaction): Promise<TransactOutcome> {
+    return outcomeOf(await this.#execute(checkedTransaction(transaction)));
+  }
+
+  /**
+   * Yields the state of a prefix and then its changes, in order and once each, through any outage. A reset comes whenever changes are
+   * no longer known. The iteration ends when `signal` aborts or the client is closed.
+   * @example
+   * for await (const batch of graft.kv.watch({ prefix: "config/", signal })) {
+   *   if (batch.type === "reset") replaceAll(batch.entries);
+   *   else applyAll(batch.changes);
+   * }
+   */
+  watch(options?: WatchOptions): AsyncGenerator<WatchBatch, void> {
+    return watch(this.#deps.context, this.#deps.cluster, options);
+  }
+
+  /** Announces a write of `key`, and returns whether it needs no fence. Such a write also works below feature level 2. */
+  #isPlain(key: string): boolean {
+    if (this.#claim === null) this.#deps.ephemeralKeys.forget(key);
+    return this.#claim === null;
+  }
+
+  #compare(key: string, expectation: Expectation<Value>, write: KvWrite): Promise<Result> {
+    return this.#execute(
+      checkedTransaction({ expect: [conditionOf(key, checkedExpectation(expectation))], write: [write] }),
+    );
+  }
+
+  async #execute({ conditions, writes }: CheckedTransaction): Promise<Result> {
+    const { context, ephemeralKeys } = this.#deps;
+    const claim = this.#claim;
+    const transaction = { conditions, writes, fence: claim?.fence() ?? null };
+    for (const { key } of writes) ephemeralKeys.forget(key);
+    try {
+      if (writes.some(({ ephemeral }) => ephemeral)) return await ephemeralKeys.transact(transaction, claim?.name);
+      return await context.store.execute({ transaction }, claim?.name);
+    } catch (error) {
+      if (hasCode(error, "LOCK_LOST")) claim?.lose();
+      throw error;
+    }
+  }
+}
+
+function conditionOf(key: string, expectation: Expectation): KvCondition {
+  if (expectation.type === "absent") return { key, absent: true };
+  return expectation.type === "value" ? { key, value: expectation.value } : { key, revision: expectation.revision };
+}
+
+const outcomeOf = ({ transaction }: Result): TransactOutcome => ({
+  done: transaction?.done === true,
+  revision: transaction?.revision ?? 0,
+});
+
+/** The revision that the key of a transaction's only write had before. */
+const previousOf = ({ transaction }: Result): number | null => transaction?.previous[0] || null;

@@ -1,0 +1,135 @@
+/**
+ * A client's lease, on which its claims and ephemeral keys depend. It is renewed four times in each TTL.
+ *
+ * Invariant: `isValid` is true only while the cluster cannot have ended the lease. The client counts from the moment at which it
+ * *sent* the last acknowledged renewal, and subtracts a margin. (With `presence` the cluster may end the lease sooner.)
+ *
+ * A lease that is not valid may still exist, for example after an outage of the cluster. It is renewed until the cluster says that it
+ * has ended, so the client keeps its ephemeral keys and its places in queues.
+ */
+import { leaseMarginMs } from "../core/types.ts";
+import type { Clock, Timer } from "../ports/clock.ts";
+import type { GrantLease, LeaseRef, StoreCommand } from "../wire/store-codec.ts";
+import { hasCode, type Result, type StoreAccess } from "./store-access.ts";
+
+const RENEWALS_PER_TTL = 4;
+
+/** Besides the drift of clocks, the margin allows for a timer that fires late. */
+const TIMER_MARGIN_MS = 25;
+
+export type LeaseRequest = GrantLease & { readonly id: string; readonly ttlMs: number };
+
+export class Lease {
+  readonly id: string;
+  readonly #ttlMs: number;
+  readonly #store: StoreAccess;
+  readonly #clock: Clock;
+  readonly #listeners = new Set<() => void>();
+  /** Settles when the cluster has answered the request for the lease. */
+  readonly #granted: Promise<void>;
+  #version = 0;
+  #validUntilMs = Number.NEGATIVE_INFINITY;
+  /** Renewals that were sent before this time do not count. */
+  #disconnectedMs = Number.NEGATIVE_INFINITY;
+  #wasValid = false;
+  #hasEnded = false;
+  #renewalTimer: Timer | null = null;
+  #validityTimer: Timer | null = null;
+
+  /** Requests the lease. Commands that name it may follow at once, because a client's commands are executed in order. */
+  constructor(request: LeaseRequest, store: StoreAccess, clock: Clock) {
+    this.id = request.id;
+    this.#ttlMs = request.ttlMs;
+    this.#store = store;
+    this.#clock = clock;
+    const sentMs = clock.nowMs();
+    this.#granted = store.execute({ grantLease: request }).then(() => {
+      this.#acknowledged(sentMs);
+      this.#renewAt(sentMs + this.#ttlMs / RENEWALS_PER_TTL);
+    });
+    this.#granted.catch(() => this.end());
+  }
+
+  get isValid(): boolean {
+    return !this.#hasEnded && this.#clock.nowMs() < this.#validUntilMs;
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  /** Calls `listener` whenever `isValid` or `hasEnded` has changed. Returns a function that cancels this. */
+  onChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /**
+   * Executes a command that names this lease.
+   * @throws GraftError LEASE_EXPIRED; the error with which the request for the lease failed
+   */
+  async execute(command: (lease: LeaseRef) => StoreCommand, name?: string): Promise<Result> {
+    try {
+      const result = await this.#store.execute(command({ id: this.id, version: this.#version }), name);
+      this.#version = Math.max(this.#version, result.leaseVersion);
+      return result;
+    } catch (error) {
+      if (hasCode(error, "LEASE_EXPIRED")) this.end();
+      // The reason why there is no lease says more than its consequence. An uncertain grant is not an uncertain command.
+      if (!hasCode(error, "UNCERTAIN"))
+        await this.#granted.catch((cause) => Promise.reject(hasCode(cause, "UNCERTAIN") ? error : cause));
+      throw error;
+    }
+  }
+
+  /** With `presence`, the cluster may end the lease as soon as the connection has ended. */
+  disconnected(): void {
+    this.#disconnectedMs = this.#clock.nowMs();
+    this.#validUntilMs = Number.NEGATIVE_INFINITY;
+    this.#notifyOfValidity();
+  }
+
+  /** Stops the renewals. */
+  end(): void {
+    if (this.#hasEnded) return;
+    this.#hasEnded = true;
+    this.#renewalTimer?.cancel();
+    this.#validityTimer?.cancel();
+    this.#notify();
+  }
+
+  /** A renewal does not wait for the previous one, so that one lost message does not cost the lease. */
+  #renewAt(atMs: number): void {
+    if (this.#hasEnded) return;
+    this.#renewalTimer = this.#clock.at(atMs, () => {
+      const sentMs = this.#clock.nowMs();
+      this.#renewAt(sentMs + this.#ttlMs / RENEWALS_PER_TTL);
+      const renewLease = { lease: { id: this.id, version: this.#version } };
+      this.#store.query({ renewLease }, { timeoutMs: this.#ttlMs }).then(
+        () => this.#acknowledged(sentMs),
+        (error: unknown) => {
+          if (hasCode(error, "LEASE_EXPIRED") || hasCode(error, "FEATURE_NOT_ENABLED")) this.end();
+        },
+      );
+    });
+  }
+
+  #acknowledged(sentMs: number): void {
+    const untilMs = sentMs + this.#ttlMs - leaseMarginMs(this.#ttlMs) - TIMER_MARGIN_MS;
+    if (this.#hasEnded || untilMs <= this.#validUntilMs || sentMs < this.#disconnectedMs) return;
+    this.#validUntilMs = untilMs;
+    this.#validityTimer?.cancel();
+    this.#validityTimer = this.#clock.at(untilMs, () => this.#notifyOfValidity());
+    this.#notifyOfValidity();
+  }
+
+  #notifyOfValidity(): void {
+    if (this.#wasValid === this.isValid) return;
+    this.#wasValid = this.isValid;
+    this.#notify();
+  }
+
+  #notify(): void {
+    for (const listener of [...this.#listeners]) listener();
+  }
+}

@@ -1,0 +1,40 @@
+/** Lets one of all replicas run the work for a name. It is a lock whose holder records that the work is complete. */
+import { KEY_TTL_MS_MAX } from "../store/limits.ts";
+import { LockKind } from "../wire/store-codec.ts";
+import { checkedName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "./arguments.ts";
+import { acquire } from "./claim.ts";
+import type { ClientContext } from "./context.ts";
+import { linkSignals } from "./signals.ts";
+import { DRAIN_MS, type Work, type WorkRunner } from "./work.ts";
+
+export interface OnceOptions {
+  /** For how long after the work's completion the name is remembered. The default is one day. */
+  readonly keepMs?: number;
+  /** Ends the waiting. It has no effect once the work runs. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+const KEEP_MS = 86_400_000;
+
+export async function once(
+  { context, runner }: { readonly context: ClientContext; readonly runner: WorkRunner },
+  name: string,
+  work: Work<unknown>,
+  options?: OnceOptions,
+): Promise<{ readonly ran: boolean }> {
+  const request = { kind: LockKind.ONCE, name: checkedName(name) };
+  checkFunction("work", work);
+  const given = checkedOptions("options", options, ["keepMs", "signal"]);
+  const keepMs = checkedWhole("keepMs", given.keepMs ?? KEEP_MS, 1, KEY_TTL_MS_MAX);
+  const waiting = linkSignals(checkedSignal(given.signal), context.closing);
+  const claim = await acquire(context, request, waiting.signal).finally(waiting.unlink);
+  if (claim === null) return { ran: false };
+  try {
+    await runner.start(claim, work, { stop: context.closing, drainMs: DRAIN_MS }).result;
+    await claim.complete(keepMs);
+    return { ran: true };
+  } catch (error) {
+    await claim.release();
+    throw error;
+  }
+}

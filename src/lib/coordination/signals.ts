@@ -1,0 +1,52 @@
+/** Helpers for abort signals. None leaves a listener behind, because a signal may live as long as the process. */
+import { setMaxListeners } from "node:events";
+import type { Clock } from "../ports/clock.ts";
+
+/** Returns a controller to whose signal any number of calls may listen. */
+export function sharedController(): AbortController {
+  const controller = new AbortController();
+  setMaxListeners(0, controller.signal);
+  return controller;
+}
+
+/** Calls `callback` when `signal` aborts, or at once if it has. Returns a function that cancels this. */
+export function onAbort(signal: AbortSignal | undefined, callback: (reason: unknown) => void): () => void {
+  const listener = (): void => callback(signal?.reason);
+  if (signal?.aborted) listener();
+  else signal?.addEventListener("abort", listener, { once: true });
+  return () => signal?.removeEventListener("abort", listener);
+}
+
+/** Returns a signal that aborts with the first of `signals`, until `unlink` is called. */
+export function linkSignals(...signals: (AbortSignal | undefined)[]): { signal: AbortSignal; unlink(): void } {
+  const controller = sharedController();
+  const cancels = signals.map((signal) => onAbort(signal, (reason) => controller.abort(reason)));
+  return {
+    signal: controller.signal,
+    unlink() {
+      for (const cancel of cancels) cancel();
+    },
+  };
+}
+
+/** Settles like `promise`, or rejects with the reason of `signal` if that aborts first. */
+export function abortable<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const cancel = onAbort(signal, reject);
+    promise.then(resolve, reject).finally(cancel);
+  });
+}
+
+/** Resolves after `waitMs`, or as soon as `signal` aborts. */
+export function pause(clock: Clock, waitMs: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = clock.at(clock.nowMs() + waitMs, () => {
+      cancel();
+      resolve();
+    });
+    const cancel = onAbort(signal, () => {
+      timer.cancel();
+      resolve();
+    });
+  });
+}

@@ -1,0 +1,109 @@
+/** Sends protobuf commands and queries to the built-in store, and turns its refusals into errors. */
+import type { ProposalClient, StoreQueryOptions } from "../client/session-client.ts";
+import { type ErrorCode, GraftError, invalidOption, isGraftError, limitExceeded } from "../errors.ts";
+import type { Clock } from "../ports/clock.ts";
+import { proposalOf } from "../wire/client-codec.ts";
+import {
+  type Decoded,
+  type Refusal,
+  RefusalCode,
+  type StoreCommand,
+  type StoreQuery,
+  type StoreResult,
+  storeCommands,
+  storeQueries,
+  storeResults,
+} from "../wire/store-codec.ts";
+import { abortable, pause } from "./signals.ts";
+
+export type Result = Decoded<StoreResult>;
+
+/** How long the leader holds a query that waits. If the leader's link is dead, the client notices a second after this. */
+const HOLD_MS = 3000;
+/** The pause between two calls that failed, each after retries of its own. */
+const RETRY_MS = 100;
+
+const TEMPORARY: readonly ErrorCode[] = [
+  "NO_LEADER",
+  "TIMED_OUT",
+  "OVERLOADED",
+  "UNCERTAIN",
+  "SESSION_EXPIRED",
+  "NATS_UNREACHABLE",
+];
+
+/** Whether the error says that the cluster cannot be reached now. */
+export const isTemporary = (error: unknown): boolean => isGraftError(error) && TEMPORARY.includes(error.code);
+
+export const hasCode = (error: unknown, code: ErrorCode): boolean => isGraftError(error) && error.code === code;
+
+export const lockLost = (name: string): GraftError =>
+  new GraftError("LOCK_LOST", `the claim on ${name} is over, and another client may hold it`, { name });
+
+/** Repeats `call` for as long as the cluster cannot be reached. Rejects with the reason of `signal` when that aborts. */
+export async function persist<T>(call: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
+  for (;;) {
+    signal.throwIfAborted();
+    try {
+      return await abortable(call(), signal);
+    } catch (error) {
+      if (!isTemporary(error)) throw error;
+    }
+    await pause(clock, RETRY_MS, signal);
+  }
+}
+
+export class StoreAccess {
+  readonly #client: ProposalClient;
+  readonly #clock: Clock;
+
+  constructor(client: ProposalClient, clock: Clock) {
+    this.#client = client;
+    this.#clock = clock;
+  }
+
+  /** The command takes its place in the order of the client's commands before this returns. `name` is the lock that it concerns. */
+  async execute(command: StoreCommand, name = ""): Promise<Result> {
+    const { result } = await this.#client.submit(proposalOf(storeCommands.encode(command)), "store");
+    return checkedResult(result, "UNCERTAIN", name);
+  }
+
+  async query(query: StoreQuery, options?: StoreQueryOptions): Promise<Result> {
+    const { result } = await this.#client.queryStore(storeQueries.encode(query), options);
+    return checkedResult(result, "INVALID_REQUEST", "");
+  }
+
+  /** Sends a query that the leader may hold, and repeats it through any outage. Rejects with the reason of `signal` when that aborts. */
+  wait(query: StoreQuery, signal: AbortSignal): Promise<Result> {
+    return this.persist(() => this.query(query, { waitMs: HOLD_MS, signal }), signal);
+  }
+
+  persist<T>(call: () => Promise<T>, signal: AbortSignal): Promise<T> {
+    return persist(call, this.#clock, signal);
+  }
+
+  pauseBeforeRetry(signal: AbortSignal): Promise<void> {
+    return pause(this.#clock, RETRY_MS, signal);
+  }
+}
+
+function checkedResult(bytes: Uint8Array, ifGarbled: ErrorCode, name: string): Result {
+  const result = storeResults.decode(bytes);
+  const reason = "the answer is not a result of the built-in store";
+  if (result === null) throw new GraftError(ifGarbled, reason, { reason });
+  if (result.refusal !== null) throw errorOf(result.refusal, name);
+  return result;
+}
+
+function errorOf({ code, name, value, allowed }: Decoded<Refusal>, lock: string): GraftError {
+  switch (code) {
+    case RefusalCode.LEASE_EXPIRED:
+      return new GraftError("LEASE_EXPIRED", "the client's lease has ended");
+    case RefusalCode.LOCK_LOST:
+      return lockLost(lock);
+    case RefusalCode.LIMIT_EXCEEDED:
+      return limitExceeded(name, Number(value), Number(allowed));
+    default:
+      return invalidOption(name, value, allowed);
+  }
+}

@@ -1,0 +1,119 @@
+/**
+ * Watches a prefix by asking the leader for "the changes after this cursor", again and again. A lost message or a new leader therefore
+ * costs only a repeated question, and a slow consumer holds nothing up.
+ *
+ * Invariants: changes arrive in order and once each, a transaction is never split, and there is no gap without a reset.
+ */
+import { invalidOption } from "../errors.ts";
+import { checkedText } from "../kv/arguments.ts";
+import { byteStringOf } from "../kv/bytes.ts";
+import { entryOf, type KvEntry, type ValueText, withValueText } from "../kv/entry.ts";
+import { ChangeKind, type Cursor, type Decoded, type Watch, type WatchResult } from "../wire/store-codec.ts";
+import { checkedOptions, checkedSignal } from "./arguments.ts";
+import type { ClientContext } from "./context.ts";
+import { linkSignals } from "./signals.ts";
+
+export interface WatchOptions {
+  /** The default is all keys. */
+  readonly prefix?: string;
+  /** The `cursor` of the last batch that was handled, from a watch of the same prefix. Without it, the watch begins with a reset. */
+  readonly after?: string | null | undefined;
+  /** Ends the iteration. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export type KvChange =
+  | ({ readonly type: "put"; readonly key: string; readonly revision: number; readonly value: Uint8Array } & ValueText)
+  /** The cause is "expired" if the key's TTL or its client's lease ran out, and "closed" if the client of an ephemeral key closed. */
+  | {
+      readonly type: "delete";
+      readonly key: string;
+      readonly revision: number;
+      readonly cause: "deleted" | "expired" | "closed";
+    };
+
+export type WatchBatch =
+  /** All entries of the prefix, ordered by key. They replace whatever the consumer knew. */
+  | { readonly type: "reset"; readonly entries: readonly KvEntry[]; readonly cursor: string }
+  /** `changes` is empty if only other keys have changed. Such a batch keeps the cursor fresh. */
+  | { readonly type: "changes"; readonly changes: readonly KvChange[]; readonly cursor: string };
+
+type Page = Decoded<WatchResult>;
+
+export async function* watch(
+  context: ClientContext,
+  cluster: string,
+  options?: WatchOptions,
+): AsyncGenerator<WatchBatch, void> {
+  const given = checkedOptions("options", options, ["prefix", "after", "signal"]);
+  const { prefix = "" } = given;
+  checkedText("prefix", prefix);
+  let after = given.after === undefined || given.after === null ? null : parseCursor(cluster, given.after);
+  const { signal, unlink } = linkSignals(checkedSignal(given.signal), context.closing);
+  const ask = async (query: Watch): Promise<Page> => {
+    const { watch: page } = await context.store.wait({ watch: { ...query, prefix } }, signal);
+    return page ?? ask(query);
+  };
+  try {
+    for (;;) {
+      const page = await ask({ after });
+      if (page.reset) {
+        const { entries, cursor } = await readState(page, ask);
+        after = cursor;
+        yield { type: "reset", entries, cursor: formatCursor(cluster, after) };
+      } else if (page.cursor?.position !== after?.position) {
+        after = page.cursor;
+        yield { type: "changes", changes: page.changes.map(changeOf), cursor: formatCursor(cluster, after) };
+      }
+    }
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  } finally {
+    unlink();
+  }
+}
+
+/** Collects the pages of a reset. Each page also brings the earlier ones up to date, so the result is the state at one moment. */
+async function readState(first: Page, ask: (query: Watch) => Promise<Page>) {
+  const state = new Map<string, KvEntry>();
+  let listed = "";
+  for (let page = first; ; page = await ask({ after: page.cursor, listing: true, listed })) {
+    if (page.reset) {
+      state.clear();
+      listed = "";
+    }
+    for (const { kind, key, revision, value } of page.changes)
+      if (kind === ChangeKind.PUT) state.set(key, entryOf(key, revision, new Uint8Array(value)));
+      else state.delete(key);
+    for (const { key, revision, value } of page.entries) {
+      state.set(key, entryOf(key, revision, new Uint8Array(value)));
+      listed = key;
+    }
+    if (!page.moreEntries) return { entries: byKeyBytes([...state.values()]), cursor: page.cursor };
+  }
+}
+
+const byKeyBytes = (entries: KvEntry[]): KvEntry[] =>
+  entries
+    .map((entry) => ({ entry, bytes: byteStringOf(entry.key) }))
+    .sort((a, b) => (a.bytes < b.bytes ? -1 : 1))
+    .map(({ entry }) => entry);
+
+function changeOf({ kind, key, revision, value }: Page["changes"][number]): KvChange {
+  if (kind === ChangeKind.PUT)
+    return withValueText({ type: "put" as const, key, revision, value: new Uint8Array(value) });
+  const cause = kind === ChangeKind.EXPIRED ? "expired" : kind === ChangeKind.REVOKED ? "closed" : "deleted";
+  return { type: "delete", key, revision, cause };
+}
+
+const formatCursor = (cluster: string, cursor: Decoded<Cursor> | null): string =>
+  [cluster, cursor?.history.toString(16), cursor?.position, cursor?.digest.toString(16)].join(".");
+
+function parseCursor(cluster: string, text: string): Decoded<Cursor> {
+  const match =
+    typeof text === "string" ? /^([\w-]{1,64})\.([0-9a-f]{1,8})\.(\d{1,15})\.([0-9a-f]{1,8})$/.exec(text) : null;
+  if (match === null) throw invalidOption("after", text, "the cursor of an earlier batch");
+  const [, name, history = "", position, digest = ""] = match;
+  if (name !== cluster) throw invalidOption("after", text, `a cursor of the cluster ${cluster}, not of ${name}`);
+  return { history: Number.parseInt(history, 16), position: Number(position), digest: Number.parseInt(digest, 16) };
+}

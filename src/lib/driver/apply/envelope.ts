@@ -1,0 +1,124 @@
+/**
+ * Encodes and decodes the envelope in which the log stores a request. Numbers are big-endian.
+ *
+ *     register    1
+ *     in session  2 | client id u64 | sequence u64 | command
+ *     no session  3 | command
+ *
+ * From feature level 2 on:
+ *
+ *     register    4 | client id u64
+ *     pipelined   5 | client id u64 | sequence u64 | floor u64 | is for the store u8 | command      (client id 0: no session)
+ *     leader      6 | the leader's own command for the store
+ */
+import type { ClientRequest, Pipelining } from "../../ports/client-listener.ts";
+import { readU64, writeU64 } from "./big-endian.ts";
+
+const REGISTER = 1;
+const IN_SESSION = 2;
+const NO_SESSION = 3;
+const REGISTER_WITH_ID = 4;
+const PIPELINED = 5;
+const LEADER = 6;
+const REGISTER_WITH_ID_BYTES = 9;
+const IN_SESSION_HEADER_BYTES = 17;
+const PIPELINED_HEADER_BYTES = 26;
+
+export type Envelope =
+  /** At feature level 1 a registration holds no id. */
+  | { readonly type: "register"; readonly clientId: number | null }
+  | Extract<ClientRequest, { type: "propose" }>
+  | { readonly type: "leader"; readonly command: Uint8Array };
+
+/**
+ * Envelopes are allocated from dedicated pages. Envelopes leave the log in the order of their arrival, so whole pages
+ * are freed together. In Buffer's shared pool, each envelope would keep unrelated short-lived bytes in memory.
+ */
+const PAGE_BYTES = 64 * 1024;
+const PAGED_BYTES_MAX = PAGE_BYTES / 8;
+let page = new ArrayBuffer(0);
+let pageUsed = 0;
+
+/**
+ * Allocates a plain Uint8Array and not a Buffer. Envelopes from the leader are plain arrays too, and V8 runs the code
+ * that reads them faster when it sees only one type.
+ */
+function paged(bytes: number): Uint8Array {
+  if (bytes > PAGED_BYTES_MAX) return new Uint8Array(bytes);
+  if (bytes > page.byteLength - pageUsed) {
+    page = new ArrayBuffer(PAGE_BYTES);
+    pageUsed = 0;
+  }
+  pageUsed += bytes;
+  return new Uint8Array(page, pageUsed - bytes, bytes);
+}
+
+/** Copies a request into the envelope that the log stores. */
+export function encodeEnvelope(request: Exclude<ClientRequest, { type: "read" }>): Uint8Array {
+  if (request.type === "register") return Uint8Array.of(REGISTER);
+  const { clientId, sequence, command, pipelining } = request;
+  if (pipelining === undefined && clientId === 0) return wrapped(NO_SESSION, 1, command);
+  const envelope =
+    pipelining === undefined
+      ? wrapped(IN_SESSION, IN_SESSION_HEADER_BYTES, command)
+      : wrapped(PIPELINED, PIPELINED_HEADER_BYTES, command);
+  writeU64(envelope, clientId, 1);
+  writeU64(envelope, sequence, 9);
+  if (pipelining === undefined) return envelope;
+  writeU64(envelope, pipelining.floor, 17);
+  envelope[25] = pipelining.target === "store" ? 1 : 0;
+  return envelope;
+}
+
+/** The entry that registers a client under `clientId`. */
+export function encodeRegistration(clientId: number): Uint8Array {
+  const envelope = new Uint8Array(REGISTER_WITH_ID_BYTES);
+  envelope[0] = REGISTER_WITH_ID;
+  writeU64(envelope, clientId, 1);
+  return envelope;
+}
+
+export const encodeLeaderCommand = (command: Uint8Array): Uint8Array => wrapped(LEADER, 1, command);
+
+function wrapped(kind: number, headerBytes: number, command: Uint8Array): Uint8Array {
+  const envelope = paged(headerBytes + command.length);
+  envelope[0] = kind;
+  envelope.set(command, headerBytes);
+  return envelope;
+}
+
+/** Returns null if the envelope has an unknown format. The command is a view of `envelope`. */
+export function decodeEnvelope(envelope: Uint8Array): Envelope | null {
+  switch (envelope[0]) {
+    case REGISTER:
+      return envelope.length === 1 ? { type: "register", clientId: null } : null;
+    case REGISTER_WITH_ID:
+      return envelope.length === REGISTER_WITH_ID_BYTES ? { type: "register", clientId: readU64(envelope, 1) } : null;
+    case NO_SESSION:
+      return { type: "propose", clientId: 0, sequence: 0, command: envelope.subarray(1) };
+    case IN_SESSION:
+      return decodeInSession(envelope);
+    case PIPELINED:
+      return decodePipelined(envelope);
+    case LEADER:
+      return { type: "leader", command: envelope.subarray(1) };
+    default:
+      return null;
+  }
+}
+
+function decodeInSession(envelope: Uint8Array): Envelope | null {
+  if (envelope.length < IN_SESSION_HEADER_BYTES) return null;
+  const clientId = readU64(envelope, 1);
+  const sequence = readU64(envelope, 9);
+  if (!Number.isSafeInteger(clientId) || !Number.isSafeInteger(sequence) || sequence < 1) return null;
+  return { type: "propose", clientId, sequence, command: envelope.subarray(IN_SESSION_HEADER_BYTES) };
+}
+
+function decodePipelined(envelope: Uint8Array): Envelope | null {
+  if (envelope.length < PIPELINED_HEADER_BYTES) return null;
+  const clientId = readU64(envelope, 1);
+  const sequence = readU64(envelope, 9);
+  const pipelining: Pipelining = { floor: readU64(envelope, 17), target: envelope[25] === 1 ? "store" : "machine" };
+  return { type: "propose", clientId, sequence, command: envelope.subarray(PIPELINED_HEADER_BYTES), pipelining };
+}

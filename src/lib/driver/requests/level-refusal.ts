@@ -1,0 +1,24 @@
+/** Refuses a request that needs a higher feature level than the cluster has, and names the nodes that hold the level back. */
+import { enabledFeatureLevel, isFeatureLevelImminent } from "../../core/feature-level.ts";
+import type { ServerState } from "../../core/state.ts";
+import type { ClientResponse } from "../../ports/client-listener.ts";
+import { failure, refused } from "./pending-proposals.ts";
+
+/** Returns null if the cluster has `level`. */
+export function levelRefusal(state: ServerState, level: number, nowMs: number): ClientResponse | null {
+  if (enabledFeatureLevel(state) >= level) return null;
+  const { role, self, preferences } = state;
+  if (role.name !== "leader") return refused("notLeader", null);
+  if (isFeatureLevelImminent(state, level, nowMs)) return levelUnsettled(null);
+  const behind = [...role.progress.values()].filter(({ status }) => (status?.featureLevel ?? 1) < level);
+  const ids = behind.map(({ member }) => member.id);
+  if ((preferences?.featureLevel ?? 1) < level) ids.push(self.id);
+  const nodes = ids.sort().join(", ");
+  const message = `the request needs feature level ${level}, which these nodes have not announced: ${nodes}`;
+  return { type: "error", code: "FEATURE_NOT_ENABLED", message, mayHaveExecuted: false, leader: null, nodes };
+}
+
+const NOT_READY = "the new leader has not settled the feature level yet, so the request was not executed: try again";
+
+export const levelUnsettled = (leader: string | null): ClientResponse =>
+  failure("NOT_LEADER", NOT_READY, false, leader);

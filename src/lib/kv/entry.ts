@@ -1,0 +1,33 @@
+/** The entries that clients receive. Their methods are not enumerable, so an entry compares, clones and prints as plain data. */
+
+/** Reads a value that was stored as text. */
+export interface ValueText {
+  /** Returns the value, decoded as UTF-8. */
+  string(): string;
+  /**
+   * Parses the value as JSON.
+   * @throws SyntaxError
+   */
+  json<Parsed = unknown>(): Parsed;
+}
+
+/**
+ * A key with its value.
+ * @example
+ * const limit = (await graft.kv.get("config/limit"))?.json<number>() ?? 10;
+ */
+export interface KvEntry extends ValueText {
+  readonly key: string;
+  readonly revision: number;
+  readonly value: Uint8Array;
+}
+
+export function withValueText<Data extends { readonly value: Uint8Array }>(data: Data): Data & ValueText {
+  const { buffer, byteOffset, length } = data.value;
+  const string = (): string => Buffer.from(buffer, byteOffset, length).toString();
+  const methods = { string: { value: string }, json: { value: () => JSON.parse(string()) } };
+  return Object.defineProperties(data, methods) as Data & ValueText;
+}
+
+export const entryOf = (key: string, revision: number, value: Uint8Array): KvEntry =>
+  withValueText({ key, revision, value });

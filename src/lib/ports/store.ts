@@ -1,0 +1,63 @@
+/**
+ * The ports of the built-in store: its replicated state, and the coordinator that does the leader's work for it. The driver passes
+ * commands and queries on as bytes (proto/store.proto).
+ */
+import type { Respond } from "./client-listener.ts";
+import type { StateMachine } from "./state-machine.ts";
+
+/** The feature level that pipelined sessions, leases, locks and watches need. */
+export const STORE_LEVEL = 2;
+
+/** Whether a command or query for the store is in the key-value format of version 0.1. No protobuf message begins with this byte. */
+export const isKvFormat = (bytes: Uint8Array): boolean => bytes[0] === 1;
+
+export interface ReplicatedStore extends StateMachine {
+  /**
+   * The store as version 0.1 knows it: only keys, with commands and snapshots in that version's format. It is the state machine of
+   * a cluster that has none of its own.
+   */
+  readonly kv: StateMachine;
+  /** Applies a command that the coordinator of a leader has issued. */
+  applyLeaderCommand(command: Uint8Array, index: number): void;
+  /** Empties the store. */
+  clear(): void;
+}
+
+export interface StoreRead {
+  /** The read renews a lease, so it must not wait behind other reads. */
+  readonly isUrgent: boolean;
+  /** Answers the read, now or when what it waits for has happened. */
+  serve(): void;
+}
+
+export interface LeaderCommand {
+  readonly command: Uint8Array;
+  /** Receives the outcome, as a client would. */
+  readonly respond: Respond;
+}
+
+export interface Coordinator {
+  /** Receives a query when it arrives. The driver calls `serve` once the applied state is recent enough for it. */
+  open(
+    query: Uint8Array,
+    options: { readonly waitMs: number; readonly isLinearizable: boolean },
+    respond: Respond,
+  ): StoreRead;
+  /**
+   * Answers held queries, and returns the commands that are due. The driver calls this after it has applied entries, and must
+   * append the commands in the current term or refuse them.
+   */
+  poll(): readonly LeaderCommand[];
+  /** The time at which `poll` next has work to do, or Infinity. */
+  readonly wakeAtMs: number;
+}
+
+/** What the driver offers to a coordinator. */
+export interface CoordinatorHost {
+  /** Returns the term if this node is the leader and has applied an entry of that term, and otherwise null. */
+  leadingTerm(): number | null;
+  /** The index of the last applied entry. */
+  appliedIndex(): number;
+  /** Asks for a call of `poll` soon. */
+  requestPoll(): void;
+}

@@ -1,0 +1,96 @@
+/**
+ * Serves the queries for the built-in store. Those that need only the state are answered from it. Renewals and queries that wait go to
+ * the duties of the current term (`term-duties.ts`), which exist only while this node leads.
+ */
+import { reasonOf } from "../../errors.ts";
+import type { ClientErrorCode, ClientResponse, Respond } from "../../ports/client-listener.ts";
+import {
+  type Coordinator,
+  type CoordinatorHost,
+  isKvFormat,
+  type LeaderCommand,
+  type StoreRead,
+} from "../../ports/store.ts";
+import { invalid, Refused } from "../../store/refusal.ts";
+import type { Store } from "../../store/store.ts";
+import { type Decoded, type StoreQuery, storeQueries, storeResults } from "../../wire/store-codec.ts";
+import type { Reply } from "./reply.ts";
+import { TermDuties, type TermDutiesDeps } from "./term-duties.ts";
+
+export interface CoordinatorDeps extends Omit<TermDutiesDeps, "requestPoll"> {
+  readonly host: CoordinatorHost;
+  readonly store: Store;
+}
+
+const failure = (code: ClientErrorCode, message: string): ClientResponse => ({
+  type: "error",
+  code,
+  message,
+  mayHaveExecuted: false,
+  leader: null,
+});
+
+const NOT_LEADER = failure("NOT_LEADER", "this node does not lead");
+
+export class StoreCoordinator implements Coordinator {
+  readonly #deps: CoordinatorDeps;
+  #current: { readonly term: number; readonly duties: TermDuties } | null = null;
+
+  constructor(deps: CoordinatorDeps) {
+    this.#deps = deps;
+  }
+
+  get wakeAtMs(): number {
+    return this.#current?.duties.wakeAtMs ?? Number.POSITIVE_INFINITY;
+  }
+
+  open(bytes: Uint8Array, options: { waitMs: number; isLinearizable: boolean }, respond: Respond): StoreRead {
+    const query = isKvFormat(bytes) ? null : storeQueries.decode(bytes);
+    if (!(query?.renewLease ?? query?.watch ?? query?.awaitClaim ?? query?.observeElection))
+      return { isUrgent: false, serve: () => respond(this.#answer(bytes)) };
+    const { host, clock } = this.#deps;
+    const reply: Reply = {
+      untilMs: clock.nowMs() + options.waitMs,
+      send: (result) => respond({ type: "ok", index: host.appliedIndex(), result: storeResults.encode(result) }),
+      retry: () => respond(NOT_LEADER),
+    };
+    // The deadline moves now, so that the lease does not end while a quorum confirms the leader.
+    if (query.renewLease) this.#duties()?.renew(query.renewLease.lease);
+    return { isUrgent: query.renewLease !== null, serve: () => this.#serve(query, options.isLinearizable, reply) };
+  }
+
+  poll(): readonly LeaderCommand[] {
+    return this.#duties()?.poll() ?? [];
+  }
+
+  #answer(query: Uint8Array): ClientResponse {
+    const { host, store } = this.#deps;
+    try {
+      return { type: "ok", index: host.appliedIndex(), result: store.query(query) };
+    } catch (error) {
+      return failure("INVALID_REQUEST", reasonOf(error));
+    }
+  }
+
+  #serve(query: Decoded<StoreQuery>, isLinearizable: boolean, reply: Reply): void {
+    const duties = this.#duties();
+    if (duties === null) return reply.retry();
+    try {
+      if (!isLinearizable) throw invalid("stale", "true", "a linearizable read for this query");
+      duties.serve(query, reply);
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      reply.send({ refusal: error.refusal });
+    }
+  }
+
+  #duties(): TermDuties | null {
+    const { host, store } = this.#deps;
+    const term = host.leadingTerm();
+    if (term === (this.#current?.term ?? null)) return this.#current?.duties ?? null;
+    this.#current?.duties.close();
+    const deps = { ...this.#deps, requestPoll: () => host.requestPoll() };
+    this.#current = term === null ? null : { term, duties: new TermDuties(store.state, deps) };
+    return this.#current?.duties ?? null;
+  }
+}

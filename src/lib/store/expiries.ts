@@ -1,0 +1,74 @@
+/**
+ * Names with a TTL, measured on the store's clock.
+ *
+ * That clock is replicated: it advances only when a leader logs how much time has passed, so a TTL does not start over at a leader
+ * change or a restart. A TTL begins at the first such entry after the name was set, because the time that this entry reports may
+ * have passed before that.
+ *
+ * Invariant: the store's clock never advances by more than the real time between two entries, so a TTL is a lower bound.
+ */
+import type { ByteString } from "../kv/bytes.ts";
+import { Tree } from "../kv/tree.ts";
+
+export interface Expiry {
+  readonly ttlMs: number;
+  /** 0 until the TTL has begun. */
+  readonly expiresAtMs: number;
+}
+
+/** Pads the time, so that the order of the strings is the order of the times. */
+const timeKey = (name: ByteString, { expiresAtMs }: Expiry): string =>
+  `${String(expiresAtMs).padStart(16, "0")}${name}`;
+
+export class Expiries {
+  readonly #byName = new Tree<Expiry>();
+  readonly #byTime = new Tree<ByteString>();
+  readonly #notBegun = new Map<ByteString, number>();
+
+  get hasNotBegun(): boolean {
+    return this.#notBegun.size > 0;
+  }
+
+  /** The time of the next expiry, or Infinity. */
+  get nextMs(): number {
+    if (this.#byTime.size > 0)
+      for (const [, name] of this.#byTime.from("")) return this.#byName.get(name)?.expiresAtMs ?? 0;
+    return Number.POSITIVE_INFINITY;
+  }
+
+  has(name: ByteString): boolean {
+    return this.#byName.get(name) !== null;
+  }
+
+  set(name: ByteString, expiry: Expiry): void {
+    this.delete(name);
+    this.#byName.set(name, expiry);
+    if (expiry.expiresAtMs === 0) this.#notBegun.set(name, expiry.ttlMs);
+    else this.#byTime.set(timeKey(name, expiry), name);
+  }
+
+  delete(name: ByteString): void {
+    const expiry = this.#byName.get(name);
+    if (expiry === null) return;
+    this.#byName.delete(name);
+    this.#byTime.delete(timeKey(name, expiry));
+    this.#notBegun.delete(name);
+  }
+
+  /** Begins the new TTLs at `clockMs`. Removes and returns up to `countMax` names whose time is over, earliest first. */
+  advance(clockMs: number, countMax: number): ByteString[] {
+    for (const [name, ttlMs] of [...this.#notBegun]) this.set(name, { ttlMs, expiresAtMs: clockMs + ttlMs });
+    const expired: ByteString[] = [];
+    for (const [, name] of this.#byTime.from("")) {
+      if (expired.length === countMax || (this.#byName.get(name)?.expiresAtMs ?? 0) > clockMs) break;
+      expired.push(name);
+    }
+    for (const name of expired) this.delete(name);
+    return expired;
+  }
+
+  /** Returns the entries as they are now. Later changes do not affect the result. */
+  snapshot(): Iterable<readonly [ByteString, Expiry]> {
+    return this.#byName.frozen().from("");
+  }
+}

@@ -1,0 +1,90 @@
+/**
+ * The recent changes of the keys, from which watches are served.
+ *
+ * The history is a sequence of steps. A step is one transaction or one expired key, and is never split. Only the cursor is replicated
+ * state; each node keeps its own ring of the last steps, which is empty after a snapshot is restored.
+ *
+ * Invariant: a cursor is accepted only if the same changes led to it. A cursor holds a checksum of all earlier steps, so one from
+ * before a restore is refused even when the position has been reached again.
+ */
+import { crc32 } from "node:zlib";
+import type { ByteString } from "../kv/bytes.ts";
+import type { ChangeKind, Cursor, Decoded } from "../wire/store-codec.ts";
+
+export interface Change {
+  readonly kind: ChangeKind;
+  readonly key: ByteString;
+  /** Empty unless the change is a put. */
+  readonly value: Uint8Array;
+}
+
+export interface Step {
+  readonly revision: number;
+  readonly changes: readonly Change[];
+  readonly digest: number;
+}
+
+export const RING_BYTES_MAX = 16 * 1024 * 1024;
+
+/** What a change is taken to cost in memory, besides its key and value. */
+const CHANGE_OVERHEAD_BYTES = 256;
+
+const sizeOf = ({ changes }: Step): number =>
+  changes.reduce((sum, { key, value }) => sum + key.length + value.length + CHANGE_OVERHEAD_BYTES, 0);
+
+export class History {
+  readonly #id: number;
+  /** The steps by position. The first step has position 1. */
+  readonly #ring = new Map<number, Step>();
+  #ringBytes = 0;
+  /** The position and the digest just before the oldest step in the ring. */
+  #start: { readonly position: number; readonly digest: number };
+
+  constructor({ history, position, digest }: Decoded<Cursor>) {
+    this.#id = history;
+    this.#start = { position, digest };
+  }
+
+  /** The position of the last step. */
+  get position(): number {
+    return this.#start.position + this.#ring.size;
+  }
+
+  /** `position` must be one that `covers` accepts. */
+  cursorAt(position: number): Decoded<Cursor> {
+    return { history: this.#id, position, digest: (this.#ring.get(position) ?? this.#start).digest };
+  }
+
+  /** Whether the ring holds all steps after `position`. */
+  covers(position: number): boolean {
+    return position >= this.#start.position && position <= this.position;
+  }
+
+  accepts({ history, position, digest }: Decoded<Cursor>): boolean {
+    return history === this.#id && this.covers(position) && this.cursorAt(position).digest === digest;
+  }
+
+  /** Iterates over the steps after `position`, which must be covered. */
+  *after(position: number): IterableIterator<Step> {
+    for (let step = this.#ring.get(++position); step !== undefined; step = this.#ring.get(++position)) yield step;
+  }
+
+  /** Copies the values. */
+  add(revision: number, changes: readonly Change[]): void {
+    let { digest } = this.cursorAt(this.position);
+    for (const { kind, key, value } of changes) {
+      digest = crc32(`${revision} ${kind} ${value.length} ${key}`, digest);
+      if (value.length > 0) digest = crc32(value, digest);
+    }
+    const copies = changes.map(({ kind, key, value }) => ({ kind, key, value: Buffer.from(value) }));
+    const step = { revision, changes: copies, digest };
+    this.#ring.set(this.position + 1, step);
+    this.#ringBytes += sizeOf(step);
+    for (const oldest of this.after(this.#start.position)) {
+      if (this.#ringBytes <= RING_BYTES_MAX) break;
+      this.#start = { position: this.#start.position + 1, digest: oldest.digest };
+      this.#ring.delete(this.#start.position);
+      this.#ringBytes -= sizeOf(oldest);
+    }
+  }
+}

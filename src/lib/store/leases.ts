@@ -1,0 +1,82 @@
+/**
+ * The leases of clients, as replicated state. Claims and ephemeral keys belong to a lease, and end with it.
+ *
+ * A lease has no deadline here. The leader keeps deadlines in memory, and logs the end of a lease
+ * (`server/coordinator/lease-deadlines.ts`).
+ */
+import type { ByteString } from "../kv/bytes.ts";
+import { isInbox } from "../nats/subjects.ts";
+import type { Decoded, GrantLease, LeaseRef } from "../wire/store-codec.ts";
+import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN, type StoreLimits } from "./limits.ts";
+import { checkLimit, checkRange, checkSize, invalid, leaseExpired } from "./refusal.ts";
+
+export interface Lease extends Decoded<GrantLease> {
+  /** Counts the commands that changed the lease's claims or keys. A client that has seen a higher count has outlived a rollback. */
+  version: number;
+  readonly keys: Set<ByteString>;
+}
+
+const LEASE_ID = /^[\x21-\x7e]{16,64}$/;
+
+/** The leader publishes to this subject, so it must have no wildcard, space or empty token. */
+const PRESENCE_SUBJECT = /^(?=.{1,256}$)[^\s.*>\p{Cc}]+(\.[^\s.*>\p{Cc}]+)*$/u;
+
+export class Leases {
+  readonly #byId = new Map<string, Lease>();
+  readonly #byKey = new Map<ByteString, Lease>();
+
+  /** In the order in which they were granted. */
+  all(): IterableIterator<Lease> {
+    return this.#byId.values();
+  }
+
+  get(id: string): Lease | null {
+    return this.#byId.get(id) ?? null;
+  }
+
+  /** Returns null if the lease has ended, or has lost changes that its client has seen. */
+  find(ref: Decoded<LeaseRef> | null): Lease | null {
+    const lease = ref === null ? null : this.get(ref.id);
+    return lease !== null && ref !== null && lease.version >= ref.version ? lease : null;
+  }
+
+  require(ref: Decoded<LeaseRef> | null): Lease {
+    const lease = this.find(ref);
+    if (lease === null) throw leaseExpired();
+    return lease;
+  }
+
+  grant(grant: Decoded<GrantLease>, limits: StoreLimits): Lease {
+    const { id, ttlMs, client, presence } = grant;
+    if (!LEASE_ID.test(id)) throw invalid("lease id", id, "16 to 64 printable ASCII characters");
+    if (this.#byId.has(id)) throw invalid("lease id", id, "an id that is not in use");
+    if (presence !== "" && !(PRESENCE_SUBJECT.test(presence) && isInbox(presence)))
+      throw invalid("presence", presence, "an inbox subject");
+    checkSize("client", Buffer.byteLength(client), CLIENT_NAME_BYTES_MAX);
+    checkRange("ttlMs", ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX);
+    checkLimit(limits, "leaseTtlMs", ttlMs);
+    checkLimit(limits, "leases", this.#byId.size + 1);
+    return this.add(grant, 0);
+  }
+
+  add({ id, ttlMs, client, presence }: Decoded<GrantLease>, version: number): Lease {
+    const lease: Lease = { id, ttlMs, client, presence, version, keys: new Set() };
+    this.#byId.set(id, lease);
+    return lease;
+  }
+
+  /** Removes a lease, and returns its keys in sorted order, which does not depend on how the state was restored. */
+  remove(lease: Lease): ByteString[] {
+    this.#byId.delete(lease.id);
+    for (const key of lease.keys) this.#byKey.delete(key);
+    return [...lease.keys].sort();
+  }
+
+  /** Makes a key ephemeral, or permanent if `lease` is null. */
+  attach(key: ByteString, lease: Lease | null): void {
+    this.#byKey.get(key)?.keys.delete(key);
+    lease?.keys.add(key);
+    if (lease === null) this.#byKey.delete(key);
+    else this.#byKey.set(key, lease);
+  }
+}

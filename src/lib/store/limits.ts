@@ -1,0 +1,71 @@
+/** The limits of the built-in store. Some are fixed; the others are replicated state that an operator can change. */
+
+export const NAME_BYTES_MAX = 1024;
+export const CLAIM_VALUE_BYTES_MAX = 1024;
+export const CLIENT_NAME_BYTES_MAX = 256;
+export const LEASE_TTL_MS_MIN = 200;
+export const LEASE_TTL_MS_MAX = 86_400_000;
+/** Ten years. It applies to a key's TTL, and to the time for which a `once` is remembered. */
+export const KEY_TTL_MS_MAX = 315_360_000_000;
+export const SEMAPHORE_LIMIT_MAX = 10_000;
+
+/** The limits that an operator can change. */
+export interface StoreLimits {
+  /** The size of all keys and values, plus 256 bytes for each key. 0 means no limit. */
+  readonly storeBytes: number;
+  /** The longest TTL of a client's lease. */
+  readonly leaseTtlMs: number;
+  /** The conditions and writes of one transaction. */
+  readonly transactionOperations: number;
+  /** The clients that have a lease. */
+  readonly leases: number;
+  /** The ephemeral keys of one client. */
+  readonly ephemeralKeys: number;
+  /** The claims that hold a lock, an election or a `once`. */
+  readonly holders: number;
+  /** The claims that wait. */
+  readonly waiters: number;
+  /** The watches and election observers that wait for a change. */
+  readonly watchers: number;
+}
+
+export type LimitName = keyof StoreLimits;
+
+/** A store that already holds keys when it is upgraded starts with `storeBytes` 0. */
+export const DEFAULT_LIMITS: StoreLimits = {
+  storeBytes: 2 ** 30,
+  leaseTtlMs: 600_000,
+  transactionOperations: 128,
+  leases: 20_000,
+  ephemeralKeys: 10_000,
+  holders: 50_000,
+  waiters: 50_000,
+  watchers: 10_000,
+};
+
+/** The lowest and the highest value of each limit. */
+export const LIMIT_RANGES: Readonly<Record<LimitName, readonly [number, number]>> = {
+  storeBytes: [0, 2 ** 40],
+  leaseTtlMs: [LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX],
+  transactionOperations: [2, 1024],
+  leases: [1, 1_000_000],
+  ephemeralKeys: [1, 100_000],
+  holders: [1, 1_000_000],
+  waiters: [1, 1_000_000],
+  watchers: [1, 100_000],
+};
+
+export const isLimitName = (name: string): name is LimitName => Object.hasOwn(LIMIT_RANGES, name);
+
+export interface NamedLimit {
+  readonly name: string;
+  readonly value: number;
+}
+
+export const limitList = (limits: Partial<StoreLimits>): NamedLimit[] =>
+  Object.entries(limits).map(([name, value]) => ({ name, value }));
+
+export const withLimits = (limits: StoreLimits, changes: readonly NamedLimit[]): StoreLimits => ({
+  ...limits,
+  ...Object.fromEntries(changes.map(({ name, value }) => [name, value])),
+});

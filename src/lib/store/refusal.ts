@@ -1,0 +1,55 @@
+/**
+ * Refuses commands and queries of the built-in store. A command makes all its checks before its first change, so a refused command
+ * changes nothing.
+ */
+import { shownValue } from "../errors.ts";
+import { type ByteString, byteStringOf } from "../kv/bytes.ts";
+import { type Refusal, RefusalCode, type StoreResult } from "../wire/store-codec.ts";
+import { type LimitName, NAME_BYTES_MAX, type StoreLimits } from "./limits.ts";
+
+export class Refused extends Error {
+  readonly refusal: Refusal;
+
+  constructor(refusal: Refusal) {
+    super("the store refused a request");
+    this.refusal = refusal;
+  }
+}
+
+/** Returns the result of `execute`, or the refusal that it throws. */
+export function resultOrRefusal(execute: () => StoreResult): StoreResult {
+  try {
+    return execute();
+  } catch (error) {
+    if (error instanceof Refused) return { refusal: error.refusal };
+    throw error;
+  }
+}
+
+export const invalid = (name: string, value: string | number, allowed: string): Refused =>
+  new Refused({ code: RefusalCode.INVALID, name, value: String(shownValue(name, value)), allowed });
+
+export const leaseExpired = (): Refused => new Refused({ code: RefusalCode.LEASE_EXPIRED });
+
+export const lockLost = (): Refused => new Refused({ code: RefusalCode.LOCK_LOST });
+
+export function checkLimit(limits: StoreLimits, name: LimitName, value: number): void {
+  if (value > limits[name])
+    throw new Refused({ code: RefusalCode.LIMIT_EXCEEDED, name, value: String(value), allowed: String(limits[name]) });
+}
+
+export function checkRange(name: string, value: number, min: number, max: number): void {
+  if (!Number.isSafeInteger(value) || value < min || value > max) throw invalid(name, value, `${min} to ${max}`);
+}
+
+export function checkSize(name: string, bytes: number, max: number): void {
+  if (bytes > max) throw invalid(name, `${bytes} bytes`, `at most ${max} bytes`);
+}
+
+/** Returns the bytes of a key or name. */
+export function checkedName(field: string, text: string, bytesMin = 1): ByteString {
+  const name = byteStringOf(text);
+  if (name.length < bytesMin || name.length > NAME_BYTES_MAX)
+    throw invalid(field, text, `${bytesMin} to ${NAME_BYTES_MAX} bytes`);
+  return name;
+}

@@ -1,0 +1,100 @@
+/**
+ * Encodes and decodes snapshots of the built-in store. Equal states always produce equal bytes.
+ *
+ *     snapshot = any number of record(StoreRecord of proto/store.proto) | an empty record | the keys, as in `kv/snapshot.ts`
+ *     record   = length u32 | bytes
+ */
+import { type ByteString, ByteWriter, byteStringOf, textOf } from "../kv/bytes.ts";
+import { decodeItems, records, unreadable } from "../kv/snapshot.ts";
+import { type Decoded, LockKind, type StoreRecord, storeRecords } from "../wire/store-codec.ts";
+import type { Expiry } from "./expiries.ts";
+import { History } from "./history.ts";
+import type { Lease } from "./leases.ts";
+import { DEFAULT_LIMITS, limitList, withLimits } from "./limits.ts";
+import type { Claim } from "./lock-queues.ts";
+import { StoreState } from "./state.ts";
+
+const CHUNK_BYTES = 64 * 1024;
+
+/** Captures the state now, and encodes it as the result is read. */
+export function encodeStoreSnapshot(state: StoreState): Iterable<Uint8Array> {
+  const { chosenLimits, clockMs, history } = state;
+  const cursor = history?.cursorAt(history.position) ?? null;
+  const leases = [...state.leases.all()].map((lease) => ({ lease, version: lease.version, keys: [...lease.keys] }));
+  const claims = [...state.queues.from(LockKind.LOCK, "")].flatMap(({ holders, waiters }) =>
+    [...holders, ...waiters].map((claim) => ({ claim, token: claim.token })),
+  );
+  const [keyExpiries, completions] = [state.keyExpiries.snapshot(), state.completions.snapshot()];
+  function* all(): Generator<StoreRecord> {
+    yield { settings: { limits: limitList(chosenLimits ?? {}), clockMs, cursor } };
+    for (const { lease, version, keys } of leases) {
+      yield { lease: { grant: lease, version } };
+      for (const key of keys.sort()) yield { ephemeral: { key: textOf(key), leaseId: lease.id } };
+    }
+    for (const { claim, token } of claims) yield claimRecord(claim, token);
+    for (const entry of keyExpiries) yield { keyExpiry: expiryRecord(entry) };
+    for (const entry of completions) yield { completion: expiryRecord(entry) };
+  }
+  return chunksOf(all(), state.keys.snapshot());
+}
+
+const claimRecord = ({ lease, id, lock, value }: Claim, token: number): StoreRecord => ({
+  claim: {
+    acquire: { lease: { id: lease.id }, claim: id, kind: lock.kind, name: textOf(lock.name), limit: lock.limit, value },
+    token,
+  },
+});
+
+const expiryRecord = ([name, expiry]: readonly [ByteString, Expiry]) => ({ name: textOf(name), ...expiry });
+
+function* chunksOf(all: Iterable<StoreRecord>, keys: Iterable<Uint8Array>): Generator<Uint8Array> {
+  let chunk = new ByteWriter();
+  for (const record of all) {
+    chunk.value(storeRecords.encode(record));
+    if (chunk.length < CHUNK_BYTES) continue;
+    yield chunk.bytes();
+    chunk = new ByteWriter();
+  }
+  yield chunk.u32(0).bytes();
+  yield* keys;
+}
+
+/** @throws GraftError SNAPSHOT_UNREADABLE */
+export async function decodeStoreSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<StoreState> {
+  const state = new StoreState();
+  const source = records(chunks);
+  for (let next = await source.next(); next.done !== true && next.value.length > 0; next = await source.next()) {
+    const record = storeRecords.decode(next.value);
+    if (record === null) throw unreadable("a record is malformed");
+    load(state, record);
+  }
+  await state.keys.load(decodeItems(source));
+  return state;
+}
+
+function load(
+  state: StoreState,
+  { settings, lease, ephemeral, claim, keyExpiry, completion }: Decoded<StoreRecord>,
+): void {
+  if (settings !== null) {
+    state.chosenLimits = settings.limits.length === 0 ? null : withLimits(DEFAULT_LIMITS, settings.limits);
+    state.clockMs = settings.clockMs;
+    state.history = settings.cursor && new History(settings.cursor);
+  } else if (lease?.grant) state.leases.add(lease.grant, lease.version);
+  else if (ephemeral !== null) state.leases.attach(byteStringOf(ephemeral.key), leaseOf(state, ephemeral.leaseId));
+  else if (claim?.acquire?.lease) {
+    const { lease: ref, claim: id, kind, name, limit, value } = claim.acquire;
+    // Holders come first, so each is granted at once, with the token that it had.
+    state.queues.add({ lease: leaseOf(state, ref.id), id, kind, name: byteStringOf(name), limit, value }, claim.token);
+  } else if (keyExpiry !== null) state.keyExpiries.set(byteStringOf(keyExpiry.name), expiryOf(keyExpiry));
+  else if (completion !== null) state.complete(byteStringOf(completion.name), expiryOf(completion));
+  else throw unreadable("a record is of an unknown kind");
+}
+
+const expiryOf = ({ ttlMs, expiresAtMs }: Expiry): Expiry => ({ ttlMs, expiresAtMs });
+
+function leaseOf(state: StoreState, id: string): Lease {
+  const lease = state.leases.get(id);
+  if (lease === null) throw unreadable("a record names a lease that is missing");
+  return lease;
+}

@@ -1,0 +1,126 @@
+/**
+ * The replicated state of the built-in store, and the changes that involve several of its parts. It reads no clock: time passes and
+ * leases end only through the leader's commands.
+ */
+import type { ByteString } from "../kv/bytes.ts";
+import { KvMachine, storedBytes } from "../kv/state-machine.ts";
+import { ChangeKind, type Decoded, type LeaderCommand } from "../wire/store-codec.ts";
+import { Expiries, type Expiry } from "./expiries.ts";
+import { type Change, History } from "./history.ts";
+import { type Lease, Leases } from "./leases.ts";
+import { DEFAULT_LIMITS, type StoreLimits } from "./limits.ts";
+import { type Claim, LockQueues } from "./lock-queues.ts";
+
+/** Lets the leader react to changes. The methods are called in the middle of a command, so they must not read the state. */
+export interface StoreObserver {
+  leaseGranted(lease: Lease): void;
+  leaseEnded(lease: Lease): void;
+  /** The claim was granted or removed. */
+  claimChanged(claim: Claim): void;
+}
+
+export interface KeyWrite {
+  readonly key: ByteString;
+  /** Null deletes the key. */
+  readonly value: Uint8Array | null;
+  /** 0 means that the key does not expire. */
+  readonly ttlMs: number;
+  readonly lease: Lease | null;
+}
+
+/** The most keys that one command expires, so that it does not delay heartbeats. The leader repeats the command for the rest. */
+const EXPIRED_KEYS_MAX = 1000;
+
+const NOTHING = new Uint8Array();
+
+export class StoreState {
+  observer: StoreObserver | null = null;
+  /** The limits, or null until the store's first command of feature level 2. */
+  chosenLimits: StoreLimits | null = null;
+  /** The time that leaders have logged so far. */
+  clockMs = 0;
+  /** Null until the first watch, so that a cluster without watches keeps no history. */
+  history: History | null = null;
+  readonly leases = new Leases();
+  readonly queues = new LockQueues((claim) => this.observer?.claimChanged(claim));
+  readonly keyExpiries = new Expiries();
+  /** The names for which a `once` has completed. */
+  readonly completions = new Expiries();
+  #completionBytes = 0;
+  readonly keys = new KvMachine({
+    refuseGrowth: (growth) => {
+      const bytes = this.bytes + growth;
+      return this.hasSpaceFor(growth) ? null : { type: "full", bytes, allowed: this.limits.storeBytes };
+    },
+    changed: (key, value, revision) => this.#written([{ key, value, ttlMs: 0, lease: null }], revision),
+  });
+
+  get limits(): StoreLimits {
+    return this.chosenLimits ?? (this.keys.size === 0 ? DEFAULT_LIMITS : { ...DEFAULT_LIMITS, storeBytes: 0 });
+  }
+
+  /** The size that the quota applies to. */
+  get bytes(): number {
+    return this.keys.bytes + this.#completionBytes;
+  }
+
+  /** A change that does not make the store larger is always allowed. */
+  hasSpaceFor(growth: number): boolean {
+    const quota = this.chosenLimits?.storeBytes ?? 0;
+    return growth <= 0 || quota === 0 || this.bytes + growth <= quota;
+  }
+
+  /** Makes the writes of one transaction. */
+  write(writes: readonly KeyWrite[], revision: number): void {
+    const effective = writes.filter(({ key, value }) => value !== null || this.keys.get(key) !== null);
+    for (const { key, value } of effective) this.keys.set(key, value, revision);
+    this.#written(effective, revision);
+  }
+
+  complete(name: ByteString, expiry: Expiry): void {
+    this.completions.set(name, expiry);
+    this.#completionBytes += storedBytes(name, NOTHING);
+  }
+
+  endLeases(ids: readonly string[], cause: ChangeKind, revision: number): void {
+    const leases = ids.flatMap((id) => this.leases.get(id) ?? []);
+    this.queues.remove(
+      leases.flatMap(({ id }) => this.queues.claimsOf(id)),
+      revision,
+    );
+    for (const lease of leases) {
+      for (const key of this.leases.remove(lease)) this.#remove(key, cause, revision);
+      this.observer?.leaseEnded(lease);
+    }
+  }
+
+  applyLeaderCommand({ elapsedMs, expiredLeases, history }: Decoded<LeaderCommand>, revision: number): void {
+    if (history !== 0) this.history ??= new History({ history, position: 0, digest: 0 });
+    this.endLeases(expiredLeases, ChangeKind.EXPIRED, revision);
+    this.clockMs += elapsedMs;
+    for (const key of this.keyExpiries.advance(this.clockMs, EXPIRED_KEYS_MAX))
+      this.#remove(key, ChangeKind.EXPIRED, revision);
+    for (const name of this.completions.advance(this.clockMs, EXPIRED_KEYS_MAX))
+      this.#completionBytes -= storedBytes(name, NOTHING);
+  }
+
+  /** Each write replaces the key's TTL and lease, so an old timer never deletes a new value. */
+  #written(writes: readonly KeyWrite[], revision: number): void {
+    for (const { key, ttlMs, lease } of writes) {
+      this.leases.attach(key, lease);
+      if (ttlMs === 0) this.keyExpiries.delete(key);
+      else this.keyExpiries.set(key, { ttlMs, expiresAtMs: 0 });
+    }
+    if (writes.length > 0) this.history?.add(revision, writes.map(changeOf));
+  }
+
+  #remove(key: ByteString, kind: ChangeKind, revision: number): void {
+    this.keys.set(key, null, revision);
+    this.leases.attach(key, null);
+    this.keyExpiries.delete(key);
+    this.history?.add(revision, [{ kind, key, value: NOTHING }]);
+  }
+}
+
+const changeOf = ({ key, value }: KeyWrite): Change =>
+  value === null ? { kind: ChangeKind.DELETED, key, value: NOTHING } : { kind: ChangeKind.PUT, key, value };

@@ -1,0 +1,70 @@
+/** Executes transactions: conditions and writes on several keys, in one step. Puts with a TTL, a lease or a fence are transactions too. */
+import type { ByteString } from "../kv/bytes.ts";
+import { type Expectation, VALUE_BYTES_MAX } from "../kv/format.ts";
+import { isMet, storedBytes } from "../kv/state-machine.ts";
+import {
+  type Condition,
+  ConditionKind,
+  type Decoded,
+  type Fence,
+  type StoreResult,
+  type Transaction,
+  type Write,
+} from "../wire/store-codec.ts";
+import type { Lease } from "./leases.ts";
+import { KEY_TTL_MS_MAX } from "./limits.ts";
+import { checkedName, checkLimit, checkRange, checkSize, invalid, lockLost } from "./refusal.ts";
+import type { KeyWrite, StoreState } from "./state.ts";
+
+export function transact(state: StoreState, transaction: Decoded<Transaction>, revision: number): StoreResult {
+  const { keys, limits } = state;
+  checkLimit(limits, "transactionOperations", transaction.conditions.length + transaction.writes.length);
+  if (transaction.fence !== null) checkFence(state, transaction.fence);
+  const isEphemeral = transaction.writes.some(({ remove, ephemeral }) => ephemeral && !remove);
+  const lease = isEphemeral ? state.leases.require(transaction.lease) : null;
+  const writes = checkedWrites(transaction.writes, lease);
+  const conditions = transaction.conditions.map((each) => [checkedName("key", each.key), expectationOf(each)] as const);
+  const previous = writes.map(({ key }) => keys.get(key)?.revision ?? 0);
+  if (!conditions.every(([key, expectation]) => isMet(expectation, keys.get(key))))
+    return { transaction: { done: false, revision, previous } };
+  checkGrowth(state, writes, lease);
+  state.write(writes, revision);
+  if (lease !== null) lease.version += 1;
+  return { transaction: { done: true, revision, previous }, leaseVersion: lease?.version ?? 0 };
+}
+
+/** The token is compared too, because after a rollback the same claim can be granted again at another revision. */
+function checkFence({ queues }: StoreState, { leaseId, claim, token }: Decoded<Fence>): void {
+  if (token === 0 || queues.claim(leaseId, claim)?.token !== token) throw lockLost();
+}
+
+function checkedWrites(writes: readonly Decoded<Write>[], lease: Lease | null): KeyWrite[] {
+  const seen = new Set<ByteString>();
+  return writes.map(({ key: text, remove, value, ttlMs, ephemeral }) => {
+    const key = checkedName("key", text);
+    if (seen.has(key)) throw invalid("key", text, "each key at most once in a transaction's writes");
+    seen.add(key);
+    if (remove) return { key, value: null, ttlMs: 0, lease: null };
+    checkSize("value", value.length, VALUE_BYTES_MAX);
+    checkRange("ttlMs", ttlMs, 0, KEY_TTL_MS_MAX);
+    return { key, value, ttlMs, lease: ephemeral ? lease : null };
+  });
+}
+
+function expectationOf({ kind, revision, value }: Decoded<Condition>): Expectation {
+  if (kind === ConditionKind.ABSENT) return { type: "absent" };
+  if (kind === ConditionKind.REVISION) return { type: "revision", revision };
+  if (kind === ConditionKind.VALUE) return { type: "value", value };
+  throw invalid("condition kind", kind, "ABSENT, REVISION, VALUE");
+}
+
+function checkGrowth(state: StoreState, writes: readonly KeyWrite[], lease: Lease | null): void {
+  const { keys, limits } = state;
+  const growth = writes.reduce(
+    (sum, { key, value }) => sum + storedBytes(key, value) - storedBytes(key, keys.get(key)?.value),
+    0,
+  );
+  if (!state.hasSpaceFor(growth)) checkLimit(limits, "storeBytes", state.bytes + growth);
+  const added = writes.filter((write) => write.lease !== null && !write.lease.keys.has(write.key)).length;
+  if (lease !== null && added > 0) checkLimit(limits, "ephemeralKeys", lease.keys.size + added);
+}
