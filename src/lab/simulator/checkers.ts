@@ -43,6 +43,8 @@ export class Checkers {
   readonly violations: Violation[] = [];
   readonly ledger = new Ledger();
   readonly durable = new DurableState();
+  /** Called for each command that any node executes. */
+  onExecuted: (index: Index, command: Uint8Array, isLeaderCommand: boolean) => void = () => undefined;
   readonly #lastChecked = new LastChecked();
   readonly #nowMs: () => number;
   readonly #quorumContact: QuorumContact;
@@ -128,6 +130,13 @@ export class Checkers {
 
   executes(instance: string, index: number, command: Uint8Array, result: Uint8Array): void {
     this.#machines.executes(instance, index, command, result);
+    this.onExecuted(index, command, false);
+  }
+
+  /** A leader's own command for the store has no result. */
+  executesLeaderCommand(instance: string, index: number, command: Uint8Array): void {
+    this.#machines.executes(instance, index, command, new Uint8Array());
+    this.onExecuted(index, command, true);
   }
 
   restored(instance: string): void {

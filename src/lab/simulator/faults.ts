@@ -10,6 +10,7 @@
  */
 import type { Message } from "../../lib/core/message.ts";
 import type { RngState } from "../scenario/rng.ts";
+import { clientFaults } from "./faults/clients.ts";
 import { diskFaults } from "./faults/disks.ts";
 import { machineFaults } from "./faults/hosts.ts";
 import { memberFaults } from "./faults/members.ts";
@@ -46,6 +47,7 @@ export class Faults {
     this.#plan = plan;
     const tools = new FaultTools(options);
     this.#tools = tools;
+    const ofClients = options.coordination === null ? {} : clientFaults(tools, options.coordination);
     this.#faultTable = {
       ...machineFaults(tools),
       ...networkFaults(tools),
@@ -53,8 +55,9 @@ export class Faults {
       ...memberFaults(tools),
       ...faultSequences(tools),
       ...rollbackFaults(tools),
+      ...ofClients,
     };
-    this.#weights = drawWeights(options.rng, profile, Object.keys(this.#faultTable));
+    this.#weights = drawWeights(options.rng, profile, Object.keys(this.#faultTable), Object.keys(ofClients));
   }
 
   start(): void {

@@ -74,7 +74,10 @@ export const observedCodec = (codec: Codec, onSend: (message: Message) => void):
 export const observedStore = (store: ReplicatedStore, instance: string, checkers: Checkers): ReplicatedStore => ({
   ...observedStateMachine(store, instance, checkers),
   kv: observedStateMachine(store.kv, instance, checkers),
-  applyLeaderCommand: (command, index) => store.applyLeaderCommand(command, index),
+  applyLeaderCommand: (command, index) => {
+    store.applyLeaderCommand(command, index);
+    checkers.executesLeaderCommand(instance, index, command);
+  },
   clear: () => store.clear(),
 });
 

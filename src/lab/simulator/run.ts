@@ -11,9 +11,10 @@ import { Rng } from "../scenario/rng.ts";
 import { SimulatedBroker } from "./broker.ts";
 import { Checkers, type Violation } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
+import { CoordinationWorkload } from "./coordination/workload.ts";
 import { forbidNondeterminism } from "./determinism-guard.ts";
 import { EventLoop } from "./event-loop.ts";
-import { drawProfile, profileNamed } from "./faults/profiles.ts";
+import { drawProfile, drawsCoordination, profileNamed } from "./faults/profiles.ts";
 import { Faults, type RecordedFault } from "./faults.ts";
 import { LATENCIES, LinkConditions } from "./link-conditions.ts";
 import { LocalReader } from "./reader.ts";
@@ -129,6 +130,7 @@ class SeedRun {
   readonly #cluster: SimulatedCluster;
   readonly #faults: Faults;
   readonly #clients: readonly SimulatedClient[];
+  readonly #coordination: CoordinationWorkload | null;
   readonly #reader: LocalReader;
   readonly voters: number;
   readonly #leaseMs: number;
@@ -186,7 +188,12 @@ class SeedRun {
     const callTimeoutMs = scale.pick([1_000, 3_000, 8_000]);
     const shared = { loop, broker, trace, history: this.#history, clusterName, nodes: this.#cluster.nodes, keys };
     const onBug = (error: unknown): void => checkers.report("client", `a client threw ${String(error)}`);
-    this.#clients = Array.from({ length: 2 + scale.below(5) }, (_, at) => {
+    this.#coordination = drawsCoordination(rng.fork("workload"), about)
+      ? new CoordinationWorkload({ ...shared, rng: rng.fork("coordination"), timing, checkers, callTimeoutMs })
+      : null;
+    // The coordination workload replaces most of the plain clients, so that a run costs about the same with it.
+    const clients = 2 + scale.below(5);
+    this.#clients = Array.from({ length: this.#coordination === null ? clients : 1 }, (_, at) => {
       const name = `c${at + 1}`;
       return new SimulatedClient({ ...shared, name, rng: rng.fork(name), thinkMs, callTimeoutMs, onBug });
     });
@@ -196,6 +203,7 @@ class SeedRun {
       conditions,
       clients: this.#clients,
       history: this.#history,
+      coordination: this.#coordination,
     };
     this.#faults = new Faults({ rng: rng.fork("faults"), loop, timing, trace, ...targets }, about, plan);
     const pauseMs = timing.electionTimeoutMinMs * scale.scaled(0.1, 5);
@@ -217,12 +225,14 @@ class SeedRun {
     await this.#form();
     this.#tend(false);
     for (const client of this.#clients) client.start();
+    this.#coordination?.start();
     this.#reader.start();
     this.#faults.start();
     await this.#pass(this.#faultMs, () => false);
     await this.#recover();
     for (const node of this.#cluster.nodes) node.reportLease();
     this.checkers.finish(this.#history.operations());
+    this.#coordination?.evidence.finish();
   }
 
   async #form(): Promise<void> {
@@ -249,6 +259,7 @@ class SeedRun {
     this.#faults.calm();
     this.#reader.end();
     for (const client of this.#clients) client.end();
+    this.#coordination?.end();
     this.#tend(true);
     await this.#pass(CALM_MS_MAX, () => this.#clients.every(({ isDone }) => isDone) && this.#missing() === null);
     this.#recoveryMs = loop.nowMs - calmAtMs;
@@ -269,7 +280,7 @@ class SeedRun {
     const behind = this.#cluster.voters().find(({ state }) => state === null || state.appliedIndex < lastIndex);
     if (behind !== undefined) return `${behind.id} has not caught up`;
     if (this.#cluster.voters().length < voters.length) return "a voter has not been replaced";
-    return this.#history.underWay > 0 ? "a client waits" : null;
+    return this.#history.underWay > 0 ? "a client waits" : (this.#coordination?.missing ?? null);
   }
 
   /** A violation ends the run, because later ones could merely result from it. */

@@ -12,6 +12,7 @@ import { checkExclusion } from "./exclusion.ts";
 import { checkFencing } from "./fencing.ts";
 import { checkGrantOrder } from "./grant-order.ts";
 import { checkOnce } from "./once.ts";
+import { withoutLostEvents } from "./rollbacks.ts";
 import { checkTokens } from "./tokens.ts";
 import { checkWatches } from "./watches.ts";
 
@@ -47,7 +48,7 @@ export class CoordinationCheckers {
       (checker: string): ReportViolation =>
       (what) =>
         void found.push({ checker, what });
-    const events = [...this.#events].sort((a, b) => a.atMs - b.atMs);
+    const events = withoutLostEvents([...this.#events].sort((a, b) => a.atMs - b.atMs));
     const claims = grantedClaims(events, reactionMs);
     const queues = events.filter((event) => event.type === "queue");
     const writes = events.filter((event) => event.type === "fenced-write");
@@ -60,7 +61,7 @@ export class CoordinationCheckers {
     checkOnce(events, claims, DRIFT_MAX, as("once"));
     checkCallOrder(events, as("call order"));
     checkWatches(events, areAllWritesReported, as("watch"));
-    checkEarlyExpiry(events, claims, DRIFT_MAX, as("early expiry"));
+    checkEarlyExpiry(events, claims, { driftMax: DRIFT_MAX, areAllWritesReported }, as("early expiry"));
     return found;
   }
 }

@@ -13,17 +13,23 @@ interface Expiry {
   readonly seenMs: number;
 }
 
-/** `driftMax` is the fraction by which the clock that measures a TTL may be fast. */
+export interface ExpiryOptions {
+  /** The fraction by which the clock that measures a TTL may be fast. */
+  readonly driftMax: number;
+  /** The `written` events are then read like the batches of one more watcher. */
+  readonly areAllWritesReported: boolean;
+}
+
 export function checkEarlyExpiry(
   events: readonly CoordinationEvent[],
   claims: ReadonlyMap<string, GrantedClaim>,
-  driftMax: number,
+  { driftMax, areAllWritesReported }: ExpiryOptions,
   report: ReportViolation,
 ): void {
   const revocations: { readonly claim: string; readonly atMs: number }[] = events.filter(
     (event) => event.type === "revoked",
   );
-  for (const { put, seenMs } of expiries(events)) {
+  for (const { put, seenMs } of expiries(events, areAllWritesReported)) {
     const { key, value, ttlMs, claim } = put;
     const livedMs = seenMs - put.atMs;
     if (put.isEphemeral === true) {
@@ -43,16 +49,17 @@ export function checkEarlyExpiry(
 }
 
 /** Each watcher knows which value an expiry has removed, because it has seen the change before. */
-function expiries(events: readonly CoordinationEvent[]): Expiry[] {
+function expiries(events: readonly CoordinationEvent[], areAllWritesReported: boolean): Expiry[] {
   const puts = new Map<string, PutCalled>();
-  const valuesByWatcher = new Map<string, Map<string, string | null>>();
+  const valuesByWatcher = new Map<string | null, Map<string, string | null>>();
   const found: Expiry[] = [];
   for (const event of events) {
     if (event.type === "put") puts.set(JSON.stringify([event.key, event.value]), event);
-    if (!isWatchBatch(event)) continue;
-    const kept = event.type === "reset" ? undefined : valuesByWatcher.get(event.watcher);
+    if (!isWatchBatch(event) && !(event.type === "written" && areAllWritesReported)) continue;
+    const watcher = event.type === "written" ? null : event.watcher;
+    const kept = event.type === "reset" ? undefined : valuesByWatcher.get(watcher);
     const values = kept ?? new Map<string, string | null>();
-    valuesByWatcher.set(event.watcher, values);
+    valuesByWatcher.set(watcher, values);
     for (const { key, value, isExpired } of event.changes) {
       const put = isExpired === true ? puts.get(JSON.stringify([key, values.get(key)])) : undefined;
       if (put !== undefined) found.push({ put, seenMs: event.atMs });

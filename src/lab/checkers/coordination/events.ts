@@ -121,7 +121,15 @@ export interface OnceReturned {
   readonly keepMs: number;
 }
 
+/** The folders of all nodes were copied at `fromMs`, and put back at `atMs`. Report no `written` event of that time. */
+export interface RolledBack {
+  readonly type: "rolled-back";
+  readonly atMs: number;
+  readonly fromMs: number;
+}
+
 export type CoordinationEvent =
+  | RolledBack
   | WorkFinished
   | OnceReturned
   | ClaimRequested

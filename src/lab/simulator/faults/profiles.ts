@@ -62,21 +62,37 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
     ),
     isTight: true,
   },
+  coordination: about("kill", "pause", "isolatedLeader", "transfer", "storm", "slowDisk", "brokerRestart", "rollback"),
 };
 
 export const profileNamed = (name: string): Profile => PROFILES[name] ?? about();
 
 export const drawProfile = (rng: Rng): string => (rng.chance(0.2) ? "any" : rng.pick(Object.keys(PROFILES)));
 
-/** Returns the relative frequency of each kind. A kind that is missing from the map never occurs. */
-export function drawWeights(rng: Rng, profile: string, kinds: readonly string[]): Map<string, number> {
+/** The share of runs with the coordination workload, apart from those of its own profile, which all have it. */
+const COORDINATION_SHARE = 0.15;
+
+export const drawsCoordination = (rng: Rng, profile: string): boolean =>
+  profile === "coordination" || rng.chance(COORDINATION_SHARE);
+
+/**
+ * Returns the relative frequency of each kind. A kind that is missing from the map never occurs. The kinds in
+ * `frequent` occur more often under every profile.
+ */
+export function drawWeights(
+  rng: Rng,
+  profile: string,
+  kinds: readonly string[],
+  frequent: readonly string[] = [],
+): Map<string, number> {
   const { kinds: main } = profileNamed(profile);
   const mood = rng.between(0.15, 0.9);
   const weights = new Map<string, number>();
   for (const kind of kinds) {
     const isMain = main.includes(kind);
-    if (rng.chance(isMain ? 0.8 : main.length > 0 ? mood / 2 : mood))
-      weights.set(kind, rng.scaled(0.3, 3) * (isMain ? 4 : 1));
+    const isFrequent = frequent.includes(kind);
+    if (rng.chance(isMain || isFrequent ? 0.8 : main.length > 0 ? mood / 2 : mood))
+      weights.set(kind, rng.scaled(0.3, 3) * (isMain ? 4 : isFrequent ? 2 : 1));
   }
   return weights.size > 0 ? weights : new Map(kinds.map((kind) => [kind, 1]));
 }

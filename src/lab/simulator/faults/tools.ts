@@ -8,6 +8,7 @@ import type { History } from "../../checkers/history.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import type { SimulatedBroker } from "../broker.ts";
 import type { SimulatedCluster } from "../cluster.ts";
+import type { CoordinationWorkload } from "../coordination/workload.ts";
 import type { EventLoop } from "../event-loop.ts";
 import type { LinkConditions, LinkRule } from "../link-conditions.ts";
 import type { SimulatedNode } from "../node.ts";
@@ -24,6 +25,8 @@ export interface FaultDeps {
   readonly trace: Trace;
   readonly clients: readonly SimulatedClient[];
   readonly history: History;
+  /** null in a run without that workload. */
+  readonly coordination: CoordinationWorkload | null;
 }
 
 /**
@@ -51,12 +54,14 @@ export class FaultTools {
   readonly timing: Timing;
   readonly clients: readonly SimulatedClient[];
   readonly history: History;
+  readonly coordination: CoordinationWorkload | null;
   isCalm = false;
   #traps: Trap[] = [];
   /** Ends the fault that runs alone; null if there is none. */
   #endExclusive: (() => void) | null = null;
 
-  constructor({ rng, loop, cluster, broker, conditions, timing, clients, history }: FaultDeps) {
+  constructor({ rng, loop, cluster, broker, conditions, timing, clients, history, coordination }: FaultDeps) {
+    this.coordination = coordination;
     this.clients = clients;
     this.history = history;
     this.rng = rng;

@@ -1,0 +1,54 @@
+/**
+ * Removes the events about which nothing is promised, because the folders of all nodes were put back from a backup.
+ *
+ * A claim that was requested before the restore and lasted beyond the backup may have been granted or released in the
+ * time that is lost, so its token may repeat and it may overlap with another. All other claims keep all promises,
+ * among each other and across the restore.
+ *
+ * A batch that a watcher asked for before the restore may hold lost changes. It is dropped if a reset follows. If
+ * changes follow instead, the cluster has accepted the batch's cursor, so the batch is checked like any other.
+ */
+import { type CoordinationEvent, groupedBy, type RolledBack, type WatchBatch } from "./events.ts";
+import { isWatchBatch } from "./watches.ts";
+
+type Overlaps = (fromMs: number, untilMs: number) => boolean;
+
+/** `events` are sorted by time. */
+export function withoutLostEvents(events: readonly CoordinationEvent[]): readonly CoordinationEvent[] {
+  const rollbacks = events.filter((event): event is RolledBack => event.type === "rolled-back");
+  if (rollbacks.length === 0) return events;
+  const overlaps: Overlaps = (fromMs, untilMs) => rollbacks.some((one) => fromMs <= one.atMs && untilMs >= one.fromMs);
+  const claims = lostClaims(events, overlaps);
+  const watches = groupedBy(events.filter(isWatchBatch), ({ watcher }) => watcher);
+  const batches = new Set([...watches.values()].flatMap((own) => lostBatches(own, overlaps)));
+  return events.filter((event) => {
+    if (isWatchBatch(event)) return !batches.has(event);
+    if (event.type === "granted" || event.type === "fenced-write" || event.type === "once")
+      return !claims.has(event.claim);
+    return event.type !== "rolled-back";
+  });
+}
+
+function lostClaims(events: readonly CoordinationEvent[], overlaps: Overlaps): Set<string> {
+  const lastMs = new Map<string, number>();
+  for (const event of events) if ("claim" in event && event.claim !== undefined) lastMs.set(event.claim, event.atMs);
+  const requests = events.filter((event) => event.type === "requested");
+  const ended = new Set(
+    events.flatMap((event) => (event.type === "ended" || event.type === "once" ? event.claim : [])),
+  );
+  const untilMs = (claim: string): number => (ended.has(claim) ? (lastMs.get(claim) ?? 0) : Number.POSITIVE_INFINITY);
+  return new Set(requests.filter(({ claim, atMs }) => overlaps(atMs, untilMs(claim))).map(({ claim }) => claim));
+}
+
+/** `batches` belong to one watcher, which asks for each of them after it has received the one before. */
+function lostBatches(batches: readonly WatchBatch[], overlaps: Overlaps): WatchBatch[] {
+  const lost: WatchBatch[] = [];
+  let inDoubt: WatchBatch[] = [];
+  let askedMs = Number.NEGATIVE_INFINITY;
+  for (const batch of batches) {
+    if (batch.type === "reset") lost.push(...inDoubt.splice(0));
+    inDoubt = overlaps(askedMs, batch.atMs) ? [...inDoubt, batch] : [];
+    askedMs = batch.atMs;
+  }
+  return [...lost, ...inDoubt];
+}

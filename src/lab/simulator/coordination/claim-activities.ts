@@ -1,0 +1,144 @@
+/**
+ * The activities that hold claims: a lock, a semaphore, an election and `once`. A process has one claim on each at a
+ * time. The work writes through its fenced `kv`, and sometimes goes on although its signal has aborted.
+ */
+import type { Grant } from "../../../lib/coordination/work.ts";
+import { type ActivityDeps, type CreateActivity, failed, GIVEN_UP, recordedPut } from "./activity.ts";
+
+export const ELECTION = "election";
+
+/** The value of a fenced write names the claim under which it was made. */
+export const FENCED_PREFIX = "fenced/";
+
+export function fenceOf(value: string): { readonly client: string; readonly lock: string; readonly token: number } {
+  const [client = "", lock = "", token] = value.split(" ");
+  return { client, lock, token: Number(token) };
+}
+
+/** Records the request for a new claim, and returns the claim's id. */
+function requested({ process, nowMs, record }: ActivityDeps, lock: string, limit = 1): string {
+  const claim = process.newId();
+  const isFencedOnly = process.releasesOnDisconnect;
+  record({ type: "requested", atMs: nowMs(), claim, client: process.name, lock, limit, isFencedOnly });
+  return claim;
+}
+
+async function work(deps: ActivityDeps, claim: string, grant: Grant): Promise<void> {
+  const { process, ttlMs, calm, nowMs, record } = deps;
+  const { rng } = process;
+  const ended = (): void => record({ type: "ended", atMs: nowMs(), claim });
+  record({ type: "granted", atMs: nowMs(), claim, token: grant.fencingToken });
+  grant.lost.addEventListener("abort", ended);
+  const heedsSignal = rng.chance(0.7);
+  for (let steps = calm.aborted ? 0 : rng.below(4); steps > 0 && !calm.aborted; steps--) {
+    const written = fencedPut(deps, claim, grant);
+    if (rng.chance(0.7)) await written;
+    await process.sleep(ttlMs * rng.scaled(0.02, 2), heedsSignal ? grant.signal : calm);
+  }
+  // This write may still be in transit when the claim is released.
+  if (rng.chance(0.3)) void fencedPut(deps, claim, grant);
+  grant.lost.removeEventListener("abort", ended);
+  ended();
+}
+
+async function fencedPut(deps: ActivityDeps, claim: string, { name, fencingToken, kv }: Grant): Promise<void> {
+  const { process, nowMs, record } = deps;
+  const key = FENCED_PREFIX + name;
+  const value = `${process.name} ${name} ${fencingToken} ${process.newId()}`;
+  const ephemeral = process.rng.chance(0.2);
+  const put = { key, value, isEphemeral: ephemeral, claim };
+  const revision = await recordedPut(deps, put, () => kv.put(key, value, { ephemeral }));
+  if (revision !== null) record({ type: "fenced-write", atMs: nowMs(), claim, revision });
+}
+
+/** Sometimes returns a signal that aborts after a while. After the faults, a caller waits for as long as it takes. */
+function patience({ process, ttlMs, calm }: ActivityDeps, chance: number): AbortSignal | undefined {
+  if (calm.aborted || !process.rng.chance(chance)) return undefined;
+  const controller = new AbortController();
+  void process.sleep(ttlMs * process.rng.scaled(0.002, 3)).then(() => controller.abort(GIVEN_UP));
+  return controller.signal;
+}
+
+const locking =
+  (name: string, limit: number): CreateActivity =>
+  (deps) => ({
+    step() {
+      const { graft, rng } = deps.process;
+      const claim = requested(deps, name, limit);
+      const options = { limit, signal: patience(deps, 0.3), ifAvailable: !deps.calm.aborted && rng.chance(0.15) };
+      return graft.locks.request(name, options, async (grant) => {
+        if (grant !== null) await work(deps, claim, grant);
+        return grant !== null;
+      });
+    },
+  });
+
+export const lock = locking("lock", 1);
+
+export const semaphore = locking("semaphore", 2);
+
+/** Campaigns until the process has led once after the faults, or has lost its patience. */
+export const election: CreateActivity = (deps) => ({
+  async step() {
+    const { process, ttlMs, calm } = deps;
+    const stop = new AbortController();
+    patience(deps, 0.3)?.addEventListener("abort", () => stop.abort(GIVEN_UP));
+    let claim = requested(deps, ELECTION);
+    let hasLed = false;
+    const lead = async (grant: Grant): Promise<void> => {
+      hasLed = calm.aborted;
+      await work(deps, claim, grant);
+      claim = requested(deps, ELECTION);
+      // Work that returns at once would make the election spin.
+      if (hasLed) stop.abort(GIVEN_UP);
+      else await process.sleep(ttlMs / 4, grant.signal);
+    };
+    const drainMs = Math.floor(ttlMs * process.rng.pick([0, 0.1, 2]));
+    await process.graft.election(ELECTION).run(lead, { signal: stop.signal, value: process.name, drainMs });
+    return hasLed;
+  },
+});
+
+export const once: CreateActivity = (deps) => ({
+  async step() {
+    const { process, ttlMs, calm, nowMs, record } = deps;
+    const { graft, rng } = process;
+    const name = `once${rng.below(2)}`;
+    const claim = requested(deps, name);
+    const keepMs = Math.ceil(ttlMs * rng.scaled(0.1, 3));
+    const run = async (grant: Grant): Promise<void> => {
+      await work(deps, claim, grant);
+      if (!calm.aborted && rng.chance(0.3)) throw GIVEN_UP;
+      record({ type: "finished", atMs: nowMs(), claim });
+    };
+    const { ran } = await graft.once(name, run, { keepMs, signal: patience(deps, 0.2) });
+    record({ type: "once", atMs: nowMs(), claim, ran, keepMs });
+    return true;
+  },
+});
+
+/** Follows the election's leader, and must see in the end that there is none. */
+export const observer: CreateActivity = (deps) => {
+  const { process, report } = deps;
+  /** undefined before the first answer. */
+  let leader: string | null | undefined;
+  let isObserving = false;
+  async function observe(): Promise<void> {
+    for await (const next of process.graft.election(ELECTION).observe()) {
+      if (next !== null && next.value !== next.client)
+        report("election", `${process.name} saw ${next.client} lead with the value of ${next.value}`);
+      leader = next?.client ?? null;
+    }
+  }
+  return {
+    async step() {
+      if (isObserving) return leader !== undefined;
+      isObserving = true;
+      observe().catch((error: unknown) => {
+        isObserving = failed(deps, error);
+      });
+      return false;
+    },
+    missing: () => (leader === null ? null : `${process.name} still sees ${leader} as the election's leader`),
+  };
+};

@@ -1,0 +1,129 @@
+/**
+ * One client process of the coordination workload: the production client on a simulated host, from its start to its
+ * death. It reports its pauses and its death to the checkers.
+ */
+import { type Graft, graftOver } from "../../../lib/coordination/graft.ts";
+import { DRIFT_MAX } from "../../../lib/core/types.ts";
+import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
+import type { Rng } from "../../scenario/rng.ts";
+import type { SimulatedBroker } from "../broker.ts";
+import type { EventLoop } from "../event-loop.ts";
+import { Host } from "../host.ts";
+import type { SimulatedLink } from "../link.ts";
+
+export interface ProcessDeps {
+  readonly loop: EventLoop;
+  readonly broker: SimulatedBroker;
+  readonly clusterName: string;
+  readonly ttlMs: number;
+  readonly callTimeoutMs: number;
+  readonly record: (event: CoordinationEvent) => void;
+}
+
+export class ClientProcess {
+  /** The name of the host, by which link rules find the process. */
+  readonly hostName: string;
+  /** Unique in a run. The client gives it to its leases. */
+  readonly name: string;
+  readonly rng: Rng;
+  readonly link: SimulatedLink;
+  readonly graft: Graft;
+  readonly releasesOnDisconnect: boolean;
+  readonly #deps: ProcessDeps;
+  readonly #host: Host;
+  #count = 0;
+  #stops = 0;
+  /** True once the process has begun to close its client. */
+  isClosing = false;
+
+  constructor(hostName: string, number: number, rng: Rng, deps: ProcessDeps) {
+    const { loop, broker, clusterName: cluster, ttlMs, callTimeoutMs } = deps;
+    this.hostName = hostName;
+    this.name = `${hostName}#${number}`;
+    this.rng = rng;
+    this.#deps = deps;
+    this.#host = new Host({ loop, clockRate: 1 + rng.pick([-DRIFT_MAX, 0, DRIFT_MAX]), onTurn: () => undefined });
+    this.link = broker.connect(hostName, this.#host);
+    this.releasesOnDisconnect = rng.chance(0.2);
+    this.graft = graftOver({
+      cluster,
+      link: this.link,
+      clock: this.#host.clock,
+      random: () => rng.unit(),
+      name: this.name,
+      ttlMs,
+      callTimeoutMs,
+      releaseOnDisconnect: this.releasesOnDisconnect,
+    });
+  }
+
+  get isAlive(): boolean {
+    return this.#host.isAlive;
+  }
+
+  /** Returns a text that no other call returns, in any process. */
+  newId(): string {
+    this.#count += 1;
+    return `${this.name}-${this.#count}`;
+  }
+
+  /** Resolves after `forMs` on the process's clock, or as soon as `signal` aborts. */
+  sleep(forMs: number, signal?: AbortSignal): Promise<void> {
+    const { clock } = this.#host;
+    return new Promise((resolve) => {
+      const wake = (): void => {
+        timer.cancel();
+        signal?.removeEventListener("abort", wake);
+        resolve();
+      };
+      const timer = clock.at(clock.nowMs() + forMs, wake);
+      if (signal?.aborted === true) wake();
+      else signal?.addEventListener("abort", wake);
+    });
+  }
+
+  /** Calls `callback` in the process, as a signal handler would be called. */
+  input(callback: () => void): void {
+    this.#host.input(callback);
+  }
+
+  /** Closes the client, and then exits. */
+  close(): void {
+    this.isClosing = true;
+    this.input(() => void this.graft.close().then(() => this.die(0.1, false)));
+  }
+
+  /** The broker notices after `noticedMs`. With `isSilent`, the frames in transit are lost. */
+  die(noticedMs: number, isSilent: boolean): void {
+    this.#record("killed");
+    this.#host.die();
+    this.link.abandon(noticedMs, isSilent);
+  }
+
+  /**
+   * Stops the process for `forMs`. Returns false if it is stopped already. If the whole host sleeps, the monotonic
+   * clock stands still, so the client may rely on a lost claim for one more TTL. Only fencing protects that time.
+   */
+  pause(forMs: number, isAsleep: boolean): boolean {
+    const { loop, ttlMs } = this.#deps;
+    if (this.#host.isPaused) return false;
+    if (isAsleep) this.#host.suspend();
+    else this.#host.pause();
+    this.#record("paused");
+    this.#stops += 1;
+    const resumed = (): void => {
+      this.#stops -= 1;
+      if (this.#stops === 0) this.#record("resumed");
+    };
+    loop.after(forMs, () => {
+      this.#host.resume();
+      if (isAsleep) this.#host.clock.at(this.#host.clock.nowMs() + ttlMs, resumed);
+      else resumed();
+    });
+    return true;
+  }
+
+  #record(type: "paused" | "resumed" | "killed"): void {
+    this.#deps.record({ type, atMs: this.#deps.loop.nowMs, client: this.name });
+  }
+}

@@ -1,0 +1,100 @@
+/**
+ * What really happened in the built-in store. Each command is applied to a store of its own when the first node
+ * executes it, so the checkers also learn of changes and grants that no client heard of.
+ */
+import { textOf } from "../../../lib/kv/bytes.ts";
+import { History } from "../../../lib/store/history.ts";
+import type { Claim } from "../../../lib/store/lock-queues.ts";
+import { Store } from "../../../lib/store/store.ts";
+import { ChangeKind, storeCommands } from "../../../lib/wire/store-codec.ts";
+import type { SeenChange } from "../../checkers/coordination/events.ts";
+
+export interface RecordedClaim {
+  /** The name of the client process. */
+  readonly client: string;
+  readonly lock: string;
+  /** 0 if the claim was never granted. */
+  token: number;
+  /** Infinity while the claim exists. */
+  endedMs: number;
+}
+
+export class StoreRecord {
+  /** The current value and revision of each key. */
+  readonly entries = new Map<string, SeenChange>();
+  /** Receives the changes of each command. */
+  onChanges: (changes: readonly SeenChange[]) => void = () => undefined;
+  readonly #nowMs: () => number;
+  readonly #store = new Store();
+  readonly #history = new History({ history: 1, position: 0, digest: 0 });
+  /** In the order in which they joined their queues. */
+  readonly #claims = new Map<Claim, RecordedClaim>();
+  readonly #changedClaims: Claim[] = [];
+  #index = 0;
+
+  constructor(nowMs: () => number) {
+    this.#nowMs = nowMs;
+    this.#store.state.history = this.#history;
+    this.#store.state.observer = {
+      leaseGranted: () => undefined,
+      leaseEnded: () => undefined,
+      claimChanged: (claim) => this.#changedClaims.push(claim),
+    };
+  }
+
+  /** All claims so far, in the order in which they joined their queues. */
+  get claims(): RecordedClaim[] {
+    return [...this.#claims.values()];
+  }
+
+  get leaseCount(): number {
+    return [...this.#store.state.leases.all()].length;
+  }
+
+  get hasKeysWithTtl(): boolean {
+    const { keyExpiries } = this.#store.state;
+    return keyExpiries.hasNotBegun || keyExpiries.nextMs < Number.POSITIVE_INFINITY;
+  }
+
+  /** Returns the claim that was granted to `client` with `token`, or null. */
+  granted(client: string, lock: string, token: number): RecordedClaim | null {
+    return this.claims.findLast((one) => one.token === token && one.client === client && one.lock === lock) ?? null;
+  }
+
+  /** Called for each command that any node executes. */
+  executes(index: number, command: Uint8Array, isLeaderCommand: boolean): void {
+    if (index <= this.#index) return;
+    this.#index = index;
+    const { position } = this.#history;
+    if (isLeaderCommand) this.#store.applyLeaderCommand(command, index);
+    else this.#store.apply(command, index);
+    const acquire = isLeaderCommand ? null : storeCommands.decode(command)?.acquire;
+    const added = acquire?.lease && this.#store.state.queues.claim(acquire.lease.id, acquire.claim);
+    for (const claim of [...this.#changedClaims.splice(0), ...(added ? [added] : [])]) this.#update(claim);
+    const changes = [...this.#history.after(position)].flatMap((step) =>
+      step.changes.map(({ kind, key, value }) => ({
+        key: textOf(key),
+        revision: index,
+        value: kind === ChangeKind.PUT ? Buffer.from(value).toString() : null,
+        isExpired: kind === ChangeKind.EXPIRED,
+      })),
+    );
+    applyChanges(this.entries, changes);
+    if (changes.length > 0) this.onChanges(changes);
+  }
+
+  #update(claim: Claim): void {
+    const { lease, id, lock, token } = claim;
+    const exists = this.#store.state.queues.claim(lease.id, id) === claim;
+    const recorded = this.#claims.get(claim) ?? { client: lease.client, lock: textOf(lock.name), token, endedMs: 0 };
+    recorded.token = token;
+    recorded.endedMs = exists ? Number.POSITIVE_INFINITY : this.#nowMs();
+    this.#claims.set(claim, recorded);
+  }
+}
+
+export function applyChanges(entries: Map<string, SeenChange>, changes: readonly SeenChange[]): void {
+  for (const change of changes)
+    if (change.value === null) entries.delete(change.key);
+    else entries.set(change.key, change);
+}

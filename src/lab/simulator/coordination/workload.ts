@@ -1,0 +1,156 @@
+/**
+ * The coordination workload: a few client processes that use locks, elections, TTLs, transactions and watches, and are
+ * restarted when they die. The seed chooses the activities of a run.
+ *
+ * After the faults, each activity must succeed once more. Then, while the clients still renew their leases, no claim
+ * may remain and every watcher must catch up. At last the clients close, and no lease may remain.
+ */
+import type { Timing } from "../../../lib/core/types.ts";
+import type { Rng } from "../../scenario/rng.ts";
+import type { Checkers } from "../checkers.ts";
+import type { Trace } from "../trace.ts";
+import { type Activity, type ActivityDeps, type CreateActivity, failed, GIVEN_UP } from "./activity.ts";
+import { election, lock, observer, once, semaphore } from "./claim-activities.ts";
+import { Evidence } from "./evidence.ts";
+import { burst, expiring, member, transfer, watcher } from "./key-activities.ts";
+import { ClientProcess, type ProcessDeps } from "./process.ts";
+
+export interface WorkloadDeps extends Pick<ProcessDeps, "loop" | "broker" | "clusterName" | "callTimeoutMs"> {
+  readonly rng: Rng;
+  readonly timing: Timing;
+  readonly trace: Trace;
+  readonly checkers: Checkers;
+}
+
+/** A run has one or two groups of activities, so that the clients meet often in each. */
+const GROUPS: readonly (readonly CreateActivity[])[] = [
+  [lock],
+  [lock, member, watcher],
+  [semaphore],
+  [election, observer],
+  [once],
+  [expiring, member, watcher],
+  [burst, watcher],
+  [transfer, watcher],
+];
+
+const TEND_MS = 100;
+/** A shorter lease would often run out on a healthy cluster with slow disks. */
+const TTL_MS_MIN = 400;
+
+interface Running {
+  readonly process: ClientProcess;
+  readonly calm: AbortController;
+  readonly activities: Activity[];
+  /** The number of activities that have not succeeded since the faults ended. */
+  unfinished: number;
+}
+
+export class CoordinationWorkload {
+  readonly evidence: Evidence;
+  readonly ttlMs: number;
+  /** Describes what has not recovered yet. It is null once the run is complete. */
+  missing: string | null = "the faults have not ended";
+  readonly #deps: WorkloadDeps;
+  readonly #activities: readonly CreateActivity[];
+  readonly #hostNames: readonly string[];
+  /** The latest process of each host. */
+  readonly #running = new Map<string, Running>();
+  #started = 0;
+  #phase: "faults" | "calm" | "closing" = "faults";
+
+  constructor(deps: WorkloadDeps) {
+    const { rng, timing, loop, trace, checkers } = deps;
+    this.#deps = deps;
+    this.evidence = new Evidence(loop, trace, checkers);
+    this.ttlMs = Math.ceil(Math.max(TTL_MS_MIN, timing.electionTimeoutMaxMs * rng.scaled(0.7, 3)));
+    const groups = rng.shuffled(GROUPS).slice(0, 1 + rng.below(2));
+    this.#activities = [...new Set(groups.flat())];
+    this.#hostNames = Array.from({ length: 3 + rng.below(2) }, (_, at) => `p${at + 1}`);
+  }
+
+  /** The processes that a fault can strike. */
+  get processes(): ClientProcess[] {
+    return [...this.#running.values()].map(({ process }) => process).filter(({ isAlive }) => isAlive);
+  }
+
+  start(): void {
+    this.#tend();
+  }
+
+  /** Called when the faults have ended. Dead processes stay dead. */
+  end(): void {
+    this.#phase = "calm";
+    for (const { process, calm } of this.#running.values()) process.input(() => calm.abort(GIVEN_UP));
+  }
+
+  #tend(): void {
+    const { loop, rng } = this.#deps;
+    if (this.#phase === "faults") {
+      for (const hostName of this.#hostNames)
+        if (this.#running.get(hostName)?.process.isAlive !== true && rng.chance(0.5)) this.#startOn(hostName);
+    } else if (this.#phase === "calm") {
+      const unsettled = this.#unsettled();
+      if (unsettled === null) this.#close();
+      this.missing = unsettled ?? "the clients have not closed";
+    } else if (this.processes.length === 0)
+      this.missing = this.evidence.store.leaseCount === 0 ? null : "a lease outlives its client";
+    loop.after(TEND_MS, () => this.#tend());
+  }
+
+  #startOn(hostName: string): void {
+    const { loop, rng, trace, checkers } = this.#deps;
+    const { evidence, ttlMs } = this;
+    this.#started += 1;
+    const record = evidence.record.bind(evidence);
+    const process = new ClientProcess(hostName, this.#started, rng.fork(this.#started), {
+      ...this.#deps,
+      ttlMs,
+      record,
+    });
+    trace.write(`${process.name} starts${process.releasesOnDisconnect ? " with releaseOnDisconnect" : ""}`);
+    const calm = new AbortController();
+    const deps: ActivityDeps = {
+      ...{ process, store: evidence.store, puts: evidence.puts, ttlMs, calm: calm.signal, record },
+      nowMs: () => loop.nowMs,
+      report: (checker, what) => checkers.report(checker, what),
+    };
+    const activities = this.#activities.filter(() => process.rng.chance(0.8)).map((create) => create(deps));
+    const running = { process, calm, activities, unfinished: activities.length };
+    this.#running.set(hostName, running);
+    for (const activity of activities)
+      void repeat(activity, deps).then(() => {
+        running.unfinished -= 1;
+      });
+  }
+
+  #unsettled(): string | null {
+    const { store } = this.evidence;
+    const alive = [...this.#running.values()].filter(({ process }) => process.isAlive);
+    const busy = alive.find(({ process, unfinished }) => unfinished > 0 || process.isClosing);
+    if (busy !== undefined) return `${busy.process.name} has not finished its calls`;
+    const orphan = store.claims.find(({ endedMs }) => endedMs === Number.POSITIVE_INFINITY);
+    if (orphan !== undefined) return `a claim of ${orphan.client} on ${orphan.lock} remains`;
+    if (store.hasKeysWithTtl) return "a key with a TTL has not expired";
+    if (store.leaseCount > alive.length) return "a lease outlives its client";
+    return alive.flatMap(({ activities }) => activities.flatMap((activity) => activity.missing?.() ?? []))[0] ?? null;
+  }
+
+  #close(): void {
+    this.#phase = "closing";
+    for (const process of this.processes) process.close();
+  }
+}
+
+/** Repeats an activity until a step succeeds after the faults, or until the process closes. */
+async function repeat(activity: Activity, deps: ActivityDeps): Promise<void> {
+  const { process, ttlMs, calm } = deps;
+  for (;;) {
+    await process.sleep(ttlMs * process.rng.scaled(0.05, 1.5), calm);
+    if (process.isClosing) return;
+    const succeeded = await activity.step().catch((error: unknown) => failed(deps, error));
+    if (!calm.aborted) continue;
+    if (succeeded) return;
+    await process.sleep(ttlMs / 4);
+  }
+}
