@@ -33,7 +33,8 @@ async function work(deps: ActivityDeps, claim: string, grant: Grant): Promise<vo
   for (let steps = calm.aborted ? 0 : rng.below(4); steps > 0 && !calm.aborted; steps--) {
     const written = fencedPut(deps, claim, grant);
     if (rng.chance(0.7)) await written;
-    await process.sleep(ttlMs * rng.scaled(0.02, 2), heedsSignal ? grant.signal : calm);
+    const ttls = rng.chance(0.1) ? rng.between(0.5, 2) : rng.scaled(0.002, 0.2);
+    await process.sleep(ttlMs * ttls, heedsSignal ? grant.signal : calm);
   }
   // This write may still be in transit when the claim is released.
   if (rng.chance(0.3)) void fencedPut(deps, claim, grant);
@@ -91,7 +92,7 @@ export const election: CreateActivity = (deps) => ({
       claim = requested(deps, ELECTION);
       // Work that returns at once would make the election spin.
       if (hasLed) stop.abort(GIVEN_UP);
-      else await process.sleep(ttlMs / 4, grant.signal);
+      else await process.sleep(ttlMs / 20, grant.signal);
     };
     const drainMs = Math.floor(ttlMs * process.rng.pick([0, 0.1, 2]));
     await process.graft.election(ELECTION).run(lead, { signal: stop.signal, value: process.name, drainMs });
