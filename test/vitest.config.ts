@@ -19,7 +19,7 @@ const UNITS = [
   "cli",
   "i18n",
   "lab/{checkers,console,memory,scenario}",
-  "lib/{bootstrap,client,core,driver,kv,storage,wire}",
+  "lib/{bootstrap,client,core,driver,kv,storage,store,wire}",
   "style",
 ].map((folder) => `test/${folder}/**/*.test.ts`);
 
@@ -29,7 +29,7 @@ const SOCKETS = ["lab/{broker,chaos}", "lib/{server,transport}", "mutants", "rel
 );
 
 /** A simulation forbids real timers and randomness in its process, so nothing that other tests leave behind may run there. */
-const SIMULATOR = "test/lab/simulator/*.test.ts";
+const SIMULATOR = "test/{lab/simulator,lib/coordination}/*.test.ts";
 
 /** These tests replace modules, so they cannot share them. */
 const MOCKING = ["model-check", "recorded-runs"].map((name) => `test/lab/simulator/${name}.test.ts`);

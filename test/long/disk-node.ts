@@ -4,6 +4,7 @@
  *
  *   node disk-node.mjs FOLDER       propose COUNT BYTES | report | journal | close
  */
+
 import { randomBytes } from "node:crypto";
 import { createInterface } from "node:readline";
 import { initialState } from "../../src/lib/core/state.ts";
@@ -16,7 +17,9 @@ import type { Logger } from "../../src/lib/ports/log.ts";
 import type { Transport } from "../../src/lib/ports/transport.ts";
 import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { openStorage } from "../../src/lib/storage/open-storage.ts";
+import { Store } from "../../src/lib/store/store.ts";
 import { noTraffic } from "../lib/driver/fake-transport.ts";
+import { idleCoordinator } from "../lib/driver/idle-coordinator.ts";
 import { JournalMachine } from "../lib/driver/journal-machine.ts";
 
 const say = (line: object): void => void process.stdout.write(`${JSON.stringify(line)}\n`);
@@ -56,8 +59,9 @@ const driver = new Driver({
   identity: { clusterName: "c", clusterId: "c-id", nodeId: "n1", incarnation: self.incarnation },
   storage,
   listener: door,
-  stateMachine: new Sessions(machine),
+  stateMachine: new Sessions(machine, new Store()),
   randomHex: () => randomBytes(16).toString("hex"),
+  coordinator: idleCoordinator,
   snapshotEvery: Number.POSITIVE_INFINITY,
   transport: nobody,
   clock: realClock,

@@ -124,7 +124,7 @@ test("a client that is closed answers at once what it was asked, and truly, and 
   await settled();
   await close();
   await settled();
-  expect(codes.sort()).toEqual(["CLIENT_CLOSED", "CLIENT_CLOSED", "UNCERTAIN"]);
+  expect(codes.sort()).toEqual(["CLIENT_CLOSED", "UNCERTAIN", "UNCERTAIN"]);
   tell(client.get("a"));
   await settled();
   expect([codes.length, clock.alarms]).toEqual([4, 0]);

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
-import { encodeEnvelope } from "../../../src/lib/driver/apply/sessions.ts";
+import { encodeEnvelope } from "../../../src/lib/driver/apply/envelope.ts";
 import {
   candidate,
   follower,

@@ -19,6 +19,7 @@ import type { Driver } from "../../../src/lib/driver/driver.ts";
 import { latestChunks } from "../../../src/lib/driver/snapshots/snapshot-manager.ts";
 import type { GraftError } from "../../../src/lib/errors.ts";
 import type { Logger } from "../../../src/lib/ports/log.ts";
+import { Store } from "../../../src/lib/store/store.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { FakeDoor } from "./fake-listener.ts";
 import { type Disk, FakeStorage, newDisk } from "./fake-storage.ts";
@@ -76,7 +77,7 @@ export class NetworkRig {
     const storage = new FakeStorage(disk, []);
     const door = new FakeDoor();
     const machine = new JournalMachine(chunkBytes);
-    const sessions = new Sessions(machine);
+    const sessions = new Sessions(machine, new Store());
     if (storage.snapshots.latest !== null) await sessions.restore(latestChunks(storage.snapshots));
     if (promptDisk) storage.onAppend = () => this.clock.afterInput(() => storage.sync());
     const transport = this.network.transport(`boot-${this.#lives}`);

@@ -4,6 +4,7 @@
  * Law: nothing happens by itself. A message is heard after `hear` and `settle`, a write is durable after `sync`. The journal
  * keeps what reached disk and link, in order.
  */
+
 import { createHash } from "node:crypto";
 import type { Lease } from "../../../src/lib/core/effect.ts";
 import type { Body, Heartbeat, HeartbeatAck, MemberStatus, Message } from "../../../src/lib/core/message.ts";
@@ -25,9 +26,11 @@ import type { Clock, WallClock } from "../../../src/lib/ports/clock.ts";
 import type { Logger } from "../../../src/lib/ports/log.ts";
 import type { Storage } from "../../../src/lib/ports/storage.ts";
 import type { Transport } from "../../../src/lib/ports/transport.ts";
+import { Store } from "../../../src/lib/store/store.ts";
 import { FakeDoor } from "./fake-listener.ts";
 import { FakeStorage, newDisk } from "./fake-storage.ts";
 import { FakeTransport } from "./fake-transport.ts";
+import { idleCoordinator } from "./idle-coordinator.ts";
 import { JournalMachine } from "./journal-machine.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
@@ -148,7 +151,10 @@ export function makeDriver({
     ...(preferences && { preferences }),
   });
   const identity = { clusterName: "c", clusterId, nodeId: id, incarnation: self.incarnation };
-  return { driver: new Driver({ state, identity, ...parts, snapshotEvery, randomHex }), state };
+  return {
+    driver: new Driver({ state, identity, ...parts, snapshotEvery, randomHex, coordinator: idleCoordinator }),
+    state,
+  };
 }
 
 export class Rig {
@@ -185,7 +191,7 @@ export class Rig {
       seed,
       storage: this.storage,
       listener: this.door,
-      stateMachine: new Sessions(this.machine),
+      stateMachine: new Sessions(this.machine, new Store()),
       snapshotEvery,
       leaseMs,
       clusterId,

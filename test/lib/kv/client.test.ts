@@ -2,11 +2,12 @@ import { describe, expect, test } from "vitest";
 import { SessionClient, type SessionClientDeps } from "../../../src/lib/client/session-client.ts";
 import { SessionPool } from "../../../src/lib/client/session-pool.ts";
 import type { Reply } from "../../../src/lib/client/transport.ts";
-import { encodeEnvelope, Sessions } from "../../../src/lib/driver/apply/sessions.ts";
+import { encodeEnvelope } from "../../../src/lib/driver/apply/envelope.ts";
+import { Sessions } from "../../../src/lib/driver/apply/sessions.ts";
 import { KvClient } from "../../../src/lib/kv/client.ts";
 import { encodeCommand, VALUE_BYTES_MAX } from "../../../src/lib/kv/format.ts";
-import { KvMachine } from "../../../src/lib/kv/state-machine.ts";
 import type { ClientErrorCode, ClientResponse } from "../../../src/lib/ports/client-listener.ts";
+import { Store } from "../../../src/lib/store/store.ts";
 import { COMMAND_BYTES_MAX, createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { VirtualClock } from "../driver/virtual-clock.ts";
 
@@ -29,8 +30,9 @@ const bytes = (value: string): Uint8Array => new TextEncoder().encode(value);
 /** A cluster of one, whose network does what the test says; "done" when it has said no more. */
 class Cluster {
   readonly clock = new VirtualClock();
-  readonly machine = new KvMachine();
-  sessions = new Sessions(this.machine);
+  readonly store = new Store();
+  readonly machine = this.store.state.keys;
+  sessions = new Sessions(null, this.store);
   fates: Fate[] = [];
   sent: string[] = [];
   leaderAnnouncements = 0;
@@ -54,8 +56,8 @@ class Cluster {
   }
 
   /** With so many sessions at most. */
-  pool(sessionsMax: number): KvClient {
-    return new KvClient(new SessionPool(this.#deps(5_000), sessionsMax));
+  pool(sessionsMax: number, timeoutMs = 5_000): KvClient {
+    return new KvClient(new SessionPool({ ...this.#deps(timeoutMs), window: 1 }, sessionsMax));
   }
 
   #deps(timeoutMs: number): SessionClientDeps {
@@ -156,7 +158,7 @@ describe("the client", () => {
     expect(next).toEqual({ done: true, revision: expect.any(Number) });
     await client.put("b", bytes("3"));
     const page = await client.listKeys({ limit: 1 });
-    expect(page).toEqual({ items: [{ key: "a/é", revision: next.revision }], next: "a/é" });
+    expect(page).toEqual({ items: [{ key: "a/é", revision: next.revision }], next: "a/é", revision: 6 });
     expect((await client.list({ after: page.next ?? "" })).items.map(({ value }) => text(value))).toEqual(["3"]);
     expect(await client.delete("a/é")).toBe(next.revision);
     expect(await client.delete("a/é")).toBeNull();
@@ -266,7 +268,7 @@ describe("the client", () => {
     const cluster = new Cluster();
     const client = cluster.client();
     await client.put("a", bytes("1"));
-    cluster.sessions = new Sessions(cluster.machine);
+    cluster.sessions = new Sessions(null, cluster.store);
     expect(await cluster.settled(client.put("a", bytes("2")))).toBe(5);
     expect(cluster.sent).toEqual(["register", "1/1", "1/2", "register", "4/1"]);
   });
@@ -327,7 +329,7 @@ describe("what a caller is told at the deadline", () => {
   test("a change that waited for another one beyond its own deadline was never sent", async () => {
     const cluster = new Cluster();
     cluster.fates = ["done", ...always("lost")];
-    const client = cluster.client(2_500);
+    const client = cluster.pool(1, 2_500);
     const both = Promise.allSettled([client.put("a", bytes("1")), client.put("b", bytes("2"))]);
     const codes = (await cluster.settled(both)).map((one) => one.status === "rejected" && one.reason.code);
     expect(codes).toEqual(["UNCERTAIN", "TIMED_OUT"]);
@@ -369,7 +371,7 @@ test("where the cluster runs another machine, a change may have been executed, a
 const untyped = (value: unknown): never => value as never;
 
 test.each<[string, (client: KvClient) => Promise<unknown>]>([
-  ["a text for a value", (client) => client.put("a", untyped("hello"))],
+  ["a number for a value", (client) => client.put("a", untyped(1))],
   ["wider numbers than bytes", (client) => client.put("a", untyped(new Uint16Array([300])))],
   ["a number for a key", (client) => client.put(untyped(5), bytes("1"))],
   ["an expectation of no type", (client) => client.compareAndSet("a", untyped({ revision: 5 }), bytes("1"))],
@@ -380,8 +382,8 @@ test.each<[string, (client: KvClient) => Promise<unknown>]>([
     (client) => client.compareAndSet("a", { type: "revision", revision: untyped(null) }, bytes("1")),
   ],
   [
-    "a text for the value expected",
-    (client) => client.compareAndSet("a", { type: "value", value: untyped("1") }, bytes("1")),
+    "a number for the value expected",
+    (client) => client.compareAndSet("a", { type: "value", value: untyped(1) }, bytes("1")),
   ],
 ])("%s is refused before anything is sent, rather than taken for something else", async (_, call) => {
   const cluster = new Cluster();

@@ -1,13 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
-import {
-  encodeEnvelope,
-  RESULTS_BYTES_MAX,
-  SESSIONS_MAX,
-  Sessions,
-} from "../../../../src/lib/driver/apply/sessions.ts";
+import { encodeEnvelope } from "../../../../src/lib/driver/apply/envelope.ts";
+import { RESULTS_BYTES_MAX, SESSIONS_MAX, Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
 import type { ClientRequest } from "../../../../src/lib/ports/client-listener.ts";
 import type { StateMachine } from "../../../../src/lib/ports/state-machine.ts";
+import { Store } from "../../../../src/lib/store/store.ts";
 
 /** Remembers all that it was told, so that no difference can hide. */
 class Recorder implements StateMachine {
@@ -52,7 +49,7 @@ const propose = (clientId: number, sequence: number, text: string): Proposal => 
 
 function rig() {
   const machine = new Recorder();
-  const sessions = new Sessions(machine);
+  const sessions = new Sessions(machine, new Store());
   const apply = (request: Proposal, index: number) => {
     const response = sessions.apply(encodeEnvelope(request), index);
     return response.type === "ok"
@@ -156,7 +153,7 @@ describe("a session", () => {
   test("expires when the answers to others take too much, on a node that has its state from a snapshot as well", async () => {
     const large = new Uint8Array(RESULTS_BYTES_MAX / 4);
     const machine = { apply: () => large, query: () => large, snapshot: () => [], restore: async () => undefined };
-    const [one, restored] = [new Sessions(machine), new Sessions(machine)];
+    const [one, restored] = [new Sessions(machine, new Store()), new Sessions(machine, new Store())];
     for (let client = 1; client <= 5; client += 1) one.apply(encodeEnvelope({ type: "register" }), client);
     const execute = (sessions: Sessions, index: number, client: number, sequence: number) =>
       expect(sessions.apply(encodeEnvelope(propose(client, sequence, "x")), index).type).toBe("ok");
@@ -194,7 +191,7 @@ describe("a session", () => {
   test("keeps a result of its own, whatever becomes of the machine's buffer", () => {
     const buffer = Buffer.from("first");
     const machine = Object.assign(new Recorder(), { apply: () => buffer });
-    const sessions = new Sessions(machine);
+    const sessions = new Sessions(machine, new Store());
     sessions.apply(encodeEnvelope({ type: "register" }), 1);
     sessions.apply(encodeEnvelope(propose(1, 1, "a")), 2);
     buffer.write("other");
@@ -276,7 +273,7 @@ describe("a snapshot", () => {
 
   test("gives the sessions some at a time: their results may be more than can be copied between two heartbeats", async () => {
     const machine = Object.assign(new Recorder(), { apply: () => new Uint8Array(20_000) });
-    const sessions = new Sessions(machine);
+    const sessions = new Sessions(machine, new Store());
     for (let index = 1; index <= 20; index += 1) sessions.apply(encodeEnvelope({ type: "register" }), index);
     for (let index = 1; index <= 20; index += 1) sessions.apply(encodeEnvelope(propose(index, 1, "a")), 20 + index);
     const lengths: number[] = [];
@@ -309,7 +306,7 @@ describe("a snapshot", () => {
 test("an entry of no known kind has the same answer everywhere, and reaches no machine", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 30 }), (noise) => {
-      fc.pre(noise[0] !== 3 && noise[0] !== 4 && !(noise[0] === 1 && noise.length === 1));
+      fc.pre(![3, 4, 5, 6].includes(noise[0] ?? 0) && !(noise[0] === 1 && noise.length === 1));
       const { machine, sessions } = rig();
       const response = sessions.apply(noise, 1);
       expect(response).toMatchObject({ type: "error", code: expect.stringMatching(/INVALID_REQUEST|SESSION_EXPIRED/) });

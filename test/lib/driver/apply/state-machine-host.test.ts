@@ -1,10 +1,12 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import type { Entry } from "../../../../src/lib/core/entry.ts";
-import { encodeEnvelope, Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
+import { encodeEnvelope } from "../../../../src/lib/driver/apply/envelope.ts";
+import { Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
 import { StateMachineHost } from "../../../../src/lib/driver/apply/state-machine-host.ts";
 import { PendingProposals } from "../../../../src/lib/driver/requests/pending-proposals.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import type { ClientResponse } from "../../../../src/lib/ports/client-listener.ts";
+import { Store } from "../../../../src/lib/store/store.ts";
 import { JournalMachine } from "../journal-machine.ts";
 import { settledLeader, utf8 } from "../rig.ts";
 import { VirtualClock } from "../virtual-clock.ts";
@@ -26,12 +28,12 @@ beforeEach(() => {
   machine = new JournalMachine();
   let lastRequestId = 0;
   desk = new PendingProposals(0, () => ++lastRequestId);
-  host = new StateMachineHost(new Sessions(machine), desk, 0, clock);
+  host = new StateMachineHost(new Sessions(machine, new Store()), desk, 0, clock);
 });
 
 /** The bytes of a snapshot after these commands. */
 async function snapshotOf(...texts: string[]): Promise<Uint8Array[]> {
-  const other = new StateMachineHost(new Sessions(new JournalMachine()), desk, 0, clock);
+  const other = new StateMachineHost(new Sessions(new JournalMachine(), new Store()), desk, 0, clock);
   other.apply(texts.map((text, i) => command(i + 1, text)));
   const chunks: Uint8Array[] = [];
   for await (const chunk of other.snapshot()) chunks.push(chunk);
@@ -202,7 +204,7 @@ test("a snapshot is the state of its moment, though it is read while more is app
   const read: Uint8Array[] = [];
   for await (const chunk of chunks) read.push(chunk);
   const other = new JournalMachine();
-  const copy = new StateMachineHost(new Sessions(other), desk, 0, clock);
+  const copy = new StateMachineHost(new Sessions(other, new Store()), desk, 0, clock);
   copy.awaitRestore();
   await copy.restore(2, stream(read));
   expect(other.journal).toEqual(["a", "b"]);

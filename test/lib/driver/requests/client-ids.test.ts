@@ -1,7 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { encodeRegistration, Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
+import { encodeRegistration } from "../../../../src/lib/driver/apply/envelope.ts";
+import { Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
 import { ClientIds } from "../../../../src/lib/driver/requests/client-ids.ts";
 import type { ClientResponse } from "../../../../src/lib/ports/client-listener.ts";
+import { Store } from "../../../../src/lib/store/store.ts";
 import { JournalMachine } from "../journal-machine.ts";
 import { heartbeatAck, type Rig, readyLeader, settledLeader, statusOf, TIMING, utf8 } from "../rig.ts";
 
@@ -97,7 +99,7 @@ describe("a client's id", () => {
   });
 
   test("that is in use is not given out again", () => {
-    const sessions = new Sessions(new JournalMachine());
+    const sessions = new Sessions(new JournalMachine(), new Store());
     expect(sessions.apply(encodeRegistration(2 ** 52), 1)).toMatchObject({ type: "ok", index: 2 ** 52 });
     expect(sessions.apply(encodeRegistration(2 ** 52), 2)).toMatchObject({ code: "OVERLOADED" });
   });

@@ -4,7 +4,8 @@ import type { Event } from "../../../../src/lib/core/event.ts";
 import type { InstallSnapshot, Message } from "../../../../src/lib/core/message.ts";
 import { initialState, type ServerState } from "../../../../src/lib/core/state.ts";
 import { type Configuration, configurationOfVoters } from "../../../../src/lib/core/types.ts";
-import { encodeEnvelope, Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
+import { encodeEnvelope } from "../../../../src/lib/driver/apply/envelope.ts";
+import { Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
 import { StateMachineHost } from "../../../../src/lib/driver/apply/state-machine-host.ts";
 import { PendingProposals } from "../../../../src/lib/driver/requests/pending-proposals.ts";
 import {
@@ -13,6 +14,7 @@ import {
   SnapshotManager,
 } from "../../../../src/lib/driver/snapshots/snapshot-manager.ts";
 import type { GraftError } from "../../../../src/lib/errors.ts";
+import { Store } from "../../../../src/lib/store/store.ts";
 import { JournalMachine } from "../journal-machine.ts";
 import { MemorySnapshots } from "../memory-snapshots.ts";
 import { settled } from "../network-rig.ts";
@@ -31,7 +33,7 @@ const command = (index: number): Entry => ({
 
 class Desk {
   readonly machine = new JournalMachine();
-  readonly sessions = new Sessions(this.machine);
+  readonly sessions = new Sessions(this.machine, new Store());
   readonly host = new StateMachineHost(this.sessions, new PendingProposals(0, () => 1), 0, new VirtualClock());
   readonly store: MemorySnapshots;
   readonly state: ServerState;
@@ -208,7 +210,7 @@ describe("a snapshot of one's own", () => {
     await settled();
     expect(desk.store.journal.filter((line) => !line.startsWith("write"))).toEqual(["begin 10", "commit 10"]);
     const other = new JournalMachine();
-    await new Sessions(other).restore(latestChunks(desk.store));
+    await new Sessions(other, new Store()).restore(latestChunks(desk.store));
     expect(other.journal).toEqual(desk.machine.journal.slice(0, 10));
     desk.applyTo(36);
     await settled();
@@ -228,7 +230,7 @@ describe("a snapshot of one's own", () => {
     desk.applyTo(15);
     await settled();
     const other = new JournalMachine();
-    await new Sessions(other).restore(latestChunks(desk.store));
+    await new Sessions(other, new Store()).restore(latestChunks(desk.store));
     expect([desk.store.latest?.last.index, other.journal]).toEqual([10, machine.journal.slice(0, 10)]);
   });
 
