@@ -22,7 +22,7 @@ import { configurationAt, configurationIndex, lastPosition } from "./log.ts";
 import { newProgress } from "./progress.ts";
 import { allMembers } from "./quorum.ts";
 import { configurationIn, type Leader, progressOf, type ServerState } from "./state.ts";
-import { stepDown } from "./transfer.ts";
+import { hasSentTimeoutNow, stepDown } from "./transfer.ts";
 import { answer, appendToLog, refuse, type Turn } from "./turn.ts";
 import { type Configuration, isJoint, type Member, type NodeId, sameMember } from "./types.ts";
 
@@ -143,6 +143,8 @@ export function advanceMembership(turn: Turn, leader: Leader): void {
   const configuration = configurationIn(state);
   if (state.commitIndex < leader.firstIndex || configurationIndex(state.log) > state.commitIndex) return;
   if (isJoint(configuration)) {
+    // The target of a TimeoutNow would lack the new entry and lose its election. The next leader completes the change.
+    if (hasSentTimeoutNow(state)) return;
     appendConfiguration(turn, leader, { ...configuration, outgoing: [] });
     return;
   }

@@ -4,6 +4,9 @@
  * of the log; the tests say what else must come out.
  */
 import { describe, expect, test } from "vitest";
+import { configurationOf } from "../../../src/lib/core/log.ts";
+import { isJoint } from "../../../src/lib/core/types.ts";
+import type { Lab } from "./lab.ts";
 import { flightsOf } from "./network.ts";
 import { appliedBy, elect, FIVE, ledByN1, members, part, THREE, texts } from "./scenario-lab.ts";
 
@@ -136,4 +139,33 @@ test("scenario 16: the lead is not handed to a learner, which could not win and 
   expect(lab.lines.slice(lines).join()).toContain("notAVoter");
   expect(lab.flights.filter(flightsOf(null, "timeoutNow"))).toEqual([]);
   expect(lab.answerTo(lab.propose("n1", "goes on")[0])).toContain("accepted");
+});
+
+describe("a transfer during a joint configuration", () => {
+  /** n4 has the joint configuration that promotes it, and is told to campaign. Then n2 and n3 commit that configuration. */
+  function transferWhileJoint(): Lab {
+    const lab = ledByN1({ ids: [...THREE, "n4"], voters: THREE, promptDisk: true });
+    lab.add("n1", "n4");
+    expect(lab.runUntil(() => isJoint(configurationOf(lab.state("n1").log)), 500)).toBe(true);
+    lab.settle(({ to, message }) => to === "n4" || message.from.id === "n4");
+    lab.transfer("n1", "n4");
+    expect(lab.flights.filter(flightsOf("n1>n4", "timeoutNow"))).toHaveLength(1);
+    lab.settle(({ to }) => to !== "n4");
+    return lab;
+  }
+
+  test("succeeds, because the log does not grow after TimeoutNow, and the successor completes the change", () => {
+    const lab = transferWhileJoint();
+    lab.settle();
+    expect([lab.leading(), lab.state("n4").term]).toEqual([["n4"], 2]);
+    lab.run(500);
+    expect(members(lab, "n2")).toBe("n1,n2,n3,n4");
+  });
+
+  test("that times out leaves the change to the old leader", () => {
+    const lab = transferWhileJoint();
+    lab.network.take(flightsOf(null, "timeoutNow"));
+    lab.run(1000);
+    expect([lab.leading(), members(lab, "n2")]).toEqual([["n1"], "n1,n2,n3,n4"]);
+  });
 });
