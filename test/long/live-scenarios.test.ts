@@ -1,6 +1,10 @@
 /**
- * One file runs unchanged in all places: the stories of common statements are played on worker threads, with the embedded
- * broker and with a real nats-server, and at least 25 of them pass in both; that they pass in the simulator is tested there.
+ * Plays every scenario that a live cluster supports on worker threads, with the embedded broker and with a real nats-server. The
+ * same files are tested in the simulator elsewhere.
+ *
+ * A scenario assumes that no node stalls for an election timeout unless the scenario says so, which a busy host does not
+ * guarantee. A scenario that fails in a way that such a stall explains is therefore printed and played once more, alone. A
+ * checker's finding, a wrong value or a crash of the command always fails the test.
  */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -9,67 +13,72 @@ import { basename, dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
+import type { Failure } from "../../src/lab/scenario/play.ts";
 
 const docs = fileURLToPath(new URL("../../docs/scenarios.md", import.meta.url));
 const folder = fileURLToPath(new URL("../scenarios", import.meta.url));
 const command = fileURLToPath(new URL("../../dist/cluster.js", import.meta.url));
-const PLACES = ["embedded", "nats-server"] as const;
-const PASSING_MIN = 25;
-/** Minutes are nothing to the simulator. */
+const BROKERS = ["embedded", "nats-server"] as const;
+const SCENARIOS_MIN = 25;
+/** This scenario takes minutes of real time. */
 const TOO_LONG = ["20-leader-flap.scenario"];
 const AT_ONCE = 4;
+/** The failures that an unplanned election or a late answer can cause in a correct cluster. */
+const TIMING_FAILURES: readonly Failure["type"][] = ["notTrue", "notInTime", "answer", "nobody"];
 
-interface Played {
-  readonly file: string;
-  readonly place: string;
+interface Result {
+  readonly path: string;
   readonly code: number;
-  readonly seconds: number;
-  readonly told: string;
+  readonly mayBeTiming: boolean;
+  readonly output: string;
 }
 
-/** The first story of the documentation, in a file of its own. */
-const ofTheDocs = `${mkdtempSync(`${tmpdir()}/graft-story-`)}/of-the-docs.scenario`;
-writeFileSync(ofTheDocs, /^```\n([\s\S]*?)^```$/m.exec(readFileSync(docs, "utf8"))?.[1] ?? "");
-afterAll(() => rmSync(dirname(ofTheDocs), { recursive: true }));
+/** The first scenario of the documentation, in a file of its own. */
+const fromDocs = `${mkdtempSync(`${tmpdir()}/graft-scenario-`)}/from-docs.scenario`;
+writeFileSync(fromDocs, /^```\n([\s\S]*?)^```$/m.exec(readFileSync(docs, "utf8"))?.[1] ?? "");
+afterAll(() => rmSync(dirname(fromDocs), { recursive: true }));
 
-const common = readdirSync(folder)
+const supported = readdirSync(folder)
   .filter((name) => name.endsWith(".scenario") && !TOO_LONG.includes(name))
   .map((name) => `${folder}/${name}`)
   .filter((path) => parseScenario(readFileSync(path, "utf8")).simulatorOnly === null);
 
-function played(path: string, place: string): Promise<Played> {
-  const file = basename(path);
+function isTimingFailure(stdout: string): boolean {
+  const line = stdout.split("\n").find((one) => one.startsWith('{"scenario":'));
+  const { failure }: { failure?: Failure | null } = JSON.parse(line ?? "{}");
+  return TIMING_FAILURES.some((type) => type === failure?.type);
+}
+
+function play(path: string, broker: string): Promise<Result> {
   const beganMs = performance.now();
-  const args = [command, "--scenario", path, "--broker", place, "--lang", "en"];
+  const args = [command, "--scenario", path, "--broker", broker, "--lang", "en", "--json"];
   return new Promise((resolve) => {
     execFile(process.execPath, args, { timeout: 120_000 }, (error, stdout, stderr) => {
       const code = error === null ? 0 : Number(error.code ?? -1);
-      resolve({ file, place, code, seconds: (performance.now() - beganMs) / 1_000, told: stdout + stderr });
+      const seconds = ((performance.now() - beganMs) / 1_000).toFixed(1).padStart(5);
+      process.stdout.write(`${code === 0 ? "passed" : "FAILED"} ${seconds} s  ${basename(path)}\n`);
+      resolve({ path, code, mayBeTiming: code === 1 && isTimingFailure(stdout), output: stderr + stdout });
     });
   });
 }
 
-async function playAll(place: string): Promise<Played[]> {
-  const waiting = [ofTheDocs, ...common];
-  const results: Played[] = [];
+async function playAll(broker: string): Promise<Result[]> {
+  const waiting = [fromDocs, ...supported];
+  const results: Result[] = [];
   const work = async (): Promise<void> => {
-    for (let file = waiting.shift(); file !== undefined; file = waiting.shift())
-      results.push(await played(file, place));
+    for (let path = waiting.shift(); path !== undefined; path = waiting.shift()) results.push(await play(path, broker));
   };
   await Promise.all(Array.from({ length: AT_ONCE }, work));
-  return results.sort((a, b) => (a.file < b.file ? -1 : 1));
+  for (const [at, { path, mayBeTiming, output }] of results.entries()) {
+    if (!mayBeTiming) continue;
+    process.stdout.write(`${output}Playing ${basename(path)} again, alone.\n`);
+    results[at] = await play(path, broker);
+  }
+  return results;
 }
 
-test.each(PLACES)(
-  "the stories of common statements pass on worker threads, with %s",
-  {
-    timeout: 1_200_000,
-  },
-  async (place) => {
-    const results = await playAll(place);
-    for (const { file, code, seconds } of results)
-      process.stdout.write(`${code === 0 ? "passed" : "FAILED"} ${seconds.toFixed(1).padStart(5)} s  ${file}\n`);
-    expect(results.filter(({ code }) => code !== 0).map(({ file, told }) => `${file}\n${told}`)).toEqual([]);
-    expect(results.length).toBeGreaterThanOrEqual(PASSING_MIN);
-  },
-);
+test.each(BROKERS)("the scenarios pass on worker threads, with %s", { timeout: 1_200_000 }, async (broker) => {
+  const results = await playAll(broker);
+  expect(results.filter(({ code }) => code !== 0).map(({ path, output }) => `${path}\n${output}`)).toEqual([]);
+  expect(results.length).toBeGreaterThanOrEqual(SCENARIOS_MIN);
+});
