@@ -32,7 +32,7 @@ test.each([
   ["stale", "stale"],
   [{ consistency: "stale" }, "stale"],
 ])("get with the consistency %j reads %s", async (given, consistency) => {
-  const rejectWithConsistency = (_: Uint8Array, asked?: string) => Promise.reject(asked);
+  const rejectWithConsistency = (_: Uint8Array, requested?: string) => Promise.reject(requested);
   const client = new KvClient({ execute: rejectWithConsistency, query: rejectWithConsistency });
   await expect(client.get("key", untyped(given))).rejects.toBe(consistency);
 });

@@ -106,8 +106,8 @@ describe("a unary call", () => {
       open.push(() => answer(stream, Buffer.from(request.subarray(5))));
       if (open.length === 50) for (const each of open.reverse()) each();
     });
-    const asked = Array.from({ length: 50 }, (_, place) => `call ${place}`);
-    expect(await Promise.all(asked.map((text) => called(connection, Buffer.from(text))))).toEqual(asked);
+    const requested = Array.from({ length: 50 }, (_, place) => `call ${place}`);
+    expect(await Promise.all(requested.map((text) => called(connection, Buffer.from(text))))).toEqual(requested);
   });
 
   test("may be one of so many that the other side's window holds them back", async () => {

@@ -12,7 +12,7 @@ class FakePeer implements Peer {
   readonly reads = "whatever";
   readonly connections: readonly PeerConnection[];
   readonly waiting: Done[] = [];
-  readonly asked: { readonly by: number; readonly operation: string; readonly key: number }[] = [];
+  readonly requested: { readonly by: number; readonly operation: string; readonly key: number }[] = [];
   mostWaiting = 0;
 
   constructor(connections: number) {
@@ -23,7 +23,7 @@ class FakePeer implements Peer {
   }
 
   cpuUs(): number {
-    return this.asked.length;
+    return this.requested.length;
   }
 
   close(): Promise<void> {
@@ -35,7 +35,7 @@ class FakePeer implements Peer {
   }
 
   #take(by: number, operation: string, key: number, done: Done): void {
-    this.asked.push({ by, operation, key });
+    this.requested.push({ by, operation, key });
     this.waiting.push(done);
     this.mostWaiting = Math.max(this.mostWaiting, this.waiting.length);
   }
@@ -59,16 +59,16 @@ describe("the load that all peers get", () => {
     peer.answerAll();
     expect((await driven).tookMs.length).toBe(20);
     expect(peer.mostWaiting).toBe(4);
-    expect(peer.asked.length).toBe(20);
+    expect(peer.requested.length).toBe(20);
   });
 
   test("is spread evenly over as many connections as it is to use", async () => {
     const peer = new FakePeer(8);
     const driven = drive(peer, load({ connections: 4, outstanding: 8 }), NEVER);
-    expect(peer.asked.map(({ by }) => by)).toEqual([0, 1, 2, 3, 0, 1, 2, 3]);
+    expect(peer.requested.map(({ by }) => by)).toEqual([0, 1, 2, 3, 0, 1, 2, 3]);
     peer.answerAll();
     await driven;
-    expect(new Set(peer.asked.map(({ by }) => by))).toEqual(new Set([0, 1, 2, 3]));
+    expect(new Set(peer.requested.map(({ by }) => by))).toEqual(new Set([0, 1, 2, 3]));
   });
 
   test("reads what it is told to read", async () => {
@@ -76,7 +76,7 @@ describe("the load that all peers get", () => {
     const driven = drive(peer, load({ operation: "get", connections: 1 }), NEVER);
     peer.answerAll();
     await driven;
-    expect(new Set(peer.asked.map(({ operation }) => operation))).toEqual(new Set(["get"]));
+    expect(new Set(peer.requested.map(({ operation }) => operation))).toEqual(new Set(["get"]));
   });
 
   test("counts the CPU of what it caused", async () => {
@@ -101,13 +101,13 @@ describe("the load that all peers get", () => {
     controller.abort();
     expect((await driven).tookMs.length).toBe(3);
     peer.answerAll();
-    expect(peer.asked.length).toBe(7);
+    expect(peer.requested.length).toBe(7);
   });
 
   test("that was broken off before it began asks nothing", async () => {
     const peer = new FakePeer(1);
     expect((await drive(peer, load({ connections: 1 }), AbortSignal.abort())).tookMs.length).toBe(0);
-    expect(peer.asked).toEqual([]);
+    expect(peer.requested).toEqual([]);
   });
 });
 
@@ -117,7 +117,7 @@ test.each([
   ["has no more than are allowed", 5_000, 100, 100],
 ])("a steady load on a peer that answers once a ms %s", async (_, count, countMax, expected) => {
   const peer = new FakePeer(2);
-  const clock = vi.spyOn(performance, "now").mockImplementation(() => peer.asked.length);
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => peer.requested.length);
   const answering = setInterval(() => peer.answerAll());
   onTestFinished(() => {
     clearInterval(answering);

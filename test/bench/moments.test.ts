@@ -72,7 +72,7 @@ describe("a cluster to be measured", () => {
     await trialCluster.close();
   });
 
-  test("is not led still by who has lost the lead and won it again: a term was not without a leader", async () => {
+  test("is not led still by who has lost leadership and won it again: a term was not without a leader", async () => {
     const trialCluster = await WorkerCluster.open({ nodes: 1, broker: "embedded" });
     onTestFinished(() => trialCluster.close());
     const leader = await trialCluster.healthy();
@@ -94,7 +94,7 @@ describe("a hand-over that is measured", () => {
   };
   const { signal } = new AbortController();
 
-  test("is asked for again where the heir was late, until another leads", async () => {
+  test("is asked for again where the successor was late, until another leads", async () => {
     const handOver = vi.fn(failing("TIMED_OUT", "TIMED_OUT"));
     await untilTaken(handOver, signal);
     expect(handOver).toHaveBeenCalledTimes(3);

@@ -29,7 +29,7 @@ const KINDS: readonly (readonly [string, PeerKind])[] = [
 
 const foldersIn = (folder: string): string[] => readdirSync(folder).filter((name) => name.startsWith("graft-bench-"));
 
-const outcome = (ask: (done: Done) => void): Promise<Error | null> => new Promise((resolve) => ask(resolve));
+const outcome = (request: (done: Done) => void): Promise<Error | null> => new Promise((resolve) => request(resolve));
 
 describe.each(KINDS)("%s", (_name, kind) => {
   test("writes, reads what was written, and leaves nothing behind", { timeout: PEER_MS_MAX }, async ({ skip }) => {

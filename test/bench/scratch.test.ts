@@ -44,10 +44,10 @@ describe("scratch", () => {
   test("what is there when the process exits goes with it: the folder, and the process that was started", async () => {
     const place = new Scratch();
     const program = bundled(OWNER, place.path);
-    const said: string[] = [];
-    const owner = new ServerProcess(process.execPath, [program], (line) => said.push(line));
-    await expect.poll(() => said.length, { timeout: 20_000 }).toBe(2);
-    const [folder = "", pid = ""] = said;
+    const output: string[] = [];
+    const owner = new ServerProcess(process.execPath, [program], (line) => output.push(line));
+    await expect.poll(() => output.length, { timeout: 20_000 }).toBe(2);
+    const [folder = "", pid = ""] = output;
     expect(existsSync(folder)).toBe(true);
     expect(isAlive(Number(pid))).toBe(true);
     await owner.close(); // by a signal, which the owner answers with an exit

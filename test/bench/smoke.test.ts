@@ -31,7 +31,7 @@ describe("npm run bench", () => {
     expect(cases[0]?.p50).toBeGreaterThan(cases[1]?.p50 ?? 0);
   });
 
-  test("-- failover: to the lead, then to the lease and to a write", { timeout: 100_000 }, async () => {
+  test("-- failover: to leadership, then to the lease and to a write", { timeout: 100_000 }, async () => {
     const { cases } = await bench("failover", "--case", "crash,kill", "--trials", "1");
     expect(cases.map(({ name }) => name.split(": ")[1])).toEqual(
       ["crash", "kill"].flatMap(() => [

@@ -5,7 +5,7 @@ import { Samples } from "../../bench/samples.ts";
 import { atShare, lineOf, summarise } from "../../bench/summary.ts";
 
 describe("samples", () => {
-  test("keep all up to their room; number, mean and maximum are of all beyond it too", () => {
+  test("keep all up to their capacity; number, mean and maximum are of all beyond it too", () => {
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 0, max: 1000 }), { minLength: 1 }),
@@ -23,7 +23,7 @@ describe("samples", () => {
     );
   });
 
-  test("of more than there is room for, each is kept by the same chance", () => {
+  test("of more than there is space for, each is kept by the same chance", () => {
     const keptTimes = Array.from({ length: 20 }, () => 0);
     for (let round = 0; round < 4_000; round += 1) {
       const samples = new Samples({ keptMax: 5 });

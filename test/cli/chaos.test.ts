@@ -16,10 +16,10 @@ const VIOLATED: ChaosReport = {
 /** Chaos ends with `report` when the test says so, or when it is told to end. */
 async function started(report: ChaosReport, options: FakeEnvironmentOptions) {
   const fake = new FakeEnvironment(options);
-  const asked: ChaosOptions[] = [];
+  const requested: ChaosOptions[] = [];
   let end = (): void => {};
   fake.cluster.chaos = (one) => {
-    asked.push(one);
+    requested.push(one);
     return new Promise((resolve) => {
       end = () => resolve(report);
       one.signal?.addEventListener("abort", end);
@@ -27,21 +27,21 @@ async function started(report: ChaosReport, options: FakeEnvironmentOptions) {
   };
   const ended = runClusterCommand(fake.environment);
   await fake.settle();
-  return { fake, asked, ended, end: () => end() };
+  return { fake, requested, ended, end: () => end() };
 }
 
 describe("--chaos", () => {
   test("asks for the level, the seed, the time and the file", async () => {
     const args = ["--chaos", "rough", "--seed", "7", "--duration", "10m", "--history", "h.jsonl"];
-    const { asked, end, ended } = await started(REPORT, { args });
-    expect(asked).toMatchObject([{ level: "rough", seed: 7, durationMs: 600_000, historyFile: "h.jsonl" }]);
+    const { requested, end, ended } = await started(REPORT, { args });
+    expect(requested).toMatchObject([{ level: "rough", seed: 7, durationMs: 600_000, historyFile: "h.jsonl" }]);
     end();
     expect(await ended).toBe(0);
   });
 
   test("chooses a seed where none is given, and says which before anything is broken", async () => {
-    const { fake, asked, end, ended } = await started(REPORT, { args: ["--chaos", "gentle"] });
-    const [{ seed } = { seed: -1 }] = asked;
+    const { fake, requested, end, ended } = await started(REPORT, { args: ["--chaos", "gentle"] });
+    const [{ seed } = { seed: -1 }] = requested;
     expect(seed).toBeGreaterThanOrEqual(0);
     expect(fake.stdout.text).toContain(`chaos gentle, seed ${seed}`);
     end();
@@ -49,10 +49,15 @@ describe("--chaos", () => {
   });
 
   test("into a pipe says how it begins and ends, and what is found, and no more", async () => {
-    const { fake, asked, end, ended } = await started(VIOLATED, { args: ["--chaos", "rough", "--seed", "7"] });
+    const { fake, requested, end, ended } = await started(VIOLATED, { args: ["--chaos", "rough", "--seed", "7"] });
     fake.emit({ type: "stateChange", node: "n1", from: "follower", to: "leader", term: 1, cause: "electionWon" });
-    asked[0]?.onTimeline?.({ type: "violation", checker: "oneLeader", what: "n1 and n2 both lead term 3", atMs: 5 });
-    asked[0]?.onTimeline?.({ type: "calm", atMs: 6 });
+    requested[0]?.onTimeline?.({
+      type: "violation",
+      checker: "oneLeader",
+      what: "n1 and n2 both lead term 3",
+      atMs: 5,
+    });
+    requested[0]?.onTimeline?.({ type: "calm", atMs: 6 });
     end();
     expect(await ended).toBe(1);
     expect(fake.stdout.text).not.toContain("follower");

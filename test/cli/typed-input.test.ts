@@ -41,10 +41,10 @@ describe("a duration", () => {
       expect(cluster(`--heartbeat 50 --election-timeout ${text}`)).toMatchObject({
         settings: { timing: { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 50 } },
       });
-      const weather = { minMs: 150, maxMs: 300 };
-      expect(statementOf(`link n1>n2 delay ${text}`)).toMatchObject({ weather });
+      const condition = { minMs: 150, maxMs: 300 };
+      expect(statementOf(`link n1>n2 delay ${text}`)).toMatchObject({ weather: condition });
       expect(parsePromptLine(`link n1>n2 delay ${text} 5s`, IDS)).toMatchObject({
-        command: { fault: { weather }, forMs: 5000 },
+        command: { fault: { weather: condition }, forMs: 5000 },
       });
     },
   );

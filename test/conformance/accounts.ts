@@ -1,4 +1,4 @@
-/** Operators, accounts and users of nats-server's JWT world, made for one test: as `nsc` would, without it. */
+/** Operators, accounts and users of nats-server's JWT mode, made for one test: as `nsc` would, without it. */
 import { createHash } from "node:crypto";
 import { nkeys } from "nats";
 

@@ -87,14 +87,14 @@ async function converse(port: number, random: (bound: number) => number, steps: 
   };
   for (let step = 0; step < steps; step++) {
     const client = random(3);
-    const dice = random(10);
+    const draw = random(10);
     const own = account.subscriptions.filter((one) => one.client === client);
-    if (dice < 3) {
+    if (draw < 3) {
       const [pattern, queue] = [pick(PATTERNS, random), pick(QUEUES, random)];
       const subscription = { client, sid: `s${step}`, pattern, queue, delivered: 0, max: 0 };
       account.subscriptions.push(subscription);
       await on(client, `SUB ${pattern} ${queue === null ? "" : `${queue} `}s${step}\r\n`);
-    } else if (dice < 5 && own.length > 0) {
+    } else if (draw < 5 && own.length > 0) {
       const subscription = pick(own, random);
       const max = random(4);
       account.unsubscribe(subscription, max);
@@ -117,17 +117,17 @@ function settle(account: Account, due: Due, message: string, arrived: string[][]
     if (at >= 0) arrived[client]?.splice(at, 1);
     return at >= 0;
   };
-  const story = () => `seed ${SEED}\n${trace.join("\n")}\narrived ${JSON.stringify(arrived)}`;
+  const explanation = () => `seed ${SEED}\n${trace.join("\n")}\narrived ${JSON.stringify(arrived)}`;
   for (const subscription of due.plain) {
-    expect(take(subscription), `${subscription.sid} got nothing: ${story()}`).toBe(true);
+    expect(take(subscription), `${subscription.sid} got nothing: ${explanation()}`).toBe(true);
     account.delivered(subscription);
   }
   for (const members of due.groups) {
     const served = members.filter(take);
-    expect(served.length, `a group was served ${served.length} times: ${story()}`).toBe(1);
+    expect(served.length, `a group was served ${served.length} times: ${explanation()}`).toBe(1);
     for (const subscription of served) account.delivered(subscription);
   }
-  expect(arrived, story()).toEqual([[], [], []]);
+  expect(arrived, explanation()).toEqual([[], [], []]);
 }
 
 for (const kind of SERVER_KINDS) {
@@ -166,17 +166,17 @@ for (const kind of SERVER_KINDS) {
     });
 
     test("a message goes to the members of a queue group that are left when one goes away", async () => {
-      const [asking, ...members] = await Promise.all([0, 1, 2].map(() => RawClient.connect(server.port)));
+      const [requester, ...members] = await Promise.all([0, 1, 2].map(() => RawClient.connect(server.port)));
       const [first, second] = members;
-      if (asking === undefined || first === undefined || second === undefined) throw new Error("unreachable");
-      await asking.exchange(`${CONNECT}SUB graft.disconnect 9\r\nSUB r 8\r\n`);
+      if (requester === undefined || first === undefined || second === undefined) throw new Error("unreachable");
+      await requester.exchange(`${CONNECT}SUB graft.disconnect 9\r\nSUB r 8\r\n`);
       for (const member of members) await member.exchange(`${CONNECT}SUB work crew 1\r\n`);
       await first.end();
-      await asking.until((output) => output.includes("client_disconnect"));
-      await asking.exchange("PUB work r 1\r\nx\r\n".repeat(50));
+      await requester.until((output) => output.includes("client_disconnect"));
+      await requester.exchange("PUB work r 1\r\nx\r\n".repeat(50));
       expect(messagesIn((await second.news()).replaceAll(" r 1\r\n", " 1\r\n"))).toHaveLength(50);
-      expect(asking.output).not.toContain("NATS/1.0 503");
-      await Promise.all([asking.end(), second.end()]);
+      expect(requester.output).not.toContain("NATS/1.0 503");
+      await Promise.all([requester.end(), second.end()]);
     });
   });
 }

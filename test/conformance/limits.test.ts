@@ -110,8 +110,8 @@ for (const kind of SERVER_KINDS) {
       await Promise.all(clients.map((client, i) => client.exchange(`${CONNECT}SUB all 1\r\nSUB to.${i} 2\r\n`)));
       const [first] = clients;
       await first?.exchange("PUB all 2\r\nhi\r\n");
-      const heard = await Promise.all(clients.map((client) => client.until((text) => text.includes("hi\r\n"))));
-      expect(heard).toHaveLength(CONNECTIONS);
+      const received = await Promise.all(clients.map((client) => client.until((text) => text.includes("hi\r\n"))));
+      expect(received).toHaveLength(CONNECTIONS);
       await Promise.all(clients.map((client, i) => client.exchange(`PUB to.${(i + 1) % CONNECTIONS} 1\r\nx\r\n`)));
       await Promise.all(clients.map((client) => client.until((text) => text.includes("MSG to."))));
       const wrong = clients.filter(
@@ -132,14 +132,14 @@ for (const kind of SERVER_KINDS) {
       ["a wrong password", { user: "me", pass: "wrong" }],
       ["an unknown user", { user: "you", pass: "right" }],
       ["no credentials", {}],
-    ])("%s is refused in words, and the connection ended", async (_, said) => {
+    ])("%s is refused in words, and the connection ended", async (_, input) => {
       const executable = kind.executable ?? "";
       const configuration = 'authorization { user: "me", password: "right" }\n';
       const server = kept(await startNatsServer({ executable, configuration }));
       const [right, wrong] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
       expect(right.info.auth_required).toBe(true);
       expect(await right.exchange(connectLine({ user: "me", pass: "right" }))).toBe("");
-      wrong.send(`${connectLine(said)}PING\r\n`);
+      wrong.send(`${connectLine(input)}PING\r\n`);
       await wrong.untilClosed();
       expect(wrong.output).toBe("-ERR 'Authorization Violation'\r\n");
     });

@@ -29,14 +29,14 @@ for (const kind of SERVER_KINDS) {
       await one.flush();
       two.publish("a.x.c", text.encode("first"));
       two.publish("a.x", text.encode("second"));
-      const heard: string[] = [];
-      for await (const message of star) heard.push(`* ${message.subject} ${text.decode(message.data)}`);
-      for await (const message of rest) heard.push(`> ${message.subject} ${text.decode(message.data)}`);
-      expect(heard).toEqual(["* a.x.c first", "> a.x.c first", "> a.x second"]);
+      const received: string[] = [];
+      for await (const message of star) received.push(`* ${message.subject} ${text.decode(message.data)}`);
+      for await (const message of rest) received.push(`> ${message.subject} ${text.decode(message.data)}`);
+      expect(received).toEqual(["* a.x.c first", "> a.x.c first", "> a.x second"]);
     });
 
     test("a queue group shares requests, each answered once", async () => {
-      const [asking, ...members] = [await client(), await client(), await client()];
+      const [requester, ...members] = [await client(), await client(), await client()];
       const seen = members.map(() => 0);
       for (const [i, member] of members.entries()) {
         const count = () => {
@@ -52,7 +52,7 @@ for (const kind of SERVER_KINDS) {
         await member.flush();
       }
       const answers = await Promise.all(
-        Array.from({ length: 100 }, (_, i) => asking.request("work", text.encode(String(i)))),
+        Array.from({ length: 100 }, (_, i) => requester.request("work", text.encode(String(i)))),
       );
       expect(answers.map((answer) => text.decode(answer.data))).toEqual(
         Array.from({ length: 100 }, (_, i) => String(i)),
@@ -81,28 +81,28 @@ for (const kind of SERVER_KINDS) {
 
     test("a drain delivers what was sent before it", async () => {
       const [one, two] = [await client(), await client()];
-      const heard: string[] = [];
-      one.subscribe("d", { callback: (_, message) => heard.push(text.decode(message.data)) });
+      const received: string[] = [];
+      one.subscribe("d", { callback: (_, message) => received.push(text.decode(message.data)) });
       await one.flush();
       for (let i = 0; i < 100; i++) two.publish("d", text.encode(String(i)));
       await two.drain();
       await one.drain();
-      expect(heard).toEqual(Array.from({ length: 100 }, (_, i) => String(i)));
+      expect(received).toEqual(Array.from({ length: 100 }, (_, i) => String(i)));
     });
 
     test("an echo can be declined", async () => {
       const own = await connect({ servers: server.url, noEcho: true });
       const other = await client();
       connections.push(own);
-      const heard: string[] = [];
-      own.subscribe("e", { callback: (_, message) => heard.push(text.decode(message.data)) });
+      const received: string[] = [];
+      own.subscribe("e", { callback: (_, message) => received.push(text.decode(message.data)) });
       await own.flush();
       own.publish("e", text.encode("own"));
       await own.flush();
       other.publish("e", text.encode("other"));
       await other.flush();
       await own.flush();
-      expect(heard).toEqual(["other"]);
+      expect(received).toEqual(["other"]);
     });
 
     test("a refused publication is reported, and the connection lives on", async () => {
@@ -134,7 +134,7 @@ for (const kind of SERVER_KINDS) {
       const first = await kind.start();
       const connection = await connect({ servers: first.url, reconnectTimeWait: 20, maxReconnectAttempts: -1 });
       connections.push(connection);
-      const heard = connection.subscribe("r", { max: 1 });
+      const received = connection.subscribe("r", { max: 1 });
       const statuses: string[] = [];
       const reconnected = (async () => {
         for await (const { type } of connection.status()) {
@@ -147,7 +147,7 @@ for (const kind of SERVER_KINDS) {
       const second = await kind.start(first.port);
       await reconnected;
       connection.publish("r", text.encode("again"));
-      for await (const message of heard) expect(text.decode(message.data)).toBe("again");
+      for await (const message of received) expect(text.decode(message.data)).toBe("again");
       expect(statuses).toContain(Events.Disconnect);
       await connection.close();
       await second.close();

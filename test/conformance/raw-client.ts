@@ -27,7 +27,7 @@ export class RawClient {
   /** Of a line that may be INFO, what has come so far. */
   #held = "";
   /** As far as `news` has told. */
-  #told = 0;
+  #reported = 0;
 
   private constructor(socket: Socket) {
     this.socket = socket;
@@ -60,9 +60,9 @@ export class RawClient {
    */
   async exchange(text: string): Promise<string> {
     const before = this.output.length;
-    const said = `${text}PING\r\n`;
-    const pings = said.match(/^PING/gm)?.length ?? 0;
-    this.send(said);
+    const sent = `${text}PING\r\n`;
+    const pings = sent.match(/^PING/gm)?.length ?? 0;
+    this.send(sent);
     const pongAt = (): number => {
       const pongs = [...this.output.slice(before).matchAll(/^PONG\r\n/gm)];
       return pongs[pings - 1]?.index ?? -1;
@@ -74,8 +74,8 @@ export class RawClient {
   /** All that the server has said to this client since the last time, its PONGs left out. */
   async news(): Promise<string> {
     await this.exchange("");
-    const news = this.output.slice(this.#told);
-    this.#told = this.output.length;
+    const news = this.output.slice(this.#reported);
+    this.#reported = this.output.length;
     return news.replaceAll(/(?<=^|\n)PONG\r\n/g, "");
   }
 

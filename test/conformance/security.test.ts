@@ -53,8 +53,8 @@ async function refusal(server: NatsServer, security: NatsSecurity, url = server.
 /** Nothing that is told of an error may hold what was to be kept secret. */
 function expectSilence(error: GraftError, ...secrets: readonly string[]): void {
   const { message, stack, values, cause } = error;
-  const told = [message, stack, JSON.stringify(values), String(cause)].join("\n");
-  for (const secret of secrets) expect(told).not.toContain(secret);
+  const reported = [message, stack, JSON.stringify(values), String(cause)].join("\n");
+  for (const secret of secrets) expect(reported).not.toContain(secret);
 }
 
 for (const kind of REAL_SERVERS) {
@@ -114,10 +114,10 @@ for (const kind of REAL_SERVERS) {
       const operator = new Operator();
       const server = await serve(operator.configuration());
       await admitted(server, { credsFile: file("right.creds", operator.newUser("me")) });
-      const stranger = new Operator().newUser("me");
-      const error = await refusal(server, { credsFile: file("wrong.creds", stranger) });
+      const outsider = new Operator().newUser("me");
+      const error = await refusal(server, { credsFile: file("wrong.creds", outsider) });
       expect(error).toMatchObject({ code: "NATS_REFUSED", values: { reason: expect.stringMatching(VIOLATION) } });
-      expectSilence(error, ...stranger.split("\n").filter((line) => /^(SU|ey)/.test(line)));
+      expectSilence(error, ...outsider.split("\n").filter((line) => /^(SU|ey)/.test(line)));
     });
 
     describe.skipIf(opensslMissing)(`TLS${opensslMissing ? " (skipped: no openssl)" : ""}`, () => {

@@ -4,10 +4,10 @@ import { randomOf } from "./rng.ts";
 import { SERVER_KINDS, type TestServer } from "./servers.ts";
 import { TRANSCRIPTS, type Transcript } from "./transcripts.ts";
 
-/** In up to 12 pieces, each handed to the system by itself. */
-function inPackets(say: string, random: (bound: number) => number): string[] {
-  const cuts = Array.from({ length: random(12) }, () => random(say.length)).sort((a, b) => a - b);
-  return [0, ...cuts].map((from, i) => say.slice(from, cuts[i] ?? say.length)).filter((packet) => packet !== "");
+/** In up to 12 chunks, each handed to the system by itself. */
+function inPackets(input: string, random: (bound: number) => number): string[] {
+  const cuts = Array.from({ length: random(12) }, () => random(input.length)).sort((a, b) => a - b);
+  return [0, ...cuts].map((from, i) => input.slice(from, cuts[i] ?? input.length)).filter((packet) => packet !== "");
 }
 
 async function replay(port: number, transcript: Transcript, packets: readonly string[]): Promise<string> {
@@ -23,8 +23,8 @@ async function replay(port: number, transcript: Transcript, packets: readonly st
  * Where nats-server itself answers by packets: what it says before it hangs up is lost if more bytes are on their way; a
  * subject that a packet cuts from its payload is complained of twice; a carriage return among words is kept in the word.
  */
-const dependsOnPackets = ({ say, answer, hangsUp }: Transcript): boolean =>
-  hangsUp === true || answer.includes("Invalid Publish Subject") || say.includes("\r ");
+const dependsOnPackets = ({ input, answer, hangsUp }: Transcript): boolean =>
+  hangsUp === true || answer.includes("Invalid Publish Subject") || input.includes("\r ");
 
 for (const kind of SERVER_KINDS) {
   describe.skipIf(kind.missing)(kind.name, () => {
@@ -34,29 +34,31 @@ for (const kind of SERVER_KINDS) {
     });
     afterAll(() => server.close());
 
-    const silent = (transcript: Transcript) => transcript.wordsOfOurs === true && !kind.embedded;
+    const silent = (transcript: Transcript) => transcript.hasOwnWording === true && !kind.embedded;
 
     for (const transcript of TRANSCRIPTS) {
       test(transcript.name, async () => {
         const answer = silent(transcript) ? "" : transcript.answer;
-        expect(await replay(server.port, transcript, [transcript.say])).toBe(answer);
+        expect(await replay(server.port, transcript, [transcript.input])).toBe(answer);
       });
     }
 
     test("a conversation sent one byte at a time is answered alike", async () => {
       const transcript = TRANSCRIPTS.find(({ name }) => name === "headers with a reply");
       if (transcript === undefined) throw new Error("no such transcript");
-      expect(await replay(server.port, transcript, [...transcript.say])).toBe(transcript.answer);
+      expect(await replay(server.port, transcript, [...transcript.input])).toBe(transcript.answer);
     });
 
     test("in whatever packets a conversation comes, it is answered alike", async () => {
       const seed = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
       const random = randomOf(seed);
-      const short = TRANSCRIPTS.filter((each) => each.say.length < 2000 && (kind.embedded || !dependsOnPackets(each)));
+      const short = TRANSCRIPTS.filter(
+        (each) => each.input.length < 2000 && (kind.embedded || !dependsOnPackets(each)),
+      );
       for (const transcript of short) {
         const answer = silent(transcript) ? "" : transcript.answer;
-        const said = await replay(server.port, transcript, inPackets(transcript.say, random));
-        expect({ seed, name: transcript.name, said }).toEqual({ seed, name: transcript.name, said: answer });
+        const received = await replay(server.port, transcript, inPackets(transcript.input, random));
+        expect({ seed, name: transcript.name, received }).toEqual({ seed, name: transcript.name, received: answer });
       }
     });
 
@@ -95,15 +97,15 @@ for (const kind of SERVER_KINDS) {
     });
 
     test("the subscriptions of a client end with it", async () => {
-      const [gone, asking] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
-      await asking.exchange(`${CONNECT}SUB graft.disconnect 1\r\nSUB r 2\r\n`);
+      const [gone, requester] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
+      await requester.exchange(`${CONNECT}SUB graft.disconnect 1\r\nSUB r 2\r\n`);
       await gone.exchange(`${CONNECT}SUB x 1\r\n`);
       await gone.end();
-      await asking.until((output) => output.includes("client_disconnect"));
-      expect(withoutSubjectOf503(await asking.exchange("PUB x r 1\r\nx\r\n"))).toBe(
+      await requester.until((output) => output.includes("client_disconnect"));
+      expect(withoutSubjectOf503(await requester.exchange("PUB x r 1\r\nx\r\n"))).toBe(
         "HMSG r 2 16 16\r\nNATS/1.0 503\r\n\r\n\r\n",
       );
-      await asking.end();
+      await requester.end();
     });
   });
 }

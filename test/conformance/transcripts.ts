@@ -6,11 +6,11 @@ import { CONNECT, connectLine } from "./raw-client.ts";
 
 export interface Transcript {
   readonly name: string;
-  readonly say: string;
+  readonly input: string;
   readonly answer: string;
   readonly hangsUp?: true;
   /** nats-server hangs up without these words. */
-  readonly wordsOfOurs?: true;
+  readonly hasOwnWording?: true;
 }
 
 const PING = "PING\r\n";
@@ -21,25 +21,25 @@ const PEDANTIC = connectLine({ pedantic: true });
 const NO_RESPONDERS = "NATS/1.0 503\r\n\r\n\r\n";
 const HEADERS = "NATS/1.0\r\nA: b\r\n\r\n";
 
-const plain = (name: string, say: string, answer: string): Transcript => ({
+const plain = (name: string, input: string, answer: string): Transcript => ({
   name,
-  say: CONNECT + say + PING,
+  input: CONNECT + input + PING,
   answer: answer + PONG,
 });
-const full = (name: string, say: string, answer: string): Transcript => ({
+const full = (name: string, input: string, answer: string): Transcript => ({
   name,
-  say: say + PING,
+  input: input + PING,
   answer: answer + PONG,
 });
-const refused = (name: string, say: string, words: string): Transcript => ({
+const refused = (name: string, input: string, words: string): Transcript => ({
   name,
-  say: CONNECT + say,
+  input: CONNECT + input,
   answer: `-ERR '${words}'\r\n`,
   hangsUp: true,
 });
-const parserError = (name: string, say: string): Transcript => ({
-  ...refused(name, `${say}PING\r\n`, "Parser Error"),
-  wordsOfOurs: true,
+const parserError = (name: string, input: string): Transcript => ({
+  ...refused(name, `${input}PING\r\n`, "Parser Error"),
+  hasOwnWording: true,
 });
 
 export const TRANSCRIPTS: readonly Transcript[] = [
@@ -205,9 +205,9 @@ export const TRANSCRIPTS: readonly Transcript[] = [
   parserError("an error from a client", "-ERR 'x'\r\n"),
   {
     name: "headers from a client that did not say it has them",
-    say: 'CONNECT {"verbose":false}\r\nHPUB a 12 12\r\nNATS/1.0\r\n\r\n\r\nPING\r\n',
+    input: 'CONNECT {"verbose":false}\r\nHPUB a 12 12\r\nNATS/1.0\r\n\r\n\r\nPING\r\n',
     answer: "-ERR 'message headers not supported'\r\n",
     hangsUp: true,
-    wordsOfOurs: true,
+    hasOwnWording: true,
   },
 ];

@@ -39,7 +39,7 @@ test("a few seconds of chaos find nothing, and everything watched", { timeout: 9
   expect(JSON.parse(lines[0] ?? "")).toMatchObject({ client: expect.any(String), outcome: expect.any(String) });
 });
 
-test("it can be ended at any time, and judges what it has seen", { timeout: 90_000 }, async () => {
+test("it can be ended at any time, and checks what it has seen", { timeout: 90_000 }, async () => {
   const cluster = await chaosCluster();
   const ending = new AbortController();
   const report = await runChaos(cluster, {

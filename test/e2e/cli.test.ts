@@ -186,12 +186,15 @@ describe("what cannot be started says so in one line and exits with 1", () => {
   });
 });
 
-test.each(["cluster", "simulate"])("%s plays a story to its end though nobody reads what it says", async (command) => {
-  const folder = mkdtempSync(join(tmpdir(), "graft-test-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const story = join(folder, "story");
-  writeFileSync(story, "cluster of 1\nwait leader\n");
-  const running = new Running(["--scenario", story, "--scenario", story], {}, command);
-  running.child.stdout?.destroy();
-  expect(await running.finished()).toMatchObject({ code: 0, stderr: "" });
-});
+test.each(["cluster", "simulate"])(
+  "%s plays a scenario to its end though nobody reads what it says",
+  async (command) => {
+    const folder = mkdtempSync(join(tmpdir(), "graft-test-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const scenario = join(folder, "story");
+    writeFileSync(scenario, "cluster of 1\nwait leader\n");
+    const running = new Running(["--scenario", scenario, "--scenario", scenario], {}, command);
+    running.child.stdout?.destroy();
+    expect(await running.finished()).toMatchObject({ code: 0, stderr: "" });
+  },
+);

@@ -45,7 +45,7 @@ class Watched {
     },
     onLog: (line) => {
       this.logs.push(line);
-      for (const look of this.#waiting.splice(0)) look();
+      for (const check of this.#waiting.splice(0)) check();
     },
   };
 
@@ -86,10 +86,13 @@ test("frames that nobody signed, or that were altered, are counted, complained o
 
   const forger = await connect({ servers: url });
   onTestFinished(() => forger.close());
-  const heard: Uint8Array[] = [];
-  forger.subscribe("graft.graft.from.*.all", { max: 1, callback: (_, { data }) => heard.push(Uint8Array.from(data)) });
-  await expect.poll(() => heard.length).toBe(1);
-  const [altered = new Uint8Array()] = heard;
+  const received: Uint8Array[] = [];
+  forger.subscribe("graft.graft.from.*.all", {
+    max: 1,
+    callback: (_, { data }) => received.push(Uint8Array.from(data)),
+  });
+  await expect.poll(() => received.length).toBe(1);
+  const [altered = new Uint8Array()] = received;
   altered[altered.length - 1] = (altered.at(-1) ?? 0) ^ 1;
   const from = { id: "n9", incarnation: "i9" };
   const vote = { type: "voteRequest", last: { index: 1e9, term: 1e6 }, transfer: true } as const;

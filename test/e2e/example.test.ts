@@ -21,7 +21,7 @@ test("one process at a time works, and where it is killed another goes on, with 
     await rm(folder, { recursive: true, force: true, maxRetries: 10 });
   });
   const works: { readonly id: string; readonly token: number }[] = [];
-  let heard: () => void = () => undefined;
+  let received: () => void = () => undefined;
   for (const id of ["n1", "n2", "n3"]) {
     const env = { ...process.env, NATS_URL: broker.url };
     const child = spawn(process.execPath, [EXAMPLE, id], { cwd: folder, env, stdio: ["ignore", "pipe", "inherit"] });
@@ -29,11 +29,11 @@ test("one process at a time works, and where it is killed another goes on, with 
     createInterface({ input: child.stdout }).on("line", (line) => {
       const [, who = "", token] = /^(n\d) works, fencing token (\d+)$/.exec(line) ?? [];
       works.push({ id: who, token: Number(token) });
-      heard();
+      received();
     });
   }
   const until = async (holds: () => boolean): Promise<void> => {
-    while (!holds()) await new Promise<void>((resolve) => (heard = resolve));
+    while (!holds()) await new Promise<void>((resolve) => (received = resolve));
   };
   await until(() => works.length >= 2);
   const killed = works.at(-1);

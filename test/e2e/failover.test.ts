@@ -27,7 +27,7 @@ test("a leader that crashes is followed without any timeout, as often as it happ
   const nodes = await cluster(3, events);
   for (let crash = 0; crash < 5; crash += 1) {
     const leader = await nodes.waitForLeader();
-    const term = await heardByAll(nodes);
+    const term = await receivedByAll(nodes);
     events.length = 0;
     await nodes.node(leader).crash();
     const successor = await nodes.waitForLeader();
@@ -36,12 +36,12 @@ test("a leader that crashes is followed without any timeout, as often as it happ
     expect(causes).toContain("leaderGone");
     expect(causes).not.toContain("electionTimeout");
     await nodes.node(leader).restart();
-    expect(await heardByAll(nodes)).toBeGreaterThan(term);
+    expect(await receivedByAll(nodes)).toBeGreaterThan(term);
   }
 });
 
 /** All follow the leader, and know its connection by a heartbeat; resolves to its term. */
-async function heardByAll(nodes: Cluster): Promise<number> {
+async function receivedByAll(nodes: Cluster): Promise<number> {
   for (;;) {
     const reports = await Promise.all(nodes.nodeIds.map((id) => nodes.node(id).report()));
     const terms = new Set(reports.map(({ term }) => term));

@@ -87,7 +87,7 @@ test("a killed process comes back with all that it had acknowledged", async () =
   const data = mkdtempSync(join(tmpdir(), "graft-data-"));
   onTestFinished(() => rmSync(data, { recursive: true, force: true }));
   let total = 0;
-  for (let life = 0; life < 3; life++) {
+  for (let round = 0; round < 3; round++) {
     const running = new Running(["--data", data, "--json", "--election-timeout", "150-300", "--heartbeat", "30"]);
     const { nats } = await running.line(({ type }) => type === "clusterStarted");
     await running.line(({ type }) => type === "leaderChange");
@@ -103,7 +103,7 @@ test("a killed process comes back with all that it had acknowledged", async () =
 test("a cluster that was stopped in good order comes back with its log: written by one command, read by another", async () => {
   const data = mkdtempSync(join(tmpdir(), "graft-data-"));
   onTestFinished(() => rmSync(data, { recursive: true, force: true }));
-  const told: string[] = [];
+  const reported: string[] = [];
   for (const command of [
     ["put", "greeting", "你好"],
     ["get", "greeting"],
@@ -112,14 +112,14 @@ test("a cluster that was stopped in good order comes back with its log: written 
     const { nats } = await running.line(({ type }) => type === "clusterStarted");
     await running.line(({ type }) => type === "leaderChange");
     const { stdout } = await run(process.execPath, [KV, ...command, "--nats", String(nats), "--name", "graft"]);
-    told.push(stdout);
+    reported.push(stdout);
     running.child.kill("SIGINT");
     expect((await running.finished()).code).toBe(0);
   }
-  expect(told[1]).toContain("你好");
+  expect(reported[1]).toContain("你好");
 }, 30_000);
 
-test("values, revisions and compare-and-set hold, also over a hand-over of the lead", {
+test("values, revisions and compare-and-set hold, also over a hand-over of leadership", {
   tags: ["sample"],
 }, async () => {
   const { cluster, client } = await clusterWithClient({ size: 3 });

@@ -28,7 +28,7 @@ function anyLead(running: Cluster, ids: readonly string[] = running.nodeIds) {
         .lead(
           ({ signal, fencingToken }) =>
             new Promise<void>((over) => {
-              const lost = new Promise<void>((tell) => signal.addEventListener("abort", () => tell()));
+              const lost = new Promise<void>((emit) => signal.addEventListener("abort", () => emit()));
               void lost.then(over);
               resolve({ id, fencingToken, lost });
             }),
@@ -69,14 +69,14 @@ describe("the lease", () => {
   test("after a transfer begins only when the old one must be over", async () => {
     const running = await cluster();
     const { id, lost } = await anyLead(running);
-    const [heir = ""] = running.nodeIds.filter((other) => other !== id);
-    const next = anyLead(running, [heir]);
+    const [target = ""] = running.nodeIds.filter((other) => other !== id);
+    const next = anyLead(running, [target]);
     const askedMs = performance.now();
-    await running.node(id).transferLeadership(heir);
+    await running.node(id).transferLeadership(target);
     await lost;
     await next;
     expect(performance.now() - askedMs).toBeGreaterThan(TIMING.electionTimeoutMinMs * 0.6);
-    expect(holders(running)).toEqual([heir]);
+    expect(holders(running)).toEqual([target]);
   });
 
   test("does not exist where the cluster was formed without, and lead() waits", async () => {

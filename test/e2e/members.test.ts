@@ -190,14 +190,14 @@ describe("a cluster that comes back without one member's folder", () => {
     await first.cluster.close();
     await rename(join(dataDir, "n2"), join(dataDir, "damaged"));
     let readmitted = (): void => undefined;
-    const told = new Promise<void>((resolve) => {
+    const reported = new Promise<void>((resolve) => {
       readmitted = resolve;
     });
     const second = await live({
       dataDir,
       onEvent: (event) => event.type === "nodeReadmitted" && readmitted(),
     });
-    await told;
+    await reported;
     expect(second.events).toContainEqual({ type: "nodeReadmitted", node: "n2", error: null });
     const { incarnation } = await second.cluster.node("n2").report();
     const report = await second.cluster.node(await second.cluster.waitForLeader()).report();
@@ -300,7 +300,7 @@ test("over NATS the members of a supervised cluster are shown, and changed by it
   );
   await expect(client.remove("n1")).rejects.toMatchObject({ code: "CLUSTER_SUPERVISED" });
   expect(cluster.nodeIds).toEqual(["n1", "n2", "n3"]);
-  const heir = cluster.nodeIds.find((id) => id !== leader) ?? "";
-  await client.lead(heir);
-  expect(await cluster.waitForLeader()).toBe(heir);
+  const successor = cluster.nodeIds.find((id) => id !== leader) ?? "";
+  await client.lead(successor);
+  expect(await cluster.waitForLeader()).toBe(successor);
 });

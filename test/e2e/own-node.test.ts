@@ -156,14 +156,14 @@ test("a node serves its program until it has stopped, however long that takes, a
 
 test("a leader whose thread dies leads no more, and says so like any other", async () => {
   const node = new RaftNode({ id: "n2", clusterName: "zy", engine: {} as NodeEngine, nats: { servers: "" } });
-  const told: unknown[] = [];
-  node.on("stateChange", ({ to }) => told.push(to)).on("leaderChange", ({ leader }) => told.push(leader));
+  const reported: unknown[] = [];
+  node.on("stateChange", ({ to }) => reported.push(to)).on("leaderChange", ({ leader }) => reported.push(leader));
   const stopped = new Promise((resolve) => node.on("stopped", resolve).on("error", () => undefined));
   const follows = { role: "follower", term: 3, leader: null } as const;
   node.hear(follows, { role: "leader", term: 3, leader: "n2" }, "electionWon");
   node.stopped(new GraftError("NODE_STOPPED", "out of memory"));
   await stopped;
-  expect(told).toEqual(["leader", "n2", "stopped", null]);
+  expect(reported).toEqual(["leader", "n2", "stopped", null]);
   expect([node.state, node.leader, node.term]).toEqual(["stopped", null, 3]);
 });
 
@@ -240,13 +240,13 @@ describe("a node by itself", () => {
     const node = await start("n1", { cluster: { name: "zy", size: 1 }, thread: "same", nats: { connection } });
     await node.lead(() => undefined);
     const fell = new Promise((resolve) => node.on("stateChange", resolve));
-    const told = new Promise((resolve) => node.on("error", resolve));
+    const reported = new Promise((resolve) => node.on("error", resolve));
     const stopped = new Promise((resolve) => node.on("stopped", resolve));
     await broker.close();
     await fell;
     await expect(node.lead(() => undefined)).rejects.toMatchObject({ code: "NODE_STOPPED" });
     const error = { code: "NATS_CLOSED", values: { servers: broker.url.replace("nats://", "") } };
-    expect([await told, await stopped]).toMatchObject([error, { error }]);
+    expect([await reported, await stopped]).toMatchObject([error, { error }]);
   });
 
   test("waits for no cluster where that connection is closed", async () => {
@@ -456,10 +456,10 @@ describe("a node by itself", () => {
     const connection = await connect({ servers: url });
     onTestFinished(() => connection.close());
     const publish = connection.publish.bind(connection);
-    connection.publish = (...said) => void setTimeout(() => connection.isClosed() || publish(...said), 100);
+    connection.publish = (...args) => void setTimeout(() => connection.isClosed() || publish(...args), 100);
     const first = await start("n1", { ...options, dataDir, nats: { connection } });
     await first.lead(() => undefined);
-    const told = new Promise((resolve) => first.on("error", resolve));
+    const reported = new Promise((resolve) => first.on("error", resolve));
     await cp(dataDir, same, { recursive: true, filter: (file) => !file.endsWith(".sock") });
     const logOf = async (): Promise<Buffer> => {
       const names = (await readdir(same)).filter((name) => name.endsWith(".log")).sort();
@@ -470,10 +470,10 @@ describe("a node by itself", () => {
     await expect(start("n1", { ...options, dataDir: same })).rejects.toMatchObject({ code: "DUPLICATE_ID" });
     expect(before.equals(await logOf())).toBe(true);
     expect(await readdir(same)).toContain(UNFINISHED_SNAPSHOT_NAME);
-    expect(await told).toMatchObject({ code: "DUPLICATE_ID" });
+    expect(await reported).toMatchObject({ code: "DUPLICATE_ID" });
   });
 
-  test("is given up also while it looks for a double", async () => {
+  test("is given up also while it looks for a duplicate node", async () => {
     const { start, url } = await bench();
     const options = { thread: "same", cluster: { name: "zy", size: 1 } } as const;
     await (await start("n1", options)).close();
@@ -532,18 +532,18 @@ describe("beside a cluster that a supervisor runs", () => {
   });
 });
 
-test("nodes that nobody supervises tell each other why the lead has passed on", async () => {
+test("nodes that nobody supervises tell each other why leadership has passed on", async () => {
   const { start } = await bench();
   const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { timing: STEADY })));
   const [first] = await Promise.all(nodes.map(leaderOf));
   const others = nodes.filter(({ id }) => id !== first);
   // What one of them saw besides may reach the other after it has made its record: then both say the same of it.
   const agreed = new Promise<void>((resolve) => {
-    const look = (): void => {
+    const check = (): void => {
       const [one, other] = others.map((node) => node.why());
       if (one && one.previous === first && one.final && isDeepStrictEqual(one, other)) resolve();
     };
-    for (const node of others) node.on("why", look);
+    for (const node of others) node.on("why", check);
   });
   await nodes.find(({ id }) => id === first)?.close();
   await agreed;

@@ -122,12 +122,12 @@ describe("graft-members", () => {
   const idsOf = (lines: readonly Line[]): unknown[] =>
     lines.filter(({ type }) => type === "member").map(({ id }) => id);
 
-  test("shows who is silent, removes it for good, and hands the lead over", async () => {
+  test("shows who is silent, removes it for good, and hands leadership over", async () => {
     const { start, members } = await house();
     const nodes = new Map(["n1", "n2", "n3", "n4"].map((id) => [id, start(id, "--size", "4", ...PATIENT)]));
-    const [told] = await Promise.all([...nodes.values()].map((node) => node.line(follows)));
-    const leader = String(told?.node);
-    const [victim = "", heir = "", ...others] = [...nodes.keys()].filter((id) => id !== leader);
+    const [reported] = await Promise.all([...nodes.values()].map((node) => node.line(follows)));
+    const leader = String(reported?.node);
+    const [victim = "", successor = "", ...others] = [...nodes.keys()].filter((id) => id !== leader);
     nodes.get(victim)?.child.kill("SIGKILL");
     await nodes.get(victim)?.finished();
 
@@ -138,13 +138,13 @@ describe("graft-members", () => {
     expect(lines.find(({ id }) => id === victim)).toMatchObject({ role: "follower" });
 
     expect(await members("remove", victim)).toMatchObject({ code: 0, lines: [{ type: "remove", id: victim }] });
-    expect(idsOf((await members("list")).lines)).toEqual([leader, heir, ...others].sort());
+    expect(idsOf((await members("list")).lines)).toEqual([leader, successor, ...others].sort());
     const again = await members("remove", victim);
     expect([again.code, again.lines.at(-1)?.code]).toEqual([1, "UNKNOWN_NODE"]);
 
-    expect(await members("lead", heir)).toMatchObject({ code: 0 });
+    expect(await members("lead", successor)).toMatchObject({ code: 0 });
     const after = (await members("list")).lines.find(({ role }) => role === "leader");
-    expect(after?.id).toBe(heir);
+    expect(after?.id).toBe(successor);
   });
 
   test("says that nobody leads, once its time is over", async () => {

@@ -40,38 +40,38 @@ const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve)
 /** n1 and n2 in workers, n3 here; told of every announcement. */
 class Three {
   readonly ofN3: Announcement[] = [];
-  readonly #standings = new Map<NodeId, RoleStatus>();
-  readonly #looks = new Set<() => void>();
+  readonly #statuses = new Map<NodeId, RoleStatus>();
+  readonly #checks = new Set<() => void>();
 
   async start(): Promise<Driver> {
     const folder = await testFolder();
     const broker = await openBroker([], "embedded");
     onTestFinished(() => broker.close());
-    const lives = ["n1", "n2"].map((id) => this.#spawn(id, join(folder, id)));
+    const workers = ["n1", "n2"].map((id) => this.#spawn(id, join(folder, id)));
     const n3 = await this.#openHere(join(folder, "n3"), broker.servers);
     const opened = new Map<NodeId, OpenedNode>();
-    for (const { id, life } of lives) opened.set(id, await life.call((api) => api.open(broker.servers)));
+    for (const { id, worker } of workers) opened.set(id, await worker.call((api) => api.open(broker.servers)));
     opened.set("n3", { incarnation: n3.identity.incarnation, formation: n3.formation, latest: n3.latest });
     const formation = newFormation(opened, { leaseMs: 0, featureLevel: 1 }, "f".repeat(32));
-    await Promise.all([n3.form(formation), ...lives.map(({ life }) => life.call((api) => api.form(formation)))]);
-    const [driver] = await Promise.all([n3.start(), ...lives.map(({ life }) => life.call((api) => api.start()))]);
+    await Promise.all([n3.form(formation), ...workers.map(({ worker }) => worker.call((api) => api.form(formation)))]);
+    const [driver] = await Promise.all([n3.start(), ...workers.map(({ worker }) => worker.call((api) => api.start()))]);
     onTestFinished(() => driver.close());
     return driver;
   }
 
-  #spawn(id: NodeId, folder: string): { readonly id: NodeId; readonly life: NodeWorker } {
+  #spawn(id: NodeId, folder: string): { readonly id: NodeId; readonly worker: NodeWorker } {
     const options = workerOptions(folder, { nodeId: id, clusterName: "pause", timing: LONG });
-    const life = new NodeWorker(options, (event) => {
-      if (event.type === "announce") this.#hear(id, event.announcement);
+    const worker = new NodeWorker(options, (event) => {
+      if (event.type === "announce") this.#handle(id, event.announcement);
     });
-    onTestFinished(() => life.terminate());
-    return { id, life };
+    onTestFinished(() => worker.terminate());
+    return { id, worker };
   }
 
   #openHere(folder: string, natsServers: readonly string[]): Promise<OpenNode> {
     const onAnnounce = (announcement: Announcement): void => {
       this.ofN3.push(announcement);
-      this.#hear("n3", announcement);
+      this.#handle("n3", announcement);
     };
     const observer = { onLease: () => undefined, onAnnounce, onStopped: () => undefined };
     return openNode({
@@ -87,23 +87,23 @@ class Three {
     });
   }
 
-  #hear(id: NodeId, { to }: Announcement): void {
-    this.#standings.set(id, to);
-    for (const look of [...this.#looks]) look();
+  #handle(id: NodeId, { to }: Announcement): void {
+    this.#statuses.set(id, to);
+    for (const check of [...this.#checks]) check();
   }
 
   /** Resolves once all three follow the same leader, of whom `fits` approves. */
   agreedOn(fits: (leader: NodeId) => boolean): Promise<RoleStatus> {
     return new Promise((resolve) => {
-      const look = (): void => {
-        const n3 = this.#standings.get("n3");
+      const check = (): void => {
+        const n3 = this.#statuses.get("n3");
         if (n3 === undefined || n3.leader === null || !fits(n3.leader)) return;
-        for (const id of ["n1", "n2"]) if (this.#standings.get(id)?.leader !== n3.leader) return;
-        this.#looks.delete(look);
+        for (const id of ["n1", "n2"]) if (this.#statuses.get(id)?.leader !== n3.leader) return;
+        this.#checks.delete(check);
         resolve(n3);
       };
-      this.#looks.add(look);
-      look();
+      this.#checks.add(check);
+      check();
     });
   }
 }

@@ -32,7 +32,7 @@ let quits = 0;
 beforeAll(async () => {
   cluster = await startCluster({
     size: 3,
-    // Nobody is to lose the lead but by what is typed, on a busy machine either.
+    // Nobody is to lose leadership but by what is typed, on a busy machine either.
     timing: { electionTimeoutMinMs: 1_000, electionTimeoutMaxMs: 2_000, heartbeatMs: 100 },
     logLevel: "silent",
     onEvent: (event) => faults.observe(event, performance.now()),
@@ -47,12 +47,12 @@ beforeAll(async () => {
   const fail = (error: unknown): never => {
     throw error;
   };
-  const tell = (note: ChaosNote): void => void notes.push(note);
+  const emit = (note: ChaosNote): void => void notes.push(note);
   chaos = new ChaosControl({
     cluster: running,
     translate: translatorFor("en"),
     nowMs: () => performance.now(),
-    emit: tell,
+    emit: emit,
     fail,
   });
   executor = executorIn("en", running);
@@ -170,8 +170,8 @@ describe("faults", () => {
     ["disconnect n3 2s", /^n3 has no connection to NATS for 2\.0 s$/, ["disconnect n3 for 2000ms"]],
     ["stop n2 5s", /^n2 has stopped gracefully for 5\.0 s$/, ["stop n2"]],
     ["crash n2", /^n2 has crashed, until heal$/, ["crash n2"]],
-  ])("%s", async (line, said, active) => {
-    expect(await did(line)).toMatch(said);
+  ])("%s", async (line, expected, active) => {
+    expect(await did(line)).toMatch(expected);
     expect(statements()).toEqual(active);
     await did("heal");
     expect(statements()).toEqual([]);
@@ -229,7 +229,7 @@ describe("keys", () => {
 });
 
 describe("leaders and members", () => {
-  test("the lead is handed over", async () => {
+  test("leadership is handed over", async () => {
     const handOver = async () => (await answer(`transfer ${follower(await cluster.waitForLeader())}`)).lines[0];
     await expect.poll(handOver, { timeout: 15_000 }).toMatch(/^n\d leads now$/);
     const next = await cluster.waitForLeader();

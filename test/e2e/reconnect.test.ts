@@ -9,19 +9,19 @@ class Events {
   readonly all: ClusterEvent[] = [];
   readonly #waits = new Set<(event: ClusterEvent) => void>();
 
-  hear(event: ClusterEvent): void {
+  handle(event: ClusterEvent): void {
     this.all.push(event);
-    for (const look of [...this.#waits]) look(event);
+    for (const check of [...this.#waits]) check(event);
   }
 
   next<T extends ClusterEvent>(matches: (event: ClusterEvent) => event is T): Promise<T> {
     return new Promise((resolve) => {
-      const look = (event: ClusterEvent): void => {
+      const check = (event: ClusterEvent): void => {
         if (!matches(event)) return;
-        this.#waits.delete(look);
+        this.#waits.delete(check);
         resolve(event);
       };
-      this.#waits.add(look);
+      this.#waits.add(check);
     });
   }
 }
@@ -48,7 +48,7 @@ test("a leader that loses NATS steps down and says so; when the server is back t
     size: 3,
     nats: [url],
     logLevel: "silent",
-    onEvent: (event) => events.hear(event),
+    onEvent: (event) => events.handle(event),
   });
   onTestFinished(() => cluster.close());
   await elected;

@@ -56,9 +56,9 @@ interface Started {
 
 async function started(options: ClusterOptions): Promise<Started> {
   let nats = "";
-  let tell: (stop: Stop) => void = () => undefined;
+  let emit: (stop: Stop) => void = () => undefined;
   const fault = new Promise<Stop>((resolve) => {
-    tell = resolve;
+    emit = resolve;
   });
   const cluster = await startCluster({
     size: 3,
@@ -66,7 +66,7 @@ async function started(options: ClusterOptions): Promise<Started> {
     ...options,
     onEvent: (event) => {
       if (event.type === "clusterStarted") nats = event.nats;
-      if (event.type === "nodeStopped" && event.error !== null) tell(event);
+      if (event.type === "nodeStopped" && event.error !== null) emit(event);
     },
   });
   onTestFinished(() => cluster.close());
@@ -142,10 +142,10 @@ describe("a cluster that records", () => {
       fault: { code: "INVARIANT_BROKEN" },
       broken: { message: stop.error?.values.reason },
     });
-    const told = await simulate("--replay", file, "--trace", "--lang", "en");
-    expect(told.code).toBe(0);
-    expect(told.stdout).toContain(`${victim} receives from n9: t${term} heartbeat`);
-    expect(told.stdout).toMatch(/throws: invariant electionSafety is broken/);
+    const reported = await simulate("--replay", file, "--trace", "--lang", "en");
+    expect(reported.code).toBe(0);
+    expect(reported.stdout).toContain(`${victim} receives from n9: t${term} heartbeat`);
+    expect(reported.stdout).toMatch(/throws: invariant electionSafety is broken/);
   });
 
   test("by the command line keeps them beside the data", async () => {

@@ -40,14 +40,14 @@ export class Running {
   /** Resolves with the first line that `matches`, told already or yet to come; rejects when the process ends before. */
   line(matches: (line: Line) => boolean): Promise<Line> {
     return new Promise((resolve, reject) => {
-      const look = (): void => {
+      const check = (): void => {
         const found = this.lines.find(matches);
         if (found === undefined) return;
-        this.#waits.delete(look);
+        this.#waits.delete(check);
         resolve(found);
       };
-      this.#waits.add(look);
-      look();
+      this.#waits.add(check);
+      check();
       void this.#finished.then(({ stderr }) => reject(new Error(`the cluster ended before: ${stderr}`)));
     });
   }
@@ -68,7 +68,7 @@ export class Running {
     });
     createInterface({ input: stdout }).on("line", (line) => {
       this.lines.push(JSON.parse(line) as Line);
-      for (const look of [...this.#waits]) look();
+      for (const check of [...this.#waits]) check();
     });
     const [code] = (await once(this.child, "close")) as [number | null];
     return { code, lines: this.lines, stderr: this.#stderr };

@@ -36,7 +36,7 @@ export class Terminal {
     });
     this.#child.stdout?.setEncoding("utf8").on("data", (text: string) => {
       this.#written += text;
-      for (const look of [...this.#waits]) look();
+      for (const check of [...this.#waits]) check();
     });
     this.#finished = once(this.#child, "close");
   }
@@ -56,19 +56,19 @@ export class Terminal {
   seen(pattern: RegExp): Promise<RegExpExecArray> {
     return new Promise((resolve, reject) => {
       const give = (): void => {
-        this.#waits.delete(look);
+        this.#waits.delete(check);
         reject(new Error(`${pattern} was not seen, but:\n${this.text()}`));
       };
       const timer = setTimeout(give, SEEN_WITHIN_MS);
-      const look = (): void => {
+      const check = (): void => {
         const found = pattern.exec(this.text());
         if (found === null) return;
-        this.#waits.delete(look);
+        this.#waits.delete(check);
         clearTimeout(timer);
         resolve(found);
       };
-      this.#waits.add(look);
-      look();
+      this.#waits.add(check);
+      check();
       void this.#finished.then(give);
     });
   }

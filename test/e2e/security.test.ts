@@ -39,7 +39,7 @@ async function serve(executable: string | null, configuration: string): Promise<
 
 interface Ended {
   readonly code: number;
-  readonly told: string;
+  readonly reported: string;
 }
 
 /** Both streams of a command, whatever becomes of it. */
@@ -47,7 +47,7 @@ const kv = (env: NodeJS.ProcessEnv, ...args: readonly string[]): Promise<Ended> 
   new Promise((resolve) => {
     const options = { env: { ...process.env, LANG: "C.UTF-8", ...env } };
     const child = execFile(process.execPath, [KV, ...args], options, (_, stdout, stderr) =>
-      resolve({ code: child.exitCode ?? -1, told: stdout + stderr }),
+      resolve({ code: child.exitCode ?? -1, reported: stdout + stderr }),
     );
   });
 
@@ -137,12 +137,12 @@ for (const kind of REAL_SERVERS) {
       ]);
       running.child.kill("SIGINT");
       const ended = await running.finished();
-      const told = [...refused.map((each) => each.told), JSON.stringify([ended, failed])].join("\n");
+      const reported = [...refused.map((each) => each.reported), JSON.stringify([ended, failed])].join("\n");
       expect([...refused.map(({ code }) => code), ended.code, failed.code]).toEqual([1, 1, 0, 1]);
       expect(failed.lines.at(-1)).toMatchObject({ type: "error", code: "NATS_REFUSED" });
-      for (const { told: line } of refused)
+      for (const { reported: line } of refused)
         expect(line).toMatch(/Authorization Violation|does not accept the TLS client certificate/);
-      for (const secret of secrets) expect(told.includes(secret)).toBe(false);
+      for (const secret of secrets) expect(reported.includes(secret)).toBe(false);
     });
 
     describe("examples/nats-server.conf", () => {
@@ -170,15 +170,15 @@ for (const kind of REAL_SERVERS) {
 
       /** What the server says to a publication, told after a flush behind it; "" where it was taken. */
       async function answerTo(connection: NatsConnection, subject: string): Promise<string> {
-        const told: string[] = [];
+        const reported: string[] = [];
         const watching = (async () => {
-          for await (const { type, data } of connection.status()) told.push(`${type} ${JSON.stringify(data)}`);
+          for await (const { type, data } of connection.status()) reported.push(`${type} ${JSON.stringify(data)}`);
         })();
         watching.catch(() => {});
         connection.publish(subject, new Uint8Array([1]));
         await connection.flush();
         await connection.flush();
-        return told.join();
+        return reported.join();
       }
 
       test("and one that names no node's own subjects for clients serves them all the same, and says so", {

@@ -40,8 +40,8 @@ async function watching(server: string, options: Partial<WatchOptions> = {}) {
 }
 
 async function write(server: string, count: number): Promise<void> {
-  const asked = { servers: [server], name: "writer", cluster: "graft", concurrency: 32, callTimeoutMs: 20_000 };
-  const { client, close } = await connectKv(asked);
+  const requested = { servers: [server], name: "writer", cluster: "graft", concurrency: 32, callTimeoutMs: 20_000 };
+  const { client, close } = await connectKv(requested);
   await Promise.all(Array.from({ length: count }, (_, at) => client.put(`k${at % 7}`, Buffer.from(`${at}`))));
   await close();
 }
@@ -108,11 +108,11 @@ test.each([
   const stdout = Object.assign(new EventEmitter(), {
     write: () => process.nextTick(() => stdout.emit("error", full)),
   });
-  const said: string[] = [];
-  const stderr = Object.assign(new EventEmitter(), { write: (text: string) => said.push(text) });
+  const sent: string[] = [];
+  const stderr = Object.assign(new EventEmitter(), { write: (text: string) => sent.push(text) });
   const args = ["--sentinel", "--nats", server];
   expect(await runSentinelCommand({ ...thisProcess, args, env: {}, stdout, stderr })).toBe(1);
-  expect(said).toEqual([`graft-cluster: ${problem}\n`]);
+  expect(sent).toEqual([`graft-cluster: ${problem}\n`]);
 });
 
 test("neither the sentinel nor a cluster shows a password that stands in an address", async () => {
@@ -144,11 +144,11 @@ test("it listens to protocol graft, where votes come by the candidate's name", a
   const { watch, breaches } = await watching(server, { protocol: "graft" });
   const nats = await connect({ servers: server });
   onTestFinished(() => nats.close());
-  const say = (candidate: string): void => {
+  const send = (candidate: string): void => {
     const vote = { type: "voteResponse", term: 3, candidate, granted: true, voter: "c" } as const;
     nats.publish(`graft.${candidate}.vote_response`, encodeElection(vote));
   };
-  for (const candidate of ["a", "b"]) say(candidate);
+  for (const candidate of ["a", "b"]) send(candidate);
   nats.publish("graft.graft.heartbeat", encodeElection({ type: "heartbeat", term: 3, leader: "a" }));
   await vi.waitUntil(() => watch.sighted.frames === 3);
   expect(breaches).toEqual([{ law: "oneVote", what: "c votes for a and for b in term 3" }]);

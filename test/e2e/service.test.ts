@@ -18,7 +18,7 @@ const byId = <T extends { readonly id: string }>(answers: readonly T[]): T[] =>
 
 for (const kind of SERVER_KINDS) {
   describe.skipIf(kind.missing)(kind.name, () => {
-    async function world(): Promise<{ cluster: Cluster; url: string; connection: NatsConnection }> {
+    async function setup(): Promise<{ cluster: Cluster; url: string; connection: NatsConnection }> {
       const server = await kind.start();
       onTestFinished(() => server.close());
       const cluster = await startCluster({ name: "zy", nats: [server.url], timing: TIMING });
@@ -30,7 +30,7 @@ for (const kind of SERVER_KINDS) {
     }
 
     test("every node answers PING, INFO and STATS, to all and by name and id", async () => {
-      const { cluster, url, connection } = await world();
+      const { cluster, url, connection } = await setup();
       const tools = connection.services.client({ strategy: RequestStrategy.Count, maxWait: 2000, maxMessages: 3 });
       const identity = (id: string) => ({ name: "graft-zy", id, metadata: { cluster: "zy", node: id } });
       const pings = byId(await gathered(tools.ping()));
@@ -71,13 +71,13 @@ for (const kind of SERVER_KINDS) {
     test("what is asked in the name of the cluster's own subjects is not answered there", {
       tags: ["long"],
     }, async () => {
-      const { cluster, connection } = await world();
+      const { cluster, connection } = await setup();
       const before = await cluster.node("n1").report();
       connection.publish("$SRV.PING", undefined, { reply: "graft.zy.from.n2.to.n1" });
-      const heard: string[] = [];
-      connection.subscribe("_INBOX.mine", { callback: (_, { data }) => heard.push(data.toString()) });
+      const received: string[] = [];
+      connection.subscribe("_INBOX.mine", { callback: (_, { data }) => received.push(data.toString()) });
       connection.publish("$SRV.PING", undefined, { reply: "_INBOX.mine" });
-      await expect.poll(() => heard.length).toBe(3);
+      await expect.poll(() => received.length).toBe(3);
       expect((await cluster.node("n1").report()).traffic.malformed).toBe(before.traffic.malformed);
     });
   });

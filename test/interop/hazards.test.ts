@@ -16,7 +16,7 @@ import type { ElectionMessage } from "../../src/lib/compat/ports.ts";
 import { Observer } from "./observer.ts";
 import { buildGoNode, findGo, type NodePlace, type NodeProcess, startGo, startOurs } from "./processes.ts";
 
-const ASKED_MAX = 200;
+const REQUESTS_MAX = 200;
 
 const go = await findGo();
 const isMissing = go === null || (await findNatsServer()) === null;
@@ -53,7 +53,7 @@ const request = (candidate: string, term: number): Uint8Array =>
   encodeElection({ type: "voteRequest", term, candidate, position: new Uint8Array() });
 
 /** Tells what `candidate` is answered. */
-async function hear(candidate: string, onAnswer: (answer: Answer) => void): Promise<void> {
+async function handle(candidate: string, onAnswer: (answer: Answer) => void): Promise<void> {
   connection.subscribe(`graft.${candidate}.vote_response`, {
     callback: (_, { data }) => {
       const decoded = decodeElection("voteResponse", data, candidate);
@@ -65,11 +65,11 @@ async function hear(candidate: string, onAnswer: (answer: Answer) => void): Prom
 
 /** Asks until the vote is granted, or it has been refused ASKED_MAX times. */
 async function isGranted(cluster: string, candidate: string, term: number): Promise<boolean> {
-  let asked = 1;
+  let requested = 1;
   const outcome = new Promise<boolean>((resolve) => {
-    void hear(candidate, ({ granted }) => {
-      if (granted || asked === ASKED_MAX) return resolve(granted);
-      asked += 1;
+    void handle(candidate, ({ granted }) => {
+      if (granted || requested === REQUESTS_MAX) return resolve(granted);
+      requested += 1;
       connection.publish(`graft.${cluster}.vote_request`, request(candidate, term));
     }).then(() => connection.publish(`graft.${cluster}.vote_request`, request(candidate, term)));
   });
@@ -98,26 +98,26 @@ describe.skipIf(isMissing).each(KINDS)(
       const cluster = `${name}-${kind}`;
       const place = { cluster, size: 3, url: server.url, folder: join(folder, cluster) };
       // Go does not wait for its server: only what it says tells that it listens.
-      const asking = firstRequest(cluster);
+      const requester = firstRequest(cluster);
       const node = start(place);
       cleanups.push(() => node.kill());
-      await asking;
+      await requester;
       return { place, node };
     }
 
     test(`a candidate that hears a heartbeat of its own term ${isFaulty ? "votes again in it" : "keeps its vote"}`, async () => {
       const cluster = `heartbeat-${kind}`;
-      const asking = firstRequest(cluster);
+      const requester = firstRequest(cluster);
       const observer = await Observer.of(server.url, cluster);
       cleanups.push(() => observer.close());
       await placed("heartbeat");
-      const { term, candidate } = await asking;
+      const { term, candidate } = await requester;
       connection.publish(`graft.${cluster}.heartbeat`, encodeElection({ type: "heartbeat", term, leader: "one" }));
       connection.publish(`graft.${cluster}.heartbeat`, encodeElection({ type: "heartbeat", term, leader: "two" }));
       expect(await isGranted(cluster, "other", term)).toBe(isFaulty);
       await connection.flush();
       await observer.settled();
-      // The judge of the mixed clusters sees it: two leaders, and of one Go node more than one vote.
+      // The checker of the mixed clusters sees it: two leaders, and of one Go node more than one vote.
       const ours = new Set(["one", "two", "other", ...(isFaulty ? [] : [candidate])]);
       const goVotes = isFaulty ? 2 : 0;
       expect(observer.rivalries(ours)).toEqual([{ term, leaders: ["one", "two"], goVotes }]);
@@ -128,18 +128,18 @@ describe.skipIf(isMissing).each(KINDS)(
       const { place, node } = await placed("restart");
       expect(await isGranted(place.cluster, "first", 50)).toBe(true);
       await node.close(end);
-      const asking = firstRequest(place.cluster);
+      const requester = firstRequest(place.cluster);
       const again = start(place);
       cleanups.push(() => again.kill());
-      await asking;
+      await requester;
       expect(await isGranted(place.cluster, "second", 50)).toBe(isFaulty);
     });
 
     test(`two copies of one request get ${isFaulty ? "two votes" : "one vote"}`, async () => {
       const { place } = await placed("copies");
       let grants = 0;
-      const refused = new Promise<void>((resolve) => void hear("last", () => resolve()));
-      await hear("first", ({ granted }) => {
+      const refused = new Promise<void>((resolve) => void handle("last", () => resolve()));
+      await handle("first", ({ granted }) => {
         if (granted) grants += 1;
       });
       for (const candidate of ["first", "first", "last"])

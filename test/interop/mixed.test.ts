@@ -20,11 +20,11 @@ import { buildGoNode, findGo, startGo, startOurs } from "./processes.ts";
 
 const KILLS = Number(process.env.INTEROP_KILLS ?? 10);
 
-const say = (line: string): void => void process.stdout.write(`interop: ${line}\n`);
+const print = (line: string): void => void process.stdout.write(`interop: ${line}\n`);
 
 const go = await findGo();
 const missing = [...(go === null ? ["go"] : []), ...((await findNatsServer()) === null ? ["nats-server"] : [])];
-if (missing.length > 0) say(`skipped: there is no ${missing.join(" and no ")} here`);
+if (missing.length > 0) print(`skipped: there is no ${missing.join(" and no ")} here`);
 
 let folder = "";
 let program = "";
@@ -60,20 +60,20 @@ async function startMix(mix: Mix): Promise<MixedCluster> {
 const middle = (values: readonly number[]): number =>
   [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 
-async function killAndJudge(mix: Mix, kills: number): Promise<void> {
+async function killAndCheck(mix: Mix, kills: number): Promise<void> {
   const cluster = await startMix(mix);
   const { watch, breaches } = await watching(cluster.name);
   for (let kill = 0; kill < kills; kill++) await cluster.killLeader();
   const { observer, ours, ledBy, failoversMs } = cluster;
   await observer.settled();
   const worstMs = Math.round(Math.max(...failoversMs));
-  say(
+  print(
     `${mix.go} Go + ${mix.ours} ours: ${kills} kills, each followed by a new leader; killed ${ledBy.go} Go and ${ledBy.ours} ours; ` +
       `failover median ${Math.round(middle(failoversMs))} ms, worst ${worstMs} ms; ${observer.terms.size} terms`,
   );
   const rivalries = observer.rivalries(ours);
   for (const { term, leaders, goVotes } of rivalries)
-    say(`two leaders in term ${term}: ${leaders.join(", ")}; ${goVotes} votes of ${mix.go} Go nodes`);
+    print(`two leaders in term ${term}: ${leaders.join(", ")}; ${goVotes} votes of ${mix.go} Go nodes`);
   expect(failoversMs).toHaveLength(kills);
   expect(observer.doubleVotes(ours)).toEqual([]);
   for (const { goVotes } of rivalries) expect(goVotes).toBeGreaterThan(mix.go);
@@ -106,7 +106,7 @@ describe.skipIf(missing.length > 0)("mixed clusters (skipped where there is no G
     { go: 2, ours: 3 },
     { go: 3, ours: 2 },
     { go: 4, ours: 1 },
-  ])("of $go Go and $ours ours elect a leader, and another when it is killed", (mix) => killAndJudge(mix, 2));
+  ])("of $go Go and $ours ours elect a leader, and another when it is killed", (mix) => killAndCheck(mix, 2));
 
   test.each<Mix>([
     { go: 2, ours: 1 },
@@ -115,7 +115,7 @@ describe.skipIf(missing.length > 0)("mixed clusters (skipped where there is no G
   ])(
     "of $go Go and $ours ours elect a leader after each kill, and none of ours votes twice",
     { timeout: 60_000 + KILLS * 35_000 },
-    (mix) => killAndJudge(mix, KILLS),
+    (mix) => killAndCheck(mix, KILLS),
   );
 
   test("Go leads by our vote, and ours by Go's: each side's messages are understood by the other", async () => {

@@ -1,5 +1,5 @@
 /**
- * Hears all that a cluster says, and judges it. Law: what is judged was said on the wire; no node is asked.
+ * Hears all that a cluster says, and checks it. Invariant: what is checked was said on the wire; no node is asked.
  */
 import { connect, type NatsConnection } from "nats";
 import { decodeElection } from "../../src/lib/compat/election-codec.ts";
@@ -41,9 +41,9 @@ export class Observer {
   static async of(url: string, cluster: string): Promise<Observer> {
     const connection = await connect({ servers: url });
     const observer = new Observer(connection);
-    observer.#hear(`graft.${cluster}.heartbeat`, "heartbeat");
-    observer.#hear(`graft.${cluster}.vote_request`, "voteRequest");
-    observer.#hear("graft.*.vote_response", "voteResponse");
+    observer.#handle(`graft.${cluster}.heartbeat`, "heartbeat");
+    observer.#handle(`graft.${cluster}.vote_request`, "voteRequest");
+    observer.#handle("graft.*.vote_response", "voteResponse");
     await connection.flush();
     return observer;
   }
@@ -89,10 +89,10 @@ export class Observer {
     return this.#connection.close();
   }
 
-  #hear(subject: string, kind: ElectionMessage["type"]): void {
+  #handle(subject: string, kind: ElectionMessage["type"]): void {
     this.#connection.subscribe(subject, {
-      callback: (_, { subject: heard, data }) => {
-        const decoded = decodeElection(kind, data, heard.split(".")[1] ?? "");
+      callback: (_, { subject: received, data }) => {
+        const decoded = decodeElection(kind, data, received.split(".")[1] ?? "");
         if (decoded.ok) this.#note(decoded.message);
       },
     });
@@ -111,11 +111,11 @@ export class Observer {
         return;
       case "heartbeat":
         record.leaders.add(message.leader);
-        this.#tell(term, message.leader);
+        this.#emit(term, message.leader);
     }
   }
 
-  #tell(term: number, leader: string): void {
+  #emit(term: number, leader: string): void {
     const ready = this.#waiting.filter(({ wants }) => wants(term, leader));
     this.#waiting = this.#waiting.filter((one) => !ready.includes(one));
     for (const { resolve } of ready) resolve(leader);

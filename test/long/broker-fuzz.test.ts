@@ -7,7 +7,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 import { randomOf } from "../conformance/rng.ts";
-import { hearMangled } from "../lab/broker/mangled.ts";
+import { parseMangled } from "../lab/broker/mangled.ts";
 import { repeats } from "../support/repeats.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
@@ -27,7 +27,7 @@ function usedBytes(): number {
 /** Buffers are let go of in a turn after the collection that finds them: the least of a few looks. */
 async function settledBytes(): Promise<number> {
   let least = usedBytes();
-  for (let look = 0; look < 4; look++) {
+  for (let check = 0; check < 4; check++) {
     await new Promise((resolve) => setImmediate(resolve));
     least = Math.min(least, usedBytes());
   }
@@ -38,7 +38,7 @@ test(`${STREAMS} mangled streams`, { timeout: 1_800_000 }, async () => {
   const random = randomOf(SEED);
   const used: number[] = [];
   for (let round = 0; round < ROUNDS; round++) {
-    const { leftovers } = await hearMangled(STREAMS / ROUNDS, random, turn).catch((error: unknown) => {
+    const { leftovers } = await parseMangled(STREAMS / ROUNDS, random, turn).catch((error: unknown) => {
       throw new Error(`FUZZ_SEED=${SEED}, round ${round}`, { cause: error });
     });
     const nothing = { subscriptions: 0, pendingBytes: 0 };

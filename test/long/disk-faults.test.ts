@@ -1,6 +1,6 @@
 /**
  * The real file system under libfiu: the kernel's answer to `pwrite`, `fdatasync` or `open` is replaced in a process that
- * runs the real driver. Law: what the node has acknowledged is there when it starts again without faults.
+ * runs the real driver. Invariant: what the node has acknowledged is there when it starts again without faults.
  */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -30,7 +30,7 @@ const program = join(folder, "disk-node.mjs");
 class FaultyNode {
   readonly lines: Line[] = [];
   readonly #child: ChildProcess;
-  #told: () => void = () => undefined;
+  #reported: () => void = () => undefined;
 
   constructor(data: string) {
     this.#child = spawn("fiu-run", ["-x", "-f", join(folder, "ctrl"), process.execPath, program, data]);
@@ -39,7 +39,7 @@ class FaultyNode {
     createInterface({ input: this.#child.stdout }).on("line", (line) => {
       const parsed: Line = JSON.parse(line);
       this.lines.push(parsed);
-      this.#told();
+      this.#reported();
     });
   }
 
@@ -48,8 +48,8 @@ class FaultyNode {
     for (;;) {
       const found = this.lines.slice(from).find(matches);
       if (found !== undefined) return found;
-      await new Promise<void>((told) => {
-        this.#told = told;
+      await new Promise<void>((reported) => {
+        this.#reported = reported;
       });
     }
   }
@@ -59,20 +59,20 @@ class FaultyNode {
     return this;
   }
 
-  say(command: string): void {
+  send(command: string): void {
     this.#child.stdin?.write(`${command}\n`);
   }
 
   async propose(count: number, bytes: number): Promise<Line[]> {
     const from = this.lines.length;
-    this.say(`propose ${count} ${bytes}`);
+    this.send(`propose ${count} ${bytes}`);
     await this.line(({ type }) => type === "answered", from);
     return this.lines.slice(from);
   }
 
-  async ask(command: "report" | "journal"): Promise<Line> {
+  async request(command: "report" | "journal"): Promise<Line> {
     const from = this.lines.length;
-    this.say(command);
+    this.send(command);
     return this.line(({ type }) => type === command, from);
   }
 
@@ -86,7 +86,7 @@ class FaultyNode {
   }
 
   async stop(): Promise<Line> {
-    this.say("close");
+    this.send("close");
     return this.stopped();
   }
 
@@ -105,7 +105,7 @@ const newData = (): string => join(folder, `data-${++runs}`);
 async function expectKept(data: string, acknowledged: readonly unknown[]): Promise<void> {
   const node = await start(data);
   await node.propose(1, 10);
-  const { texts } = await node.ask("journal");
+  const { texts } = await node.request("journal");
   if (!Array.isArray(texts)) throw new Error("no journal");
   expect(texts.filter((text) => acknowledged.includes(text))).toEqual(acknowledged);
   await node.stop();
@@ -135,7 +135,7 @@ describe.skipIf(missing)("on the real file system", () => {
     await node.propose(20, 300);
     expect(node.acknowledged).toHaveLength(20);
     node.fault("enable", name, errno);
-    node.say("propose 20 300");
+    node.send("propose 20 300");
     expect(await node.stopped()).toMatchObject({ code: "STORAGE_FAILED" });
     expect(node.acknowledged).toHaveLength(20);
     const refused = node.lines.filter(({ type }) => type === "refused");
@@ -146,23 +146,23 @@ describe.skipIf(missing)("on the real file system", () => {
     await expectKept(data, node.acknowledged);
   });
 
-  test("ENOSPC on a write refuses commands and keeps the node; what it had taken is done when there is room", async () => {
+  test("ENOSPC on a write refuses commands and keeps the node; what it had taken is done when there is space", async () => {
     const data = newData();
     const node = await start(data);
     await node.propose(20, 300);
     node.fault("enable", WRITE, ENOSPC);
-    node.say("propose 1 300");
-    while ((await node.ask("report")).diskFull !== true);
+    node.send("propose 1 300");
+    while ((await node.request("report")).diskFull !== true);
     const refused = await node.propose(5, 300);
     expect(refused.filter(({ type }) => type === "refused")).toMatchObject(
       Array.from({ length: 5 }, () => ({ code: "OVERLOADED", mayHaveExecuted: false })),
     );
-    expect(await node.ask("report")).toMatchObject({ role: "leader", diskFull: true });
+    expect(await node.request("report")).toMatchObject({ role: "leader", diskFull: true });
     expect(node.acknowledged).toHaveLength(20);
     node.fault("disable", WRITE);
     await node.line(({ type }) => type === "answered", node.lines.indexOf(refused.at(-1) ?? { type: "" }) + 1);
     expect(node.acknowledged).toHaveLength(21);
-    while ((await node.ask("report")).diskFull !== false);
+    while ((await node.request("report")).diskFull !== false);
     await node.propose(5, 300);
     expect(node.acknowledged).toHaveLength(26);
     expect(await node.stop()).toMatchObject({ code: null });
@@ -173,10 +173,10 @@ describe.skipIf(missing)("on the real file system", () => {
     const data = newData();
     const node = await start(data);
     node.fault("enable", OPEN, ENOSPC);
-    for (let i = 0; (await node.ask("report")).diskFull !== true && i < 100; i++) await node.propose(16, 1_000);
+    for (let i = 0; (await node.request("report")).diskFull !== true && i < 100; i++) await node.propose(16, 1_000);
     const answers = await node.propose(5, 1_000);
     expect(answers.filter(({ type, code }) => type === "refused" && code === "OVERLOADED")).toHaveLength(5);
-    expect(await node.ask("report")).toMatchObject({ role: "leader", diskFull: true });
+    expect(await node.request("report")).toMatchObject({ role: "leader", diskFull: true });
     expect(await node.stop()).toMatchObject({ code: null });
     await expectKept(data, node.acknowledged);
   });

@@ -1,5 +1,5 @@
 /**
- * A cluster of one node in a process of its own, on the real file system, worked by lines on stdin. Law: what it prints as
+ * A cluster of one node in a process of its own, on the real file system, worked by lines on stdin. Invariant: what it prints as
  * `acknowledged` the node has told a client.
  *
  *   node disk-node.mjs FOLDER       propose COUNT BYTES | report | journal | close
@@ -19,7 +19,7 @@ import { openStorage } from "../../src/lib/storage/open-storage.ts";
 import { noTraffic } from "../lib/driver/fake-transport.ts";
 import { JournalMachine } from "../lib/driver/journal-machine.ts";
 
-const say = (line: object): void => void process.stdout.write(`${JSON.stringify(line)}\n`);
+const print = (line: object): void => void process.stdout.write(`${JSON.stringify(line)}\n`);
 const quiet: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const nobody: Transport = {
   start: async (_, { onConnected }) => onConnected(""),
@@ -29,7 +29,7 @@ const nobody: Transport = {
   counters: noTraffic(),
   close: async () => undefined,
 };
-const door: ClientListener = { open: () => undefined, close: () => undefined };
+const listener: ClientListener = { open: () => undefined, close: () => undefined };
 
 const folder = process.argv[2] ?? "";
 const storage = await openStorage({
@@ -55,7 +55,7 @@ const driver = new Driver({
   }),
   identity: { clusterName: "c", clusterId: "c-id", nodeId: "n1", incarnation: self.incarnation },
   storage,
-  listener: door,
+  listener: listener,
   stateMachine: new Sessions(machine),
   randomHex: () => randomBytes(16).toString("hex"),
   snapshotEvery: Number.POSITIVE_INFINITY,
@@ -64,9 +64,9 @@ const driver = new Driver({
   log: quiet,
   observer: {
     onLease: () => undefined,
-    onAnnounce: ({ to }) => say({ type: "role", role: to.role }),
+    onAnnounce: ({ to }) => print({ type: "role", role: to.role }),
     onStopped: (error) => {
-      say({ type: "stopped", code: error?.code ?? null });
+      print({ type: "stopped", code: error?.code ?? null });
       process.exit(0);
     },
   },
@@ -82,11 +82,11 @@ function propose(count: number, bytes: number): void {
     const text = `${run}-${i}`.padEnd(bytes, ".");
     const command = new TextEncoder().encode(text);
     driver.request({ type: "propose", clientId: 0, sequence: 0, command }, (response) => {
-      if (response.type === "ok") say({ type: "acknowledged", text: text.replaceAll(".", "") });
+      if (response.type === "ok") print({ type: "acknowledged", text: text.replaceAll(".", "") });
       else if (response.type === "error")
-        say({ type: "refused", code: response.code, mayHaveExecuted: response.mayHaveExecuted });
+        print({ type: "refused", code: response.code, mayHaveExecuted: response.mayHaveExecuted });
       left -= 1;
-      if (left === 0) say({ type: "answered" });
+      if (left === 0) print({ type: "answered" });
     });
   }
 }
@@ -94,9 +94,9 @@ function propose(count: number, bytes: number): void {
 createInterface({ input: process.stdin }).on("line", (line) => {
   const [verb, count, bytes] = line.split(" ");
   if (verb === "propose") propose(Number(count), Number(bytes));
-  if (verb === "report") say({ type: "report", ...driver.report() });
-  if (verb === "journal") say({ type: "journal", texts: machine.journal.map((text) => text.replaceAll(".", "")) });
+  if (verb === "report") print({ type: "report", ...driver.report() });
+  if (verb === "journal") print({ type: "journal", texts: machine.journal.map((text) => text.replaceAll(".", "")) });
   if (verb === "close") void driver.close();
 });
 await driver.start();
-say({ type: "ready", pid: process.pid });
+print({ type: "ready", pid: process.pid });

@@ -1,6 +1,6 @@
 /**
  * The whole cluster is one process, and that is killed (SIGKILL) under load, again and again, and started on the same data:
- * what any of its lives has acknowledged is there in the last.
+ * what any of its runs has acknowledged is there in the last.
  *
  * GRAFT_KILLS: how often (default 6; 30 with GRAFT_FULL=1).
  */
@@ -44,15 +44,15 @@ test(`seed ${SEED}: nothing acknowledged is lost in ${KILLS} kills of the whole 
   const data = mkdtempSync(join(tmpdir(), "graft-data-"));
   onTestFinished(() => rmSync(data, { recursive: true, force: true }));
   const past: Writer[] = [];
-  for (let life = 1; life <= KILLS; life++) {
+  for (let round = 1; round <= KILLS; round++) {
     const { running, nats } = await startedOn(data);
     const { client, close } = await connected(nats);
-    // The keys of each life are looked at in the next one and in the last.
+    // The keys of each run are looked at in the next one and in the last.
     const lost = await Promise.all(past.slice(-WRITERS).map((writer) => writer.violations(client)));
-    expect(lost.flat(), `life ${life}, seed ${SEED}`).toEqual([]);
+    expect(lost.flat(), `run ${round}, seed ${SEED}`).toEqual([]);
     await close();
     const connections = await Promise.all(Array.from({ length: WRITERS }, () => connected(nats, 800)));
-    const writers = connections.map((one, i) => new Writer(one.client, `life-${life}-w${i}-`, 10));
+    const writers = connections.map((one, i) => new Writer(one.client, `run-${round}-w${i}-`, 10));
     const writing = Promise.all(writers.map((writer) => writer.run()));
     await pause(LOAD_MS_MIN + chance() * (LOAD_MS_MAX - LOAD_MS_MIN));
     running.child.kill("SIGKILL");

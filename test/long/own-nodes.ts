@@ -1,4 +1,4 @@
-/** Five nodes, a process each, killed and started again on their data. Law: a node that was not killed and ends by itself is told of. */
+/** Five nodes, a process each, killed and started again on their data. Invariant: a node that was not killed and ends by itself is told of. */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -20,7 +20,7 @@ type Line =
   | { readonly type: "stopped"; readonly code: string }
   | ({ readonly type: "state" } & MachineState);
 
-interface Life {
+interface Run {
   readonly child: ChildProcess;
   readonly exited: Promise<unknown>;
 }
@@ -31,7 +31,7 @@ export class OwnNodes {
   readonly violations: string[] = [];
   readonly #folder: string;
   readonly #servers: readonly string[];
-  readonly #lives = new Map<string, Life>();
+  readonly #runs = new Map<string, Run>();
   #isClosing = false;
 
   constructor(ids: readonly string[], folder: string, servers: readonly string[]) {
@@ -47,15 +47,15 @@ export class OwnNodes {
   }
 
   start(id: string): void {
-    if (this.#lives.has(id) || this.#isClosing) return;
-    const words = { id, dataDir: join(this.#folder, id), servers: this.#servers };
-    const child = fork(PROGRAM, [JSON.stringify(words)]);
-    const life = { child, exited: once(child, "exit") };
-    this.#lives.set(id, life);
-    child.on("message", (line: Line) => this.#hear(id, line));
-    void life.exited.then(([code]) => {
-      if (this.#lives.get(id) !== life) return;
-      this.#lives.delete(id);
+    if (this.#runs.has(id) || this.#isClosing) return;
+    const settings = { id, dataDir: join(this.#folder, id), servers: this.#servers };
+    const child = fork(PROGRAM, [JSON.stringify(settings)]);
+    const run = { child, exited: once(child, "exit") };
+    this.#runs.set(id, run);
+    child.on("message", (line: Line) => this.#handle(id, line));
+    void run.exited.then(([code]) => {
+      if (this.#runs.get(id) !== run) return;
+      this.#runs.delete(id);
       if (code !== 1) this.violations.push(`${id} ended by itself with ${code}`);
       this.start(id);
     });
@@ -63,15 +63,15 @@ export class OwnNodes {
 
   /** SIGKILL; resolves once it is gone. */
   async kill(id: string): Promise<void> {
-    const life = this.#lives.get(id);
-    this.#lives.delete(id);
-    life?.child.kill("SIGKILL");
-    await life?.exited;
+    const run = this.#runs.get(id);
+    this.#runs.delete(id);
+    run?.child.kill("SIGKILL");
+    await run?.exited;
   }
 
   /** null: it is not up yet. */
   async state(id: string): Promise<MachineState | null> {
-    const child = this.#lives.get(id)?.child;
+    const child = this.#runs.get(id)?.child;
     if (child === undefined || !child.connected) return null;
     return new Promise((resolve) => {
       const answer = (line: Line): void => {
@@ -93,7 +93,7 @@ export class OwnNodes {
     await Promise.all(this.ids.map((id) => this.kill(id)));
   }
 
-  #hear(node: string, line: Line): void {
+  #handle(node: string, line: Line): void {
     if (line.type === "leads") {
       const other = this.leads.find(({ term }) => term === line.term);
       if (other !== undefined && other.node !== node)

@@ -29,7 +29,7 @@ class Leaders {
     return this.#byTerm.size;
   }
 
-  hear(event: ClusterEvent): void {
+  handle(event: ClusterEvent): void {
     if (event.type === "nodeStopped" && event.error !== null)
       this.violations.push(`${event.node} stopped: ${event.error.code} ${event.error.message}`);
     if (event.type !== "leaderChange") return;
@@ -61,13 +61,13 @@ async function crashAtRandom(cluster: Cluster, untilMs: number, chance: () => nu
     const downMs = chance() * DOWN_MS_MAX;
     if (victim === undefined) continue;
     crashes += 1;
-    const life = cluster
+    const instance = cluster
       .node(victim)
       .crash()
       .then(() => pause(downMs))
       .then(() => restarted(cluster, victim))
-      .finally(() => restarting.delete(life));
-    restarting.add(life);
+      .finally(() => restarting.delete(instance));
+    restarting.add(instance);
   }
   await Promise.all(restarting);
   return crashes;
@@ -98,7 +98,7 @@ test(`seed ${SEED}: with a random crash every 200 ms for ${SECONDS} s nothing ac
     logLevel: "silent",
     onEvent: (event) => {
       if (event.type === "clusterStarted") nats = event.nats;
-      leaders.hear(event);
+      leaders.handle(event);
     },
   });
   onTestFinished(() => cluster.close());

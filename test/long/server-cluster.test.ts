@@ -84,7 +84,7 @@ class Five {
   }
 }
 
-interface World {
+interface Environment {
   readonly nats: ServerCluster;
   readonly five: Five;
   readonly client: KvClient;
@@ -102,7 +102,7 @@ async function written(client: KvClient, key: string): Promise<void> {
 
 for (const kind of REAL_SERVERS) {
   describe.skipIf(kind.missing)(kind.name, () => {
-    async function world(): Promise<World> {
+    async function setup(): Promise<Environment> {
       const nats = await ServerCluster.start(kind.executable ?? "", 3);
       onTestFinished(() => nats.close());
       await expect.poll(() => nats.isJoined(), WITHIN).toBe(true);
@@ -115,7 +115,7 @@ for (const kind of REAL_SERVERS) {
     }
 
     test("each server is killed and comes back: the leader changes only where it, or the majority, was on that one", async () => {
-      const { nats, five, client } = await world();
+      const { nats, five, client } = await setup();
       const first = await Promise.all(NODES.map((id) => nats.serverOf(`graft-routes-${id}`)));
       expect(first).toEqual(NODES.map((_, i) => nats.servers[i % 3]));
       for (const [i, server] of nats.servers.entries()) {
@@ -140,7 +140,7 @@ for (const kind of REAL_SERVERS) {
     }, 180_000);
 
     test("the leader's server dies: another leads, once, and the old leader follows it from another server", async () => {
-      const { nats, five, client } = await world();
+      const { nats, five, client } = await setup();
       for (let round = 0; round < 5; round++) {
         const before = await five.agreed();
         const changes = five.leads.length;
@@ -160,7 +160,7 @@ for (const kind of REAL_SERVERS) {
     }, 180_000);
 
     test("all servers are gone for 10 s and come back: one leader, no old frames, no run of terms (SCENARIO 17)", async () => {
-      const { nats, five, client } = await world();
+      const { nats, five, client } = await setup();
       const before = await five.agreed();
       const changes = five.leads.length;
       await Promise.all(nats.servers.map((server) => server.kill()));

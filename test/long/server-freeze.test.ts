@@ -89,8 +89,9 @@ describe("a frozen server", () => {
       const register = codec.encodeRequest({ type: "register" });
       const read = codec.encodeRequest({ type: "read", consistency: "stale", query: new Uint8Array() });
       for (const subject of ["propose", "propose.n1", "read", "read.n1"]) {
-        const ask = () => raw.request(`graft.graft.${subject}`, subject.startsWith("read") ? read : register, WITHIN);
-        const answers = await Promise.all(Array.from({ length: CALLS }, ask));
+        const request = () =>
+          raw.request(`graft.graft.${subject}`, subject.startsWith("read") ? read : register, WITHIN);
+        const answers = await Promise.all(Array.from({ length: CALLS }, request));
         expect(answers.map(({ data }) => codec.decodeResponse(data))).toContainEqual({
           ok: true,
           response: expect.objectContaining({ code: "UNCERTAIN", mayHaveExecuted: true }),

@@ -58,17 +58,17 @@ class RoutedServer {
 
   /** As monitoring shows them. */
   async clientNames(): Promise<string[]> {
-    const { connections = [] }: { connections?: { name?: string }[] } = await this.#asked("connz");
+    const { connections = [] }: { connections?: { name?: string }[] } = await this.#query("connz");
     return connections.map(({ name = "" }) => name);
   }
 
   /** Of servers, not of connections: newer ones pool several. */
   async routes(): Promise<number> {
-    const { routes = [] }: { routes?: { remote_id: string }[] } = await this.#asked("routez");
+    const { routes = [] }: { routes?: { remote_id: string }[] } = await this.#query("routez");
     return new Set(routes.map(({ remote_id }) => remote_id)).size;
   }
 
-  async #asked<T>(what: string): Promise<T> {
+  async #query<T>(what: string): Promise<T> {
     const answer = await fetch(`http://127.0.0.1:${this.#monitorPort}/${what}`);
     const fields: T = JSON.parse(await answer.text());
     return fields;

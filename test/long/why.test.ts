@@ -1,5 +1,5 @@
 /**
- * Random single faults that cost a leader its lead, done to real workers: the record names the fault in at least 95 of 100, and never
+ * Random single faults that cost a leader its leadership, done to real workers: the record names the fault in at least 95 of 100, and never
  * blames another node for good. `WHY_FAULTS` (default 20) and `WHY_SEED` say how many, and which; both are printed.
  */
 import { expect, test } from "vitest";
@@ -13,7 +13,7 @@ const COUNT = Number(process.env.WHY_FAULTS ?? 20);
 const SEED = Number(process.env.WHY_SEED ?? Date.now() % 1_000_000);
 
 /** mulberry32 */
-function dice(seed: number): () => number {
+function seededRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) >>> 0;
@@ -57,7 +57,7 @@ function trial(roll: () => number): Trial {
   return drawn;
 }
 
-/** By the cluster's own door for faults. */
+/** By the cluster's own entry point for faults. */
 async function inject(cluster: Cluster, sabotage: Sabotage, leader: string, harm: string): Promise<void> {
   const node = cluster.node(leader);
   const others = cluster.nodeIds.filter((id) => id !== leader);
@@ -78,7 +78,7 @@ async function inject(cluster: Cluster, sabotage: Sabotage, leader: string, harm
 test(
   `${COUNT} random single faults are named, seed ${SEED}`,
   async () => {
-    const roll = dice(SEED);
+    const roll = seededRandom(SEED);
     const sabotage = new Sabotage({ size: 3, restart: { max: 1_000, withinMs: 60_000 } });
     const cluster = await sabotage.cluster;
     const misses: string[] = [];

@@ -74,9 +74,9 @@ export function applyEdits({ edits }) {
       problems.push(`The file "${file}" does not exist.`);
       continue;
     }
-    const pieces = (sources.get(path) ?? readText(path)).split(find);
-    if (pieces.length === 2) sources.set(path, pieces.join(replace));
-    else problems.push(`This text occurs ${pieces.length - 1} times in ${file}, but must occur once:\n${find}`);
+    const fragments = (sources.get(path) ?? readText(path)).split(find);
+    if (fragments.length === 2) sources.set(path, fragments.join(replace));
+    else problems.push(`This text occurs ${fragments.length - 1} times in ${file}, but must occur once:\n${find}`);
   }
   return { sources, problems };
 }

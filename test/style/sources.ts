@@ -1,5 +1,5 @@
 /**
- * The program's own text, as the style tests read it. Law: comments are not code, and a file that a rule is about is found
+ * The program's own text, as the style tests read it. Invariant: comments are not code, and a file that a rule is about is found
  * by looking, never by a list that may be out of date.
  */
 import { readdirSync, readFileSync } from "node:fs";

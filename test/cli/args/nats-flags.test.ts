@@ -80,7 +80,7 @@ test.each(["nats://me:s3cret@h/x", "nats://me:s3cret@h:99999", "http://s3cret@h"
   (url) => {
     const [cluster, kv] = [parseArguments(["--nats", url], {}), parseKvArguments(["get", "k", "--nats", url], {})];
     if (cluster.type !== "misused" || kv.type !== "misused") throw new Error("it was understood");
-    const told = [JSON.stringify([cluster, kv]), usageMessage(translatorFor("en"), cluster.problem)];
-    expect([...told, usageMessage(translatorFor("en"), kv.problem)].join()).not.toContain("s3cret");
+    const reported = [JSON.stringify([cluster, kv]), usageMessage(translatorFor("en"), cluster.problem)];
+    expect([...reported, usageMessage(translatorFor("en"), kv.problem)].join()).not.toContain("s3cret");
   },
 );

@@ -48,7 +48,7 @@ describe("recordings", () => {
   });
 });
 
-describe("why the lead has changed", () => {
+describe("why the leader has changed", () => {
   const evidence = { silenceMs: 500, hint: null, campaign: "electionTimeout", askedMs: 1, steppedDown: null } as const;
   const rest = { syncMaxMs: null, reconnects: null, natsEchoMs: null, errorCode: null, missedBy: [] };
   const unknown: Why = {
@@ -60,18 +60,18 @@ describe("why the lead has changed", () => {
     "is told again only where more is known (terminal: %j)",
     async (terminal) => {
       const { fake } = await started({ terminal });
-      const tell = (why: Why, refined: boolean): string => {
+      const emit = (why: Why, refined: boolean): string => {
         fake.stdout.take();
         fake.emit({ type: "why", why, refined });
         return fake.stdout.take();
       };
-      expect(tell(unknown, false)).toContain("the cause is not known");
-      expect(tell(unknown, true)).not.toContain("not known");
+      expect(emit(unknown, false)).toContain("the cause is not known");
+      expect(emit(unknown, true)).not.toContain("not known");
       const crash: Why = { ...unknown, cause: "crash", blamed: ["n1"] };
-      expect(tell(crash, true)).toContain("n1 died");
+      expect(emit(crash, true)).toContain("n1 died");
       // What it rests on is better known, and the sentence does not tell of that.
-      expect(tell({ ...crash, evidence: { ...crash.evidence, syncMaxMs: 7 } }, true)).not.toContain("n1 died");
-      expect(tell({ ...crash, term: 3 }, false)).toContain("n1 died");
+      expect(emit({ ...crash, evidence: { ...crash.evidence, syncMaxMs: 7 } }, true)).not.toContain("n1 died");
+      expect(emit({ ...crash, term: 3 }, false)).toContain("n1 died");
     },
   );
 });

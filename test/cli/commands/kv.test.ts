@@ -44,7 +44,7 @@ async function run(args: readonly string[], changes: Partial<KvCommandEnvironmen
   const calls: unknown[] = [];
   const targets: KvTarget[] = [];
   let closed = 0;
-  const { value = bytes("hello"), ...world } = changes;
+  const { value = bytes("hello"), ...overrides } = changes;
   const exitCode = await runKvCommand({
     args,
     env: {},
@@ -61,7 +61,7 @@ async function run(args: readonly string[], changes: Partial<KvCommandEnvironmen
         },
       };
     },
-    ...world,
+    ...overrides,
   });
   expect(closed).toBe(targets.length);
   return { exitCode, out: stdout.text, err: stderr.text, chunks: stdout.chunks, calls, targets };
@@ -129,20 +129,20 @@ describe("the command", () => {
 
   test("list asks for no more pages once its reader has left", async () => {
     const stdout = new BinaryStream();
-    const asked: (string | null)[] = [];
+    const requested: (string | null)[] = [];
     const client: KvStore = {
       ...storeWith(bytes("v"), []),
       listKeys: async ({ after }) => {
-        asked.push(after);
-        if (asked.length === 2) stdout.emit("error", Object.assign(new Error("write EPIPE"), { code: "EPIPE" }));
-        return { items: [], next: asked.length === 5 ? null : `k${asked.length}` };
+        requested.push(after);
+        if (requested.length === 2) stdout.emit("error", Object.assign(new Error("write EPIPE"), { code: "EPIPE" }));
+        return { items: [], next: requested.length === 5 ? null : `k${requested.length}` };
       },
     };
     const { exitCode } = await run(["list"], {
       stdout,
       connect: async () => ({ client, close: async () => undefined }),
     });
-    expect([exitCode, asked]).toEqual([0, ["", "k1"]]);
+    expect([exitCode, requested]).toEqual([0, ["", "k1"]]);
   });
 
   test("passes on where the cluster is, and how long to wait", async () => {

@@ -15,13 +15,13 @@ const MEMBERS: readonly MemberReport[] = [
 
 async function run(args: readonly string[], changes: Partial<MembersOperations> = {}) {
   const [stdout, stderr] = [new FakeStream(), new FakeStream()];
-  const asked: unknown[] = [];
+  const requested: unknown[] = [];
   const targets: MembersTarget[] = [];
   let closed = 0;
   const client: MembersOperations = {
     list: async () => ({ cluster: "zy", term: 7, members: MEMBERS }),
-    remove: async (id) => void asked.push(["remove", id]),
-    lead: async (id) => void asked.push(["lead", id]),
+    remove: async (id) => void requested.push(["remove", id]),
+    lead: async (id) => void requested.push(["lead", id]),
     ...changes,
   };
   const connect = async (target: MembersTarget) => {
@@ -35,7 +35,7 @@ async function run(args: readonly string[], changes: Partial<MembersOperations> 
   };
   const exitCode = await runMembersCommand({ args, env: {}, stdout, stderr, nowMs: () => 1, connect });
   expect(closed).toBe(targets.length);
-  return { exitCode, out: stdout.text, err: stderr.text, asked, targets };
+  return { exitCode, out: stdout.text, err: stderr.text, requested, targets };
 }
 
 test("list says of each member what it is, and what is amiss", async () => {
@@ -56,10 +56,10 @@ test("what answers may be anybody: no name moves the cursor", async () => {
 
 test("remove and lead say what they did", async () => {
   const removed = "n1 is no longer a member\n";
-  expect(await run(["remove", "n1"])).toMatchObject({ out: removed, asked: [["remove", "n1"]] });
-  expect(await run(["lead"])).toMatchObject({ out: "leadership was transferred\n", asked: [["lead", null]] });
-  const { out, asked } = await run(["lead", "n3", "--json"]);
-  expect([jsonLines(out), asked]).toEqual([[{ at: 1, type: "lead", id: "n3" }], [["lead", "n3"]]]);
+  expect(await run(["remove", "n1"])).toMatchObject({ out: removed, requested: [["remove", "n1"]] });
+  expect(await run(["lead"])).toMatchObject({ out: "leadership was transferred\n", requested: [["lead", null]] });
+  const { out, requested } = await run(["lead", "n3", "--json"]);
+  expect([jsonLines(out), requested]).toEqual([[{ at: 1, type: "lead", id: "n3" }], [["lead", "n3"]]]);
 });
 
 test("passes on where the cluster is, and how long to wait", async () => {
@@ -78,7 +78,7 @@ test.each([
   ["noHeir", "leadership cannot be transferred; nothing was changed"],
   ["notTakenOver", "no other node took over leadership in time"],
   ["heirIsSilent", "n2 did not take over leadership in time"],
-])("a lead that is not taken over is told as that: %s", async (reason, text) => {
+])("leadership that is not taken over is told as that: %s", async (reason, text) => {
   const lead = () => Promise.reject(new GraftError("TIMED_OUT", "late", { timeoutMs: 500, node: "n2", reason }));
   const { exitCode, err, out } = await run(["lead", "--json"], { lead });
   expect([exitCode, jsonLines(out)]).toMatchObject([1, [{ type: "error", code: "TIMED_OUT" }]]);

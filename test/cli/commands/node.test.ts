@@ -28,13 +28,13 @@ class FakeNode implements RunningNode {
   /** Under another name, since an emitter throws an "error" that nobody hears. */
   readonly on: RunningNode["on"] = (type, listener) => this.#events.on(`its ${type}`, listener);
 
-  tell(type: string, event: unknown): void {
+  emit(type: string, event: unknown): void {
     this.#events.emit(`its ${type}`, event);
   }
 
   async close(): Promise<void> {
     this.closed += 1;
-    this.tell("stopped", { error: null });
+    this.emit("stopped", { error: null });
   }
 }
 
@@ -77,19 +77,19 @@ const FIRST = { at: 1500, time: new Date(2026, 11, 21, 16, 11, 47, 7).toISOStrin
 const GOOD = ["--protocol", "graft", "--data", "d"];
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-async function run(world: FakeEnvironment, act: (node: FakeNode) => void = () => undefined): Promise<number> {
-  const ending = runNodeCommand(world);
+async function run(environment: FakeEnvironment, act: (node: FakeNode) => void = () => undefined): Promise<number> {
+  const ending = runNodeCommand(environment);
   await turn();
-  act(world.node);
-  world.interrupt();
+  act(environment.node);
+  environment.interrupt();
   return ending;
 }
 
 const act = (node: FakeNode): void => {
-  node.tell("stateChange", { from: "follower", to: "leader", term: 3, cause: "electionWon" });
-  node.tell("leaderChange", { leader: null, term: 3, cause: "electionTimeout" });
-  node.tell("leaderChange", { leader: "n1", term: 3, cause: "electionWon" });
-  node.tell("error", new GraftError("TWO_LEADERS", "m", { leader: "n1", other: "n2", term: 3 }));
+  node.emit("stateChange", { from: "follower", to: "leader", term: 3, cause: "electionWon" });
+  node.emit("leaderChange", { leader: null, term: 3, cause: "electionTimeout" });
+  node.emit("leaderChange", { leader: "n1", term: 3, cause: "electionWon" });
+  node.emit("error", new GraftError("TWO_LEADERS", "m", { leader: "n1", other: "n2", term: 3 }));
 };
 
 describe("graft-node", () => {
@@ -97,21 +97,21 @@ describe("graft-node", () => {
     ["en", /^graft-node: warning: .* 8 voters.*graft-members remove/],
     ["zh", /^graft-node: 警告.* 8 个投票成员.*graft-members remove/],
   ])("warns once on stderr, in %s, when its join makes more than seven voters", async (language, warning) => {
-    const world = new FakeEnvironment("--data", "d", "--join", "--json", "--lang", language);
-    world.waits = [undefined, 8, 9].map((tooManyVoters) => ({
+    const environment = new FakeEnvironment("--data", "d", "--join", "--json", "--lang", language);
+    environment.waits = [undefined, 8, 9].map((tooManyVoters) => ({
       type: "admission",
       members: ["n1"],
       ...(tooManyVoters === undefined ? {} : { tooManyVoters }),
     }));
-    await run(world);
-    expect(world.stderr.lines).toEqual([expect.stringMatching(warning)]);
+    await run(environment);
+    expect(environment.stderr.lines).toEqual([expect.stringMatching(warning)]);
   });
 
   test("says what happens, a line each, and closes its node on Ctrl-C", async () => {
-    const world = new FakeEnvironment(...GOOD);
-    expect(await run(world, act)).toBe(0);
-    expect(world.node.closed).toBe(1);
-    expect(world.stdout.lines.map((line) => line.replace("2026-12-21 16:11:47.007  ", ""))).toEqual([
+    const environment = new FakeEnvironment(...GOOD);
+    expect(await run(environment, act)).toBe(0);
+    expect(environment.node.closed).toBe(1);
+    expect(environment.stdout.lines.map((line) => line.replace("2026-12-21 16:11:47.007  ", ""))).toEqual([
       "n1 started",
       "n1 follower → leader, term 3 (won the election)",
       "n1 leads term 3",
@@ -121,9 +121,9 @@ describe("graft-node", () => {
   });
 
   test("with --json says the same as objects, the last one nodeStopped", async () => {
-    const world = new FakeEnvironment(...GOOD, "--json", "--name", "zy");
-    expect(await run(world, act)).toBe(0);
-    expect(world.stdout.lines.map((line) => JSON.parse(line))).toEqual([
+    const environment = new FakeEnvironment(...GOOD, "--json", "--name", "zy");
+    expect(await run(environment, act)).toBe(0);
+    expect(environment.stdout.lines.map((line) => JSON.parse(line))).toEqual([
       { ...FIRST, type: "nodeStarted", node: "n1", name: "zy", size: 3, protocol: "graft" },
       { ...FIRST, type: "stateChange", node: "n1", from: "follower", to: "leader", term: 3, cause: "electionWon" },
       { ...FIRST, type: "leaderChange", node: "n1", term: 3 },
@@ -138,72 +138,77 @@ describe("graft-node", () => {
   });
 
   test("ends with 1 where its node stops by itself", async () => {
-    const world = new FakeEnvironment(...GOOD);
-    const ending = runNodeCommand(world);
+    const environment = new FakeEnvironment(...GOOD);
+    const ending = runNodeCommand(environment);
     await turn();
-    world.node.tell("stopped", { error: new GraftError("STORAGE_FAILED", "m", { reason: "EIO" }) });
+    environment.node.emit("stopped", { error: new GraftError("STORAGE_FAILED", "m", { reason: "EIO" }) });
     expect(await ending).toBe(1);
   });
 
-  test("goes on where a disk has no room for its lines, and writes them again once there is", async () => {
-    const world = new FakeEnvironment(...GOOD);
-    const exitCode = await run(world, (node) => {
+  test("goes on where a disk has no space for its lines, and writes them again once there is", async () => {
+    const environment = new FakeEnvironment(...GOOD);
+    const exitCode = await run(environment, (node) => {
       const full = Object.assign(new Error("no space"), { code: "ENOSPC" });
-      for (const _ of [1, 2]) world.stdout.emit("error", full);
+      for (const _ of [1, 2]) environment.stdout.emit("error", full);
       expect(node.closed).toBe(0);
-      world.stdout.text = "half a li";
+      environment.stdout.text = "half a li";
       act(node);
     });
     expect(exitCode).toBe(0);
-    expect(world.stdout.lines.slice(0, 2)).toEqual(["half a li", expect.stringContaining("n1 follower → leader")]);
-    expect(world.stderr.lines).toEqual([expect.stringContaining("no space. The node keeps running")]);
+    expect(environment.stdout.lines.slice(0, 2)).toEqual([
+      "half a li",
+      expect.stringContaining("n1 follower → leader"),
+    ]);
+    expect(environment.stderr.lines).toEqual([expect.stringContaining("no space. The node keeps running")]);
   });
 
-  const unheard = (world: FakeEnvironment) =>
-    world.stdout.emit("error", Object.assign(new Error("EPIPE"), { code: "EPIPE" }));
+  const unheard = (environment: FakeEnvironment) =>
+    environment.stdout.emit("error", Object.assign(new Error("EPIPE"), { code: "EPIPE" }));
 
   test("ends where nobody reads its lines any more, and has failed then, so that it is started again", async () => {
-    const world = new FakeEnvironment(...GOOD);
-    const ending = runNodeCommand(world);
+    const environment = new FakeEnvironment(...GOOD);
+    const ending = runNodeCommand(environment);
     await turn();
-    unheard(world);
+    unheard(environment);
     expect(await ending).toBe(1);
-    expect(world.node.closed).toBe(1);
-    expect(world.stderr.lines).toEqual(["graft-node: the output has no reader any more, so the node has stopped."]);
+    expect(environment.node.closed).toBe(1);
+    expect(environment.stderr.lines).toEqual([
+      "graft-node: the output has no reader any more, so the node has stopped.",
+    ]);
   });
 
   test("has not failed where one Ctrl-C ends it and its reader, in whichever order it hears of them", async () => {
     for (const isFirst of [true, false]) {
-      const world = new FakeEnvironment(...GOOD);
-      const ending = runNodeCommand(world);
+      const environment = new FakeEnvironment(...GOOD);
+      const ending = runNodeCommand(environment);
       await turn();
-      if (isFirst) unheard(world);
-      world.interrupt();
-      if (!isFirst) unheard(world);
+      if (isFirst) unheard(environment);
+      environment.interrupt();
+      if (!isFirst) unheard(environment);
       expect(await ending).toBe(0);
-      expect(world.stderr.text).toBe("");
+      expect(environment.stderr.text).toBe("");
     }
   });
 
   test("has failed too where its reader goes away before there is a cluster", async () => {
-    const world = new FakeEnvironment("--data", "d/n1");
-    world.waits = [{ type: "members", known: ["n1"], size: 3 }];
-    const ending = runNodeCommand(world);
+    const environment = new FakeEnvironment("--data", "d/n1");
+    environment.waits = [{ type: "members", known: ["n1"], size: 3 }];
+    const ending = runNodeCommand(environment);
     await turn();
-    unheard(world);
+    unheard(environment);
     expect(await ending).toBe(1);
   });
 
   test("is stopped at once by a second Ctrl-C, where its end takes long", async () => {
-    const world = new FakeEnvironment(...GOOD, "--json");
-    world.node.close = () => new Promise(() => undefined);
-    const ending = runNodeCommand(world);
+    const environment = new FakeEnvironment(...GOOD, "--json");
+    environment.node.close = () => new Promise(() => undefined);
+    const ending = runNodeCommand(environment);
     await turn();
-    world.interrupt();
-    world.elapsedMs = 2500;
-    world.interrupt();
+    environment.interrupt();
+    environment.elapsedMs = 2500;
+    environment.interrupt();
     expect(await ending).toBe(130);
-    expect(JSON.parse(world.stdout.lines.at(-1) ?? "")).toMatchObject({
+    expect(JSON.parse(environment.stdout.lines.at(-1) ?? "")).toMatchObject({
       type: "nodeStopped",
       node: "n1",
       killed: true,
@@ -214,11 +219,11 @@ describe("graft-node", () => {
     [new GraftError("NATS_UNREACHABLE", "m", { servers: "nats://h:1" }), 1, "no NATS server answers at nats://h:1"],
     [new GraftError("INVALID_OPTION", "m", { option: "id", value: "x", allowed: "y" }), 2, "id"],
   ])("tells why it could not start: %s", async (failure, code, text) => {
-    const world = new FakeEnvironment(...GOOD, "--json");
-    world.failure = failure;
-    expect(await runNodeCommand(world)).toBe(code);
-    expect(world.stderr.text).toContain(text);
-    expect(JSON.parse(world.stdout.lines.at(-1) ?? "")).toMatchObject({ type: "error", code: failure.code });
+    const environment = new FakeEnvironment(...GOOD, "--json");
+    environment.failure = failure;
+    expect(await runNodeCommand(environment)).toBe(code);
+    expect(environment.stderr.text).toContain(text);
+    expect(JSON.parse(environment.stdout.lines.at(-1) ?? "")).toMatchObject({ type: "error", code: failure.code });
   });
 
   test.each([
@@ -232,10 +237,10 @@ describe("graft-node", () => {
     [[...GOOD, "--broker", "embedded"], "there is no option --broker"],
     [[...GOOD, "--heartbeat", "400"], "--heartbeat 400 is too slow"],
   ])("of %j says what is wrong, and where to read more", async (args, text) => {
-    const world = new FakeEnvironment(...args);
-    expect(await runNodeCommand(world)).toBe(2);
-    expect(world.stderr.text).toContain(text);
-    expect(world.stderr.text).toContain("See graft-node --help.");
+    const environment = new FakeEnvironment(...args);
+    expect(await runNodeCommand(environment)).toBe(2);
+    expect(environment.stderr.text).toContain(text);
+    expect(environment.stderr.text).toContain("See graft-node --help.");
   });
 
   const WAITS: readonly FormationWait[] = [
@@ -280,20 +285,20 @@ describe("graft-node", () => {
       ],
     ],
   ])("says on whom it waits before there is a cluster, and is given up by Ctrl-C (%s)", async (language, texts) => {
-    const world = new FakeEnvironment("--data", "d/n1", "--lang", language);
-    world.waits = WAITS;
-    expect(await run(world)).toBe(0);
-    expect(world.node.closed).toBe(0);
-    expect(world.settings?.raft).toMatchObject({ join: false, record: false, snapshotEvery: 100_000 });
-    for (const [at, text] of texts.entries()) expect(world.stdout.lines[at]).toMatch(text);
-    expect(world.stdout.lines).toHaveLength(WAITS.length + 1);
+    const environment = new FakeEnvironment("--data", "d/n1", "--lang", language);
+    environment.waits = WAITS;
+    expect(await run(environment)).toBe(0);
+    expect(environment.node.closed).toBe(0);
+    expect(environment.settings?.raft).toMatchObject({ join: false, record: false, snapshotEvery: 100_000 });
+    for (const [at, text] of texts.entries()) expect(environment.stdout.lines[at]).toMatch(text);
+    expect(environment.stdout.lines).toHaveLength(WAITS.length + 1);
   });
 
   test("tells the same as JSON", async () => {
-    const world = new FakeEnvironment("--data", "d/n1", "--json");
-    world.waits = WAITS;
-    expect(await run(world)).toBe(0);
-    expect(world.stdout.lines.map((line) => JSON.parse(line))).toEqual([
+    const environment = new FakeEnvironment("--data", "d/n1", "--json");
+    environment.waits = WAITS;
+    expect(await run(environment)).toBe(0);
+    expect(environment.stdout.lines.map((line) => JSON.parse(line))).toEqual([
       ...WAITS.map(({ type, ...values }) => ({ ...FIRST, type: "waiting", for: type, ...values })),
       { ...FIRST, type: "nodeStopped", node: null, term: 0, failed: false },
     ]);
@@ -328,17 +333,17 @@ describe("graft-node", () => {
   });
 
   test("says at once who leads, where that is known when the node has started", async () => {
-    const world = new FakeEnvironment("--data", "d", "--join");
-    world.node.leader = "n2";
-    expect(await run(world)).toBe(0);
-    expect(world.settings?.raft).toMatchObject({ join: true });
-    expect(world.stdout.lines[1]).toContain("n2 leads term 3");
+    const environment = new FakeEnvironment("--data", "d", "--join");
+    environment.node.leader = "n2";
+    expect(await run(environment)).toBe(0);
+    expect(environment.settings?.raft).toMatchObject({ join: true });
+    expect(environment.stdout.lines[1]).toContain("n2 leads term 3");
   });
 
   test.each(["en", "zh"])("lists every option in its help in %s", async (language) => {
-    const world = new FakeEnvironment("--help", "--lang", language);
-    expect(await runNodeCommand(world)).toBe(0);
-    for (const { name } of NODE_FLAGS) expect(world.stdout.text).toMatch(new RegExp(`--${name}(?![a-z-])`));
-    expect(world.stdout.text).not.toMatch(/\{|help\./);
+    const environment = new FakeEnvironment("--help", "--lang", language);
+    expect(await runNodeCommand(environment)).toBe(0);
+    for (const { name } of NODE_FLAGS) expect(environment.stdout.text).toMatch(new RegExp(`--${name}(?![a-z-])`));
+    expect(environment.stdout.text).not.toMatch(/\{|help\./);
   });
 });

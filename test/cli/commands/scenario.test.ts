@@ -14,7 +14,7 @@ const FILES: Readonly<Record<string, string>> = {
 
 type Options = Parameters<Parameters<typeof runScenarioCommand>[0]["play"]>[1];
 
-function world(args: readonly string[], failure: ScenarioVerdict["failure"] = null, isTTY = false) {
+function setup(args: readonly string[], failure: ScenarioVerdict["failure"] = null, isTTY = false) {
   const out: string[] = [];
   const errors: string[] = [];
   const written = new Map<string, string>();
@@ -42,7 +42,7 @@ const FAILURE = { line: 4, text: "crash leader", atMs: 1_000, type: "nobody", no
 
 describe("npm run simulate -- --scenario", () => {
   test("plays a file, and says that it passed", async () => {
-    const { run, out, errors, played } = world(["--scenario", "good.scenario", "--seed", "7"]);
+    const { run, out, errors, played } = setup(["--scenario", "good.scenario", "--seed", "7"]);
     expect(await run()).toBe(0);
     expect(out.join("")).toBe("good.scenario: passed; 2 statements, 1.2 s of virtual time\n");
     expect(errors).toEqual([]);
@@ -53,13 +53,13 @@ describe("npm run simulate -- --scenario", () => {
     ["--scenario", "--help"],
     ["--scenario", "good.scenario", "--help"],
   ])("%s %s asks for help", async (...args) => {
-    const { run, out, played } = world(args);
+    const { run, out, played } = setup(args);
     expect([await run(), played]).toEqual([0, []]);
     expect(out.join("")).toContain("--trace");
   });
 
   test("fails with 1, the line, and how to see all of it", async () => {
-    const { run, errors } = world(["--scenario=good.scenario"], FAILURE);
+    const { run, errors } = setup(["--scenario=good.scenario"], FAILURE);
     expect(await run()).toBe(1);
     expect(errors.join("")).toBe(
       "good.scenario:4: failed after 1.000 s: crash leader\n  There is no leader now.\n" +
@@ -68,7 +68,7 @@ describe("npm run simulate -- --scenario", () => {
   });
 
   test("fails with 2 where a file is not understood, and plays none", async () => {
-    const { run, errors, played } = world(["--scenario", "good.scenario", "--scenario", "bad.scenario"]);
+    const { run, errors, played } = setup(["--scenario", "good.scenario", "--scenario", "bad.scenario"]);
     expect(await run()).toBe(2);
     expect(errors.join("")).toMatch(/^bad\.scenario:2:1: expected a statement/);
     expect(played).toEqual([]);
@@ -88,14 +88,14 @@ describe("npm run simulate -- --scenario", () => {
     [["--scenario", "good.scenario", "--seed"], /--seed needs a value/],
     [["--scenario", "good.scenario", "--scenario", "good.scenario", "--trace", "t"], /one scenario/],
   ])("refuses %s", async (args, message) => {
-    const { run, errors, played } = world(args);
+    const { run, errors, played } = setup(args);
     expect(await run()).toBe(2);
     expect(errors.join("")).toMatch(message);
     expect(played).toEqual([]);
   });
 
   test("tells a line of JSON a scenario, and a summary", async () => {
-    const { run, out } = world(["--scenario", "good.scenario", "--scenario", "good.scenario", "--json"], FAILURE);
+    const { run, out } = setup(["--scenario", "good.scenario", "--scenario", "good.scenario", "--json"], FAILURE);
     expect(await run()).toBe(1);
     const [first, , summary] = out.map((line): unknown => JSON.parse(line));
     expect(first).toEqual({
@@ -110,13 +110,13 @@ describe("npm run simulate -- --scenario", () => {
   });
 
   test("tells a line of JSON also of what it refuses", async () => {
-    const { run, out } = world(["--scenario", "good.scenario", "--seed", "x", "--json"]);
+    const { run, out } = setup(["--scenario", "good.scenario", "--seed", "x", "--json"]);
     expect(await run()).toBe(2);
     expect(JSON.parse(out.join(""))).toMatchObject({ error: { code: "INVALID_OPTION" } });
   });
 
   test("writes the trace, shows its progress on a terminal, and speaks Chinese", async () => {
-    const { run, out, errors, written } = world(
+    const { run, out, errors, written } = setup(
       ["--scenario", "good.scenario", "--trace", "t", "--lang", "zh"],
       null,
       true,
@@ -128,7 +128,7 @@ describe("npm run simulate -- --scenario", () => {
   });
 
   test("explains itself", async () => {
-    const { run, out } = world(["--scenario", "x", "--help"]);
+    const { run, out } = setup(["--scenario", "x", "--help"]);
     expect(await run()).toBe(0);
     expect(out.join("")).toMatch(/--scenario FILE .*\n(.*\n)*Exit codes: 0/);
   });

@@ -102,13 +102,13 @@ describe("the live view", () => {
   });
 
   test("asks a hung node only once", async () => {
-    let asked = 0;
+    let requested = 0;
     fake.cluster.node("n3").report = () => {
-      asked += 1;
+      requested += 1;
       return new Promise(() => {});
     };
     await fake.advance(10 * POLL_PERIOD_MS);
-    expect(asked).toBe(1);
+    expect(requested).toBe(1);
   });
 
   test("shows a node that is down, also where nobody told, and that it is back", async () => {

@@ -231,10 +231,10 @@ describe("what comes of a command", () => {
   test.each([
     ["an operating error", new GraftError("CHANGE_UNDER_WAY", "no"), "a membership or leader change"],
     ["a failure that nobody foresaw", new TypeError("boom"), "unexpected failure: boom"],
-  ])("%s is an answer, and ends nothing", async (_, error, said) => {
+  ])("%s is an answer, and ends nothing", async (_, error, expected) => {
     fake.cluster.add = () => Promise.reject(error);
     await type("add", ENTER);
-    expect(above()).toContain(said);
+    expect(above()).toContain(expected);
     await type("heal", ENTER);
     expect(above()).toContain("no fault is active");
     expect(fake.cluster.calls).toEqual([]);

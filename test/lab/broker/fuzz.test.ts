@@ -5,13 +5,13 @@ import { startBroker } from "../../../src/lab/broker/server.ts";
 import { CONNECT, RawClient } from "../../conformance/raw-client.ts";
 import { randomOf } from "../../conformance/rng.ts";
 import { repeats } from "../../support/repeats.ts";
-import { hearMangled, mangled } from "./mangled.ts";
+import { mangled, parseMangled } from "./mangled.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
 const STREAMS = Number(process.env.FUZZ_STREAMS ?? repeats(4_000, 20_000));
 
 test(`${STREAMS} mangled streams are answered by their bytes alone, and leave nothing behind`, async () => {
-  const fuzzed = await hearMangled(STREAMS, randomOf(SEED), turn).catch((error: unknown) => {
+  const fuzzed = await parseMangled(STREAMS, randomOf(SEED), turn).catch((error: unknown) => {
     throw new Error(`FUZZ_SEED=${SEED}`, { cause: error });
   });
   const nothing = { subscriptions: 0, pendingBytes: 0 };
@@ -24,17 +24,17 @@ test(`${STREAMS} mangled streams are answered by their bytes alone, and leave no
 test("500 of them over real connections end no other connection, and the broker still serves", async () => {
   const broker = await startBroker({ lingerMs: 50 });
   const random = randomOf(SEED);
-  const witness = await RawClient.connect(broker.port);
-  await witness.exchange(`${CONNECT}SUB witness 1\r\n`);
+  const observer = await RawClient.connect(broker.port);
+  await observer.exchange(`${CONNECT}SUB observer 1\r\n`);
   for (let i = 0; i < 500; i++) {
     const client = await RawClient.connect(broker.port);
     client.socket.write(mangled(random));
     client.reset();
   }
   while (broker.stats().connections > 1) await turn();
-  await witness.exchange("PUB witness 2\r\nhi\r\n");
-  expect(witness.output).toContain("MSG witness 1 2\r\nhi\r\n");
+  await observer.exchange("PUB observer 2\r\nhi\r\n");
+  expect(observer.output).toContain("MSG observer 1 2\r\nhi\r\n");
   expect(broker.stats()).toMatchObject({ connections: 1, subscriptions: 1, heldBytes: 0, pendingBytes: 0 });
-  await witness.end();
+  await observer.end();
   await broker.close();
 });

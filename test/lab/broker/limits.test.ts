@@ -72,8 +72,8 @@ describe("a slow consumer", () => {
 
 describe("a client that is cut off", () => {
   test("in the middle of another's message is told of behind it", async () => {
-    const [slow, heard] = ["MSG slow 1 2000\r\n", "MSG x 1 5\r\n"];
-    const broker = await start({ pendingBytesTotalMax: slow.length + 2000 + 2 + heard.length - 1 });
+    const [slow, received] = ["MSG slow 1 2000\r\n", "MSG x 1 5\r\n"];
+    const broker = await start({ pendingBytesTotalMax: slow.length + 2000 + 2 + received.length - 1 });
     const [cutOff, listener, writer] = await Promise.all([1, 2, 3].map(() => RawClient.connect(broker.port)));
     if (cutOff === undefined || listener === undefined || writer === undefined) throw new Error("unreachable");
     await cutOff.exchange(`${connectLine({ name: "slow" })}SUB slow 1\r\n`);
@@ -88,12 +88,12 @@ describe("a client that is cut off", () => {
   test("for what it asks and never reads is a slow consumer too, and its end is told once", async () => {
     const limits = { payloadBytesMax: 500, controlLineBytesMax: 128, pendingBytesMax: 1024 };
     const broker = await start(limits);
-    const [watcher, asking] = [await RawClient.connect(broker.port), await RawClient.connect(broker.port)];
+    const [watcher, requester] = [await RawClient.connect(broker.port), await RawClient.connect(broker.port)];
     await watcher.exchange(`${CONNECT}SUB graft.disconnect 1\r\n`);
-    await asking.exchange(CONNECT);
+    await requester.exchange(CONNECT);
     // 170 answers fit; the words for what comes behind them do not.
-    asking.send(`${"PING\r\n".repeat(170)}nonsense`);
-    await asking.untilClosed();
+    requester.send(`${"PING\r\n".repeat(170)}nonsense`);
+    await requester.untilClosed();
     expect(broker.stats()).toMatchObject({ slowConsumers: 1, connections: 1 });
     await watcher.exchange("");
     expect(watcher.output.split("MSG graft.disconnect").length - 1).toBe(1);

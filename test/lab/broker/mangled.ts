@@ -1,7 +1,7 @@
 /**
  * Byte streams that nobody should send, handed to the broker's clients without a network between.
  *
- * Law: the seed decides everything. Each stream is heard twice, by two brokers: once in one packet, once in random pieces;
+ * Invariant: the seed decides everything. Each stream is heard twice, by two brokers: once in one packet, once in random chunks;
  * what is answered must be the same, since the protocol is made of bytes and knows no packets. When a stream is over, nothing
  * of it may be left in either.
  */
@@ -18,10 +18,10 @@ type Random = (bound: number) => number;
 
 /** A socket whose other side takes everything at once and remembers it. */
 class EagerSocket extends Socket {
-  said = "";
+  output = "";
 
   override write(chunk: Uint8Array | string, ...rest: readonly unknown[]): boolean {
-    this.said += typeof chunk === "string" ? chunk : Buffer.from(chunk).toString("latin1");
+    this.output += typeof chunk === "string" ? chunk : Buffer.from(chunk).toString("latin1");
     const done = rest.at(-1);
     if (typeof done === "function") done();
     return true;
@@ -43,7 +43,7 @@ class House implements ClientDeps {
   clientEnded(): void {}
 
   /** What is answered to a stream that comes in these packets; "|" marks the end of each connection. */
-  hear(packets: readonly Buffer[]): string {
+  handle(packets: readonly Buffer[]): string {
     const socket = new EagerSocket();
     const link: ClientSocket = new ClientSocket(socket, this.#turn, {
       onBytes: (packet) => client.take(packet),
@@ -63,7 +63,7 @@ class House implements ClientDeps {
     socket.emit("close", false);
     socket.destroy();
     if (client.heldBytes > 0) throw new Error(`${client.heldBytes} bytes are held for a client that has gone`);
-    return socket.said;
+    return socket.output;
   }
 
   /** What is left when nobody is connected. */
@@ -72,7 +72,9 @@ class House implements ClientDeps {
   }
 }
 
-const CONVERSATIONS = TRANSCRIPTS.filter(({ say }) => say.length < 2000).map(({ say }) => Buffer.from(say, "latin1"));
+const CONVERSATIONS = TRANSCRIPTS.filter(({ input }) => input.length < 2000).map(({ input }) =>
+  Buffer.from(input, "latin1"),
+);
 const WORDS = [
   "\r\n",
   "\n",
@@ -125,7 +127,7 @@ export function mangled(random: Random): Buffer {
   return bytes;
 }
 
-function inPieces(bytes: Buffer, random: Random): Buffer[] {
+function inChunks(bytes: Buffer, random: Random): Buffer[] {
   const cuts = Array.from({ length: 1 + random(6) }, () => random(bytes.length + 1)).sort((a, b) => a - b);
   return [0, ...cuts]
     .map((from, i) => bytes.subarray(from, cuts[i] ?? bytes.length))
@@ -140,12 +142,12 @@ export interface Fuzzed {
 }
 
 /** Throws at the first stream that is answered in two ways. `pause` is awaited now and then. */
-export async function hearMangled(streams: number, random: Random, pause: () => Promise<void>): Promise<Fuzzed> {
+export async function parseMangled(streams: number, random: Random, pause: () => Promise<void>): Promise<Fuzzed> {
   const [whole, cut] = [new House(), new House()];
   for (let i = 0; i < streams; i++) {
     const bytes = mangled(random);
-    const [said, again] = [whole.hear([bytes]), cut.hear(inPieces(bytes, random))];
-    if (said !== again) throw new Error(`stream ${i} in pieces is answered otherwise: ${bytes.toString("hex")}`);
+    const [output, again] = [whole.handle([bytes]), cut.handle(inChunks(bytes, random))];
+    if (output !== again) throw new Error(`stream ${i} in chunks is answered otherwise: ${bytes.toString("hex")}`);
     if (i % 500 === 499) await pause();
   }
   await pause();

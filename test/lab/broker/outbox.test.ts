@@ -4,18 +4,18 @@ import { Outbox } from "../../../src/lab/broker/outbox.ts";
 
 describe("the outbox", () => {
   test("gives back all that was added, in order and once, however it is taken", () => {
-    const piece = fc.oneof(
+    const segment = fc.oneof(
       fc.record({ text: fc.string({ unit: "binary-ascii", maxLength: 50 }) }),
       fc.record({ size: fc.constantFrom(0, 1, 100, 16_383, 16_384, 40_000) }),
       fc.constant("take" as const),
     );
     fc.assert(
-      fc.property(fc.array(piece, { maxLength: 40 }), (pieces) => {
+      fc.property(fc.array(segment, { maxLength: 40 }), (segments) => {
         const outbox = new Outbox();
         const expected: Buffer[] = [];
         const taken: Uint8Array[] = [];
         let waiting = 0;
-        for (const [i, each] of pieces.entries()) {
+        for (const [i, each] of segments.entries()) {
           if (each === "take") {
             taken.push(...outbox.take());
             waiting = 0;
@@ -35,7 +35,7 @@ describe("the outbox", () => {
     );
   });
 
-  test("joins small pieces, and copies them", () => {
+  test("joins small chunks, and copies them", () => {
     const outbox = new Outbox();
     const source = Buffer.from("hello");
     for (let i = 0; i < 100; i++) outbox.addBytes(source, 0, 5);

@@ -70,8 +70,8 @@ describe("cutting the bytes into packets changes nothing", () => {
 
   test("for every transcript, refusals included", () => {
     const limits = { payloadBytesMax: 1_048_576, controlLineBytesMax: 4096 };
-    for (const { name, say } of TRANSCRIPTS) {
-      const bytes = Buffer.from(say, "latin1");
+    for (const { name, input } of TRANSCRIPTS) {
+      const bytes = Buffer.from(input, "latin1");
       const whole = parsed([bytes], limits);
       expect(
         parsed(

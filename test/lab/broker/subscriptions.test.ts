@@ -15,7 +15,11 @@ function fits(pattern: string, subject: string): boolean {
 }
 
 /** A match as sorted text: lists are compared as sets, groups by their members. */
-const told = <S extends Pattern>(plain: readonly S[], queues: readonly (readonly S[])[], nameOf: (s: S) => string) => ({
+const reported = <S extends Pattern>(
+  plain: readonly S[],
+  queues: readonly (readonly S[])[],
+  nameOf: (s: S) => string,
+) => ({
   plain: plain.map(nameOf).sort(),
   queues: queues.map((members) => members.map(nameOf).sort().join()).sort(),
 });
@@ -49,12 +53,12 @@ test("matches as a comparison with every pattern does, while subscriptions come 
           const found = naive.filter((one) => fits(one.subject, each.subject));
           const groups = [...new Set(found.flatMap(({ queue }) => queue ?? []))];
           const match = table.match(each.subject);
-          const expected = told(
+          const expected = reported(
             found.filter(({ queue }) => queue === null),
             groups.map((group) => found.filter(({ queue }) => queue === group)),
             ({ name }) => name,
           );
-          expect(told(match.plain, match.queues, ({ name }) => name)).toEqual(expected);
+          expect(reported(match.plain, match.queues, ({ name }) => name)).toEqual(expected);
         }
         expect(table.size).toBe(naive.length);
         expect(table.cacheEntries).toBeLessThanOrEqual(cacheEntriesMax);

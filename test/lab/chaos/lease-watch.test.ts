@@ -4,12 +4,12 @@ import { LeaseWatch } from "../../../src/lab/chaos/lease-watch.ts";
 
 /** Says one after another what it holds, then the last for ever. */
 const holder = (id: string, ...answers: readonly boolean[]) => {
-  let asked = 0;
+  let requested = 0;
   return {
     id,
     isLeader() {
-      const answer = answers[Math.min(asked, answers.length - 1)] ?? false;
-      asked += 1;
+      const answer = answers[Math.min(requested, answers.length - 1)] ?? false;
+      requested += 1;
       return answer;
     },
   };

@@ -1,4 +1,4 @@
-/** What clients were told, judged as it goes. */
+/** What clients were told, checked as it goes. */
 import { describe, expect, test } from "vitest";
 import { historyLine } from "../../../src/lab/chaos/history-line.ts";
 import { lastValues } from "../../../src/lab/chaos/last-values.ts";
@@ -11,11 +11,11 @@ const get: Call = { type: "get" };
 const done = (revision: number): KvOutcome => ({ type: "done", revision });
 const read = (value: string | null, revision: number | null = null): KvOutcome => ({ type: "read", value, revision });
 
-function newBook() {
+function newHistory() {
   const found: string[] = [];
-  const told: KvOperation[] = [];
+  const reported: KvOperation[] = [];
   const clock = { nowMs: 0 };
-  const book = new OperationHistory({
+  const history = new OperationHistory({
     run: "r1",
     slots: 1,
     nowMs: () => {
@@ -23,76 +23,76 @@ function newBook() {
       return clock.nowMs;
     },
     report: (checker, what) => found.push(`${checker}: ${what.split("\n")[0]}`),
-    onOperation: (operation) => told.push(operation),
+    onOperation: (operation) => reported.push(operation),
   });
-  return { book, found, told, clock };
+  return { history, found, reported, clock };
 }
 
-/** Fills the key of the only slot, so that it is closed and judged. */
-function fill({ book }: ReturnType<typeof newBook>, last: string): string {
-  const key = book.key(0);
-  for (let at = 0; book.key(0) === key; at += 1) book.begin("c1", 0, put(`${last}-${at}`))(done(at + 1));
+/** Fills the key of the only slot, so that it is closed and checked. */
+function fill({ history }: ReturnType<typeof newHistory>, last: string): string {
+  const key = history.key(0);
+  for (let at = 0; history.key(0) === key; at += 1) history.begin("c1", 0, put(`${last}-${at}`))(done(at + 1));
   return key;
 }
 
-describe("a book of operations", () => {
+describe("a history of operations", () => {
   test("finds nothing in a history that a store could have", () => {
-    const { book, found } = newBook();
-    book.begin("c1", 0, put("a"))(done(1));
-    book.begin("c2", 0, get)(read("a", 1));
-    book.readBack("reader", book.key(0))(read("a", 1));
-    book.finish();
+    const { history, found } = newHistory();
+    history.begin("c1", 0, put("a"))(done(1));
+    history.begin("c2", 0, get)(read("a", 1));
+    history.readBack("reader", history.key(0))(read("a", 1));
+    history.finish();
     expect(found).toEqual([]);
   });
 
   test("tells of a read that no order explains", () => {
-    const { book, found } = newBook();
-    book.begin("c1", 0, put("a"))(done(1));
-    book.begin("c1", 0, put("b"))(done(2));
-    book.begin("c2", 0, get)(read("a", 1));
-    book.finish();
+    const { history, found } = newHistory();
+    history.begin("c1", 0, put("a"))(done(1));
+    history.begin("c1", 0, put("b"))(done(2));
+    history.begin("c2", 0, get)(read("a", 1));
+    history.finish();
     expect(found).toEqual(["linearizability: no order of the operations on chaos-r1-0.0 explains their results:"]);
   });
 
   test("tells of an acknowledged write that is not there in the end", () => {
-    const { book, found } = newBook();
-    book.begin("c1", 0, put("a"))(done(1));
-    book.readBack("reader", book.key(0))(read(null));
-    book.finish();
+    const { history, found } = newHistory();
+    history.begin("c1", 0, put("a"))(done(1));
+    history.readBack("reader", history.key(0))(read(null));
+    history.finish();
     expect(found).toEqual(["linearizability: no order of the operations on chaos-r1-0.0 explains their results:"]);
   });
 
-  test("closes a key after a while, judges it at once, and still knows what is to be read there", () => {
-    const made = newBook();
+  test("closes a key after a while, checks it at once, and still knows what is to be read there", () => {
+    const made = newHistory();
     const key = fill(made, "a");
-    expect(made.book.key(0)).not.toBe(key);
-    made.book.readBack("reader", key)(read("a-3", 4));
-    made.book.finish();
+    expect(made.history.key(0)).not.toBe(key);
+    made.history.readBack("reader", key)(read("a-3", 4));
+    made.history.finish();
     expect(made.found).toEqual([`acknowledged: ${key} is a-3 at the end, but should be a-199`]);
-    expect(made.book.keys).toEqual([key]);
+    expect(made.history.keys).toEqual([key]);
   });
 
   test("waits with a closed key until what is under way there has ended", () => {
-    const made = newBook();
-    const late = made.book.begin("c2", 0, put("late"));
+    const made = newHistory();
+    const late = made.history.begin("c2", 0, put("late"));
     const key = fill(made, "a");
-    made.book.begin("c3", 0, get)(read("x", 1));
+    made.history.begin("c3", 0, get)(read("x", 1));
     late({ type: "unknown" });
-    made.book.readBack("reader", key)(read("late", 999));
-    made.book.finish();
+    made.history.readBack("reader", key)(read("late", 999));
+    made.history.finish();
     expect(made.found).toEqual(["linearizability: no order of the operations on chaos-r1-0.1 explains their results:"]);
   });
 
   test("measures the longest time in which no write was acknowledged", () => {
-    const { book, clock } = newBook();
-    book.begin("c1", 0, put("a"))(done(1));
+    const { history, clock } = newHistory();
+    history.begin("c1", 0, put("a"))(done(1));
     clock.nowMs = 500;
-    book.begin("c1", 0, put("b"))(done(2));
-    expect(book.longestOutage.forMs).toBeGreaterThan(495);
-    expect(book.longestOutage.fromMs).toBeLessThan(10);
+    history.begin("c1", 0, put("b"))(done(2));
+    expect(history.longestOutage.forMs).toBeGreaterThan(495);
+    expect(history.longestOutage.fromMs).toBeLessThan(10);
     clock.nowMs = 2_000;
-    book.begin("c1", 0, get)(read("b", 2));
-    expect(book.longestOutage.forMs).toBeGreaterThan(1_495);
+    history.begin("c1", 0, get)(read("b", 2));
+    expect(history.longestOutage.forMs).toBeGreaterThan(1_495);
   });
 });
 

@@ -36,19 +36,20 @@ test.each<[string, (state: ServerState) => void]>([
   ],
   ["the members", (state) => state.log.configurations.push({ index: 2, configuration: configurationOfVoters([self]) })],
 ])("a change of %s is new, once", (_, change) => {
-  const looks = new LastChecked();
+  const lastChecked = new LastChecked();
   const state = fresh();
-  const look = (): boolean => looks.isNew({ instance: "n1#1", id: "n1", incarnation: "one", state });
-  expect([look(), look()]).toEqual([true, false]);
+  const isNew = (): boolean => lastChecked.isNew({ instance: "n1#1", id: "n1", incarnation: "one", state });
+  expect([isNew(), isNew()]).toEqual([true, false]);
   change(state);
-  expect([look(), look()]).toEqual([true, false]);
+  expect([isNew(), isNew()]).toEqual([true, false]);
 });
 
-test("another life is new", () => {
-  const looks = new LastChecked();
+test("another run is new", () => {
+  const lastChecked = new LastChecked();
   const state = fresh();
-  const look = (life: string): boolean => looks.isNew({ instance: life, id: "n1", incarnation: "one", state });
-  expect([look("n1#1"), look("n1#2"), look("n1#1")]).toEqual([true, true, false]);
+  const isNew = (instance: string): boolean =>
+    lastChecked.isNew({ instance: instance, id: "n1", incarnation: "one", state });
+  expect([isNew("n1#1"), isNew("n1#2"), isNew("n1#1")]).toEqual([true, true, false]);
 });
 
 test("another incarnation, or another id, is another member", () => {

@@ -5,15 +5,15 @@ import type { Call, KvOperation, KvOutcome } from "../../../src/lab/checkers/his
 import { linearizabilityViolation } from "../../../src/lab/checkers/linearizability.ts";
 import { operation as op } from "../scenario/operations.ts";
 
-type Told = KvOutcome;
+type Outcome = KvOutcome;
 
 const put = (value: string): Call => ({ type: "put", value });
 const cas = (expected: string | null, value: string): Call => ({ type: "cas", expected, value });
 const GET: Call = { type: "get" };
 const DELETE: Call = { type: "delete" };
-const done = (revision: number | null): Told => ({ type: "done", revision });
-const read = (value: string | null, revision: number | null): Told => ({ type: "read", value, revision });
-const UNKNOWN: Told = { type: "unknown" };
+const done = (revision: number | null): Outcome => ({ type: "done", revision });
+const read = (value: string | null, revision: number | null): Outcome => ({ type: "read", value, revision });
+const UNKNOWN: Outcome = { type: "unknown" };
 
 describe("good histories", () => {
   test.each<[string, KvOperation[]]>([
@@ -140,7 +140,7 @@ const histories = fc
       const revisionOf = (value: string | null): number | null => (value === null ? null : Number(value.slice(1)) + 1);
       const value = `v${at}`;
       const endMs = startMs + takesMs + 0.5;
-      const known = (outcome: Told): Told => (fate === "unknown" ? UNKNOWN : outcome);
+      const known = (outcome: Outcome): Outcome => (fate === "unknown" ? UNKNOWN : outcome);
       if (kind === "get") return op("c", startMs, endMs, GET, known(read(seen, revisionOf(seen))));
       if (kind === "put") return op("c", startMs, endMs, put(value), known(done(revisionOf(value))));
       if (kind === "delete") return op("c", startMs, endMs, DELETE, known(done(null)));

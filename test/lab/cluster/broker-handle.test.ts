@@ -18,11 +18,11 @@ function ownBroker() {
   const first = fakeBroker(4222);
   const started: number[] = [];
   const died: string[] = [];
-  let heard = (): void => undefined;
-  const next = (): Promise<void> => new Promise((resolve) => (heard = resolve));
+  let received = (): void => undefined;
+  const next = (): Promise<void> => new Promise((resolve) => (received = resolve));
   const start = async (port: number): Promise<RunningBroker> => {
     started.push(port);
-    heard();
+    received();
     return fakeBroker(port);
   };
   return { first, started, died, next, broker: new ManagedBroker(start, first, (reason) => died.push(reason)) };

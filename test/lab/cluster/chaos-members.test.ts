@@ -5,7 +5,7 @@ import type { Cluster } from "../../../src/lab/cluster/cluster.ts";
 
 /** A cluster that tells what it was asked for, whose lost disk is made up for once `replaceable` says so. */
 function bench() {
-  const asked: string[] = [];
+  const requested: string[] = [];
   const refused: string[] = [];
   const state = { isOver: false, replaceable: false, running: new Set(["n1", "n2", "n3"]) };
   const waits: (() => void)[] = [];
@@ -15,12 +15,12 @@ function bench() {
   } = {
     nodeIds: ["n1", "n2", "n3"],
     add: async () => {
-      asked.push("add");
+      requested.push("add");
       return "n4";
     },
-    remove: async (id) => void asked.push(`remove ${id}`),
+    remove: async (id) => void requested.push(`remove ${id}`),
     replace: async (id) => {
-      asked.push(`replace ${id}`);
+      requested.push(`replace ${id}`);
       if (!state.replaceable) throw new Error("not yet");
       state.running.add(id);
     },
@@ -49,33 +49,33 @@ function bench() {
     }
   };
   const lose = (id: string) => async () => {
-    asked.push(`wipe ${id}`);
+    requested.push(`wipe ${id}`);
     state.running.delete(id);
     return true;
   };
-  return { members, state, asked, refused, pass, lose };
+  return { members, state, requested, refused, pass, lose };
 }
 
 test("nobody comes or goes before a lost disk is made up for", async () => {
-  const { members, state, asked, pass, lose } = bench();
+  const { members, state, requested, pass, lose } = bench();
   state.replaceable = true;
   const wiped = members.wipe("n1", 100, lose("n1"));
   const left = members.leave("n2", 100);
   await pass(Promise.all([wiped, left]));
-  expect(asked).toEqual(["wipe n1", "replace n1", "remove n2", "add"]);
+  expect(requested).toEqual(["wipe n1", "replace n1", "remove n2", "add"]);
 });
 
 test("where chaos ends before it is, the seats are filled behind it, and no sooner", async () => {
-  const { members, state, asked, refused, pass, lose } = bench();
+  const { members, state, requested, refused, pass, lose } = bench();
   const left = members.leave("n2", 100);
   await new Promise((resolve) => setImmediate(resolve));
   const wiped = members.wipe("n1", 100, lose("n1"));
   await new Promise((resolve) => setImmediate(resolve));
   state.isOver = true;
   await pass(Promise.all([left, wiped]));
-  expect(asked).toEqual(["remove n2", "wipe n1", "replace n1"]);
+  expect(requested).toEqual(["remove n2", "wipe n1", "replace n1"]);
   expect(refused).toEqual([]);
   state.replaceable = true;
   await members.settle(performance.now() + 10_000);
-  expect(asked).toEqual(["remove n2", "wipe n1", "replace n1", "replace n1", "add"]);
+  expect(requested).toEqual(["remove n2", "wipe n1", "replace n1", "replace n1", "add"]);
 });

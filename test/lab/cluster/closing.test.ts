@@ -29,7 +29,7 @@ test("who has waited for a leader in vain is told of whole ms", async () => {
 test("a pause that is still on its way when the end begins holds nobody up", async () => {
   const node = { running: true, dismissals: 0, isFrozen: false };
   const nothing = async (): Promise<void> => undefined;
-  const desk = new FaultInjector({
+  const injector = new FaultInjector({
     ...{ nodeIds: ["n1"], isSigned: false, hasBroker: false },
     faultyNode: () => ({
       ...{ ...node, crash: nothing, close: nothing, restart: nothing, setFaults: nothing },
@@ -39,8 +39,8 @@ test("a pause that is still on its way when the end begins holds nobody up", asy
     ...{ faultyBroker: () => expect.fail("it has none"), loseDisk: nothing, replace: nothing, flipBit: nothing },
     ...{ onBegan: () => undefined, onEnded: () => undefined, onStaysDown: nothing, hasCaughtUp: async () => false },
   });
-  const pausing = desk.inject({ type: "pause", nodes: ["n1"], forMs: null }, { force: true });
-  desk.close();
+  const pausing = injector.inject({ type: "pause", nodes: ["n1"], forMs: null }, { force: true });
+  injector.close();
   await pausing;
   expect(node.isFrozen).toBe(false);
 });

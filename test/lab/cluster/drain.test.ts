@@ -16,19 +16,19 @@ async function settle(): Promise<void> {
 
 /** A node that holds a long lease. Each call of `work` is added to `calls`, and returns when the test says so. */
 function leader() {
-  const word = new LeaseCell(newLeaseBuffer(), CLOCKS);
-  const desk = new LeaseGuard("n1", word, DRAIN_MS);
+  const cell = new LeaseCell(newLeaseBuffer(), CLOCKS);
+  const guard = new LeaseGuard("n1", cell, DRAIN_MS);
   const setTerm = (term: number | null): void => {
-    word.write(
+    cell.write(
       term === null ? null : { fromMs: Date.now(), untilMs: Date.now() + 60_000, term, marginMs: 6 },
       Date.now,
     );
-    desk.poll();
+    guard.poll();
   };
   setTerm(1);
   const calls: (Lead & { finish(): void; fail(error: Error): void })[] = [];
   const work = (lead: Lead): Promise<void> => new Promise((finish, fail) => calls.push({ ...lead, finish, fail }));
-  return { desk, driver: word.work.forDriver(DRAIN_MS, () => desk.poll()), setTerm, calls, work };
+  return { guard, driver: cell.work.forDriver(DRAIN_MS, () => guard.poll()), setTerm, calls, work };
 }
 
 function watch(promise: Promise<unknown>): { outcome: unknown } {
@@ -41,9 +41,9 @@ function watch(promise: Promise<unknown>): { outcome: unknown } {
 }
 
 test("work does not start if the lease has ended since it was granted", async () => {
-  const { desk, setTerm, calls, work } = leader();
+  const { guard, setTerm, calls, work } = leader();
   setTerm(null);
-  void desk.lead(work);
+  void guard.lead(work);
   await settle();
   setTerm(1);
   setTerm(null);
@@ -53,12 +53,12 @@ test("work does not start if the lease has ended since it was granted", async ()
 
 describe("a drain by the driver", () => {
   test("aborts `signal`, and `lost` only when the lease ends", async () => {
-    const { desk, driver, setTerm, calls, work } = leader();
-    void desk.lead(work);
+    const { guard, driver, setTerm, calls, work } = leader();
+    void guard.lead(work);
     await settle();
     driver.setDraining(true);
     expect(calls[0]?.signal.reason).toMatchObject({ code: "LEAD_LOST", values: { reason: "handover" } });
-    expect([calls[0]?.lost.aborted, desk.isLeader(), driver.isAwaited()]).toEqual([false, true, true]);
+    expect([calls[0]?.lost.aborted, guard.isLeader(), driver.isAwaited()]).toEqual([false, true, true]);
     await vi.advanceTimersByTimeAsync(60_000);
     expect(calls[0]?.lost.reason).toMatchObject({ code: "LEAD_LOST" });
     setTerm(null);
@@ -68,9 +68,9 @@ describe("a drain by the driver", () => {
   });
 
   test("keeps work from starting until it ends, even work that was just granted the lease", async () => {
-    const { desk, driver, setTerm, calls, work } = leader();
+    const { guard, driver, setTerm, calls, work } = leader();
     setTerm(null);
-    void desk.lead(work);
+    void guard.lead(work);
     await settle();
     setTerm(1);
     driver.setDraining(true);
@@ -82,11 +82,11 @@ describe("a drain by the driver", () => {
   });
 
   test("does not wait for work that asks for the hand-over, until that has failed", async () => {
-    const { desk, driver, work } = leader();
+    const { guard, driver, work } = leader();
     let isAwaitedDuring = true;
-    void desk.lead(async (lead) => {
+    void guard.lead(async (lead) => {
       await Promise.resolve();
-      await desk.exemptingCaller(async () => {
+      await guard.exemptingCaller(async () => {
         isAwaitedDuring = driver.isAwaited();
       });
       await work(lead);
@@ -98,10 +98,10 @@ describe("a drain by the driver", () => {
 
 describe("the drain before a stop", () => {
   test("waits for all work but the caller's", async () => {
-    const { desk, calls, work } = leader();
-    void desk.lead(work);
+    const { guard, calls, work } = leader();
+    void guard.lead(work);
     await settle();
-    const closing = watch(desk.lead(() => desk.drain()));
+    const closing = watch(guard.lead(() => guard.drain()));
     await settle();
     expect([closing.outcome, calls[0]?.signal.aborted]).toEqual(["pending", true]);
     calls[0]?.finish();
@@ -110,24 +110,24 @@ describe("the drain before a stop", () => {
   });
 
   test("gives up after drainMs, and a later step of the stop does not wait for that work again", async () => {
-    const { desk, driver, work } = leader();
-    void desk.lead(work);
+    const { guard, driver, work } = leader();
+    void guard.lead(work);
     await settle();
-    const drained = watch(desk.drain());
+    const drained = watch(guard.drain());
     await vi.advanceTimersByTimeAsync(DRAIN_MS - 1);
     expect(drained.outcome).toBe("pending");
     await vi.advanceTimersByTimeAsync(1);
     // The driver's own drain still sees the work, and logs that it is overdue.
     expect([drained.outcome, driver.isAwaited()]).toEqual(["resolved", true]);
-    await desk.drain();
+    await guard.drain();
     expect(driver.isAwaited()).toBe(false);
   });
 });
 
 describe("run", () => {
   test("calls the work again after it returns and after each loss, and ignores errors that follow an abort", async () => {
-    const { desk, setTerm, calls, work } = leader();
-    const running = watch(desk.run(work));
+    const { guard, setTerm, calls, work } = leader();
+    const running = watch(guard.run(work));
     await settle();
     calls[0]?.finish();
     await settle();
@@ -140,16 +140,16 @@ describe("run", () => {
   });
 
   test("rejects with an error that the work throws by itself", async () => {
-    const { desk } = leader();
-    await expect(desk.run(() => Promise.reject(new Error("mine")))).rejects.toThrow("mine");
+    const { guard } = leader();
+    await expect(guard.run(() => Promise.reject(new Error("mine")))).rejects.toThrow("mine");
   });
 
   test.each(["returns", "is overdue"])(
     "aborts the work with its signal, and resolves when the work %s",
     async (how) => {
-      const { desk, calls, work } = leader();
+      const { guard, calls, work } = leader();
       const caller = new AbortController();
-      const running = watch(desk.run(work, { signal: caller.signal }));
+      const running = watch(guard.run(work, { signal: caller.signal }));
       await settle();
       caller.abort("enough");
       await settle();
@@ -162,23 +162,23 @@ describe("run", () => {
   );
 
   test("resolves only when a closing node has stopped", async () => {
-    const { desk, calls, work } = leader();
-    const running = watch(desk.run(work));
+    const { guard, calls, work } = leader();
+    const running = watch(guard.run(work));
     await settle();
-    void desk.drain();
+    void guard.drain();
     calls[0]?.finish();
     await settle();
     expect([running.outcome, calls.length]).toEqual(["pending", 1]);
-    desk.close();
+    guard.close();
     await settle();
     expect(running.outcome).toBe("resolved");
   });
 
   test("rejects with the error that stopped the node", async () => {
-    const { desk, setTerm, work } = leader();
+    const { guard, setTerm, work } = leader();
     setTerm(null);
-    const running = desk.run(work);
-    desk.close(new GraftError("STORAGE_FAILED", "EIO"));
+    const running = guard.run(work);
+    guard.close(new GraftError("STORAGE_FAILED", "EIO"));
     await expect(running).rejects.toMatchObject({ code: "STORAGE_FAILED" });
   });
 });

@@ -10,10 +10,10 @@ afterEach(() => {
 });
 
 /** Promises have settled. */
-const heard = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const received = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 function watch() {
-  const told: string[] = [];
+  const reported: string[] = [];
   let answer = (): void => undefined;
   const node = {
     id: "n1",
@@ -27,49 +27,49 @@ function watch() {
     ),
   };
   const hangs = new HangWatch(2_000, () => [node], {
-    onHung: (id, silentMs) => told.push(`${id} hangs for ${silentMs}`),
-    onAnswers: (id, hungMs) => told.push(`${id} answers after ${hungMs}`),
+    onHung: (id, silentMs) => reported.push(`${id} hangs for ${silentMs}`),
+    onAnswers: (id, hungMs) => reported.push(`${id} answers after ${hungMs}`),
   });
   const rests = (times: number): void => {
-    for (let look = 0; look < times; look += 1) {
+    for (let check = 0; check < times; check += 1) {
       node.idleMs += 400;
       vi.advanceTimersByTime(500);
     }
   };
-  return { node, hangs, told, rests, answer: () => answer() };
+  return { node, hangs, reported, rests, answer: () => answer() };
 }
 
 test("a node whose thread has waited for something to do is not woken up by a question", () => {
-  const { node, hangs, told, rests } = watch();
+  const { node, hangs, reported, rests } = watch();
   rests(100);
   expect(node.report).not.toHaveBeenCalled();
-  expect(told).toEqual([]);
+  expect(reported).toEqual([]);
   hangs.close();
 });
 
 test("one that has not is asked once, is hung if it does not answer, and well again when it does", async () => {
-  const { node, hangs, told, rests, answer } = watch();
+  const { node, hangs, reported, rests, answer } = watch();
   rests(3);
   vi.advanceTimersByTime(1_500);
   expect([node.report.mock.calls.length, hangs.isHung("n1")]).toEqual([1, false]);
   vi.advanceTimersByTime(500);
-  expect([told, hangs.isHung("n1")]).toEqual([["n1 hangs for 2000"], true]);
+  expect([reported, hangs.isHung("n1")]).toEqual([["n1 hangs for 2000"], true]);
   vi.advanceTimersByTime(1_000);
   answer();
-  await heard();
-  expect([told[1], node.report.mock.calls.length]).toEqual(["n1 answers after 3000", 1]);
+  await received();
+  expect([reported[1], node.report.mock.calls.length]).toEqual(["n1 answers after 3000", 1]);
   hangs.close();
 });
 
 test("one that is busy but answers does not hang", async () => {
-  const { node, hangs, told, rests, answer } = watch();
+  const { node, hangs, reported, rests, answer } = watch();
   rests(1);
-  for (let look = 0; look < 20; look += 1) {
+  for (let check = 0; check < 20; check += 1) {
     vi.advanceTimersByTime(700);
     answer();
-    await heard();
+    await received();
   }
   expect(node.report.mock.calls.length).toBeGreaterThan(5);
-  expect(told).toEqual([]);
+  expect(reported).toEqual([]);
   hangs.close();
 });

@@ -96,7 +96,7 @@ describe("a change of members", () => {
 
 describe("what a new member has to know", () => {
   const formation: Formation = { clusterId: "c", configuration: configurationOfVoters([]) };
-  const telling = (...answers: readonly (() => Promise<Formation>)[]): Leaders => {
+  const responding = (...answers: readonly (() => Promise<Formation>)[]): Leaders => {
     const left = [...answers];
     const { waitForLeader, node } = leaders([]);
     return {
@@ -109,7 +109,7 @@ describe("what a new member has to know", () => {
     const gone = () => Promise.reject(new GraftError("NODE_STOPPED", "gone"));
     expect(
       await formationByLeader(
-        telling(gone, async () => formation),
+        responding(gone, async () => formation),
         10_000,
       ),
     ).toBe(formation);
@@ -117,6 +117,6 @@ describe("what a new member has to know", () => {
 
   test("is not waited for longer than for a leader, where that hangs", async () => {
     const hangs = (): Promise<Formation> => new Promise(() => {});
-    await expect(formationByLeader(telling(hangs), 20)).rejects.toMatchObject({ code: "TIMED_OUT" });
+    await expect(formationByLeader(responding(hangs), 20)).rejects.toMatchObject({ code: "TIMED_OUT" });
   });
 });

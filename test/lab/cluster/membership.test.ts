@@ -24,7 +24,7 @@ function changing(changeMembers: Changes) {
   );
   for (const id of ["n1", "n2", "n3"]) nodes.spawn(id);
   const leaders = { waitForLeader: () => Promise.resolve("n2"), node: () => ({ changeMembers }) } as unknown as Leaders;
-  const told: ClusterEvent[] = [];
+  const reported: ClusterEvent[] = [];
   const copies = new LogCopies();
   const membership = new MembershipManager({
     nodes,
@@ -38,17 +38,17 @@ function changing(changeMembers: Changes) {
       nodeVotes: (id) => copies.whole(id),
       nodeIsGone: () => undefined,
     },
-    emit: (event) => told.push(event),
+    emit: (event) => reported.push(event),
     ending: new AbortController().signal,
   });
-  return { nodes, membership, told, copies };
+  return { nodes, membership, reported, copies };
 }
 
 test("a node whose earlier removal ended in doubt, and was done after all, is let go of when it is removed again", async () => {
-  const { nodes, membership, told } = refusing("UNKNOWN_NODE");
+  const { nodes, membership, reported } = refusing("UNKNOWN_NODE");
   await membership.remove("n1");
   expect(nodes.ids).toEqual(["n2", "n3"]);
-  expect(told).toEqual([{ type: "nodeRemoved", node: "n1" }]);
+  expect(reported).toEqual([{ type: "nodeRemoved", node: "n1" }]);
 });
 
 test("a node that may not be removed stays", async () => {
@@ -97,7 +97,7 @@ const strayed = (id: string) => ({ id, incarnation: `new disk of ${id}` });
 
 test("a member that came back with an empty folder is admitted after the change that was under way, and has no copy before", async () => {
   let isFirst = true;
-  const { membership, told, copies } = changing(async () => {
+  const { membership, reported, copies } = changing(async () => {
     expect(copies.isWhole("n3")).toBe(false);
     if (isFirst) {
       isFirst = false;
@@ -105,13 +105,13 @@ test("a member that came back with an empty folder is admitted after the change 
     }
   });
   await membership.readmit([strayed("n3")]);
-  expect(told).toEqual([{ type: "nodeReadmitted", node: "n3", error: null }]);
+  expect(reported).toEqual([{ type: "nodeReadmitted", node: "n3", error: null }]);
   expect(copies.isWhole("n3")).toBe(true);
 });
 
 test("a member that came back with an empty folder, and was removed before its turn came, is not admitted", async () => {
   const changed: MemberChange[] = [];
-  const { nodes, membership, told } = changing(async (change) => {
+  const { nodes, membership, reported } = changing(async (change) => {
     changed.push(change);
     if (change.type === "add") await membership.remove("n3");
   });
@@ -121,7 +121,7 @@ test("a member that came back with an empty folder, and was removed before its t
     { type: "add", member: strayed("n1") },
     { type: "remove", id: "n3" },
   ]);
-  expect(told.map(({ type }) => type)).toEqual(["nodeRemoved", "nodeReadmitted"]);
+  expect(reported.map(({ type }) => type)).toEqual(["nodeRemoved", "nodeReadmitted"]);
 });
 
 test("a node that is being removed cannot be replaced meanwhile: it would be a member whom nobody runs", async () => {

@@ -161,7 +161,7 @@ describe("an option that is refused is named, with its value and what is allowed
   });
 });
 
-test("a name is taken exactly when it is 1 to 64 of the characters that a NATS subject has room for", () => {
+test("a name is taken exactly when it is 1 to 64 of the characters that a NATS subject has space for", () => {
   fc.assert(
     fc.property(fc.string({ maxLength: 70, unit: fc.constantFrom(..."aZ09_-.*> ") }), (name) => {
       const fits = name.length >= 1 && name.length <= 64 && [...name].every((char) => "aZ09_-".includes(char));

@@ -127,8 +127,8 @@ test("a worker that hangs and is crashed does not answer: it has stopped, and is
     );
   await cluster.node(hung).crash();
   await restarted;
-  const told = sabotage.events.filter((event) => "node" in event && event.node === hung).map(({ type }) => type);
-  expect(told.slice(told.lastIndexOf("nodeHung")).filter((type) => type !== "stateChange")).toEqual([
+  const emitted = sabotage.events.filter((event) => "node" in event && event.node === hung).map(({ type }) => type);
+  expect(emitted.slice(emitted.lastIndexOf("nodeHung")).filter((type) => type !== "stateChange")).toEqual([
     "nodeHung",
     "nodeStopped",
     "nodeStarted",

@@ -20,17 +20,17 @@ function revived(max: number, tries: readonly (ErrorCode | null)[]): Promise<Clu
         resolve("runs");
       },
     };
-    const warden = new WorkerMonitor({ restart: { max, withinMs: 60_000 }, hungAfterMs: 60_000 }, () => ward, resolve);
-    onTestFinished(() => warden.close());
-    warden.ended("n1", null, { how: "died", atMs: 0 });
+    const monitor = new WorkerMonitor({ restart: { max, withinMs: 60_000 }, hungAfterMs: 60_000 }, () => ward, resolve);
+    onTestFinished(() => monitor.close());
+    monitor.ended("n1", null, { how: "died", atMs: 0 });
   });
 }
 
 const givenUp = (code: ErrorCode) => ({ type: "nodeGivenUp", node: "n1", error: { code } });
 
 /** As above; somebody asks for its end when it is started for the `at`th time. Resolves once it is surely left alone. */
-async function dismissed(at: number): Promise<{ readonly tries: number; readonly told: readonly ClusterEvent[] }> {
-  const told: ClusterEvent[] = [];
+async function dismissed(at: number): Promise<{ readonly tries: number; readonly reported: readonly ClusterEvent[] }> {
+  const reported: ClusterEvent[] = [];
   const ward = {
     ...{ id: "n1", running: false, isDismissed: at === 0, idleMs: 0 },
     report: () => Promise.reject(new Error("not asked for")),
@@ -41,22 +41,22 @@ async function dismissed(at: number): Promise<{ readonly tries: number; readonly
       throw new GraftError("NODE_STOPPED", "it was crashed as it started");
     },
   };
-  const warden = new WorkerMonitor(
+  const monitor = new WorkerMonitor(
     { restart: { max: 2, withinMs: 60_000 }, hungAfterMs: 60_000 },
     () => ward,
-    (event) => told.push(event),
+    (event) => reported.push(event),
   );
-  warden.ended("n1", null, { how: "died", atMs: 0 });
+  monitor.ended("n1", null, { how: "died", atMs: 0 });
   await new Promise((resolve) => setTimeout(resolve, 150));
-  warden.close();
-  return { tries: ward.tries, told };
+  monitor.close();
+  return { tries: ward.tries, reported };
 }
 
 describe("a node that has died by itself", () => {
   test("is left down, and no word is said of it, where somebody wants it down before it is back", async () => {
-    expect(await dismissed(0)).toEqual({ tries: 0, told: [] });
-    expect(await dismissed(1)).toEqual({ tries: 1, told: [] });
-    expect(await dismissed(2)).toEqual({ tries: 2, told: [] });
+    expect(await dismissed(0)).toEqual({ tries: 0, reported: [] });
+    expect(await dismissed(1)).toEqual({ tries: 1, reported: [] });
+    expect(await dismissed(2)).toEqual({ tries: 2, reported: [] });
   });
 
   test("is not given up because NATS is away, nor does a try that fails of that count", async () => {

@@ -97,7 +97,7 @@ describe("the table", () => {
       "
     `));
 
-  test("sets the columns further apart where there is room", () =>
+  test("sets the columns further apart where there is space", () =>
     expect(drawn("en", { columns: 100, rows: 24 }).split("\n")[3]).toBe(
       "NODE  ROLE           TERM  LEADER  BEATS  CONTACT   COMMIT  APPLIED    LOG     SNAP",
     ));
@@ -119,7 +119,7 @@ describe("the table", () => {
     }
   });
 
-  test("is one line where there is no room for more", () =>
+  test("is one line where there is no space for more", () =>
     expect(drawn("en", { columns: 30, rows: 4 })).toBe("graft  6 nodes  term 4  lead…"));
 
   test("never takes more than the terminal has, one line left for the cursor", { tags: ["long"] }, () => {

@@ -36,7 +36,7 @@ describe("the watch over the nodes", () => {
     expect([...cluster.nodes.keys()]).toEqual(["n1"]);
   });
 
-  test("ignores an answer from the life before a restart", async () => {
+  test("ignores an answer from the run before a restart", async () => {
     const watch = new NodeWatch();
     const cluster = new FakeCluster();
     let answer = (_: NodeReport): void => {};

@@ -7,7 +7,7 @@ import { GraftError } from "../../../src/lib/errors.ts";
 import { runClusterCommand } from "../../cli/commands.ts";
 import { CHAOS_REPORT, FakeEnvironment, jsonLines } from "../../cli/fake-environment.ts";
 
-interface Told {
+interface Reported {
   readonly type: string;
   readonly spans?: readonly { readonly text: string }[];
   readonly takesCommands?: boolean;
@@ -18,7 +18,7 @@ interface Told {
 /** A run with a page, begun. */
 async function run(...args: readonly string[]) {
   const fake = new FakeEnvironment({ args: ["--dashboard", "0", ...args] });
-  const told: Told[] = [];
+  const reported: Reported[] = [];
   let closed = 0;
   let opened: (options: DashboardOptions) => void = () => undefined;
   const opening = new Promise<DashboardOptions>((resolve) => {
@@ -28,7 +28,7 @@ async function run(...args: readonly string[]) {
     opened(options);
     return {
       url: "http://127.0.0.1:1/#secret",
-      broadcast: (message) => told.push(message),
+      broadcast: (message) => reported.push(message),
       async close() {
         closed += 1;
       },
@@ -38,7 +38,7 @@ async function run(...args: readonly string[]) {
   const page = await opening;
   await fake.settle();
   const lines = (): string[] =>
-    told.flatMap(({ type, spans = [] }) => (type === "line" ? [spans.map(({ text }) => text).join("")] : []));
+    reported.flatMap(({ type, spans = [] }) => (type === "line" ? [spans.map(({ text }) => text).join("")] : []));
   const end = async (): Promise<number> => {
     fake.signal("SIGINT");
     await fake.settle();
@@ -46,7 +46,7 @@ async function run(...args: readonly string[]) {
     expect(closed).toBe(1);
     return code;
   };
-  return { fake, told, page, lines, end };
+  return { fake, reported, page, lines, end };
 }
 
 test("the address is told first, to programs as an object", async () => {
@@ -66,8 +66,8 @@ test("where the port cannot be had nothing is started", async () => {
 });
 
 test("nodes are asked only while somebody looks", async () => {
-  const { fake, told, page, end } = await run();
-  const states = () => told.filter(({ type }) => type === "state");
+  const { fake, reported, page, end } = await run();
+  const states = () => reported.filter(({ type }) => type === "state");
   const before = states().length;
   await fake.advance(1000);
   expect(states()).toHaveLength(before);
@@ -105,10 +105,10 @@ test("chaos that runs already is not begun a second time, wherever that was aske
     begun += 1;
     return new Promise(() => undefined);
   };
-  const say = translatorFor("en");
+  const translate = translatorFor("en");
   const elsewhere = new ChaosControl({
     cluster: fake.cluster,
-    translate: say,
+    translate: translate,
     nowMs: () => 0,
     emit: () => {},
     fail: () => {},
@@ -119,7 +119,7 @@ test("chaos that runs already is not begun a second time, wherever that was aske
   expect([begun, lines().at(-1)]).toEqual([1, expect.stringContaining("gentle")]);
 });
 
-test("chaos that was asked for there is ended and judged before the cluster is, and told elsewhere too", async () => {
+test("chaos that was asked for there is ended and checked before the cluster is, and told elsewhere too", async () => {
   const { fake, page, lines, end } = await run("--json");
   fake.cluster.chaos = ({ signal }) =>
     new Promise((resolve) => {
@@ -133,20 +133,20 @@ test("chaos that was asked for there is ended and judged before the cluster is, 
   expect(await end()).toBe(0);
   expect(fake.cluster.calls).toEqual(["judge", "close"]);
   expect(lines()).toContainEqual(expect.stringContaining("verdict: no violation"));
-  const told = jsonLines(fake.stdout.text).filter(({ type }) => String(type).startsWith("chaos"));
-  expect(told).toMatchObject([
+  const reported = jsonLines(fake.stdout.text).filter(({ type }) => String(type).startsWith("chaos"));
+  expect(reported).toMatchObject([
     { type: "chaosBegins", seed: 7 },
     { type: "chaosEnded", verdict: "ok" },
   ]);
 });
 
-test("while chaos is judged it takes no commands", async () => {
-  const { fake, told, page } = await run("--chaos", "gentle");
+test("while chaos is checked it takes no commands", async () => {
+  const { fake, reported, page } = await run("--chaos", "gentle");
   fake.cluster.inject = () => Promise.reject(new Error("a fault that nobody has asked for"));
   page.onCommand("crash n2");
   await fake.settle();
-  expect(told.filter(({ type }) => type === "state").at(-1)?.takesCommands).toBe(false);
-  expect(JSON.stringify(told)).not.toContain("crash n2");
+  expect(reported.filter(({ type }) => type === "state").at(-1)?.takesCommands).toBe(false);
+  expect(JSON.stringify(reported)).not.toContain("crash n2");
 });
 
 test("a cluster whose nodes have all been stopped there goes on: somebody can start them again", async () => {

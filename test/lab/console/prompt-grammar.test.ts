@@ -31,7 +31,7 @@ function command(line: string): PromptCommand {
 }
 
 /** What a person is told, without the example. */
-function told(line: string, language: "en" | "zh" = "en"): string {
+function errorText(line: string, language: "en" | "zh" = "en"): string {
   const understood = parsePromptLine(line, NODES);
   if (understood.type !== "problem") throw new Error(`${line}: ${JSON.stringify(understood)}`);
   const { problem } = understood;
@@ -113,8 +113,8 @@ describe("a line at the prompt", () => {
   });
 
   test("what is done once has no lifetime", () => {
-    expect(told("restart n2 3s")).toMatch(/^12: .*but found "3s"/);
-    expect(told("disk n2 well 3s")).toMatch(/^14: /);
+    expect(errorText("restart n2 3s")).toMatch(/^12: .*but found "3s"/);
+    expect(errorText("disk n2 well 3s")).toMatch(/^14: /);
   });
 });
 
@@ -138,7 +138,7 @@ describe("a line that is not understood says where, and what is possible", () =>
     ["hold any", "1: hold needs virtual time"],
     ["crash n1 force 3s", "16: expected the end of the line"],
     ["__proto__", '1: there is no command "__proto__".'],
-  ])("%s", (line, sentence) => expect(told(line)).toContain(sentence));
+  ])("%s", (line, sentence) => expect(errorText(line)).toContain(sentence));
 
   test("of an unknown word all commands are named, and of any other mistake an example", () => {
     const unknown = parsePromptLine("xyzzy", NODES);
@@ -150,11 +150,11 @@ describe("a line that is not understood says where, and what is possible", () =>
   });
 
   test("in Chinese as well", () => {
-    expect(told("crash n9", "zh")).toMatch(/^7: 此处应为 一个节点（n1 n2 n3 leader follower）/);
-    expect(told("crsh", "zh")).toBe("1: 没有“crsh”这个命令。 是不是想写“crash”？");
+    expect(errorText("crash n9", "zh")).toMatch(/^7: 此处应为 一个节点（n1 n2 n3 leader follower）/);
+    expect(errorText("crsh", "zh")).toBe("1: 没有“crsh”这个命令。 是不是想写“crash”？");
   });
 
-  const piece = fc.constantFrom(
+  const token = fc.constantFrom(
     ...[
       ...PROMPT_KEYWORDS,
       "n1",
@@ -196,8 +196,8 @@ describe("a line that is not understood says where, and what is possible", () =>
 
   test("whatever is typed: understood, or refused at a place that is there; nothing is thrown", () => {
     const line = fc.oneof(
-      fc.array(piece, { maxLength: 9 }).map((words) => words.join(" ")),
-      fc.array(piece, { maxLength: 9 }).map((words) => words.join("")),
+      fc.array(token, { maxLength: 9 }).map((words) => words.join(" ")),
+      fc.array(token, { maxLength: 9 }).map((words) => words.join("")),
       fc.string({ unit: "binary" }),
     );
     fc.assert(

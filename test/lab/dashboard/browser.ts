@@ -28,7 +28,7 @@ export class Browser {
   readonly #to: Writable;
   readonly #waiting = new Map<number, (answer: Answer) => void>();
   #sessionId: string | undefined;
-  #asked = 0;
+  #lastId = 0;
   /** What the page has complained of. */
   readonly complaints: string[] = [];
 
@@ -50,21 +50,21 @@ export class Browser {
     from.setEncoding("utf8").on("data", (text: string) => {
       const messages = (rest + text).split("\0");
       rest = messages.pop() ?? "";
-      for (const message of messages) this.#hear(JSON.parse(message));
+      for (const message of messages) this.#handle(JSON.parse(message));
     });
   }
 
   async open(url: string): Promise<void> {
-    const { targetId } = await this.#ask("Target.createTarget", { url: "about:blank" });
-    const { sessionId } = await this.#ask("Target.attachToTarget", { targetId, flatten: true });
+    const { targetId } = await this.#request("Target.createTarget", { url: "about:blank" });
+    const { sessionId } = await this.#request("Target.attachToTarget", { targetId, flatten: true });
     this.#sessionId = sessionId;
-    await this.#ask("Log.enable");
-    await this.#ask("Page.navigate", { url });
+    await this.#request("Log.enable");
+    await this.#request("Page.navigate", { url });
   }
 
   /** What `expression` comes to, in the page. */
-  async look(expression: string): Promise<unknown> {
-    const { result } = await this.#ask("Runtime.evaluate", { expression, returnByValue: true, awaitPromise: true });
+  async evaluate(expression: string): Promise<unknown> {
+    const { result } = await this.#request("Runtime.evaluate", { expression, returnByValue: true, awaitPromise: true });
     return (result as { readonly value?: unknown } | undefined)?.value;
   }
 
@@ -75,16 +75,16 @@ export class Browser {
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 10 });
   }
 
-  #hear(answer: Answer): void {
+  #handle(answer: Answer): void {
     if (answer.method === "Log.entryAdded") this.complaints.push(answer.params?.entry?.text ?? "?");
     if (answer.id === undefined) return;
     this.#waiting.get(answer.id)?.(answer);
     this.#waiting.delete(answer.id);
   }
 
-  #ask(method: string, params: object = {}): Promise<Record<string, never>> {
-    this.#asked += 1;
-    const id = this.#asked;
+  #request(method: string, params: object = {}): Promise<Record<string, never>> {
+    this.#lastId += 1;
+    const id = this.#lastId;
     const message = { id, method, params, ...(this.#sessionId === undefined ? {} : { sessionId: this.#sessionId }) };
     this.#to.write(`${JSON.stringify(message)}\0`);
     return new Promise((resolve, reject) => {

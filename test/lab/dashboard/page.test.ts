@@ -24,18 +24,20 @@ test.skipIf(chromium === null)(
     onTestFinished(() => browser.close());
     await browser.open(String(url));
     const shown = (selector: string) =>
-      browser.look(`document.querySelector(${JSON.stringify(selector)})?.textContent`);
+      browser.evaluate(`document.querySelector(${JSON.stringify(selector)})?.textContent`);
     await expect.poll(() => shown("#summary"), SOON).toContain(`leader ${leader}`);
-    expect(await browser.look("document.querySelectorAll('tbody tr').length")).toBe(3);
+    expect(await browser.evaluate("document.querySelectorAll('tbody tr').length")).toBe(3);
 
-    await browser.look(`document.querySelector('button[title="crash ${leader}"]').click()`);
+    await browser.evaluate(`document.querySelector('button[title="crash ${leader}"]').click()`);
     await running.line(({ type, node }) => type === "leaderChange" && node !== leader);
     await expect.poll(() => shown("#ring g.red"), SOON).toBe(leader);
-    await browser.look("document.getElementById('line').value = 'put <b>k</b> 1'");
-    await browser.look("document.querySelector('form > button').click()");
+    await browser.evaluate("document.getElementById('line').value = 'put <b>k</b> 1'");
+    await browser.evaluate("document.querySelector('form > button').click()");
     // What was typed is text, whatever stands in it.
     await expect.poll(() => shown("#lines"), SOON).toContain("<b>k</b> = 1");
-    await browser.look("[...document.querySelectorAll('form button')].find(({ title }) => title === 'heal').click()");
+    await browser.evaluate(
+      "[...document.querySelectorAll('form button')].find(({ title }) => title === 'heal').click()",
+    );
     await expect.poll(() => shown("#ring g.red"), SOON).toBeUndefined();
 
     running.child.kill("SIGINT");
@@ -52,20 +54,20 @@ async function served(name: string, port = 0) {
     onCommand: () => {},
   });
   onTestFinished(() => dashboard.close());
-  const tell = (term: number): void => {
+  const emit = (term: number): void => {
     const summary = [{ text: `term ${term}`, style: "plain" }];
     const state = { type: "state", name, summary, faults: [], headings: [], nodes: [], leader: null };
     dashboard.broadcast(state);
   };
-  tell(1);
-  return { dashboard, tell, url: dashboard.url };
+  emit(1);
+  return { dashboard, emit, url: dashboard.url };
 }
 
 async function opened(url: string) {
   const browser = new Browser(chromium ?? "");
   onTestFinished(() => browser.close());
   await browser.open(url);
-  return { browser, shown: (id: string) => browser.look(`document.getElementById("${id}")?.textContent`) };
+  return { browser, shown: (id: string) => browser.evaluate(`document.getElementById("${id}")?.textContent`) };
 }
 
 test.skipIf(chromium === null)(
@@ -78,7 +80,7 @@ test.skipIf(chromium === null)(
     const second = await served("second", Number(new URL(first.url).port));
     await expect.poll(() => shown("summary"), SOON).toBe("no secret");
     // But for what stands behind the #, it is the address that the tab has.
-    await browser.look(`location.href = "${second.url}"`);
+    await browser.evaluate(`location.href = "${second.url}"`);
     await expect.poll(() => shown("name"), SOON).toBe("second");
   },
 );
@@ -86,10 +88,10 @@ test.skipIf(chromium === null)(
 test.skipIf(chromium === null)(
   "in a browser (chromium): what a process that was suspended said last is not taken for the present",
   async () => {
-    const { url, tell } = await served("first");
+    const { url, emit } = await served("first");
     const { shown } = await opened(url);
     await expect.poll(() => shown("summary"), SOON).toBe("silent");
-    tell(2);
+    emit(2);
     await expect.poll(() => shown("summary"), SOON).toBe("term 2");
   },
 );

@@ -26,20 +26,23 @@ async function served(port = 0) {
   return { dashboard, base, secret, watched, typed, nextTyped };
 }
 
-interface Asked {
+interface Requested {
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
 }
 
 /** `fetch` lets nobody choose the Host. */
-function statusOf(url: string, { method = "GET", headers = {}, body = "" }: Asked = {}): Promise<number | undefined> {
+function statusOf(
+  url: string,
+  { method = "GET", headers = {}, body = "" }: Requested = {},
+): Promise<number | undefined> {
   return new Promise((resolve, reject) => {
-    const asked = request(url, { method, headers }, (response) => {
+    const requested = request(url, { method, headers }, (response) => {
       resolve(response.statusCode);
       response.destroy();
     });
-    asked.on("error", reject).end(body);
+    requested.on("error", reject).end(body);
   });
 }
 
@@ -97,9 +100,9 @@ test("at port 80 it answers to addresses without a port, as browsers ask for it 
 test("a page that is opened later is told the latest state, and the lines so far", async () => {
   const all = await served();
   const { dashboard, watched } = all;
-  const tell = (message: object): void => dashboard.broadcast(message as Parameters<Dashboard["broadcast"]>[0]);
-  for (const at of [1, 2]) tell({ type: "state", at });
-  for (let at = 1; at <= 250; at += 1) tell({ type: "line", at });
+  const emit = (message: object): void => dashboard.broadcast(message as Parameters<Dashboard["broadcast"]>[0]);
+  for (const at of [1, 2]) emit({ type: "state", at });
+  for (let at = 1; at <= 250; at += 1) emit({ type: "line", at });
   const lines = await linesOf(all, 201);
   expect(lines[0]).toEqual({ type: "state", at: 2 });
   expect([lines.length, lines[1], lines.at(-1)]).toEqual([201, { type: "line", at: 51 }, { type: "line", at: 250 }]);

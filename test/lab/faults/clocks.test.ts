@@ -1,4 +1,4 @@
-/** Clocks that run fast or slow, and calendars that leap: by themselves, and under a real worker. */
+/** Clocks that run fast or slow, and wall clocks that leap: by themselves, and under a real worker. */
 import { describe, expect, test } from "vitest";
 import { FaultyClock } from "../../../src/lab/faults/faulty-clock.ts";
 import { faultBench, nobody } from "./bench.ts";
@@ -50,7 +50,7 @@ describe("a clock", () => {
     expect(firedAtMs).toEqual([1_200]);
   });
 
-  test("whose calendar leaps goes on as before, and leaps back when it is healed", () => {
+  test("whose wall clock leaps goes on as before, and leaps back when it is healed", () => {
     const { clock } = ticking();
     clock.setFaults({ ...TRUE, wallAheadMs: 5_000 });
     expect([clock.nowMs(), clock.wallMs()]).toEqual([1_000, 1_006_000]);
@@ -76,7 +76,7 @@ test("a worker whose clock runs twice as fast ages twice as fast, until it is he
   expect(await gain(400)).toBeLessThan(1.5);
 });
 
-test("a leader whose calendar leaps ahead takes it for a sleep, and holds no lease until it has asked again", {
+test("a leader whose wall clock leaps ahead takes it for a sleep, and holds no lease until it has asked again", {
   tags: ["long"],
 }, async () => {
   const { cluster, leader, event } = await faultBench();

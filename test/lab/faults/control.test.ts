@@ -226,10 +226,10 @@ test("a cluster that is closed takes no more faults, and waits for none", async 
   const isBack = cluster.broker.restart("1h");
   await cluster.close();
   await isBack;
-  const told = events.length;
+  const reported = events.length;
   await expect(cluster.partition(["n1"], ["n2", "n3"])).rejects.toMatchObject({ code: "CLUSTER_STOPPED" });
   await expect(cluster.broker.pause("1s", { force: true })).rejects.toMatchObject({ code: "CLUSTER_STOPPED" });
-  expect(events).toHaveLength(told);
+  expect(events).toHaveLength(reported);
 });
 
 test("a node that hangs is not waited for: it hears of a fault as soon as it hears anything", {

@@ -20,7 +20,7 @@ test("with slow disks a write is as late as its syncs, until they are healed", a
   await expect.poll(() => putMs(), { timeout: 20_000 }).toBeLessThan(150);
 });
 
-test("a leader whose disk is stuck steps down, and is in step again once it answers", async () => {
+test("a leader whose disk is stuck steps down, and is caught up again once it answers", async () => {
   const { cluster, client, leader, event, events, until, putMs } = await faultBench();
   const from = events.length;
   await cluster.node(leader).disk("stuck");
@@ -34,7 +34,7 @@ test("a leader whose disk is stuck steps down, and is in step again once it answ
   await until(leader, (report) => report.leader === cluster.leader && report.commitIndex >= commitIndex);
 });
 
-test("a follower whose disk is full takes nothing more, and all of it once there is room", {
+test("a follower whose disk is full takes nothing more, and all of it once there is space", {
   tags: ["sample"],
 }, async () => {
   const { cluster, leader, followers, until, putMs } = await faultBench();
@@ -49,7 +49,7 @@ test("a follower whose disk is full takes nothing more, and all of it once there
   await until(one, (report) => !report.diskFull && report.commitIndex >= commitIndex);
 });
 
-test("a lead that is handed to a node whose disk is full is not taken, and the reason is told", async () => {
+test("leadership that is handed to a node whose disk is full is not taken, and the reason is told", async () => {
   const { cluster, leader, followers, until, putMs } = await faultBench({ timing: STEADY });
   const [one = nobody()] = followers;
   await cluster.node(one).disk("full");
@@ -61,7 +61,7 @@ test("a lead that is handed to a node whose disk is full is not taken, and the r
   });
 });
 
-test("a leader whose disk is full gives way to one who can write, and is in step again once there is room", async () => {
+test("a leader whose disk is full gives way to one who can write, and is caught up again once there is space", async () => {
   const { cluster, leader, event, events, until, putMs } = await faultBench();
   const from = events.length;
   await cluster.node(leader).disk("full");
@@ -112,8 +112,8 @@ test("a torn write is half there after the crash, is cut off, and the node catch
   expect(cut).toContainEqual(expect.objectContaining({ node: one, tornBytes: expect.any(Number) }));
 });
 
-test("a story tears a write and restarts the node, which then goes on", async () => {
-  const story = `
+test("a scenario tears a write and restarts the node, which then goes on", async () => {
+  const scenario = `
     cluster of 3
     wait leader within 10s
     tear n2
@@ -122,11 +122,11 @@ test("a story tears a write and restarts the node, which then goes on", async ()
     restart n2
     wait n2 running within 10s
   `;
-  const { failure } = await playLive(parseScenario(story), { nats: null, broker: "embedded", seed: 1 });
+  const { failure } = await playLive(parseScenario(scenario), { nats: null, broker: "embedded", seed: 1 });
   expect(failure).toBeNull();
 });
 
-test("a node that is down tears the first write of its next life, and none of the one after", async () => {
+test("a node that is down tears the first write of its next run, and none of the one after", async () => {
   const { cluster, followers, until } = await faultBench({ timing: STEADY });
   const [one = nobody()] = followers;
   const node = cluster.node(one);

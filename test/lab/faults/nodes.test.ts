@@ -23,7 +23,7 @@ test("a paused leader stands still with its sockets open, is replaced, and follo
   expect(cluster.node(leader).running).toBe(true);
   await event(ended("pause"), from);
   await report;
-  await until(leader, ({ leader: heard }) => heard === cluster.leader && heard !== leader);
+  await until(leader, ({ leader: known }) => known === cluster.leader && known !== leader);
 });
 
 test("a paused node goes on at once where it is resumed, and so by heal", { tags: ["sample"] }, async () => {
@@ -105,18 +105,18 @@ test("a clogged leader is not heard, and what was held arrives when it is over",
 test("a node that was crashed for a while is started again, and so is one that was stopped, by heal", async () => {
   const { cluster, followers, event, events } = await faultBench();
   const [one = nobody()] = followers;
-  const told = (wanted: "nodeStopped" | "nodeStarted", after: number): Promise<unknown> =>
+  const reported = (wanted: "nodeStopped" | "nodeStarted", after: number): Promise<unknown> =>
     event((event) => event.type === wanted && event.node === one, after);
   let from = events.length;
   await cluster.inject({ type: "crash", nodes: [one] }, { forMs: 300 });
   // On a busy machine it may run again by now.
-  await told("nodeStopped", from);
-  await told("nodeStarted", from);
+  await reported("nodeStopped", from);
+  await reported("nodeStarted", from);
   from = events.length;
   await cluster.inject({ type: "stop", nodes: [one] });
   expect(cluster.node(one).running).toBe(false);
   await cluster.heal();
-  await told("nodeStarted", from);
+  await reported("nodeStarted", from);
   expect(cluster.faults).toEqual([]);
 });
 
@@ -134,8 +134,8 @@ test("a node that is restarted while it runs ends, and starts again", async () =
   const [one = nobody()] = followers;
   const from = events.length;
   await cluster.inject({ type: "restart", nodes: [one] });
-  const lives = events.slice(from).flatMap((event) => ("node" in event && event.node === one ? [event.type] : []));
-  expect(lives.filter((type) => type === "nodeStopped" || type === "nodeStarted")).toEqual([
+  const restarts = events.slice(from).flatMap((event) => ("node" in event && event.node === one ? [event.type] : []));
+  expect(restarts.filter((type) => type === "nodeStopped" || type === "nodeStarted")).toEqual([
     "nodeStopped",
     "nodeStarted",
   ]);

@@ -25,7 +25,7 @@ function pair() {
   const sender = nats.connect();
   return {
     received,
-    publish: (word: number) => sender.publish(fromAll("graft", "n1"), Uint8Array.of(word)),
+    publish: (byte: number) => sender.publish(fromAll("graft", "n1"), Uint8Array.of(byte)),
     suffer: (effect: LinkEffect) => link.setFaults({ ...CALM, links: [{ from: null, to: null, types: null, effect }] }),
     heal: () => link.setFaults(CALM),
   };
@@ -34,15 +34,15 @@ function pair() {
 test("of messages that are delayed none overtakes another, nor does one that follows the healing", async () => {
   const { received, publish, suffer, heal } = pair();
   suffer({ type: "delay", minMs: 20, maxMs: 40 });
-  for (let word = 0; word < 50; word += 1) {
-    publish(word);
-    await vi.advanceTimersByTimeAsync(word % 2);
+  for (let byte = 0; byte < 50; byte += 1) {
+    publish(byte);
+    await vi.advanceTimersByTimeAsync(byte % 2);
   }
   heal();
   publish(50);
   expect(received.length).toBeLessThan(50);
   await vi.advanceTimersByTimeAsync(41);
-  expect(received).toEqual(Array.from({ length: 51 }, (_, word) => word));
+  expect(received).toEqual(Array.from({ length: 51 }, (_, byte) => byte));
   publish(51);
   expect(received.at(-1)).toBe(51);
 });
@@ -62,7 +62,7 @@ test("a loop that is to be busy comes to it, however often it is told so", async
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   const looked = vi.spyOn(performance, "now");
   const loop = new BusyLoop();
-  for (let told = 0; told < 4; told += 1) {
+  for (let reported = 0; reported < 4; reported += 1) {
     loop.set({ busyMs: 1, everyMs: 100 });
     await vi.advanceTimersByTimeAsync(40);
   }

@@ -21,7 +21,7 @@ test.each(["crash", "wipe"] as const)(
     await cluster.inject({ type, nodes: [one] }, { forMs: 700 }).catch((error: unknown) => {
       expect(error).toMatchObject({ code: "NATS_UNREACHABLE" });
     });
-    await event((told) => told.type === "nodeStarted" && told.node === one, from);
+    await event((reported) => reported.type === "nodeStarted" && reported.node === one, from);
     expect(cluster.faults).toEqual([]);
   },
 );
@@ -71,7 +71,7 @@ const UNTOUCHED = { crash: nobody, close: nobody, freeze: nobody, thaw: nobody, 
 function downNode(refusals: readonly GraftError[]) {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const told: unknown[] = [];
+  const reported: unknown[] = [];
   const left = [...refusals];
   const node = {
     ...{ ...UNTOUCHED, running: false, dismissals: 0, tries: 0 },
@@ -87,9 +87,9 @@ function downNode(refusals: readonly GraftError[]) {
     nodeIds: ["n1"],
     faultyNode: () => node,
     replace: () => node.restart(),
-    onStaysDown: (id: string, error: unknown) => void told.push([id, error]),
+    onStaysDown: (id: string, error: unknown) => void reported.push([id, error]),
   };
-  return { node, told, copies, returns: new Restarts(cluster, copies, () => false) };
+  return { node, reported, copies, returns: new Restarts(cluster, copies, () => false) };
 }
 
 const withoutNats = () => {
@@ -98,12 +98,12 @@ const withoutNats = () => {
 };
 
 test("who finds no NATS is tried again until there is one, once at a time whoever asks, and is started once", async () => {
-  const { node, told, returns } = withoutNats();
+  const { node, reported, returns } = withoutNats();
   await expect(returns.bringBack("n1")).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
   await expect(returns.tryAgain()).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
   await vi.advanceTimersByTimeAsync(60_000);
   expect(node).toMatchObject({ running: true, tries: 3 });
-  expect(told).toEqual([]);
+  expect(reported).toEqual([]);
 });
 
 test("who finds no NATS is left down where somebody wants it down meanwhile", async () => {
@@ -116,7 +116,7 @@ test("who finds no NATS is left down where somebody wants it down meanwhile", as
 
 test("a lost disk that cannot be made up for, since nobody leads or other members come, is as soon as it can", async () => {
   const refusals = [new GraftError("TIMED_OUT", "no leader"), new GraftError("CHANGE_UNDER_WAY", "one at a time")];
-  const { node, told, copies, returns } = downNode(refusals);
+  const { node, reported, copies, returns } = downNode(refusals);
   const { restart } = node;
   // It runs for a while, and is ended where it is refused.
   node.restart = () => restart().finally(() => (node.dismissals += 1));
@@ -125,22 +125,22 @@ test("a lost disk that cannot be made up for, since nobody leads or other member
   await expect(returns.tryAgain()).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });
   await vi.advanceTimersByTimeAsync(60_000);
   expect(node).toMatchObject({ running: true, tries: 3 });
-  expect(told).toEqual([]);
+  expect(reported).toEqual([]);
 });
 
 test("who cannot come back for a reason that stays is told of, and tried again by the next heal", async () => {
   const refusal = new GraftError("LOG_DAMAGED", "at 17");
-  const { node, told, returns } = downNode([refusal]);
+  const { node, reported, returns } = downNode([refusal]);
   await expect(returns.bringBack("n1")).rejects.toBe(refusal);
   await vi.advanceTimersByTimeAsync(60_000);
   expect(node).toMatchObject({ running: false, tries: 1 });
-  expect(told).toEqual([["n1", refusal]]);
+  expect(reported).toEqual([["n1", refusal]]);
   await returns.tryAgain();
   expect(node.running).toBe(true);
 });
 
 test("who was taken down again on its way back is brought back by whoever asks then, and nobody is told", async () => {
-  const { node, told, returns } = downNode([]);
+  const { node, reported, returns } = downNode([]);
   const { restart } = node;
   node.restart = async () => {
     node.restart = restart;
@@ -154,5 +154,5 @@ test("who was taken down again on its way back is brought back by whoever asks t
   await vi.advanceTimersByTimeAsync(50);
   await Promise.all([first, second]);
   expect(node.running).toBe(true);
-  expect(told).toEqual([]);
+  expect(reported).toEqual([]);
 });

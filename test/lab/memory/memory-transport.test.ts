@@ -11,14 +11,14 @@ import { VirtualClock } from "../../lib/transport/virtual-clock.ts";
 
 interface Peer {
   readonly transport: MemoryTransport;
-  readonly told: Recorder;
+  readonly reported: Recorder;
 }
 
 async function join(network: MemoryNetwork, id: string, changes = {}, boot = `${id}-boot`): Promise<Peer> {
   const transport = network.transport(boot);
-  const told = new Recorder();
-  await transport.start(identityOf(id, changes), told);
-  return { transport, told };
+  const reported = new Recorder();
+  await transport.start(identityOf(id, changes), reported);
+  return { transport, reported };
 }
 
 async function three(codec: Codec = createCodec()) {
@@ -38,16 +38,16 @@ describe("delivery", () => {
     n1.transport.send(heartbeat("n1", 1));
     n1.transport.send(heartbeat("n1", 2, "n3"));
     network.flush();
-    expect([n1.told.rounds, n2.told.rounds, n3.told.rounds]).toEqual([[], [1], [1, 2]]);
+    expect([n1.reported.rounds, n2.reported.rounds, n3.reported.rounds]).toEqual([[], [1], [1, 2]]);
   });
 
   test("nothing arrives before it is delivered", async () => {
     const { network, n1, n2 } = await three();
     n1.transport.send(heartbeat("n1", 1, "n2"));
-    expect(n2.told.messages).toEqual([]);
+    expect(n2.reported.messages).toEqual([]);
     expect(network.inFlight.map(({ from, to }) => [from, to])).toEqual([["n1", "n2"]]);
     expect([network.deliverNext(), network.deliverNext()]).toEqual([true, false]);
-    expect(n2.told.messages).toEqual([heartbeat("n1", 1, "n2")]);
+    expect(n2.reported.messages).toEqual([heartbeat("n1", 1, "n2")]);
   });
 
   test("a cut link loses what is sent and what is in flight, in its direction only, until it heals", async () => {
@@ -59,7 +59,7 @@ describe("delivery", () => {
     network.heal("n1", "n2");
     n1.transport.send(heartbeat("n1", 4, "n2"));
     network.flush();
-    expect([n1.told.rounds, n2.told.rounds]).toEqual([[3], [4]]);
+    expect([n1.reported.rounds, n2.reported.rounds]).toEqual([[3], [4]]);
   });
 
   test("held frames wait for their release, in the order their owner chooses", async () => {
@@ -73,7 +73,7 @@ describe("delivery", () => {
     network.release((frame) => frame === second);
     network.release((frame) => frame === first);
     network.release();
-    expect(n2.told.rounds).toEqual([4, 2, 1, 3]);
+    expect(n2.reported.rounds).toEqual([4, 2, 1, 3]);
     expect(network.held).toEqual([]);
   });
 
@@ -84,9 +84,9 @@ describe("delivery", () => {
     const [n1, n2, n3] = [await join(network, "n1"), await join(network, "n2"), await join(network, "n3")];
     n1.transport.send(heartbeat("n1", 1));
     clock.advance(6);
-    expect(n2.told.rounds).toEqual([]);
+    expect(n2.reported.rounds).toEqual([]);
     clock.advance(1);
-    expect([n2.told.rounds, n3.told.rounds]).toEqual([[1], []]);
+    expect([n2.reported.rounds, n3.reported.rounds]).toEqual([[1], []]);
   });
 });
 
@@ -100,8 +100,8 @@ describe("a node whose connection goes", () => {
     network.flush();
     n1.transport.connect();
     network.flush();
-    expect(n1.told.events).toEqual(["connected", "disconnected: gone", "connected"]);
-    expect(n2.told.messages).toEqual([]);
+    expect(n1.reported.events).toEqual(["connected", "disconnected: gone", "connected"]);
+    expect(n2.reported.messages).toEqual([]);
     expect(n1.transport.counters).toMatchObject({ droppedDisconnected: 1, reconnects: 1 });
   });
 
@@ -121,7 +121,7 @@ describe("a node whose connection goes", () => {
     await n1.transport.close();
     network.flush();
     n1.transport.connect();
-    expect(n1.told.events).toEqual(["connected"]);
+    expect(n1.reported.events).toEqual(["connected"]);
   });
 });
 
@@ -141,12 +141,12 @@ describe("what is not for the node is counted and dropped", () => {
     );
     n1.transport.send(heartbeat("n1", 1, "n2"));
     network.flush();
-    expect(n2.told.messages).toEqual([]);
+    expect(n2.reported.messages).toEqual([]);
     expect(n2.transport.counters.misaddressed).toBe(1);
   });
 
   test("a body that names another receiver than its subject, or none, or one where the subject has none", async () => {
-    for (const [said, meant] of [
+    for (const [given, meant] of [
       ["n2", "n3"],
       ["n2", null],
       [null, "n2"],
@@ -154,33 +154,33 @@ describe("what is not for the node is counted and dropped", () => {
       const { network, n1, n2 } = await three(
         lying((frame) => (frame.message === null ? frame : { ...frame, message: { ...frame.message, to: meant } })),
       );
-      n1.transport.send(heartbeat("n1", 1, said));
+      n1.transport.send(heartbeat("n1", 1, given));
       network.flush();
-      expect(n2.told.messages).toEqual([]);
+      expect(n2.reported.messages).toEqual([]);
       expect(n2.transport.counters.misaddressed).toBe(1);
     }
   });
 
   test("a frame of another cluster of the same name, logged once (SCENARIO 19)", async () => {
     const { network, n1, n2, logged } = await three();
-    const stranger = await join(network, "n9", { clusterId: "c2" });
-    for (const round of [1, 2, 3]) stranger.transport.send(heartbeat("n9", round));
+    const outsider = await join(network, "n9", { clusterId: "c2" });
+    for (const round of [1, 2, 3]) outsider.transport.send(heartbeat("n9", round));
     network.flush();
-    expect([n1.told.messages, n2.told.messages]).toEqual([[], []]);
+    expect([n1.reported.messages, n2.reported.messages]).toEqual([[], []]);
     expect(n1.transport.counters.otherCluster).toBe(4);
     const lines = logged.filter((line) => line.startsWith("another cluster"));
     expect(lines.length).toBe(3); // Each of n1, n2, n3 says it once.
   });
 
-  test("a frame of another cluster in our own name is no double", async () => {
+  test("a frame of another cluster in our own name is no duplicate node", async () => {
     const { clock, network, n1 } = await three();
-    const stranger = await join(network, "n1", { clusterId: "c2" }, "other-boot");
+    const outsider = await join(network, "n1", { clusterId: "c2" }, "other-boot");
     for (let count = 0; count < 5; count += 1) {
-      stranger.transport.send(heartbeat("n1", 1));
+      outsider.transport.send(heartbeat("n1", 1));
       network.flush();
       clock.advance(60);
     }
-    expect([n1.told.count("duplicate"), stranger.told.count("duplicate")]).toEqual([0, 0]);
+    expect([n1.reported.count("duplicate"), outsider.reported.count("duplicate")]).toEqual([0, 0]);
   });
 
   test("a frame that cannot be decoded", async () => {
@@ -213,28 +213,28 @@ describe("one id, two machines (SCENARIO 22)", () => {
     await goOn(network, clock, 500);
     twins.push(await join(network, "n1", {}, "boot-b"));
     const closing: Promise<void>[] = [];
-    for (const { told, transport } of twins) {
-      void told.until(() => told.count("duplicate") > 0).then(() => closing.push(transport.close()));
+    for (const { reported, transport } of twins) {
+      void reported.until(() => reported.count("duplicate") > 0).then(() => closing.push(transport.close()));
     }
     await goOn(network, clock, 500);
-    expect(twins.map(({ told }) => told.count("duplicate"))).toEqual([1, 1]);
-    expect(twins.map(({ told }) => told.messages.length)).toEqual([0, 0]);
+    expect(twins.map(({ reported }) => reported.count("duplicate"))).toEqual([1, 1]);
+    expect(twins.map(({ reported }) => reported.messages.length)).toEqual([0, 0]);
     await Promise.all(closing);
     expect(clock.waiting).toBe(0);
     expect(twins.every(({ transport }) => transport.counters.framesSent < 12)).toBe(true);
   });
 
-  test("a late frame of a former life stops nobody", async () => {
+  test("a late frame of a former run stops nobody", async () => {
     const clock = new VirtualClock();
     const network = createMemoryNetwork({ codec: createCodec(), clock });
     const former = await join(network, "n1", {}, "boot-a");
-    const witness = await join(network, "n1", { incarnation: "n1-inc" }, "boot-b");
+    const observer = await join(network, "n1", { incarnation: "n1-inc" }, "boot-b");
     network.hold("n1", "n1");
     former.transport.send(heartbeat("n1", 1));
     former.transport.disconnect("crashed");
     network.release();
     await goOn(network, clock, 500);
-    expect(witness.told.count("duplicate")).toBe(0);
+    expect(observer.reported.count("duplicate")).toBe(0);
   });
 
   test("our own boot in our own name is an echo", async () => {
@@ -246,8 +246,8 @@ describe("one id, two machines (SCENARIO 22)", () => {
       second.transport.send(heartbeat("n1", count));
       await goOn(network, clock, 60);
     }
-    expect([first.told.count("duplicate"), second.told.count("duplicate")]).toEqual([0, 0]);
-    expect(first.told.messages).toEqual([]);
+    expect([first.reported.count("duplicate"), second.reported.count("duplicate")]).toEqual([0, 0]);
+    expect(first.reported.messages).toEqual([]);
   });
 
   test("another incarnation under our id is counted, logged once, and stops nobody", async () => {
@@ -259,7 +259,7 @@ describe("one id, two machines (SCENARIO 22)", () => {
       other.transport.send({ ...message, from: { id: "n1", incarnation: "new" } });
       await goOn(network, clock, 60);
     }
-    expect(n1.told.count("duplicate")).toBe(0);
+    expect(n1.reported.count("duplicate")).toBe(0);
     expect(n1.transport.counters.misaddressed).toBe(3);
     expect(logged.filter((line) => line.startsWith("another member"))).toHaveLength(1);
   });

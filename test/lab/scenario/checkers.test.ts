@@ -1,4 +1,4 @@
-/** Each checker, against a cluster that keeps its law and one that breaks it. */
+/** Each checker, against a cluster that keeps its invariant and one that breaks it. */
 import { beforeEach, describe, expect, test } from "vitest";
 import { ClientOutcomes } from "../../../src/lab/checkers/client-outcomes.ts";
 import { Commitment } from "../../../src/lab/checkers/commitment.ts";
@@ -34,11 +34,11 @@ describe("election safety", () => {
     expect(found).toEqual([]);
   });
 
-  test.each(["n2#1", "n1#2"])("%s leads where n1#1 has led", (life) => {
+  test.each(["n2#1", "n1#2"])("%s leads where n1#1 has led", (instance) => {
     const checker = new ElectionSafety(report);
     checker.check(view("n1#1", { term: 3, leads: true, entries: [] }));
-    checker.leads(life, 3);
-    expect(found).toEqual([`n1#1 and ${life} both lead term 3`]);
+    checker.leads(instance, 3);
+    expect(found).toEqual([`n1#1 and ${instance} both lead term 3`]);
   });
 });
 
@@ -52,14 +52,14 @@ describe("one vote", () => {
 
   test("the same vote may be said twice, and a refusal to anybody", () => {
     const checker = new OneVote(report);
-    for (const said of [
+    for (const sent of [
       grant("n2", 3),
       grant("n2", 3),
       grant("n3", 3, "a", false),
       grant("n3", 4),
       grant("n3", 3, "b"),
     ])
-      checker.onSend(said);
+      checker.onSend(sent);
     expect(found).toEqual([]);
   });
 
@@ -146,8 +146,8 @@ describe("log matching", () => {
 });
 
 describe("commitment", () => {
-  const committed = (life: string, commitIndex: number, ...entries: Entry[]): ServerView =>
-    view(life, { term: 3, commitIndex, entries });
+  const committed = (instance: string, commitIndex: number, ...entries: Entry[]): ServerView =>
+    view(instance, { term: 3, commitIndex, entries });
 
   test("all commit the same, each in its time", () => {
     const checker = new Commitment(report, new Ledger());
@@ -209,7 +209,7 @@ describe("one change", () => {
     expect(looked(true)).toEqual(["n1#1 leads term 3 with changes of members at 2 and 3, none of them committed"]);
   });
 
-  test("is no law of a follower's", () => {
+  test("is no invariant of a follower's", () => {
     expect(looked(false)).toEqual([]);
   });
 });
@@ -251,13 +251,13 @@ describe("remembers", () => {
     body: { type: "appendAck", matchIndex },
   });
   const startsWith = (
-    said: readonly Message[],
+    sent: readonly Message[],
     term: number,
     votedFor: string | null,
     entries: Entry[] = [],
   ): string[] => {
     const checker = new RestartMemory(report);
-    for (const one of said) checker.onSend(one);
+    for (const one of sent) checker.onSend(one);
     const { state } = view("n1#2", { term, entries });
     checker.starts("n1#2", { ...state, votedFor: votedFor === null ? null : { id: votedFor, incarnation: "x" } });
     return found;

@@ -67,7 +67,7 @@ describe("what a disk holds for certain", () => {
 
   const before = { n1: [vote(3, "n1"), log(entry(1, 1), entry(2, 3))] };
 
-  test("is found by the next life, what was under way or not", () => {
+  test("is found by the next run, what was under way or not", () => {
     const durable = disks(before);
     durable.writing(member("n1"), log(entry(2, 4)));
     expect(durable.found(member("n1"), recovered([entry(1, 1), entry(2, 4)], 4, null), NO_SNAPSHOT)).toBeNull();
@@ -133,21 +133,21 @@ describe("backed", () => {
     expect(found).toEqual(["n1#1 leads term 3, for which no majority has voted"]);
   });
 
-  const said = (term: number, to: string, granted = true): Message => ({
+  const sent = (term: number, to: string, granted = true): Message => ({
     ...{ from: member("n2"), to, term },
     body: { type: "voteResponse", granted, early: false },
   });
 
   test("also by a vote that went to the disk together with a later term, and left no more than that there", () => {
     const durable = disks({ n1: [vote(3, "n1")], n2: [vote(4, "n3")] });
-    durable.onSend(said(3, "n1"));
+    durable.onSend(sent(3, "n1"));
     new MajorityBacking(report, durable).check(led(0));
     expect(found).toEqual([]);
   });
 
   test("not by a vote that was refused", () => {
     const durable = disks({ n1: [vote(3, "n1")], n2: [vote(4, "n3")] });
-    durable.onSend(said(3, "n1", false));
+    durable.onSend(sent(3, "n1", false));
     new MajorityBacking(report, durable).check(led(0));
     expect(found).toEqual(["n1#1 leads term 3, for which no majority has voted"]);
   });
@@ -156,7 +156,7 @@ describe("backed", () => {
     ["is not on the disk", disks({ n1: [vote(3, "n1")], n2: [vote(2, "n1")] })],
     ["the disk has given to another", disks({ n1: [vote(3, "n1")], n2: [vote(3, "n3"), vote(4, "n3")] })],
   ])("not by a vote that was said and that %s", (_, durable) => {
-    durable.onSend(said(3, "n1"));
+    durable.onSend(sent(3, "n1"));
     new MajorityBacking(report, durable).check(led(0));
     expect(found).toEqual(["n1#1 leads term 3, for which no majority has voted"]);
   });
@@ -181,22 +181,22 @@ describe("backed", () => {
 });
 
 describe("promises", () => {
-  const said = (body: Body, term = 3): Message => ({ from: member("n1"), to: "n2", term, body });
+  const sent = (body: Body, term = 3): Message => ({ from: member("n1"), to: "n2", term, body });
   const { state } = view("n1#1", { term: 3, entries: [entry(1, 1), entry(2, 3)] });
-  const granted = said({ type: "voteResponse", granted: true, early: false });
-  const acked = said({ type: "appendAck", matchIndex: 2 });
+  const granted = sent({ type: "voteResponse", granted: true, early: false });
+  const acked = sent({ type: "appendAck", matchIndex: 2 });
   const kept = disks({ n1: [vote(3, "n2"), log(entry(1, 1), entry(2, 3))] });
 
   test("of a vote, a term and entries that are on disk; requests promise nothing", () => {
     const checker = new PersistBeforeReply(report, kept);
     for (const one of [granted, acked]) checker.onSend("n1#1", one, state);
-    checker.onSend("n1#1", said({ type: "timeoutNow" }, 9), state);
+    checker.onSend("n1#1", sent({ type: "timeoutNow" }, 9), state);
     checker.check(view("n1#1", { term: 3, entries: [entry(1, 1), entry(2, 3)] }));
     expect(found).toEqual([]);
   });
 
   test.each<[string, Message, DurableState, string]>([
-    ["term", said({ type: "appendRefusal", prevIndex: 1, hint: { index: 0, term: 0 } }, 4), kept, "its disk has 3"],
+    ["term", sent({ type: "appendRefusal", prevIndex: 1, hint: { index: 0, term: 0 } }, 4), kept, "its disk has 3"],
     ["vote", granted, disks({ n1: [vote(3, "n3")] }), "its disk has n3"],
     ["entry", acked, disks({ n1: [vote(3, "n2"), log(entry(1, 1))] }), "its disk has less"],
     ["right entry", acked, disks({ n1: [vote(3, "n2"), log(entry(1, 1), entry(2, 2))] }), "its disk has t2"],

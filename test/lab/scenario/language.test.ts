@@ -26,7 +26,7 @@ function problem(text: string): SyntaxProblem {
   throw new Error(`this was understood: ${text}`);
 }
 
-const said = (text: string, language: "en" | "zh" = "en"): string =>
+const errorText = (text: string, language: "en" | "zh" = "en"): string =>
   parseProblemText(translatorFor(language), "story", problem(text));
 
 const node = (type: string, more: object = {}): object => ({ type, nodes: ["n2"], ...more });
@@ -230,27 +230,27 @@ describe("what is not understood is told by line, column and what was expected t
     ["cluster of 3\nexpect n2 votes n1 in term t", 2, 28, "number"],
     ["cluster of 3\nwait sunshine", 2, 6, "condition"],
   ])("%j", (text, line, column, kind) => {
-    const told = problem(text);
-    expect({ line: told.line, column: told.column }).toEqual({ line, column });
-    expect(told.expected).toContainEqual({ type: "kind", kind });
+    const reported = problem(text);
+    expect({ line: reported.line, column: reported.column }).toEqual({ line, column });
+    expect(reported.expected).toContainEqual({ type: "kind", kind });
   });
 
   test("in English, with the line and a mark", () => {
-    expect(said("cluster of 3\nat 2s crsh leader")).toBe(
+    expect(errorText("cluster of 3\nat 2s crsh leader")).toBe(
       'story:2:7: expected a statement, such as "crash leader", "wait leader within 5s" or "expect term = 2" ' +
         '(docs/scenarios.md lists all), but found "crsh". Did you mean "crash"?\n  at 2s crsh leader\n        ^',
     );
-    expect(said("cluster of 3\ncut n1 n2")).toMatch(/2:8: expected ">" or "<>", but found "n2"\./);
-    expect(said("cluster of 3\nhold RequestVotes")).toMatch(/Did you mean "RequestVote"\?/);
-    expect(said("cluster of 3\npause n2 for")).toMatch(/2:13: expected a time.*, but the line ends here\./);
-    expect(said("cluster of 3\nwrite k = 1\nwrite l = 1\ncas k 1->2\ntry write k = 1")).toMatch(
+    expect(errorText("cluster of 3\ncut n1 n2")).toMatch(/2:8: expected ">" or "<>", but found "n2"\./);
+    expect(errorText("cluster of 3\nhold RequestVotes")).toMatch(/Did you mean "RequestVote"\?/);
+    expect(errorText("cluster of 3\npause n2 for")).toMatch(/2:13: expected a time.*, but the line ends here\./);
+    expect(errorText("cluster of 3\nwrite k = 1\nwrite l = 1\ncas k 1->2\ntry write k = 1")).toMatch(
       /5:15: expected a value that no earlier line writes to this key, .*, but found "1"\./,
     );
   });
 
   test("in Chinese", () => {
-    expect(said("cluster of 3\npause n2 for 3", "zh")).toMatch(/^story:2:14：此处应为 一段时间.*，实际却是 "3"。/);
-    expect(said("cluster of 3\ncut n1 n2", "zh")).toMatch(/应为 ">" 或 "<>"，实际却是 "n2"。/);
+    expect(errorText("cluster of 3\npause n2 for 3", "zh")).toMatch(/^story:2:14：此处应为 一段时间.*，实际却是 "3"。/);
+    expect(errorText("cluster of 3\ncut n1 n2", "zh")).toMatch(/应为 ">" 或 "<>"，实际却是 "n2"。/);
   });
 
   test("whatever is written: understood or refused at a place that is there, never anything else", () => {

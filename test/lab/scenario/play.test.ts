@@ -1,4 +1,4 @@
-/** The player, on a stage of paper: what it asks of a stage, and what it tells when a line does not come out as it says. */
+/** The player, on a fake backend: what it asks of a backend, and what it tells when a line does not come out as it says. */
 import { describe, expect, test } from "vitest";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 import { failureText } from "../../../src/lab/console/scenario-text.ts";
@@ -33,7 +33,7 @@ const viewed = (id: string, more: Partial<NodeView> = {}): NodeView => ({
 });
 
 /** n2 leads; nothing changes by itself; what is asked is answered at once. */
-class PaperStage implements Backend {
+class FakeBackend implements Backend {
   readonly kind;
   nowMs = 0;
   readonly found: Finding[] = [];
@@ -44,7 +44,7 @@ class PaperStage implements Backend {
     votes: [{ voter: "n1", candidate: "n2", term: 2 }],
     held: [],
   };
-  answer: (asked: ScenarioRequest) => ScenarioAnswer = () => ({ type: "done", value: null });
+  answer: (requested: ScenarioRequest) => ScenarioAnswer = () => ({ type: "done", value: null });
 
   constructor(kind: "simulator" | "live" = "simulator") {
     this.kind = kind;
@@ -65,9 +65,9 @@ class PaperStage implements Backend {
     return false;
   }
 
-  async request(asked: ScenarioRequest): Promise<ScenarioAnswer> {
-    this.done.push(`${this.nowMs} ${JSON.stringify(asked)}`);
-    return this.answer(asked);
+  async request(requested: ScenarioRequest): Promise<ScenarioAnswer> {
+    this.done.push(`${this.nowMs} ${JSON.stringify(requested)}`);
+    return this.answer(requested);
   }
 
   async fault(fault: Fault<string>): Promise<void> {
@@ -79,17 +79,17 @@ class PaperStage implements Backend {
   }
 }
 
-const told = async (text: string, stage = new PaperStage()): Promise<string> => {
-  const failure = await play(parseScenario(`cluster of 3\n${text}`), stage);
+const outcomeOf = async (text: string, backend = new FakeBackend()): Promise<string> => {
+  const failure = await play(parseScenario(`cluster of 3\n${text}`), backend);
   return failure === null ? "passed" : failureText(translatorFor("en"), "story", failure);
 };
 
 describe("a play", () => {
   test("does each line at its moment, with ids for names", async () => {
-    const stage = new PaperStage();
+    const backend = new FakeBackend();
     const text = "let old be leader\nat 2s crash old\nafter 500ms pause followers for 1s\ncut leader > follower";
-    expect(await told(text, stage)).toBe("passed");
-    expect(stage.done).toEqual([
+    expect(await outcomeOf(text, backend)).toBe("passed");
+    expect(backend.done).toEqual([
       "begin",
       '2000 {"type":"crash","nodes":["n2"]}',
       '2500 {"type":"pause","nodes":["n1","n3"],"forMs":1000}',
@@ -99,11 +99,11 @@ describe("a play", () => {
   });
 
   test("harms nobody who is yet to be added, but parts it from the others", async () => {
-    const stage = new PaperStage();
+    const backend = new FakeBackend();
     const reserve = viewed("n4", { isRunning: false, role: null, membership: "none", isReserve: true });
-    stage.view = { ...stage.view, nodes: [...stage.view.nodes, reserve] };
-    expect(await told("crash all\npartition leader\nadd n4", stage)).toBe("passed");
-    expect(stage.done.slice(1, 3)).toEqual([
+    backend.view = { ...backend.view, nodes: [...backend.view.nodes, reserve] };
+    expect(await outcomeOf("crash all\npartition leader\nadd n4", backend)).toBe("passed");
+    expect(backend.done.slice(1, 3)).toEqual([
       '0 {"type":"crash","nodes":["n1","n2","n3"]}',
       '0 {"type":"partition","sides":[["n2"],["n1","n3","n4"]]}',
     ]);
@@ -119,7 +119,7 @@ describe("a play", () => {
     ["write k = 1\nexpect write k acknowledged\nexpect no held any"],
     ["expect leader = n2 for 10s\nwait n1 running"],
   ])("sees that this is so: %s", async (text) => {
-    expect(await told(text)).toBe("passed");
+    expect(await outcomeOf(text)).toBe("passed");
   });
 
   test.each([
@@ -135,47 +135,49 @@ describe("a play", () => {
     ["write k = 1\nexpect no acknowledged write lost", /Expected: k is "1"\. Actual: nothing\./],
     ["write k = 1 fails", /Expected: failure\. Actual: success\./],
     ["expect write k acknowledged", /The condition was false/],
-  ])("sees that this is not so: %s", async (text, told_) => {
-    expect(await told(text)).toMatch(told_);
+  ])("sees that this is not so: %s", async (text, expected) => {
+    expect(await outcomeOf(text)).toMatch(expected);
   });
 
   test("tells a refusal from another, and from what may have been executed", async () => {
-    const stage = new PaperStage();
-    stage.answer = () => ({ type: "refused", code: "OVERLOADED" });
-    expect(await told("write k = 1 fails with OVERLOADED\nwrite k = 3 fails\ntry write k = 2", stage)).toBe("passed");
-    expect(await told("write k = 1 fails with NO_LEADER", stage)).toMatch(
+    const backend = new FakeBackend();
+    backend.answer = () => ({ type: "refused", code: "OVERLOADED" });
+    expect(await outcomeOf("write k = 1 fails with OVERLOADED\nwrite k = 3 fails\ntry write k = 2", backend)).toBe(
+      "passed",
+    );
+    expect(await outcomeOf("write k = 1 fails with NO_LEADER", backend)).toMatch(
       /Expected: failure with NO_LEADER\. Actual: OVERLOADED, definitely not executed/,
     );
-    stage.answer = () => ({ type: "unknown", code: "UNCERTAIN" });
-    expect(await told("write 3 keys", stage)).toMatch(/success\. Actual: UNCERTAIN, may have been executed/);
+    backend.answer = () => ({ type: "unknown", code: "UNCERTAIN" });
+    expect(await outcomeOf("write 3 keys", backend)).toMatch(/success\. Actual: UNCERTAIN, may have been executed/);
   });
 
   test("ends with what a checker finds, before what the line itself says", async () => {
-    const stage = new PaperStage();
-    stage.found.push({ checker: "leases", what: "two at once" });
-    expect(await told("expect no leader", stage)).toMatch(/The leases checker found: two at once/);
-    expect(await told("", stage)).toMatch(/The leases checker found/);
+    const backend = new FakeBackend();
+    backend.found.push({ checker: "leases", what: "two at once" });
+    expect(await outcomeOf("expect no leader", backend)).toMatch(/The leases checker found: two at once/);
+    expect(await outcomeOf("", backend)).toMatch(/The leases checker found/);
   });
 
   test("says when nobody is meant", async () => {
-    const stage = new PaperStage();
-    stage.view = { ...stage.view, nodes: [viewed("n1"), viewed("n2")] };
-    expect(await told("crash leader", stage)).toMatch(/There is no leader now\./);
-    expect(await told("expect leader != n1", stage)).toMatch(/The condition was false/);
+    const backend = new FakeBackend();
+    backend.view = { ...backend.view, nodes: [viewed("n1"), viewed("n2")] };
+    expect(await outcomeOf("crash leader", backend)).toMatch(/There is no leader now\./);
+    expect(await outcomeOf("expect leader != n1", backend)).toMatch(/The condition was false/);
   });
 
   test("refuses on a live cluster what needs virtual time, before anything has begun", async () => {
-    const stage = new PaperStage("live");
-    expect(await told("crash n1\nhold any", stage)).toBe(
+    const backend = new FakeBackend("live");
+    expect(await outcomeOf("crash n1\nhold any", backend)).toBe(
       "story:3: failed after 0.000 s: hold any\n  Only the simulator can do this.",
     );
-    expect(stage.done).toEqual([]);
-    expect(await told("crash n1", stage)).toBe("passed");
+    expect(backend.done).toEqual([]);
+    expect(await outcomeOf("crash n1", backend)).toBe("passed");
   });
 });
 
 describe("what was written", () => {
-  const book = (
+  const newHistory = (
     ...writes: readonly (readonly [value: string, begunMs: number, answer: ScenarioAnswer | null, endMs: number])[]
   ) => {
     const one = new WriteHistory();
@@ -188,16 +190,16 @@ describe("what was written", () => {
   const done: ScenarioAnswer = { type: "done", value: null };
 
   test("is the last that was acknowledged, or one that may have come after it", () => {
-    expect(book(["a", 0, done, 1], ["b", 2, done, 3]).allowed("k")).toEqual(["b"]);
-    expect(book(["a", 0, done, 1], ["b", 2, null, 0]).allowed("k")).toEqual(["a", "b"]);
-    expect(book(["a", 0, done, 5], ["b", 2, done, 3]).allowed("k")).toEqual(["a", "b"]);
+    expect(newHistory(["a", 0, done, 1], ["b", 2, done, 3]).allowed("k")).toEqual(["b"]);
+    expect(newHistory(["a", 0, done, 1], ["b", 2, null, 0]).allowed("k")).toEqual(["a", "b"]);
+    expect(newHistory(["a", 0, done, 5], ["b", 2, done, 3]).allowed("k")).toEqual(["a", "b"]);
     const refused: ScenarioAnswer = { type: "refused", code: "NO_LEADER" };
     const unknown: ScenarioAnswer = { type: "unknown", code: "UNCERTAIN" };
-    expect(book(["a", 0, done, 1], ["b", 2, refused, 3], ["c", 4, unknown, 5]).allowed("k")).toEqual(["a", "c"]);
+    expect(newHistory(["a", 0, done, 1], ["b", 2, refused, 3], ["c", 4, unknown, 5]).allowed("k")).toEqual(["a", "c"]);
   });
 
   test("is asked for only where something was acknowledged", () => {
-    expect(book(["a", 0, null, 0]).keys()).toEqual([]);
-    expect(book(["a", 0, done, 1]).keys()).toEqual(["k"]);
+    expect(newHistory(["a", 0, null, 0]).keys()).toEqual([]);
+    expect(newHistory(["a", 0, done, 1]).keys()).toEqual(["k"]);
   });
 });

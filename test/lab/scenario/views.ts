@@ -22,8 +22,8 @@ export interface Shape {
   readonly entries: readonly Entry[];
 }
 
-export function view(life: string, { term, leads = false, commitIndex = 0, entries }: Shape): ServerView {
-  const id = life.slice(0, 2);
+export function view(instance: string, { term, leads = false, commitIndex = 0, entries }: Shape): ServerView {
+  const id = instance.slice(0, 2);
   const self = { id, incarnation: id.repeat(16) };
   const fresh = initialState({
     self,
@@ -51,5 +51,5 @@ export function view(life: string, { term, leads = false, commitIndex = 0, entri
     learnersAtMs: Number.POSITIVE_INFINITY,
   };
   const state: ServerState = { ...fresh, commitIndex, ...(leads ? { role } : {}) };
-  return { instance: life, id, incarnation: self.incarnation, state };
+  return { instance: instance, id, incarnation: self.incarnation, state };
 }

@@ -35,10 +35,10 @@ describe("powers", () => {
   });
 
   test("are these very bits, whatever runs them", () => {
-    const dice = new Rng("every machine");
+    const rng = new Rng("every machine");
     const hash = createHash("sha256");
     for (let round = 0; round < 10_000; round++) {
-      const thrown = [dice.scaled(0.001, 5_000), dice.between(-3, 7), dice.below(9), dice.chance(0.3) ? 1 : 0];
+      const thrown = [rng.scaled(0.001, 5_000), rng.between(-3, 7), rng.below(9), rng.chance(0.3) ? 1 : 0];
       const bytes = new DataView(new ArrayBuffer(8 * thrown.length));
       for (const [place, value] of thrown.entries()) bytes.setFloat64(8 * place, value, true);
       hash.update(new Uint8Array(bytes.buffer));
@@ -87,10 +87,10 @@ describe("what a run executes", () => {
 });
 
 describe("the hash of a trace", () => {
-  const hashOf = (tell: (trace: Trace, at: (ms: number) => void) => void): string => {
+  const hashOf = (emit: (trace: Trace, at: (ms: number) => void) => void): string => {
     let nowMs = 1;
     const trace = new Trace(() => nowMs, null);
-    tell(trace, (ms) => {
+    emit(trace, (ms) => {
       nowMs = ms;
     });
     return trace.digest();
@@ -118,8 +118,8 @@ describe("the hash of a trace", () => {
       },
     ],
     ["a line", (trace) => trace.write("\u0001\u0002\u0003")],
-  ])("is another for %s", (_, tell) => {
-    expect(hashOf(tell)).not.toBe(plain);
+  ])("is another for %s", (_, emit) => {
+    expect(hashOf(emit)).not.toBe(plain);
   });
 
   test("is of frames that are larger than what is hashed at once, and of many", () => {

@@ -1,4 +1,4 @@
-/** The simulated world: its dice, its time, its network, and the wall around it. */
+/** The simulated environment: its rng, its time, its network, and the wall around it. */
 import { createHash, randomBytes } from "node:crypto";
 import { afterEach, describe, expect, test } from "vitest";
 import { Rng } from "../../../src/lab/scenario/rng.ts";
@@ -9,10 +9,10 @@ import { Host } from "../../../src/lab/simulator/host.ts";
 import { cutLink, LATENCIES, LinkConditions } from "../../../src/lab/simulator/link-conditions.ts";
 import { matches } from "../../../src/lib/wire/subject-pattern.ts";
 
-describe("dice", () => {
+describe("rng", () => {
   test("throw the same for the same name, on every machine", () => {
-    const dice = new Rng("seed 1");
-    const throws = Array.from({ length: 1_000 }, () => dice.bits());
+    const rng = new Rng("seed 1");
+    const throws = Array.from({ length: 1_000 }, () => rng.bits());
     const digest = createHash("sha256").update(throws.join()).digest("hex").slice(0, 16);
     expect(digest).toBe("9a91659fa55c3903");
   });
@@ -26,10 +26,10 @@ describe("dice", () => {
   });
 
   test("are fair enough", () => {
-    const dice = new Rng("fair");
+    const rng = new Rng("fair");
     const counts = [0, 0, 0, 0, 0, 0];
     for (let count = 0; count < 60_000; count++) {
-      const side = dice.below(6);
+      const side = rng.below(6);
       counts[side] = (counts[side] ?? 0) + 1;
     }
     expect(Math.min(...counts)).toBeGreaterThan(0.95 * Math.max(...counts));
@@ -64,10 +64,10 @@ describe("virtual time", () => {
 
   test("keeps its order with many events", async () => {
     const loop = new EventLoop();
-    const dice = new Rng("heap");
+    const rng = new Rng("heap");
     const seen: number[] = [];
     for (let count = 0; count < 2_000; count++) {
-      const atMs = dice.below(500);
+      const atMs = rng.below(500);
       loop.at(atMs, () => seen.push(atMs));
     }
     await loop.run(1_000);
@@ -148,11 +148,11 @@ describe("a paused process", () => {
 
   test("a timer never fires before its moment by its own clock, however that drifts", async () => {
     const loop = new EventLoop();
-    const dice = new Rng("timers");
+    const rng = new Rng("timers");
     let early = 0;
     for (let count = 0; count < 500; count++) {
-      const { clock } = new Host({ loop, clockRate: dice.between(0.999, 1.001), onTurn: () => undefined });
-      const atMs = clock.nowMs() + dice.between(0, 100);
+      const { clock } = new Host({ loop, clockRate: rng.between(0.999, 1.001), onTurn: () => undefined });
+      const atMs = clock.nowMs() + rng.between(0, 100);
       clock.at(atMs, () => {
         if (clock.nowMs() < atMs) early += 1;
       });
@@ -166,15 +166,15 @@ function network() {
   const loop = new EventLoop();
   const climate = LATENCIES.machine;
   if (climate === undefined) throw new Error("no climate");
-  const weather = new LinkConditions(new Rng("weather"), climate);
+  const conditions = new LinkConditions(new Rng("weather"), climate);
   const broker = new SimulatedBroker({
     loop,
     rng: new Rng("broker"),
-    conditions: weather,
+    conditions: conditions,
     onDelivery: () => undefined,
   });
   const connect = (name: string) => broker.connect(name, new Host({ loop, clockRate: 1, onTurn: () => undefined }));
-  return { loop, weather, broker, connect };
+  return { loop, weather: conditions, broker, connect };
 }
 
 const bytes = (text: string): Uint8Array => Buffer.from(text);
@@ -195,8 +195,8 @@ describe("the simulated NATS", () => {
     const { loop, connect } = network();
     const [a, b] = [connect("a"), connect("b")];
     const seen: string[] = [];
-    const hear = (frame: { bytes: Uint8Array }): void => void seen.push(Buffer.from(frame.bytes).toString());
-    b.subscribe("s", hear, nothing);
+    const handle = (frame: { bytes: Uint8Array }): void => void seen.push(Buffer.from(frame.bytes).toString());
+    b.subscribe("s", handle, nothing);
     a.subscribe("s", () => seen.push("echo"), nothing);
     await loop.run(10);
     for (let count = 0; count < 20; count++) a.publish("s", bytes(String(count)));
@@ -207,30 +207,30 @@ describe("the simulated NATS", () => {
   test("one of a queue group is asked, and a request to nobody is answered so", async () => {
     const { loop, connect } = network();
     const [a, b, c] = [connect("a"), connect("b"), connect("c")];
-    let heard = 0;
-    for (const link of [b, c]) link.subscribe("q", () => (heard += 1), nothing, "group");
+    let received = 0;
+    for (const link of [b, c]) link.subscribe("q", () => (received += 1), nothing, "group");
     const answers: boolean[] = [];
     a.subscribe("inbox.*", ({ isNoResponders }) => answers.push(isNoResponders), nothing);
     await loop.run(10);
     a.publish("q", bytes("x"), "inbox.1");
     a.publish("nobody", bytes("x"), "inbox.2");
     await loop.run(100);
-    expect(heard).toBe(1);
+    expect(received).toBe(1);
     expect(answers).toEqual([true]);
   });
 
   test("a cut link passes nothing one way; a lost connection tells its client, and comes back with its subscriptions", async () => {
-    const { loop, connect, weather } = network();
+    const { loop, connect, weather: conditions } = network();
     const [a, b] = [connect("a"), connect("b")];
     const seen: string[] = [];
     b.subscribe("s", ({ bytes: got }) => seen.push(Buffer.from(got).toString()), nothing);
     b.watch({ onDown: () => seen.push("down"), onUp: () => seen.push("up") });
     await loop.run(10);
     const cut = cutLink("a", "b");
-    weather.begin(cut);
+    conditions.begin(cut);
     a.publish("s", bytes("lost"));
     await loop.run(60);
-    weather.end(cut);
+    conditions.end(cut);
     b.lose(5, 20);
     a.publish("s", bytes("lost too"));
     await loop.run(100);

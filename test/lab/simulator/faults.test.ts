@@ -8,7 +8,7 @@ import { simulate } from "../../../src/lab/simulator/run.ts";
 const KINDS = ["kill", "partition", "suspend", "slowDisk", "transfer", "storm"];
 
 describe("a profile", () => {
-  test("the same dice draw the same weights, and other dice others", () => {
+  test("the same seed draws the same weights, and another seed others", () => {
     const drawn = (name: string) => [...drawWeights(new Rng(name), "any", KINDS)];
     expect(drawn("a")).toEqual(drawn("a"));
     expect(new Set(["a", "b", "c", "d"].map((name) => JSON.stringify(drawn(name)))).size).toBe(4);
@@ -25,12 +25,12 @@ describe("a profile", () => {
   });
 
   test("kinds are picked as often as they weigh", () => {
-    const dice = new Rng("pick");
+    const rng = new Rng("pick");
     const weights = new Map([
       ["often", 3],
       ["seldom", 1],
     ]);
-    const picked = Array.from({ length: 4_000 }, () => pickWeighted(dice, weights));
+    const picked = Array.from({ length: 4_000 }, () => pickWeighted(rng, weights));
     const often = picked.filter((kind) => kind === "often").length;
     expect(often).toBeGreaterThan(2_850);
     expect(often).toBeLessThan(3_150);
@@ -45,13 +45,13 @@ describe("a profile", () => {
 test("a path that takes no large frames passes the small ones, the other way all", () => {
   const climate = LATENCIES.machine;
   if (climate === undefined) throw new Error("no climate");
-  const weather = new LinkConditions(new Rng("w"), climate);
-  weather.begin({ ...cutLink("a", "b"), overBytes: 200 });
-  expect([weather.copies("a", "b", 200), weather.copies("a", "b", 201), weather.copies("b", "a", 201)]).toEqual([
-    [{ extraMs: null }],
-    [],
-    [{ extraMs: null }],
-  ]);
+  const conditions = new LinkConditions(new Rng("w"), climate);
+  conditions.begin({ ...cutLink("a", "b"), overBytes: 200 });
+  expect([
+    conditions.copies("a", "b", 200),
+    conditions.copies("a", "b", 201),
+    conditions.copies("b", "a", 201),
+  ]).toEqual([[{ extraMs: null }], [], [{ extraMs: null }]]);
 });
 
 test("of nodes whose log or snapshot has a flipped bit some refuse to start, and come back as new members", {

@@ -19,7 +19,7 @@ test.each([
   ],
   [
     3_002_723,
-    "a full disk that failed while it was looked at for room stayed full, and its node led and refused for ever",
+    "a full disk that failed while it was looked at for space stayed full, and its node led and refused for ever",
   ],
   [3_004_654, "the same"],
   [3_008_021, "the checker missed votes that went to the disk together with a later term"],
@@ -41,7 +41,7 @@ test.each([
   ],
   [
     5_008_111,
-    "a server sought the lead while a snapshot that made it a learner was on its way to the disk, sought on, and stopped by the rule",
+    "a server sought leadership while a snapshot that made it a learner was on its way to the disk, sought on, and stopped by the rule",
   ],
   [
     110_125_966,

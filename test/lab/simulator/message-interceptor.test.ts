@@ -1,4 +1,4 @@
-/** What a scenario does to messages, clocks and disks of the simulated world. */
+/** What a scenario does to messages, clocks and disks of the simulated environment. */
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
 import { Rng } from "../../../src/lab/scenario/rng.ts";
@@ -18,17 +18,17 @@ function post() {
   const loop = new EventLoop();
   const climate = LATENCIES.machine;
   if (climate === undefined) throw new Error("no climate");
-  const mailroom = new MessageInterceptor(loop, new Rng("mailroom"));
+  const interceptor = new MessageInterceptor(loop, new Rng("mailroom"));
   const broker = new SimulatedBroker({
     loop,
     rng: new Rng("broker"),
     conditions: new LinkConditions(new Rng("weather"), climate),
     onDelivery: () => undefined,
-    intercept: (passing) => mailroom.intercept(passing),
+    intercept: (passing) => interceptor.intercept(passing),
   });
-  mailroom.broker = broker;
+  interceptor.broker = broker;
   const codec = createCodec();
-  const heard: string[] = [];
+  const received: string[] = [];
   const connect = (id: string) => broker.connect(id, new Host({ loop, clockRate: 1, onTurn: () => undefined }));
   const links = new Map(["n1", "n2", "n3"].map((id) => [id, connect(id)]));
   const listen = (id: string): void => {
@@ -37,13 +37,13 @@ function post() {
       ({ bytes }) => {
         const decoded = codec.decode(bytes);
         const term = decoded.ok ? decoded.frame.message?.term : null;
-        heard.push(`${id} ${term}`);
+        received.push(`${id} ${term}`);
       },
       () => undefined,
     );
   };
   for (const id of links.keys()) listen(id);
-  const say = (from: string, to: string, term: number, body: Body = HEARTBEAT): void => {
+  const send = (from: string, to: string, term: number, body: Body = HEARTBEAT): void => {
     const member = { id: from, incarnation: "i" };
     const message = { from: member, to, term, body };
     links
@@ -51,83 +51,83 @@ function post() {
       ?.publish(`graft.c.from.${from}.to.${to}`, codec.encode({ clusterId: "c", boot: "b", from: member, message }));
   };
   const pass = (ms = 20) => loop.run(loop.nowMs + ms);
-  return { loop, mailroom, broker, links, heard, say, pass, listen, connect };
+  return { loop, interceptor, broker, links, received, send, pass, listen, connect };
 }
 
 describe("messages", () => {
   test("that are held wait until they are let go, by kind, sender and receiver", async () => {
-    const { mailroom, heard, say, pass } = post();
+    const { interceptor, received, send, pass } = post();
     await pass();
-    mailroom.hold({ kind: "Heartbeat", from: "n1", to: "n2" });
-    say("n1", "n2", 1);
-    say("n1", "n3", 2);
-    say("n3", "n2", 3);
-    say("n1", "n2", 4, { type: "timeoutNow" });
+    interceptor.hold({ kind: "Heartbeat", from: "n1", to: "n2" });
+    send("n1", "n2", 1);
+    send("n1", "n3", 2);
+    send("n3", "n2", 3);
+    send("n1", "n2", 4, { type: "timeoutNow" });
     await pass();
-    expect(heard.sort()).toEqual(["n2 3", "n2 4", "n3 2"]);
-    expect(mailroom.held).toMatchObject([{ type: "heartbeat", from: "n1", to: "n2" }]);
-    expect(mailroom.deliver({ kind: "TimeoutNow", from: null, to: null })).toBe(0);
-    expect(mailroom.duplicate(ANY)).toBe(1);
-    expect(mailroom.deliver({ kind: "Heartbeat", from: null, to: "n2" })).toBe(1);
+    expect(received.sort()).toEqual(["n2 3", "n2 4", "n3 2"]);
+    expect(interceptor.held).toMatchObject([{ type: "heartbeat", from: "n1", to: "n2" }]);
+    expect(interceptor.deliver({ kind: "TimeoutNow", from: null, to: null })).toBe(0);
+    expect(interceptor.duplicate(ANY)).toBe(1);
+    expect(interceptor.deliver({ kind: "Heartbeat", from: null, to: "n2" })).toBe(1);
     await pass();
-    expect(heard.filter((one) => one === "n2 1")).toHaveLength(2);
-    expect(mailroom.held).toEqual([]);
+    expect(received.filter((one) => one === "n2 1")).toHaveLength(2);
+    expect(interceptor.held).toEqual([]);
   });
 
   test("that are dropped never arrive; after the release nothing is held", async () => {
-    const { mailroom, heard, say, pass } = post();
+    const { interceptor, received, send, pass } = post();
     await pass();
-    mailroom.hold(ANY);
-    say("n1", "n2", 1);
+    interceptor.hold(ANY);
+    send("n1", "n2", 1);
     await pass();
-    expect(mailroom.drop(ANY)).toBe(1);
-    say("n1", "n2", 2);
+    expect(interceptor.drop(ANY)).toBe(1);
+    send("n1", "n2", 2);
     await pass();
-    mailroom.release();
-    say("n1", "n2", 3);
+    interceptor.release();
+    send("n1", "n2", 3);
     await pass();
-    expect(heard).toEqual(["n2 2", "n2 3"]);
+    expect(received).toEqual(["n2 2", "n2 3"]);
   });
 
   test("that are held go to whoever has the receiver's name by then", async () => {
-    const { mailroom, broker, links, heard, say, pass, listen, connect } = post();
+    const { interceptor, broker, links, received, send, pass, listen, connect } = post();
     await pass();
-    mailroom.hold(ANY);
-    say("n1", "n2", 7);
+    interceptor.hold(ANY);
+    send("n1", "n2", 7);
     await pass();
     const before = links.get("n2");
     if (before !== undefined) broker.remove(before);
     links.set("n2", connect("n2"));
     listen("n2");
     await pass();
-    mailroom.release();
+    interceptor.release();
     await pass();
-    expect(heard).toEqual(["n2 7"]);
+    expect(received).toEqual(["n2 7"]);
   });
 
   test("that are blocked are lost until all is healed", async () => {
-    const { mailroom, heard, say, pass } = post();
+    const { interceptor, received, send, pass } = post();
     await pass();
-    mailroom.block({ kind: "Heartbeat", from: "n1", to: null });
-    say("n1", "n2", 1);
+    interceptor.block({ kind: "Heartbeat", from: "n1", to: null });
+    send("n1", "n2", 1);
     await pass();
-    mailroom.heal();
-    say("n1", "n2", 2);
+    interceptor.heal();
+    send("n1", "n2", 2);
     await pass();
-    expect(heard).toEqual(["n2 2"]);
+    expect(received).toEqual(["n2 2"]);
   });
 
   test("that are late are so by as much as was said, and keep their order on their link", async () => {
-    const { loop, mailroom, heard, say, pass } = post();
+    const { loop, interceptor, received, send, pass } = post();
     await pass();
-    mailroom.delay({ from: "n1", to: "n2", minMs: 50, maxMs: 200 });
-    for (let term = 1; term <= 20; term++) say("n1", "n2", term);
-    say("n1", "n3", 99);
+    interceptor.delay({ from: "n1", to: "n2", minMs: 50, maxMs: 200 });
+    for (let term = 1; term <= 20; term++) send("n1", "n2", term);
+    send("n1", "n3", 99);
     const sentMs = loop.nowMs;
     await pass(45);
-    expect(heard).toEqual(["n3 99"]);
+    expect(received).toEqual(["n3 99"]);
     await loop.run(sentMs + 250);
-    expect(heard.slice(1)).toEqual(Array.from({ length: 20 }, (_, at) => `n2 ${at + 1}`));
+    expect(received.slice(1)).toEqual(Array.from({ length: 20 }, (_, at) => `n2 ${at + 1}`));
   });
 });
 

@@ -72,7 +72,7 @@ describe("the election of three servers", () => {
   });
 });
 
-interface World {
+interface ModelState {
   readonly nodes: readonly ModelNode[];
   readonly messages: ReadonlyMap<string, Message>;
 }
@@ -86,7 +86,7 @@ const PERMUTATIONS: readonly Permutation[] = [
   [2, 1, 0],
 ];
 
-function eventsOf({ nodes, messages }: World): (readonly [number, ModelEvent])[] {
+function eventsOf({ nodes, messages }: ModelState): (readonly [number, ModelEvent])[] {
   return nodes.flatMap((node, place) => {
     const events: ModelEvent[] = [{ type: "deadline" }];
     if (node.writes.length > 0) events.push({ type: "sync" });
@@ -103,29 +103,32 @@ function eventsOf({ nodes, messages }: World): (readonly [number, ModelEvent])[]
 }
 
 /** Of all namings of the servers the least, spelled out. */
-const leastName = ({ nodes, messages }: World): string =>
+const leastName = ({ nodes, messages }: ModelState): string =>
   PERMUTATIONS.map((permutation) => {
     const named = MODEL_IDS.map((_, place) => {
       const node = nodes[permutation.indexOf(place)];
       return node === undefined ? "" : keyOf(renamedNode(node, permutation));
     });
-    const said = [...messages.values()].map((message) => keyOf(renamedMessage(message, permutation))).sort();
-    return [...named, ...said].join("\n");
+    const output = [...messages.values()].map((message) => keyOf(renamedMessage(message, permutation))).sort();
+    return [...named, ...output].join("\n");
   }).sort()[0] ?? "";
 
 /** Level by level, with nothing shared and nothing hashed. */
 function naiveCounts(depth: number): number[] {
-  const first: World = { nodes: MODEL_IDS.map((id) => newNode(id, OPTIONS.crashes)), messages: new Map() };
+  const first: ModelState = { nodes: MODEL_IDS.map((id) => newNode(id, OPTIONS.crashes)), messages: new Map() };
   const known = new Set([leastName(first)]);
   let level = [first];
   return Array.from({ length: depth }, () => {
-    level = level.flatMap((world) =>
-      eventsOf(world).flatMap(([place, event]) => {
-        const node = world.nodes[place];
+    level = level.flatMap((modelState) =>
+      eventsOf(modelState).flatMap(([place, event]) => {
+        const node = modelState.nodes[place];
         if (node === undefined) return [];
         const { node: next, sent } = happen(node, event);
-        const messages = new Map([...world.messages, ...sent.map((message) => [keyOf(message), message] as const)]);
-        const reached = { nodes: world.nodes.with(place, next), messages };
+        const messages = new Map([
+          ...modelState.messages,
+          ...sent.map((message) => [keyOf(message), message] as const),
+        ]);
+        const reached = { nodes: modelState.nodes.with(place, next), messages };
         const name = leastName(reached);
         if (known.has(name)) return [];
         known.add(name);
@@ -147,12 +150,12 @@ describe("the search", () => {
   test("may take servers for each other: none of them does other things for its name", { tags: ["long"] }, () => {
     const random = { seed: 1 };
     const pick = <T>(from: readonly T[]): T | undefined => from[Math.floor(nextRandom(random) * from.length)];
-    const heard = new Set<string>();
+    const received = new Set<string>();
     for (let walk = 0; walk < 40; walk++) {
-      let world: World = { nodes: MODEL_IDS.map((id) => newNode(id, OPTIONS.crashes)), messages: new Map() };
+      let modelState: ModelState = { nodes: MODEL_IDS.map((id) => newNode(id, OPTIONS.crashes)), messages: new Map() };
       for (let events = 0; events < 40; events++) {
-        const [place = 0, event] = pick(eventsOf(world)) ?? [];
-        const node = world.nodes[place];
+        const [place = 0, event] = pick(eventsOf(modelState)) ?? [];
+        const node = modelState.nodes[place];
         if (node === undefined || event === undefined) break;
         const { node: next, sent } = happen(node, event);
         for (const permutation of PERMUTATIONS) {
@@ -163,12 +166,15 @@ describe("the search", () => {
           const expected = sent.map((message) => keyOf(renamedMessage(message, permutation)));
           expect(other.sent.map(keyOf).sort()).toEqual(expected.sort());
         }
-        if (event.type === "receive") heard.add(event.message.body.type);
-        const messages = new Map([...world.messages, ...sent.map((message) => [keyOf(message), message] as const)]);
-        world = { nodes: world.nodes.with(place, next), messages };
+        if (event.type === "receive") received.add(event.message.body.type);
+        const messages = new Map([
+          ...modelState.messages,
+          ...sent.map((message) => [keyOf(message), message] as const),
+        ]);
+        modelState = { nodes: modelState.nodes.with(place, next), messages };
       }
     }
-    expect([...heard]).toContain("heartbeat");
+    expect([...received]).toContain("heartbeat");
   });
 
   test("tells states apart that differ in one word, wherever", () => {
@@ -209,11 +215,11 @@ describe("a known bug", () => {
 
 describe("the command", () => {
   const run = async (...args: string[]): Promise<{ code: number; out: string; err: string }> => {
-    const told = { out: "", err: "" };
-    const stdout = { write: (text: string) => (told.out += text) };
-    const stderr = { write: (text: string) => (told.err += text) };
+    const reported = { out: "", err: "" };
+    const stdout = { write: (text: string) => (reported.out += text) };
+    const stderr = { write: (text: string) => (reported.err += text) };
     const code = await runModelCommand({ args: ["--model", ...args], stdout, stderr, language: "en", nowMs: () => 0 });
-    return { code, ...told };
+    return { code, ...reported };
   };
 
   test("prints the states of each depth, and a summary of one line where that is asked for", async () => {

@@ -1,6 +1,6 @@
 /**
  * The recorder over whole simulated clusters, driven by the production driver through crashes, snapshots, changes of members and
- * disks that fail: each life of each node replays bit for bit. What changes the core's state behind its back would show here.
+ * disks that fail: each run of each node replays bit for bit. What changes the core's state behind its back would show here.
  *
  * @module-tag long
  */
@@ -18,7 +18,7 @@ afterEach(() => {
   vi.resetModules();
 });
 
-test(`what ${SEEDS} simulated clusters do is recorded in little room, and replays bit for bit`, {
+test(`what ${SEEDS} simulated clusters do is recorded in little space, and replays bit for bit`, {
   timeout: 120_000,
 }, async () => {
   const recorders = new Map<ServerState, FlightRecorder>();
@@ -36,20 +36,20 @@ test(`what ${SEEDS} simulated clusters do is recorded in little room, and replay
     return { step: recorded };
   });
   const { simulate } = await import("../../../src/lab/simulator/run.ts");
-  const seen = { lives: 0, steps: 0, dropped: 0, kinds: new Set<string>() };
+  const seen = { instances: 0, steps: 0, dropped: 0, kinds: new Set<string>() };
   for (let seed = 1; seed <= SEEDS; seed++) {
     expect((await simulate({ seed, nodes: null })).violations).toEqual([]);
     for (const recorder of recorders.values()) {
       const recording = decodeRecording(Buffer.from(recorder.recording(null)));
       const replayed = replay(recording, ({ event }) => seen.kinds.add(event.type));
       expect({ seed, node: recording.header.node, ...replayed }).toMatchObject({ difference: null, broken: null });
-      seen.lives += 1;
+      seen.instances += 1;
       seen.steps += recording.header.steps;
       seen.dropped += recording.header.firstStep - 1;
     }
     recorders.clear();
   }
-  expect(seen.lives).toBeGreaterThan(20);
+  expect(seen.instances).toBeGreaterThan(20);
   expect(seen.steps).toBeGreaterThan(5_000);
   expect(seen.dropped).toBeGreaterThan(500);
   expect([...seen.kinds]).toEqual(expect.arrayContaining(["propose", "readIndex", "snapshotSaved", "changeMembers"]));

@@ -42,13 +42,13 @@ describe("a run", () => {
   test("tells in its trace what the nodes say to each other", async () => {
     const lines: string[] = [];
     await simulate({ seed: 42, nodes: 3, onLine: (line) => lines.push(line) });
-    const said = (what: RegExp) => expect.stringMatching(new RegExp(`^\\S+ n\\d > n\\d t\\d+ ${what.source}`));
-    expect(lines).toContainEqual(said(/voteRequest last 0:t0/));
-    expect(lines).toContainEqual(said(/appendEntries prev \d+:t\d+, .*command\(\d+\)/));
+    const traceLine = (what: RegExp) => expect.stringMatching(new RegExp(`^\\S+ n\\d > n\\d t\\d+ ${what.source}`));
+    expect(lines).toContainEqual(traceLine(/voteRequest last 0:t0/));
+    expect(lines).toContainEqual(traceLine(/appendEntries prev \d+:t\d+, .*command\(\d+\)/));
   });
 });
 
-function world(...args: readonly string[]) {
+function setup(...args: readonly string[]) {
   const out: string[] = [];
   const errors: string[] = [];
   const files = new Map<string, string>();
@@ -70,66 +70,66 @@ function world(...args: readonly string[]) {
 
 describe("the command", () => {
   test("tells its summary as one line of JSON", { tags: ["long"] }, async () => {
-    const asked = world("--seeds", "2", "--seed", "5", "--json");
-    expect(await runSimulateCommand(asked)).toBe(0);
-    const summary: unknown = JSON.parse(asked.out.join(""));
+    const requested = setup("--seeds", "2", "--seed", "5", "--json");
+    expect(await runSimulateCommand(requested)).toBe(0);
+    const summary: unknown = JSON.parse(requested.out.join(""));
     expect(summary).toMatchObject({ seeds: 2, violations: 0, traceHash: expect.stringMatching(/^[0-9a-f]{32}$/) });
     expect(Object.keys(summary ?? {})).toEqual([
       ...["seeds", "violations", "simulatedHours", "faults", "traceHash", "events", "operations", "longestOutageMs"],
       ...["seconds", "cpuSeconds", "timesRealTimePerCore", "firstSeed", "nextSeed"],
     ]);
-    expect(parseSummary(asked.out.join(""))).toMatchObject({ firstSeed: 5, nextSeed: 7 });
+    expect(parseSummary(requested.out.join(""))).toMatchObject({ firstSeed: 5, nextSeed: 7 });
   });
 
   test("once it is stopped tells what came out so far, and where to go on", { tags: ["long"] }, async () => {
-    const asked = world("--seeds", "40", "--seed", "5", "--json", "--threads", "1");
-    expect(await runSimulateCommand({ ...asked, isStopped: () => true })).toBe(130);
-    expect(JSON.parse(asked.out.join(""))).toMatchObject({ seeds: 0, firstSeed: 5, nextSeed: 5 });
-    expect(asked.errors).toEqual(["stopped; resume with --seed 5 --seeds 40\n"]);
-    const byTime = world("--minutes", "9", "--threads", "1", "--json");
+    const requested = setup("--seeds", "40", "--seed", "5", "--json", "--threads", "1");
+    expect(await runSimulateCommand({ ...requested, isStopped: () => true })).toBe(130);
+    expect(JSON.parse(requested.out.join(""))).toMatchObject({ seeds: 0, firstSeed: 5, nextSeed: 5 });
+    expect(requested.errors).toEqual(["stopped; resume with --seed 5 --seeds 40\n"]);
+    const byTime = setup("--minutes", "9", "--threads", "1", "--json");
     expect(await runSimulateCommand({ ...byTime, isStopped: () => true })).toBe(130);
     expect(byTime.errors).toEqual(["stopped; resume with --seed 1\n"]);
   });
 
   test("that is stopped when all have run has nothing to go on with", { tags: ["long"] }, async () => {
-    const asked = world("--seeds", "1", "--json", "--threads", "1");
-    let looks = 0;
-    expect(await runSimulateCommand({ ...asked, isStopped: () => ++looks > 1 })).toBe(0);
-    expect(asked.errors).toEqual([]);
+    const requested = setup("--seeds", "1", "--json", "--threads", "1");
+    let checks = 0;
+    expect(await runSimulateCommand({ ...requested, isStopped: () => ++checks > 1 })).toBe(0);
+    expect(requested.errors).toEqual([]);
   });
 
-  test("begins no more worlds once its minutes are over, and says nothing of its progress in a pipe", {
+  test("begins no more runs once its minutes are over, and says nothing of its progress in a pipe", {
     tags: ["long"],
   }, async () => {
-    const asked = world("--minutes", "1", "--json", "--threads", "1");
-    expect(await runSimulateCommand(asked)).toBe(0);
+    const requested = setup("--minutes", "1", "--json", "--threads", "1");
+    expect(await runSimulateCommand(requested)).toBe(0);
     // Each look at the clock takes 20 s: the third task would begin after a minute.
-    expect(JSON.parse(asked.out.join(""))).toMatchObject({ seeds: 20 });
-    expect(asked.errors).toEqual([]);
+    expect(JSON.parse(requested.out.join(""))).toMatchObject({ seeds: 20 });
+    expect(requested.errors).toEqual([]);
   });
 
   test("on a terminal says how far it is, how fast, and how much time it has simulated", {
     tags: ["long"],
   }, async () => {
-    const asked = world("--seeds", "20", "--threads", "1");
-    expect(await runSimulateCommand({ ...asked, stderr: { ...asked.stderr, isTTY: true } })).toBe(0);
-    expect(asked.errors[0]).toMatch(/^\r\[#{10}\.{10}\] 10 seeds, \d+\.\d a second, \d+\.\d{3} h simulated$/);
-    expect(asked.out.join("")).toMatch(/longest outage in a calm phase: \d+\.\d s/);
-    expect(asked.out.join("")).toMatch(/seeds a second: .* times real time, .* times on each core/);
+    const requested = setup("--seeds", "20", "--threads", "1");
+    expect(await runSimulateCommand({ ...requested, stderr: { ...requested.stderr, isTTY: true } })).toBe(0);
+    expect(requested.errors[0]).toMatch(/^\r\[#{10}\.{10}\] 10 seeds, \d+\.\d a second, \d+\.\d{3} h simulated$/);
+    expect(requested.out.join("")).toMatch(/longest outage in a calm phase: \d+\.\d s/);
+    expect(requested.out.join("")).toMatch(/seeds a second: .* times real time, .* times on each core/);
   });
 
   test("writes a trace of one seed", async () => {
-    const asked = world("--seed", "5", "--trace", "t.txt");
-    expect(await runSimulateCommand(asked)).toBe(0);
-    expect(asked.files.get("t.txt")).toMatch(/is leader in term/);
+    const requested = setup("--seed", "5", "--trace", "t.txt");
+    expect(await runSimulateCommand(requested)).toBe(0);
+    expect(requested.files.get("t.txt")).toMatch(/is leader in term/);
   });
 
   test("writes a trace of one seed without some of its faults, and with an early end of them", {
     tags: ["long"],
   }, async () => {
-    const asked = world("--seed", "5", "--trace", "t.txt", "--skip", "1-200", "--fault-ms", "400");
-    expect(await runSimulateCommand(asked)).toBe(0);
-    const trace = asked.files.get("t.txt") ?? "";
+    const requested = setup("--seed", "5", "--trace", "t.txt", "--skip", "1-200", "--fault-ms", "400");
+    expect(await runSimulateCommand(requested)).toBe(0);
+    const trace = requested.files.get("t.txt") ?? "";
     expect(trace).toMatch(/is leader in term/);
     expect(trace).not.toMatch(/ fault \w+: /);
     expect(Number.parseFloat(/^(\S+) calm$/m.exec(trace)?.[1] ?? "")).toBeLessThan(600);
@@ -146,16 +146,16 @@ describe("the command", () => {
     [["--skip", "x", "--trace", "t"], /--skip x: its form is 1-3,7/],
     [["--fault-ms", "soon", "--trace", "t"], /--fault-ms soon: expected a time from/],
   ])("refuses %s", async (args, message) => {
-    const asked = world(...args);
-    expect(await runSimulateCommand(asked)).toBe(2);
-    expect(asked.errors.join("")).toMatch(message);
+    const requested = setup(...args);
+    expect(await runSimulateCommand(requested)).toBe(2);
+    expect(requested.errors.join("")).toMatch(message);
   });
 
   test("tells the same options in English and in Chinese, by --lang or as the environment has it", async () => {
     const help = async (language: "en" | "zh", ...args: readonly string[]): Promise<string> => {
-      const asked = { ...world("--help", ...args), language };
-      expect(await runSimulateCommand(asked)).toBe(0);
-      return asked.out.join("");
+      const requested = { ...setup("--help", ...args), language };
+      expect(await runSimulateCommand(requested)).toBe(0);
+      return requested.out.join("");
     };
     const [english, chinese] = [await help("en"), await help("zh")];
     const options = (text: string): string[] => text.match(/--[a-z-]+/g) ?? [];

@@ -28,7 +28,7 @@ describe("each scenario", () => {
     expect(await outcome(file, 1)).toBe("passed");
   });
 
-  test.each(files)("%s opens with its story, and can be read", (file) => {
+  test.each(files)("%s opens with a description, and can be read", (file) => {
     expect(textOf(file)).toMatch(/^# .+/);
     expect(parseScenario(textOf(file)).statements.length).toBeGreaterThan(3);
   });
@@ -44,16 +44,16 @@ describe("each scenario", () => {
   });
 });
 
-describe("a story in which nothing goes wrong any more", () => {
+describe("a scenario in which nothing goes wrong any more", () => {
   const FAULT =
     /^(crash|restart|stop|pause|suspend|power|wipe|cut|partition|isolate|link|heal|clog|disconnect|broker|clock|disk|corrupt)\b/;
   const isFault = (line: string): boolean => FAULT.test(line);
-  // That somebody sets the calendar must not be seen.
-  const stories = files
-    .filter((file) => /^(paper|outage|thesis)-/.test(file) && file !== "paper-calendar.scenario")
+  // That somebody sets the wall clock must not be seen.
+  const scenarios = files
+    .filter((file) => /^(paper|outage|thesis)-/.test(file) && file !== "paper-wall-clock.scenario")
     .filter((file) => textOf(file).split("\n").some(isFault));
 
-  test.each(stories)("%s does not come out as it says", { tags: ["long"] }, async (file) => {
+  test.each(scenarios)("%s does not come out as it says", { tags: ["long"] }, async (file) => {
     const lines = textOf(file).split("\n");
     const harmless = parseScenario(lines.filter((line) => !isFault(line)).join("\n"));
     expect((await simulateScenario(harmless, { seed: 1 })).failure).not.toBeNull();

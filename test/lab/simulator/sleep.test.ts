@@ -1,4 +1,4 @@
-/** A machine that sleeps, and whose calendar is set: what its clocks show, and for how long it holds a lease. */
+/** A machine that sleeps, and whose wall clock is set: what its clocks show, and for how long it holds a lease. */
 import { describe, expect, test } from "vitest";
 import { EventLoop } from "../../../src/lab/simulator/event-loop.ts";
 import { Host } from "../../../src/lab/simulator/host.ts";
@@ -11,7 +11,7 @@ const machine = (clockRate = 1) => {
 };
 
 describe("a suspended machine", () => {
-  test("has a clock that stands still, and a calendar that goes on", async () => {
+  test("has a clock that stands still, and a wall clock that goes on", async () => {
     const { loop, host } = machine();
     const [nowMs, wallMs] = [host.clock.nowMs(), host.clock.wallMs()];
     loop.at(10, () => host.suspend());
@@ -93,7 +93,7 @@ describe("a lease is held", () => {
     expect(held).toEqual([[0, 200]]);
   });
 
-  test("until the machine sleeps, and not after a sleep that its calendar shows", async () => {
+  test("until the machine sleeps, and not after a sleep that its wall clock shows", async () => {
     const { loop, host, held, hold, lease } = holding();
     loop.at(0, () => hold.set(lease(0, 100)));
     loop.at(20, () => {
@@ -109,7 +109,7 @@ describe("a lease is held", () => {
     expect(held).toEqual([[0, 20]]);
   });
 
-  test("no more once the calendar is set forward by more than the margin", async () => {
+  test("no more once the wall clock is set forward by more than the margin", async () => {
     const { loop, host, held, hold, lease } = holding();
     const setWall = (aheadMs: number) => () => {
       hold.pause();

@@ -9,7 +9,7 @@ const PATTERNS = [...SUBJECTS, "graft.*", "graft.>", "_INBOX.*", "*.a", ">"];
 const step = fc.record({
   pattern: fc.constantFrom(...PATTERNS),
   goes: fc.nat(20),
-  asked: fc.constantFrom(...SUBJECTS),
+  requested: fc.constantFrom(...SUBJECTS),
 });
 
 test("who is subscribed is what a search of all finds, in their order, whoever has come and gone", () => {
@@ -17,12 +17,14 @@ test("who is subscribed is what a search of all finds, in their order, whoever h
     fc.property(fc.array(step, { minLength: 20 }), (steps) => {
       let all: { id: number; subject: string[] }[] = [];
       const subscriptions = new Subscriptions<(typeof all)[number]>();
-      for (const [id, { pattern, goes, asked }] of steps.entries()) {
+      for (const [id, { pattern, goes, requested }] of steps.entries()) {
         const comes = { id, subject: pattern.split(".") };
         subscriptions.add(comes);
         subscriptions.remove((one) => one.id === goes);
         all = [...all, comes].filter((one) => one.id !== goes);
-        expect(subscriptions.to(asked).all).toEqual(all.filter(({ subject }) => matches(subject, asked.split("."))));
+        expect(subscriptions.to(requested).all).toEqual(
+          all.filter(({ subject }) => matches(subject, requested.split("."))),
+        );
       }
     }),
   );

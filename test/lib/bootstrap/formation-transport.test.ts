@@ -13,7 +13,7 @@ import { noKeys } from "../../../src/lib/wire/signature.ts";
 import { MemoryNats } from "../../support/memory-nats.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";
 
-const wordOf = (id: string): FormationMessage => ({
+const messageOf = (id: string): FormationMessage => ({
   from: { id, incarnation: `${id}-1` },
   size: 3,
   leaseMs: 300,
@@ -26,12 +26,12 @@ async function node(url: string, nodeId: string) {
   const logged: string[] = [];
   const log = (_: string, values: object): void => void logged.push(JSON.stringify(values));
   const transport = createFormationTransport({ link, keys: noKeys, clusterName: "zy", nodeId, clock: realClock, log });
-  const words: FormationMessage[] = [];
+  const messages: FormationMessage[] = [];
   await transport.start(
-    (word) => words.push(word),
+    (message) => messages.push(message),
     () => {},
   );
-  return { link, transport, words, logged };
+  return { link, transport, messages, logged };
 }
 
 test("the subjects are the documented ones", () => {
@@ -47,16 +47,16 @@ describe("over a broker", () => {
     const broker = await startBroker();
     onTestFinished(() => broker.close());
     const [n1, n2] = [await node(broker.url, "n1"), await node(broker.url, "n2")];
-    n1.transport.send(wordOf("n1"));
+    n1.transport.send(messageOf("n1"));
     await n1.link.flush();
     await n2.link.flush();
-    expect(n2.words).toEqual([wordOf("n1")]);
-    expect(n1.words).toEqual([]);
+    expect(n2.messages).toEqual([messageOf("n1")]);
+    expect(n1.messages).toEqual([]);
     n2.transport.close();
-    n1.transport.send(wordOf("n1"));
+    n1.transport.send(messageOf("n1"));
     await n1.link.flush();
     await n2.link.flush();
-    expect(n2.words).toHaveLength(1);
+    expect(n2.messages).toHaveLength(1);
   });
 
   test("a word in another's name, and one that is none, are dropped, and logged once", async () => {
@@ -64,11 +64,11 @@ describe("over a broker", () => {
     onTestFinished(() => broker.close());
     const [n1, n2] = [await node(broker.url, "n1"), await node(broker.url, "n2")];
     const codec = createFormationCodec("zy", noKeys);
-    for (const bytes of [codec.encode(wordOf("n3")), new Uint8Array([1]), new Uint8Array([2])])
+    for (const bytes of [codec.encode(messageOf("n3")), new Uint8Array([1]), new Uint8Array([2])])
       n1.link.publish(formationSubject("zy", "n1"), bytes);
     await n1.link.flush();
     await n2.link.flush();
-    expect(n2.words).toEqual([]);
+    expect(n2.messages).toEqual([]);
     expect(n2.logged).toHaveLength(2);
   });
 });
@@ -78,17 +78,17 @@ test("a node whose words the server refuses does not wait for others for ever", 
   const clock = new VirtualClock();
   const watchers: LinkWatcher[] = [];
   link.watch = (watcher) => void watchers.push(watcher);
-  let tell = (): void => {};
+  let emit = (): void => {};
   const waits = new Promise<void>((resolve) => {
-    tell = resolve;
+    emit = resolve;
   });
   const driver = new FormationDriver({
-    ...{ clusterName: "zy", self: wordOf("n1").from, size: 3, leaseMs: 300, formation: null, clock },
+    ...{ clusterName: "zy", self: messageOf("n1").from, size: 3, leaseMs: 300, formation: null, clock },
     ...{ aim: "form", participant: () => null, onRemoved: () => undefined },
     store: { record: { type: "free" }, save: async () => {}, form: async () => {} },
     transport: createFormationTransport({ link, keys: noKeys, clusterName: "zy", nodeId: "n1", clock, log: () => {} }),
     makeId: () => "0",
-    onWait: () => tell(),
+    onWait: () => emit(),
   });
   const refused = expect(driver.run()).rejects.toMatchObject({ code: "NATS_REFUSED", values: { reason: "no" } });
   await waits;

@@ -4,7 +4,7 @@ import { MEMBER_ANNOUNCE_PERIOD_MS, PROPOSAL_MS } from "../../../src/lib/bootstr
 import { ANNOUNCE_PERIOD_MS } from "../../../src/lib/bootstrap/formation-peers.ts";
 import { type Configuration, configurationOfVoters, type Member } from "../../../src/lib/core/types.ts";
 import type { FormationMessage } from "../../../src/lib/ports/formation.ts";
-import { type Action, brokenLaw, FormationLab } from "../driver/formation-lab.ts";
+import { type Action, brokenInvariant, FormationLab } from "../driver/formation-lab.ts";
 
 const NODES_MAX = 6;
 const node = fc.nat(NODES_MAX - 1);
@@ -31,7 +31,7 @@ const anyAction: fc.Arbitrary<Action> = fc.oneof(
 );
 const schedule = (action: fc.Arbitrary<Action>) => fc.array(action, { minLength: 20, maxLength: 250, size: "max" });
 
-function played(starters: number, size: number, actions: readonly Action[]): FormationLab {
+function runFormation(starters: number, size: number, actions: readonly Action[]): FormationLab {
   const lab = new FormationLab(starters, size);
   for (const each of lab.nodes) lab.start(each);
   for (const action of actions) lab.do(action);
@@ -52,11 +52,11 @@ describe("formation under an adversary", () => {
         fc.integer({ min: 1, max: 4 }),
         schedule(anyAction),
         (starters, size, actions) => {
-          const lab = played(starters, size, actions);
-          expect(brokenLaw(lab)).toBeNull();
+          const lab = runFormation(starters, size, actions);
+          expect(brokenInvariant(lab)).toBeNull();
           for (const each of lab.nodes) lab.start(each);
           lab.calm(3 * PROPOSAL_MS);
-          expect(brokenLaw(lab)).toBeNull();
+          expect(brokenInvariant(lab)).toBeNull();
         },
       ),
       { numRuns: 600 },
@@ -66,13 +66,13 @@ describe("formation under an adversary", () => {
   test("four starters of a cluster of three: once all are well, three of them are one cluster and the fourth is told so", () => {
     fc.assert(
       fc.property(schedule(calmAction), (actions) => {
-        const lab = played(4, 3, actions);
+        const lab = runFormation(4, 3, actions);
         // Who had been told that it is full has ended, and is started once more.
         for (const each of lab.nodes)
           if (each.outcome?.type === "full") lab.do({ type: "crash", node: lab.nodes.indexOf(each), written: false });
         for (const each of lab.nodes) lab.start(each);
         lab.calm(4 * PROPOSAL_MS);
-        expect(brokenLaw(lab)).toBeNull();
+        expect(brokenInvariant(lab)).toBeNull();
         expect(clusterIds(lab)).toHaveLength(1);
         expect(lab.nodes.filter(({ disk }) => disk.type === "formed")).toHaveLength(3);
         expect(lab.nodes.filter(({ outcome }) => outcome?.type === "full")).toHaveLength(1);
@@ -88,7 +88,7 @@ describe("formation under an adversary", () => {
         fc.integer({ min: 2, max: 4 }),
         schedule(anyAction),
         (starters, size, actions) => {
-          const lab = played(starters, size, actions);
+          const lab = runFormation(starters, size, actions);
           lab.calm(3 * PROPOSAL_MS);
           for (const each of lab.nodes) {
             const running = each.state !== null && each.state.status.type !== "formed" && !each.state.isEnded;
@@ -103,7 +103,7 @@ describe("formation under an adversary", () => {
 
 describe("formation, step by step", () => {
   test("the lowest id proposes, and the cluster is of exactly those who said yes", () => {
-    const lab = played(3, 3, []);
+    const lab = runFormation(3, 3, []);
     lab.calm(1_000);
     expect(outcomes(lab)).toEqual(["formed", "formed", "formed"]);
     expect(lab.formed[0]?.by).toBe("n1-1");
@@ -111,7 +111,7 @@ describe("formation, step by step", () => {
   });
 
   test("who hears a lower one that is free leaves it to that", () => {
-    const lab = played(3, 3, []);
+    const lab = runFormation(3, 3, []);
     const second = lab.at(1);
     while (second.inbox.length > 0) lab.do({ type: "deliver", to: 1, which: 0, keep: false });
     expect(second.state?.saving).toBeNull();
@@ -119,7 +119,7 @@ describe("formation, step by step", () => {
   });
 
   test("a cluster of one needs nobody, but gives others time to say that there is a cluster", () => {
-    const lab = played(1, 1, []);
+    const lab = runFormation(1, 1, []);
     lab.calm(ANNOUNCE_PERIOD_MS);
     expect(outcomes(lab)).toEqual(["none"]);
     lab.calm(ANNOUNCE_PERIOD_MS);
@@ -127,7 +127,7 @@ describe("formation, step by step", () => {
   });
 
   test("a cluster of one is not formed beside another of its name", () => {
-    const lab = played(2, 1, []);
+    const lab = runFormation(2, 1, []);
     lab.do({ type: "crash", node: 1, written: false });
     lab.calm(2 * ANNOUNCE_PERIOD_MS);
     lab.start(lab.at(1));
@@ -137,13 +137,13 @@ describe("formation, step by step", () => {
   });
 
   test("too few wait, and say for how many", () => {
-    const lab = played(2, 3, []);
+    const lab = runFormation(2, 3, []);
     lab.calm(1_000);
     expect(lab.at(0).waits).toEqual({ type: "members", known: ["n1", "n2"], size: 3 });
   });
 
   test("a proposer that crashes between yes and formed leaves the others in doubt, by its name; back, it completes", () => {
-    const lab = played(4, 3, []);
+    const lab = runFormation(4, 3, []);
     proposedByFirst(lab);
     lab.do({ type: "crash", node: 0, written: true });
     lab.calm(10 * PROPOSAL_MS);
@@ -158,12 +158,12 @@ describe("formation, step by step", () => {
   });
 
   test("a late copy of an abandoned proposal is accepted once, and not again after the proposer has released it", () => {
-    const lab = played(2, 3, []);
+    const lab = runFormation(2, 3, []);
     lab.calm(1_000);
     const members = ["n1", "n2", "n3"].map((id) => ({ id, incarnation: `${id}-1` }));
-    const [first] = members;
+    const first = { id: "n1", incarnation: "n1-1" };
     const proposal = { clusterId: "abandoned", proposer: first, members, leaseMs: 300 };
-    const message = { from: first, size: 3, leaseMs: 300, body: { type: "proposing", proposal } };
+    const message = { from: first, size: 3, leaseMs: 300, body: { type: "proposing", proposal } } as const;
     lab.at(1).inbox = [message];
     lab.do({ type: "deliver", to: 1, which: 0, keep: false });
     lab.do({ type: "save", node: 1 });
@@ -175,7 +175,7 @@ describe("formation, step by step", () => {
   });
 
   test("a yes binds also over a restart of who gave it, and nobody but the proposer lifts it", () => {
-    const lab = played(4, 3, []);
+    const lab = runFormation(4, 3, []);
     proposedByFirst(lab);
     lab.do({ type: "crash", node: 0, written: true });
     for (const at of [1, 2, 3]) {
@@ -197,7 +197,7 @@ describe("formation, step by step", () => {
   });
 
   test("who was told of the cluster in vain hears of it when it asks", () => {
-    const lab = played(4, 3, []);
+    const lab = runFormation(4, 3, []);
     proposedByFirst(lab);
     for (const at of [1, 2]) lab.do({ type: "wake", node: at, afterMs: 300 });
     while (lab.at(0).inbox.length > 0) lab.do({ type: "deliver", to: 0, which: 0, keep: false });
@@ -209,7 +209,7 @@ describe("formation, step by step", () => {
   });
 
   test("a proposer gives way to a lower one as soon as it hears of it", () => {
-    const lab = played(4, 3, []);
+    const lab = runFormation(4, 3, []);
     lab.do({ type: "crash", node: 0, written: false });
     const second = lab.at(1);
     for (let round = 0; round < 5 && second.disk.type !== "proposing"; round += 1) {
@@ -227,7 +227,7 @@ describe("formation, step by step", () => {
   });
 
   test("a member that never answers is given up, and who waits takes its place", () => {
-    const lab = played(4, 3, []);
+    const lab = runFormation(4, 3, []);
     lab.calm(0);
     for (const each of lab.nodes) lab.do({ type: "wake", node: lab.nodes.indexOf(each), afterMs: 250 });
     lab.do({ type: "crash", node: 1, written: false });
@@ -239,7 +239,7 @@ describe("formation, step by step", () => {
   });
 
   test("the yes of another folder counts for nothing", () => {
-    const lab = played(2, 2, []);
+    const lab = runFormation(2, 2, []);
     lab.do({ type: "crash", node: 1, written: false });
     for (let round = 0; round < 3; round += 1) {
       lab.do({ type: "wake", node: 0, afterMs: ANNOUNCE_PERIOD_MS });
@@ -258,17 +258,22 @@ describe("formation, step by step", () => {
   });
 
   test("another folder under one's own id ends the start", () => {
-    const lab = played(2, 3, []);
-    const word = { from: { id: "n1", incarnation: "other" }, size: 3, leaseMs: 300, body: { type: "free" } } as const;
-    lab.at(0).inbox = [word];
+    const lab = runFormation(2, 3, []);
+    const foreign = {
+      from: { id: "n1", incarnation: "other" },
+      size: 3,
+      leaseMs: 300,
+      body: { type: "free" },
+    } as const;
+    lab.at(0).inbox = [foreign];
     lab.do({ type: "deliver", to: 0, which: 0, keep: false });
     expect(lab.at(0).outcome).toEqual({ type: "duplicateId" });
   });
 
   test("nodes that ask for another size do not come together, and say so", () => {
-    const lab = played(1, 2, []);
-    const word = { from: { id: "n2", incarnation: "n2-1" }, size: 3, leaseMs: 300, body: { type: "free" } } as const;
-    lab.at(0).inbox = [word];
+    const lab = runFormation(1, 2, []);
+    const foreign = { from: { id: "n2", incarnation: "n2-1" }, size: 3, leaseMs: 300, body: { type: "free" } } as const;
+    lab.at(0).inbox = [foreign];
     lab.do({ type: "deliver", to: 0, which: 0, keep: false });
     expect(lab.at(0).waits).toEqual({ type: "unlike", node: "n2", size: 3, leaseMs: 300 });
   });
@@ -277,7 +282,7 @@ describe("formation, step by step", () => {
 describe("joining a cluster that there is", () => {
   /** n1 to n3 are formed; n4 and n5 are down. */
   function formed(): FormationLab {
-    const lab = played(5, 3, []);
+    const lab = runFormation(5, 3, []);
     for (const at of [3, 4]) lab.do({ type: "crash", node: at, written: false });
     lab.calm(1_000);
     expect(clusterIds(lab)).toHaveLength(1);
@@ -290,7 +295,7 @@ describe("joining a cluster that there is", () => {
     const lab = formed();
     lab.start(lab.at(3), "join");
     lab.calm(1_000);
-    expect(lab.asked).toContainEqual(N4);
+    expect(lab.requested).toContainEqual(N4);
     expect(lab.at(3).disk).toEqual({ type: "free" });
     expect(waitsOf(lab, 3)).toEqual({ type: "admission", members: ["n1", "n2", "n3"] });
     const configuration = lab.formed[0]?.formation.configuration;
@@ -309,19 +314,19 @@ describe("joining a cluster that there is", () => {
     lab.changeIndex = 7;
     lab.start(lab.at(3), "join");
     lab.calm(1_000);
-    expect(lab.asked).toContainEqual(N4);
+    expect(lab.requested).toContainEqual(N4);
     lab.do({ type: "wake", node: 3, afterMs: 1_000 });
     const recorded = lab.at(0).inbox.at(-1);
     if (recorded?.body.type !== "joining") throw new Error("it asks");
     lab.do({ type: "crash", node: 3, written: false });
     lab.changeIndex = 8;
     for (const at of [0, 1, 2]) lab.at(at).inbox = [recorded];
-    lab.asked.splice(0);
+    lab.requested.splice(0);
     lab.calm(1_000);
-    expect(lab.asked).toEqual([]);
+    expect(lab.requested).toEqual([]);
     lab.start(lab.at(3), "join");
     lab.calm(1_000);
-    expect(lab.asked).toContainEqual(N4);
+    expect(lab.requested).toContainEqual(N4);
   });
 
   test("it forms none, and takes no part in forming one", () => {
@@ -360,7 +365,7 @@ describe("joining a cluster that there is", () => {
     }
     lab.start(lab.at(3), "join");
     lab.calm(1_000);
-    expect(lab.asked).toEqual([]);
+    expect(lab.requested).toEqual([]);
     expect(lab.at(3).outcome).toMatchObject({ type: "full" });
   });
 });
@@ -372,7 +377,7 @@ describe("a member that is one no more", () => {
 
   /** n1 to n3 are of one cluster, and have committed `configuration` at `index`; but n3 what it was formed with. */
   function committed(index: number, configuration: Partial<Configuration>): FormationLab {
-    const lab = played(3, 3, []);
+    const lab = runFormation(3, 3, []);
     lab.calm(1_000);
     lab.changeIndex = index;
     lab.configuration = { ...all, ...configuration };
@@ -388,7 +393,7 @@ describe("a member that is one no more", () => {
       lab.calm(2 * MEMBER_ANNOUNCE_PERIOD_MS);
       lab.start(lab.at(2));
       lab.calm(0);
-      for (const each of lab.nodes) for (const word of each.inbox) expect(word.body.type).toBe("formed");
+      for (const each of lab.nodes) for (const { body } of each.inbox) expect(body.type).toBe("formed");
     }
     lab.calm(when === "while it runs" ? MEMBER_ANNOUNCE_PERIOD_MS : ANNOUNCE_PERIOD_MS);
     expect(outcomesOf(lab)).toEqual(["formed", "formed", "removed"]);
@@ -415,18 +420,18 @@ describe("a member that is one no more", () => {
     expect(outcomesOf(lab)).not.toContain("removed");
   });
 
-  test("is none because a stranger says so", () => {
+  test("is none because a non-member says so", () => {
     const lab = committed(0, {});
     const [clusterId = ""] = clusterIds(lab);
     const body = { type: "formed", clusterId, members: rest, learners: [], isClosed: false, changeIndex: 9 } as const;
-    const word = { size: 3, leaseMs: 300, body };
-    const saidBy = (from: Member): string | undefined => {
-      lab.at(2).inbox = [{ ...word, from }];
+    const foreign = { size: 3, leaseMs: 300, body };
+    const sentBy = (from: Member): string | undefined => {
+      lab.at(2).inbox = [{ ...foreign, from }];
       lab.do({ type: "deliver", to: 2, which: 0, keep: false });
       return lab.at(2).outcome?.type;
     };
-    expect(saidBy({ id: "n9", incarnation: "n9-1" })).toBe("formed");
-    expect(saidBy({ id: "n1", incarnation: "n1-1" })).toBe("removed");
+    expect(sentBy({ id: "n9", incarnation: "n9-1" })).toBe("formed");
+    expect(sentBy({ id: "n1", incarnation: "n1-1" })).toBe("removed");
   });
 
   test("who does not know the other either makes no endless talk of it", () => {

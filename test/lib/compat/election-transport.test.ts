@@ -66,28 +66,28 @@ class FakeLink implements NatsLink {
 function joined(timeoutMs = 10_000) {
   const [link, clock] = [new FakeLink(), new VirtualClock()];
   const transport = createElectionTransport({ link, clusterName: "zy", nodeId: "n1", echoes: false, timeoutMs, clock });
-  const told: (string | ElectionMessage)[] = [];
+  const reported: (string | ElectionMessage)[] = [];
   const starting = transport.start({
-    onMessage: (message) => told.push(message),
-    onConnected: () => told.push("connected"),
-    onDisconnected: (reason) => told.push(`disconnected: ${reason}`),
+    onMessage: (message) => reported.push(message),
+    onConnected: () => reported.push("connected"),
+    onDisconnected: (reason) => reported.push(`disconnected: ${reason}`),
     onEnded: () => undefined,
   });
   starting.catch(() => undefined);
-  return { link, clock, transport, told, starting };
+  return { link, clock, transport, reported, starting };
 }
 
 const beat = { type: "heartbeat", term: 7, leader: "n2" } as const;
 
 describe("protocol graft over NATS", () => {
   test("is connected once the server knows of every subscription, and sends nothing before", async () => {
-    const { link, transport, told, starting } = joined();
+    const { link, transport, reported, starting } = joined();
     expect([...link.frames.keys()]).toEqual(["graft.zy.heartbeat", "graft.zy.vote_request", "graft.n1.vote_response"]);
     transport.send(beat);
-    expect([told, link.published]).toEqual([[], []]);
+    expect([reported, link.published]).toEqual([[], []]);
     await link.flushed();
     await starting;
-    expect(told).toEqual(["connected"]);
+    expect(reported).toEqual(["connected"]);
     transport.send(beat);
     expect(link.published).toEqual(["graft.zy.heartbeat"]);
     expect(transport.counters).toMatchObject({ sent: 1, droppedDisconnected: 1 });
@@ -103,17 +103,17 @@ describe("protocol graft over NATS", () => {
   });
 
   test("hands over what it understands, and counts the rest", async () => {
-    const { link, transport, told, starting } = joined();
+    const { link, transport, reported, starting } = joined();
     await link.flushed();
     await starting;
     link.deliver("graft.zy.heartbeat", encodeElection(beat));
     link.deliver("graft.zy.vote_request", new Uint8Array([1, 2, 3]));
-    expect(told).toEqual(["connected", beat]);
+    expect(reported).toEqual(["connected", beat]);
     expect(transport.counters).toMatchObject({ received: 2, malformed: 1 });
   });
 
   test("after a fall is connected again only when the server has heard of the subscriptions, of the last rise alone", async () => {
-    const { link, transport, told, starting } = joined();
+    const { link, transport, reported, starting } = joined();
     await link.flushed();
     await starting;
     link.watcher?.onDown?.("gone");
@@ -121,11 +121,11 @@ describe("protocol graft over NATS", () => {
     link.watcher?.onUp?.();
     link.watcher?.onDown?.("gone again");
     await link.flushed();
-    expect(told).toEqual(["connected", "disconnected: gone"]);
+    expect(reported).toEqual(["connected", "disconnected: gone"]);
     link.watcher?.onUp?.();
     transport.send(beat);
     await link.flushed();
-    expect(told.at(-1)).toBe("connected");
+    expect(reported.at(-1)).toBe("connected");
     expect(link.published).toEqual([]);
     expect(transport.counters).toMatchObject({ reconnects: 2, droppedDisconnected: 2 });
   });
@@ -142,38 +142,38 @@ describe("protocol graft over NATS", () => {
   });
 
   test("takes a subscription that is refused later for a lost connection, until the server lets it be", async () => {
-    const { link, clock, told, starting } = joined();
+    const { link, clock, reported, starting } = joined();
     await link.flushed();
     await starting;
     link.refuse("graft.zy.heartbeat");
     clock.advance(RETRY_WAIT_MS);
     link.refuse("graft.zy.heartbeat");
     await link.flushed();
-    expect(told).toEqual([
+    expect(reported).toEqual([
       "connected",
       "disconnected: NATS at nats://h:1 refused a subscription: Permissions Violation",
     ]);
     clock.advance(RETRY_WAIT_MS);
     await link.flushed();
     link.deliver("graft.zy.heartbeat", encodeElection(beat));
-    expect([told.slice(2), clock.waiting]).toEqual([["connected", beat], 0]);
+    expect([reported.slice(2), clock.waiting]).toEqual([["connected", beat], 0]);
   });
 
   test("takes what it may not say for a lost connection as well, but not what others may not", async () => {
-    const { link, clock, told, starting } = joined();
+    const { link, clock, reported, starting } = joined();
     await link.flushed();
     await starting;
     link.watcher?.onPublicationRefused?.("orders.new", "Permissions Violation");
-    expect(told).toEqual(["connected"]);
+    expect(reported).toEqual(["connected"]);
     link.watcher?.onPublicationRefused?.("graft.n9.vote_response", "Permissions Violation");
     clock.advance(RETRY_WAIT_MS);
     await link.flushed();
     const refused = "disconnected: NATS at nats://h:1 refused a publication: Permissions Violation";
-    expect(told).toEqual(["connected", refused, "connected"]);
+    expect(reported).toEqual(["connected", refused, "connected"]);
   });
 
   test("tells nobody anything once it is closed", async () => {
-    const { link, transport, told, starting } = joined();
+    const { link, transport, reported, starting } = joined();
     await link.flushed();
     await starting;
     await transport.close();
@@ -181,6 +181,6 @@ describe("protocol graft over NATS", () => {
     link.watcher?.onDown?.("gone");
     link.watcher?.onUp?.();
     await link.flushed();
-    expect([told, link.closed]).toEqual([["connected"], true]);
+    expect([reported, link.closed]).toEqual([["connected"], true]);
   });
 });

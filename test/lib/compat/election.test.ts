@@ -13,7 +13,7 @@ afterEach(() => rig.closeAll());
 const election = (ballot = { term: 0, votedFor: null as string | null }): ElectionState =>
   initialElection({ self: "a", size: 3, ballot, seed: 1 });
 
-const askedBy = (candidate: string, term: number): ElectionEvent => ({
+const requestFrom = (candidate: string, term: number): ElectionEvent => ({
   type: "receive",
   acceptable: true,
   message: { type: "voteRequest", term, candidate, position: new Uint8Array() },
@@ -24,9 +24,9 @@ describe("a vote", () => {
     rig = new Rig(3);
     await rig.start("a");
     const [first, second] = [rig.peer("first"), rig.peer("second")];
-    first.ask(4);
+    first.request(4);
     await rig.pass(5);
-    second.ask(4);
+    second.request(4);
     await rig.pass(5);
     expect(first.last("voteResponse")).toMatchObject({ term: 4, granted: true });
     expect(second.last("voteResponse")).toMatchObject({ term: 4, granted: false });
@@ -40,7 +40,7 @@ describe("a vote", () => {
     await rig.until(() => node.state === "candidate");
     winner.beat(1);
     await rig.pass(5);
-    late.ask(1);
+    late.request(1);
     await rig.pass(5);
     expect(late.last("voteResponse")).toMatchObject({ term: 1, granted: false });
     expect(rig.ballot("a")).toEqual({ term: 1, votedFor: "a" });
@@ -51,10 +51,10 @@ describe("a vote", () => {
     await rig.start("a");
     const [first, second] = [rig.peer("first"), rig.peer("second")];
     refuseWrites(rig.disk("a"), true);
-    first.ask(4);
+    first.request(4);
     await rig.pass(5);
     refuseWrites(rig.disk("a"), false);
-    second.ask(4);
+    second.request(4);
     await rig.pass(5);
     expect(first.last("voteResponse")).toMatchObject({ granted: false });
     expect(second.last("voteResponse")).toMatchObject({ granted: false });
@@ -64,8 +64,8 @@ describe("a vote", () => {
   test("and a term that were not saved are saved while a leader is heard, and only then told", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
-    const told: (string | null)[] = [];
-    node.on("leaderChange", ({ leader }) => told.push(leader));
+    const reported: (string | null)[] = [];
+    node.on("leaderChange", ({ leader }) => reported.push(leader));
     const leader = rig.peer("leader");
     const beats = async (count: number): Promise<void> => {
       for (let beat = 0; beat < count; beat++) {
@@ -78,10 +78,10 @@ describe("a vote", () => {
     const refused = rig.codesOf("a").filter((code) => code === "STATE_NOT_SAVED").length;
     expect(refused).toBeGreaterThan(1);
     expect(refused).toBeLessThanOrEqual(11); // 5 s, and 500 ms at least between two
-    expect([node.leader, told]).toEqual([null, []]);
+    expect([node.leader, reported]).toEqual([null, []]);
     refuseWrites(rig.disk("a"), false);
     await beats(7);
-    expect([node.leader, node.term, told]).toEqual(["leader", 2, ["leader"]]);
+    expect([node.leader, node.term, reported]).toEqual(["leader", 2, ["leader"]]);
     expect(rig.ballot("a")).toEqual({ term: 2, votedFor: null });
   });
 
@@ -89,22 +89,22 @@ describe("a vote", () => {
     rig = new Rig(5);
     await rig.start("a");
     const fake = rig.peer();
-    for (let copy = 0; copy < 3; copy++) fake.ask(4);
+    for (let copy = 0; copy < 3; copy++) fake.request(4);
     await rig.pass(5);
-    fake.ask(4);
+    fake.request(4);
     await rig.pass(5);
     expect(rig.network.of("voteResponse", "a").filter(({ granted }) => granted)).toHaveLength(1);
   });
 
-  test("that was given in a former life is not sent again", async () => {
+  test("that was given in a former run is not sent again", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     const fake = rig.peer();
-    fake.ask(4);
+    fake.request(4);
     await rig.pass(5);
     await node.close();
     await rig.start("a");
-    fake.ask(4);
+    fake.request(4);
     await rig.pass(5);
     expect(rig.network.of("voteResponse", "a")).toHaveLength(1);
   });
@@ -114,12 +114,12 @@ describe("a vote", () => {
     await rig.start("a");
     const fake = rig.peer();
     const disk = rig.disk("a");
-    const saidAt: string[] = [];
+    const sentAt: string[] = [];
     disk.onOperation = ({ type, path }) =>
-      saidAt.push(`${type} ${path.split("/").at(-1)} after ${rig.network.said.length}`);
-    fake.ask(4);
+      sentAt.push(`${type} ${path.split("/").at(-1)} after ${rig.network.sent.length}`);
+    fake.request(4);
     await rig.pass(5);
-    expect(saidAt).toEqual([
+    expect(sentAt).toEqual([
       "create graft-state.json.next after 1",
       "write graft-state.json.next after 1",
       "sync graft-state.json.next after 1",
@@ -201,10 +201,10 @@ describe("a leader", () => {
     const node = await rig.start("a");
     await rig.until(() => node.isLeader());
     await rig.pass(350);
-    const [first = 0, ...rest] = rig.network.said
+    const [first = 0, ...rest] = rig.network.sent
       .filter(({ message }) => message.type === "heartbeat")
       .map(({ atMs }) => atMs);
-    const requestAtMs = rig.network.said.find(({ message }) => message.type === "voteRequest")?.atMs;
+    const requestAtMs = rig.network.sent.find(({ message }) => message.type === "voteRequest")?.atMs;
     expect(first).toBe(requestAtMs);
     expect(rest.map((atMs) => atMs - first)).toEqual([100, 200, 300]);
   });
@@ -213,14 +213,14 @@ describe("a leader", () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     await rig.elect(node, rig.peer());
-    const said = rig.network.said.length;
-    rig.network.tell("a", "disconnected");
+    const sent = rig.network.sent.length;
+    rig.network.emit("a", "disconnected");
     await rig.flush();
     expect([node.state, node.isLeader(), node.report().connected]).toEqual(["follower", false, false]);
     expect(rig.codesOf("a")).toEqual(["NATS_LOST"]);
     await rig.pass(10_000);
-    expect(rig.network.said).toHaveLength(said);
-    rig.network.tell("a", "connected");
+    expect(rig.network.sent).toHaveLength(sent);
+    rig.network.emit("a", "connected");
     await rig.pass(1001);
     expect([node.state, node.term]).toEqual(["candidate", 2]);
   });
@@ -293,7 +293,7 @@ describe("the name of a node in another's mouth", () => {
     },
   );
 
-  test("is its own former life's where the term is an old one", async () => {
+  test("is its own former run's where the term is an old one", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     rig.peer().beat(4, "b");
@@ -309,20 +309,20 @@ describe("the name of a node in another's mouth", () => {
     stepElection(state, { type: "wake" }, 1000);
     stepElection(state, { type: "disconnected" }, 1001);
     stepElection(state, { type: "connected" }, 1002);
-    expect(stepElection(state, askedBy("a", 1), 1003)).toEqual([]);
+    expect(stepElection(state, requestFrom("a", 1), 1003)).toEqual([]);
     stepElection(state, { type: "wake" }, 3000);
-    expect(stepElection(state, askedBy("a", 2), 3001)).toEqual([{ type: "duplicateId" }]);
+    expect(stepElection(state, requestFrom("a", 2), 3001)).toEqual([{ type: "duplicateId" }]);
   });
 
   test("is its echo where the connection echoes", () => {
-    for (const [echoes, told] of [
+    for (const [echoes, reported] of [
       [true, []],
       [false, [{ type: "duplicateId" }]],
     ] as const) {
       const state = initialElection({ self: "a", size: 3, ballot: { term: 0, votedFor: null }, seed: 1, echoes });
       stepElection(state, { type: "connected" }, 0);
       stepElection(state, { type: "wake" }, 1000);
-      expect(stepElection(state, askedBy("a", 1), 1001)).toEqual(told);
+      expect(stepElection(state, requestFrom("a", 1), 1001)).toEqual(reported);
     }
   });
 });
@@ -336,7 +336,7 @@ describe("a hook that throws", () => {
     };
     await rig.start("a", { hooks: { ...hooks, grantVote: () => hooks.grantVote(JSON.parse("null")) } });
     const fake = rig.peer();
-    fake.ask(2);
+    fake.request(2);
     await rig.pass(5);
     expect(fake.last("voteResponse")).toMatchObject({ term: 2, granted: false });
     expect(rig.codesOf("a")).toEqual(["HOOK_FAILED"]);
@@ -349,7 +349,7 @@ describe("a hook that throws", () => {
     rig = new Rig(3);
     await rig.start("a", { hooks: { currentState, grantVote: () => true } });
     await rig.pass(1001);
-    expect(rig.network.said).toEqual([]);
+    expect(rig.network.sent).toEqual([]);
     expect(rig.codesOf("a")).toEqual(["HOOK_FAILED"]);
   });
 });
@@ -370,7 +370,7 @@ test("a sync that failed stops the node, and nothing is written after it", async
   const fake = rig.peer();
   const io = Object.assign(new Error("EIO"), { code: "EIO" });
   rig.disk("a").failOperation = ({ type }) => (type === "sync" ? io : null);
-  fake.ask(3);
+  fake.request(3);
   await rig.pass(5);
   expect(node.state).toBe("stopped");
   expect(rig.codesOf("a")).toEqual(["STORAGE_FAILED"]);
@@ -439,10 +439,10 @@ test("whatever happens, a server votes once a term and never goes back", () => {
           pending = pending.slice(1);
           if (next.ballot === null) continue;
           disk = next.ballot;
-          for (const said of next.release)
-            if ("granted" in said && said.granted === true && "candidate" in said)
-              give(said.term, String(said.candidate));
-            else if (said.type === "voteRequest") give(said.term, "a");
+          for (const sent of next.release)
+            if ("granted" in sent && sent.granted === true && "candidate" in sent)
+              give(sent.term, String(sent.candidate));
+            else if (sent.type === "voteRequest") give(sent.term, "a");
           apply({ type: "persisted", writeId: next.writeId, ballot: disk }, nowMs);
         } else if (one.type === "persistFailed") {
           if (pending.length === 0) continue;

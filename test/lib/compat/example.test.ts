@@ -54,8 +54,8 @@ test("three terminals agree on a leader, and each log tells id, changes, and who
   const ids = await Promise.all(
     terminals.map(async (terminal) => /id ([0-9a-f]{26}),/.exec(await terminal.see(/ id /))?.[1]),
   );
-  const told = await Promise.all(terminals.map((terminal) => terminal.see(/leader [0-9a-f]{26}, term/)));
-  const leaders = told.map((line) => /leader ([0-9a-f]{26}), term \d+/.exec(line)?.[0]);
+  const reported = await Promise.all(terminals.map((terminal) => terminal.see(/leader [0-9a-f]{26}, term/)));
+  const leaders = reported.map((line) => /leader ([0-9a-f]{26}), term \d+/.exec(line)?.[0]);
   expect(new Set(leaders).size).toBe(1);
   const leader = ids.findIndex((id) => leaders[0]?.includes(id ?? "none"));
   await terminals[leader]?.see(/state candidate -> leader, term \d+ \(electionWon\)/);

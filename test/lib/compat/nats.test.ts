@@ -1,5 +1,5 @@
 /**
- * Nodes of protocol `graft` over NATS, by the public door; the original's own test of that among them (nats_rpc_test.go).
+ * Nodes of protocol `graft` over NATS, by the public entry point; the original's own test of that among them (nats_rpc_test.go).
  *
  * @module-tag long
  */
@@ -39,13 +39,13 @@ async function start(id: string, nats: GraftNodeOptions["nats"], size = 3): Prom
 /** Resolves when a node says, to everybody's knowledge, who leads. */
 const leaderOf = (node: GraftNode, not: string | null = null): Promise<string> =>
   new Promise((resolve) => {
-    const look = ({ leader }: Pick<LeaderChange, "leader">): void => {
+    const check = ({ leader }: Pick<LeaderChange, "leader">): void => {
       if (leader === null || leader === not) return;
-      node.off("leaderChange", look);
+      node.off("leaderChange", check);
       resolve(leader);
     };
-    node.on("leaderChange", look);
-    look(node);
+    node.on("leaderChange", check);
+    check(node);
   });
 
 const nextError = (node: GraftNode): Promise<GraftError> => new Promise((resolve) => node.on("error", resolve));
@@ -64,10 +64,10 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
     async () => {
       const ids = ["n1", "n2", "n3", "n4", "n5"];
       const nodes = await Promise.all(ids.map((id) => start(id, { servers: server.url }, 5)));
-      const told = await Promise.all(nodes.map((node) => leaderOf(node)));
-      expect(new Set(told).size).toBe(1);
+      const reported = await Promise.all(nodes.map((node) => leaderOf(node)));
+      expect(new Set(reported).size).toBe(1);
       const leader = nodes.find((node) => node.isLeader());
-      expect(leader?.id).toBe(told[0]);
+      expect(leader?.id).toBe(reported[0]);
       await leader?.close();
       const rest = nodes.filter((node) => node !== leader);
       const next = await Promise.all(rest.map((node) => leaderOf(node, leader?.id)));
@@ -92,30 +92,33 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
 
   test.skipIf(missing)("a cluster may have any name that Go nodes can give it", async () => {
     const name = "健康.health:manager";
-    const stranger = await connect({ servers: server.url });
-    cleanups.push(() => stranger.close());
-    const heard = new Promise<string>((resolve) => {
-      stranger.subscribe("graft.*.*.heartbeat", { callback: (_, { subject }) => resolve(subject) });
+    const outsider = await connect({ servers: server.url });
+    cleanups.push(() => outsider.close());
+    const received = new Promise<string>((resolve) => {
+      outsider.subscribe("graft.*.*.heartbeat", { callback: (_, { subject }) => resolve(subject) });
     });
-    await stranger.flush();
+    await outsider.flush();
     const own = { cluster: { name, size: 1 }, nats: { servers: server.url }, dataDir: join(folder, "n1"), timing };
     const node = await startNode({ protocol: "graft", ...own });
     cleanups.push(() => node.close());
-    expect(await heard).toBe(`graft.${name}.heartbeat`);
+    expect(await received).toBe(`graft.${name}.heartbeat`);
   });
 
-  test.skipIf(missing)("a connection that is there is used, its echo is no double, and it is left open", async () => {
-    const connection = await connect({ servers: server.url });
-    cleanups.push(() => connection.close());
-    const node = await start("n1", { connection }, 1);
-    expect(await leaderOf(node)).toBe("n1");
-    await node.close();
-    expect(connection.isClosed()).toBe(false);
-    await connection.flush();
-    const again = await start("n1", { connection }, 1);
-    expect(await leaderOf(again)).toBe("n1");
-    expect(again.term).toBe(2);
-  });
+  test.skipIf(missing)(
+    "a connection that is there is used, its echo is no duplicate node, and it is left open",
+    async () => {
+      const connection = await connect({ servers: server.url });
+      cleanups.push(() => connection.close());
+      const node = await start("n1", { connection }, 1);
+      expect(await leaderOf(node)).toBe("n1");
+      await node.close();
+      expect(connection.isClosed()).toBe(false);
+      await connection.flush();
+      const again = await start("n1", { connection }, 1);
+      expect(await leaderOf(again)).toBe("n1");
+      expect(again.term).toBe(2);
+    },
+  );
 
   test.skipIf(missing)("a connection that was lent and is closed ends the node", async () => {
     const connection = await connect({ servers: server.url });
@@ -129,12 +132,12 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
   test.skipIf(missing)("whatever term somebody names, there are elections after it", async () => {
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { servers: server.url })));
     const [first = null] = await Promise.all(nodes.map((node) => leaderOf(node)));
-    const stranger = await connect({ servers: server.url });
-    cleanups.push(() => stranger.close());
+    const outsider = await connect({ servers: server.url });
+    cleanups.push(() => outsider.close());
     for (const term of [TERM_MAX, Date.now()])
-      stranger.publish("graft.zy.heartbeat", encodeElection({ type: "heartbeat", term, leader: "stranger" }));
-    expect(await Promise.all(nodes.map((node) => leaderOf(node, first)))).toEqual(Array(3).fill("stranger"));
-    const next = await Promise.all(nodes.map((node) => leaderOf(node, "stranger")));
+      outsider.publish("graft.zy.heartbeat", encodeElection({ type: "heartbeat", term, leader: "outsider" }));
+    expect(await Promise.all(nodes.map((node) => leaderOf(node, first)))).toEqual(Array(3).fill("outsider"));
+    const next = await Promise.all(nodes.map((node) => leaderOf(node, "outsider")));
     expect(new Set(next).size).toBe(1);
     expect(nodes.find((node) => node.isLeader())?.term).toBeLessThan(Date.now());
   });
@@ -142,20 +145,20 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
   test.skipIf(missing)("speaks exactly on the subjects of the original, with its reply", async () => {
     const connection = await connect({ servers: server.url });
     cleanups.push(() => connection.close());
-    const heard: string[] = [];
+    const received: string[] = [];
     const subscription = connection.subscribe("graft.>");
     await connection.flush();
     const node = await start("n1", { servers: server.url }, 2);
     const listening = (async () => {
       for await (const { subject, reply, data } of subscription) {
-        heard.push(`${subject} ${reply ?? ""}`.trim());
+        received.push(`${subject} ${reply ?? ""}`.trim());
         if (subject === "graft.zy.vote_request")
           connection.publish("graft.n1.vote_response", new Uint8Array([8, data[1] ?? 0, 16, 1]));
         if (subject === "graft.zy.heartbeat") break;
       }
     })();
     await listening;
-    expect(new Set(heard)).toEqual(
+    expect(new Set(received)).toEqual(
       new Set(["graft.zy.vote_request graft.n1.vote_response", "graft.n1.vote_response", "graft.zy.heartbeat"]),
     );
     expect(node.report()).toMatchObject({ anonymousVotes: 1, promise: "nothing" });

@@ -6,7 +6,7 @@ import { Rig, refuseWrites } from "./rig.ts";
 let rig = new Rig(3);
 afterEach(() => rig.closeAll());
 
-const standing = ({ state, leader, term }: GraftNode) => [state, leader, term];
+const status = ({ state, leader, term }: GraftNode) => [state, leader, term];
 
 test("TestHeartBeatAsFollower: it follows the leader of its own or a newer term, and nobody of an older one", async () => {
   rig = new Rig(3);
@@ -14,15 +14,15 @@ test("TestHeartBeatAsFollower: it follows the leader of its own or a newer term,
   const fake = rig.peer();
   fake.beat(2, "leader123");
   await rig.pass(5);
-  expect(standing(node)).toEqual(["follower", "leader123", 2]);
+  expect(status(node)).toEqual(["follower", "leader123", 2]);
   expect(rig.ballot("a")).toEqual({ term: 2, votedFor: null });
   fake.beat(1, "oldLeader");
   await rig.pass(5);
-  expect(standing(node)).toEqual(["follower", "leader123", 2]);
+  expect(status(node)).toEqual(["follower", "leader123", 2]);
   expect(rig.ballot("a")).toEqual({ term: 2, votedFor: null });
   fake.beat(10, "newLeader");
   await rig.pass(5);
-  expect(standing(node)).toEqual(["follower", "newLeader", 10]);
+  expect(status(node)).toEqual(["follower", "newLeader", 10]);
   expect(rig.ballot("a")).toEqual({ term: 10, votedFor: null });
 });
 
@@ -30,11 +30,11 @@ test("TestHeartBeatAsFollower: one of an older term makes nobody a leader, also 
   rig = new Rig(3);
   const node = await rig.start("a");
   const fake = rig.peer();
-  fake.ask(5);
+  fake.request(5);
   await rig.pass(5);
   fake.beat(2, "leader123");
   await rig.pass(5);
-  expect(standing(node)).toEqual(["follower", null, 5]);
+  expect(status(node)).toEqual(["follower", null, 5]);
 });
 
 test("TestHeartBeatAsCandidate: an older term is passed over, a newer one followed without a vote in it", async () => {
@@ -45,10 +45,10 @@ test("TestHeartBeatAsCandidate: an older term is passed over, a newer one follow
   await rig.until(() => node.state === "candidate");
   fake.beat(2, "leader123");
   await rig.pass(5);
-  expect(standing(node)).toEqual(["candidate", null, 8]);
+  expect(status(node)).toEqual(["candidate", null, 8]);
   fake.beat(9, "newLeader");
   await rig.pass(5);
-  expect(standing(node)).toEqual(["follower", "newLeader", 9]);
+  expect(status(node)).toEqual(["follower", "newLeader", 9]);
   expect(rig.ballot("a")).toEqual({ term: 9, votedFor: null });
 });
 
@@ -59,9 +59,9 @@ test("TestHeartBeatAsCandidate: one of its own term is followed too, and the vot
   await rig.until(() => node.state === "candidate");
   fake.beat(1, "winner");
   await rig.pass(5);
-  expect(standing(node)).toEqual(["follower", "winner", 1]);
+  expect(status(node)).toEqual(["follower", "winner", 1]);
   expect(rig.ballot("a")).toEqual({ term: 1, votedFor: "a" });
-  fake.ask(1);
+  fake.request(1);
   await rig.pass(5);
   expect(fake.last("voteResponse")).toMatchObject({ granted: false });
 });
@@ -72,14 +72,14 @@ test("TestHeartBeatAsLeader: it leads on past an older term, and follows a newer
   const fake = rig.peer();
   fake.beat(7, "gone");
   await rig.elect(node, fake);
-  expect(standing(node)).toEqual(["leader", "a", 8]);
+  expect(status(node)).toEqual(["leader", "a", 8]);
   fake.beat(2, "leader123");
   await rig.pass(5);
-  expect(standing(node)).toEqual(["leader", "a", 8]);
+  expect(status(node)).toEqual(["leader", "a", 8]);
   expect(rig.ballot("a")).toEqual({ term: 8, votedFor: "a" });
   fake.beat(20, "newLeader");
   await rig.pass(5);
-  expect(standing(node)).toEqual(["follower", "newLeader", 20]);
+  expect(status(node)).toEqual(["follower", "newLeader", 20]);
   expect(rig.ballot("a")).toEqual({ term: 20, votedFor: null });
 });
 

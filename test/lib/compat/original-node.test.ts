@@ -23,7 +23,7 @@ const without = (...names: readonly string[]): GraftNodeOptions => {
 };
 
 const refusal = async (options: GraftNodeOptions): Promise<unknown> => {
-  const error: unknown = await startGraftNode(options, rig.world).catch((reason: unknown) => reason);
+  const error: unknown = await startGraftNode(options, rig.environment).catch((reason: unknown) => reason);
   return isGraftError(error) ? [error.code, error.values.option] : error;
 };
 
@@ -51,10 +51,10 @@ describe("TestNew", () => {
   test("passes on what goes wrong with the driver, and leaves nothing behind", async () => {
     rig = new Rig(3);
     const broken = new Error("no driver");
-    const world = { ...rig.world, transport: () => Promise.reject(broken) };
-    await expect(startGraftNode(good, world)).rejects.toBe(broken);
+    const environment = { ...rig.environment, transport: () => Promise.reject(broken) };
+    await expect(startGraftNode(good, environment)).rejects.toBe(broken);
     expect(rig.network.has("random")).toBe(false);
-    const node = await startGraftNode(good, { ...rig.world, fileSystem: world.fileSystem });
+    const node = await startGraftNode(good, { ...rig.environment, fileSystem: environment.fileSystem });
     await node.close();
   });
 
@@ -62,9 +62,9 @@ describe("TestNew", () => {
     rig = new Rig(3);
     let starts = 0;
     const node = await startGraftNode(good, {
-      ...rig.world,
-      async transport(...asked) {
-        const transport = await rig.world.transport(...asked);
+      ...rig.environment,
+      async transport(...requested) {
+        const transport = await rig.environment.transport(...requested);
         const start = transport.start.bind(transport);
         transport.start = (handlers) => {
           starts += 1;
@@ -102,7 +102,7 @@ test("TestClose: a closed node is stopped, its driver closed, its timers gone, a
   expect(rig.transports.get("a")?.closed).toBe(true);
   expect(rig.clock.alarms).toBe(0);
   await rig.pass(5_000);
-  expect(rig.network.said).toEqual([]);
+  expect(rig.network.sent).toEqual([]);
   expect(rig.clock.alarms).toBe(0);
 });
 
@@ -111,7 +111,7 @@ test("TestElectionTimeoutDuration: each election comes after a time of its own b
   const node = await rig.start("a");
   const startedAtMs = rig.clock.now;
   await rig.pass(60_000);
-  const requestsAtMs = rig.network.said.map(({ atMs }) => atMs);
+  const requestsAtMs = rig.network.sent.map(({ atMs }) => atMs);
   const waitsMs = requestsAtMs.map((atMs, i) => atMs - (requestsAtMs[i - 1] ?? startedAtMs));
   expect(waitsMs.length).toBeGreaterThan(50);
   expect(Math.min(...waitsMs)).toBeGreaterThanOrEqual(500);

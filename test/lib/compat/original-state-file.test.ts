@@ -50,13 +50,13 @@ test("TestLogCleanupOnClose, the other way round: closing keeps the state, and a
   rig = new Rig(3);
   const node = await rig.start("a");
   const fake = rig.peer();
-  fake.ask(5);
+  fake.request(5);
   await rig.pass(5);
   await node.close();
   expect(rig.ballot("a")).toEqual({ term: 5, votedFor: "fake" });
   await rig.start("a");
   const other = rig.peer("other");
-  other.ask(5);
+  other.request(5);
   await rig.pass(5);
   expect(other.last("voteResponse")).toMatchObject({ term: 5, granted: false });
 });
@@ -89,7 +89,7 @@ test("TestLogCreationOnNew: a candidate's term and vote are on disk when its req
   const fake = rig.peer();
   let seen: unknown = null;
   rig.disk("a").onOperation = ({ type }) => {
-    if (type === "syncFolder") seen = rig.network.said.length;
+    if (type === "syncFolder") seen = rig.network.sent.length;
   };
   await rig.until(() => fake.last("voteRequest") !== undefined);
   expect(seen).toBe(0);

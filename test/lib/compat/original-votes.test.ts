@@ -19,7 +19,7 @@ async function inTerm(term: number, options: Parameters<Rig["start"]>[1] = {}): 
   return rig.start("a", options);
 }
 
-const standing = ({ state, leader, term }: GraftNode) => [state, leader, term];
+const status = ({ state, leader, term }: GraftNode) => [state, leader, term];
 
 const answer = (term: number, granted: boolean) => ({
   type: "voteResponse",
@@ -42,20 +42,20 @@ describe("TestVoteRequestAsFollower", () => {
   test("of an older term is refused, and changes nothing", async () => {
     const node = await inTerm(8);
     const fake = rig.peer();
-    fake.ask(1);
+    fake.request(1);
     await rig.pass(5);
     expect(fake.last("voteResponse")).toEqual(answer(8, false));
-    expect(standing(node)).toEqual(["follower", null, 8]);
+    expect(status(node)).toEqual(["follower", null, 8]);
     expect(rig.ballot("a")).toEqual({ term: 8, votedFor: null });
   });
 
   test("of a newer term is granted, and on disk", async () => {
     const node = await inTerm(8);
     const fake = rig.peer();
-    fake.ask(9);
+    fake.request(9);
     await rig.pass(5);
     expect(fake.last("voteResponse")).toEqual(answer(9, true));
-    expect(standing(node)).toEqual(["follower", null, 9]);
+    expect(status(node)).toEqual(["follower", null, 9]);
     expect(rig.ballot("a")).toEqual({ term: 9, votedFor: "fake" });
   });
 });
@@ -66,12 +66,12 @@ describe("TestVoteRequestAsFollowerLogBehind", () => {
   test("of a candidate that is behind is refused, in the same term and in a newer one", async () => {
     const node = await inTerm(1, { hooks });
     const fake = rig.peer();
-    fake.ask(1, positionOf(1));
+    fake.request(1, positionOf(1));
     await rig.pass(5);
     expect(fake.last("voteResponse")).toEqual(answer(1, false));
-    expect(standing(node)).toEqual(["follower", null, 1]);
+    expect(status(node)).toEqual(["follower", null, 1]);
     expect(rig.ballot("a")).toEqual({ term: 1, votedFor: null });
-    fake.ask(4, positionOf(1));
+    fake.request(4, positionOf(1));
     await rig.pass(5);
     expect(fake.last("voteResponse")).toEqual(answer(4, false));
     expect(rig.ballot("a")).toEqual({ term: 4, votedFor: null });
@@ -80,10 +80,10 @@ describe("TestVoteRequestAsFollowerLogBehind", () => {
   test("of one that is ahead is granted", async () => {
     const node = await inTerm(1, { hooks });
     const fake = rig.peer();
-    fake.ask(1, positionOf(9));
+    fake.request(1, positionOf(9));
     await rig.pass(5);
     expect(fake.last("voteResponse")).toEqual(answer(1, true));
-    expect(standing(node)).toEqual(["follower", null, 1]);
+    expect(status(node)).toEqual(["follower", null, 1]);
     expect(rig.ballot("a")).toEqual({ term: 1, votedFor: "fake" });
   });
 });
@@ -94,10 +94,10 @@ describe("TestVoteRequestAsCandidate", () => {
     const fake = rig.peer();
     await rig.until(() => node.state === "candidate");
     for (const term of [1, 9]) {
-      fake.ask(term);
+      fake.request(term);
       await rig.pass(5);
       expect(fake.last("voteResponse")).toEqual(answer(9, false));
-      expect(standing(node)).toEqual(["candidate", null, 9]);
+      expect(status(node)).toEqual(["candidate", null, 9]);
       expect(rig.ballot("a")).toEqual({ term: 9, votedFor: "a" });
     }
   });
@@ -106,10 +106,10 @@ describe("TestVoteRequestAsCandidate", () => {
     const node = await inTerm(8);
     const fake = rig.peer();
     await rig.until(() => node.state === "candidate");
-    fake.ask(10);
+    fake.request(10);
     await rig.pass(5);
     expect(fake.last("voteResponse")).toEqual(answer(10, true));
-    expect(standing(node)).toEqual(["follower", null, 10]);
+    expect(status(node)).toEqual(["follower", null, 10]);
     expect(rig.ballot("a")).toEqual({ term: 10, votedFor: "fake" });
   });
 });
@@ -119,12 +119,12 @@ describe("TestVoteRequestAsLeader", () => {
     const node = await inTerm(8);
     const fake = rig.peer();
     await rig.elect(node, fake);
-    expect(standing(node)).toEqual(["leader", "a", 9]);
+    expect(status(node)).toEqual(["leader", "a", 9]);
     for (const term of [1, 9]) {
-      fake.ask(term);
+      fake.request(term);
       await rig.pass(5);
       expect(fake.last("voteResponse")).toEqual(answer(9, false));
-      expect(standing(node)).toEqual(["leader", "a", 9]);
+      expect(status(node)).toEqual(["leader", "a", 9]);
       expect(rig.ballot("a")).toEqual({ term: 9, votedFor: "a" });
     }
   });
@@ -133,10 +133,10 @@ describe("TestVoteRequestAsLeader", () => {
     const node = await inTerm(8);
     const fake = rig.peer();
     await rig.elect(node, fake);
-    fake.ask(10);
+    fake.request(10);
     await rig.pass(5);
     expect(fake.last("voteResponse")).toEqual(answer(10, true));
-    expect(standing(node)).toEqual(["follower", null, 10]);
+    expect(status(node)).toEqual(["follower", null, 10]);
     expect(rig.ballot("a")).toEqual({ term: 10, votedFor: "fake" });
   });
 });
@@ -147,7 +147,7 @@ test("TestVoteRequestAsLeaderStepsDownDueToErrorOnSave: a leader that cannot sav
   await rig.until(() => node.isLeader());
   const fake = rig.peer();
   refuseWrites(rig.disk("a"), true);
-  fake.ask(2);
+  fake.request(2);
   await rig.pass(5);
   expect(fake.last("voteResponse")).toEqual(answer(1, false));
   expect([node.state, node.isLeader(), node.term]).toEqual(["follower", false, 1]);

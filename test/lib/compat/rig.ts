@@ -1,5 +1,5 @@
 /**
- * Nodes of protocol `graft` in virtual time, over a network and disks in memory. Law: nothing runs but at the test's word, and
+ * Nodes of protocol `graft` in virtual time, over a network and disks in memory. Invariant: nothing runs but at the test's word, and
  * everything that was said can be looked at afterwards.
  */
 
@@ -24,7 +24,7 @@ import { VirtualClock } from "../driver/virtual-clock.ts";
 
 const TRAVEL_MS = 1;
 
-export interface Said {
+export interface Sent {
   readonly from: string;
   readonly atMs: number;
   readonly message: ElectionMessage;
@@ -32,7 +32,7 @@ export interface Said {
 
 /** Everybody who has joined, and who can hear whom. */
 export class Network {
-  readonly said: Said[] = [];
+  readonly sent: Sent[] = [];
   /** Copies of each message that arrive. */
   copies = 1;
   readonly #clock: VirtualClock;
@@ -61,14 +61,14 @@ export class Network {
   }
 
   /** NATS goes away, or comes back, for one. */
-  tell(id: string, event: "connected" | "disconnected"): void {
+  emit(id: string, event: "connected" | "disconnected"): void {
     const peer = this.#peers.get(id);
     if (event === "connected") peer?.onConnected();
     else peer?.onDisconnected("the connection was lost");
   }
 
   send(from: string, message: ElectionMessage): void {
-    this.said.push({ from, atMs: this.#clock.now, message });
+    this.sent.push({ from, atMs: this.#clock.now, message });
     for (let copy = 0; copy < this.copies; copy++)
       this.#clock.at(this.#clock.now + TRAVEL_MS, () => this.#deliver(from, message));
   }
@@ -79,7 +79,7 @@ export class Network {
   }
 
   of<Type extends ElectionMessage["type"]>(type: Type, from?: string): Extract<ElectionMessage, { type: Type }>[] {
-    return this.said.flatMap(({ message, from: speaker }) =>
+    return this.sent.flatMap(({ message, from: speaker }) =>
       isOf(message, type) && (from === undefined || speaker === from) ? [message] : [],
     );
   }
@@ -128,7 +128,7 @@ class NetworkTransport implements ElectionTransport {
 
 /** Somebody of whom only the messages are there; like a Go node where it votes without its name. */
 export class FakePeer {
-  readonly heard: ElectionMessage[] = [];
+  readonly received: ElectionMessage[] = [];
   readonly id: string;
   readonly #network: Network;
 
@@ -136,7 +136,7 @@ export class FakePeer {
     this.id = id;
     this.#network = network;
     network.join(id, {
-      onMessage: (message) => this.heard.push(message),
+      onMessage: (message) => this.received.push(message),
       onConnected: () => undefined,
       onDisconnected: () => undefined,
       onEnded: () => undefined,
@@ -144,10 +144,10 @@ export class FakePeer {
   }
 
   last<Type extends ElectionMessage["type"]>(type: Type): Extract<ElectionMessage, { type: Type }> | undefined {
-    return this.heard.flatMap((message) => (isOf(message, type) ? [message] : [])).at(-1);
+    return this.received.flatMap((message) => (isOf(message, type) ? [message] : [])).at(-1);
   }
 
-  ask(term: number, position: Uint8Array = new Uint8Array()): void {
+  request(term: number, position: Uint8Array = new Uint8Array()): void {
     this.#network.send(this.id, { type: "voteRequest", term, candidate: this.id, position });
   }
 
@@ -178,7 +178,7 @@ export class Rig {
     this.#cluster = { name, size };
   }
 
-  get world(): GraftEnvironment {
+  get environment(): GraftEnvironment {
     return {
       fileSystem: new MemoryFileSystem(),
       clock: this.clock,
@@ -210,7 +210,7 @@ export class Rig {
     const fileSystem = this.disk(id);
     const node = await startGraftNode(
       { protocol: "graft", cluster: this.#cluster, nats: { servers: "memory" }, dataDir: FOLDER, id, ...options },
-      { ...this.world, fileSystem },
+      { ...this.environment, fileSystem },
     );
     this.nodes.push(node);
     return node;

@@ -1,5 +1,5 @@
 /**
- * What only a whole cluster can be asked, over all the lives of its servers. Law: each method throws where its law is broken,
+ * What only a whole cluster can be asked, over all the runs of its servers. Invariant: each method throws where its invariant is broken,
  * and says whose and in which term.
  */
 import type { Entry } from "../../../src/lib/core/entry.ts";

@@ -1,4 +1,4 @@
-/** Who cannot sync within an election timeout neither leads, whatever its heartbeats say, nor seeks the lead. */
+/** Who cannot sync within an election timeout neither leads, whatever its heartbeats say, nor seeks leadership. */
 import { describe, expect, test } from "vitest";
 import type { ServerState } from "../../../src/lib/core/state.ts";
 import { Lab } from "./lab.ts";
@@ -25,7 +25,7 @@ import {
 
 const LIMIT_MS = TIMING.electionTimeoutMaxMs;
 
-/** Beats until `untilMs`, and b answers each round at once: nothing but the disk can cost it the lead. */
+/** Beats until `untilMs`, and b answers each round at once: nothing but the disk can cost it leadership. */
 function beat(state: ServerState, untilMs: number): void {
   while (state.role.name === "leader" && state.wakeAtMs <= untilMs) {
     const { nowMs } = expire(state);
@@ -83,7 +83,7 @@ describe("16: a leader whose disk stalls", () => {
     expect(state.role.name).toBe("leader");
   });
 
-  test("does not seek the lead again before its disk answers, by itself or when it is asked", () => {
+  test("does not seek leadership again before its disk answers, by itself or when it is asked", () => {
     const state = followerOf(b, 1, 1000);
     receiveFrom(state, b, 1, appendEntries(NO_LOG, [command(1, 1)]), 1000);
     on(state, { type: "wake" }, 1000 + 2 * LIMIT_MS);

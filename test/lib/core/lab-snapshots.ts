@@ -1,6 +1,6 @@
 /**
- * Snapshots in the lab. Law: what a snapshot holds is what has been committed up to its last entry, so the lab keeps no bytes
- * of its own, only how many of them have arrived. A piece is saved as soon as it comes, if it is the next one.
+ * Snapshots in the lab. Invariant: what a snapshot holds is what has been committed up to its last entry, so the lab keeps no bytes
+ * of its own, only how many of them have arrived. A chunk is saved as soon as it comes, if it is the next one.
  *
  * A server that starts with a snapshot begins its log right behind it, as one does that was sent the snapshot by a leader:
  * so a test gets a leader whose log does not reach back, without the thousands of entries that are kept behind one otherwise.
@@ -27,7 +27,7 @@ const CHUNK_BYTES = 40;
 export class LabSnapshots {
   readonly #committed: readonly Entry[];
 
-  /** `committed` grows with what the laws of the log have seen. */
+  /** `committed` grows with what the invariants of the log have seen. */
   constructor(committed: readonly Entry[]) {
     this.#committed = committed;
   }
@@ -43,7 +43,7 @@ export class LabSnapshots {
   }
 
   /** null: another snapshot has taken its place. */
-  piece(node: LabNode, state: ServerState, wanted: Extract<Effect, { type: "sendSnapshot" }>): Message | null {
+  chunk(node: LabNode, state: ServerState, wanted: Extract<Effect, { type: "sendSnapshot" }>): Message | null {
     const { to, last, offset } = wanted;
     if (node.snapshot?.last.index !== last.index) return null;
     const { configuration, bytes: totalBytes } = node.snapshot;

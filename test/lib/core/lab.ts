@@ -1,9 +1,9 @@
 /**
  * A virtual cluster over the pure core: time, links and disks are in the hands of the test, and one seed decides the rest.
  *
- * Laws: it does a driver's duties and no more (what is held leaves only after its write is on disk; a crash loses what is
+ * Invariants: it does a driver's duties and no more (what is held leaves only after its write is on disk; a crash loses what is
  * not); and after each step it asks the core's invariants and those that only a cluster has: one leader a term, one vote a
- * term and member over all its lives, nothing promised that is not on the promiser's disk, and the laws of the log.
+ * term and member over all its runs, nothing promised that is not on the promiser's disk, and the invariants of the log.
  *
  * Two ways to let things happen. By hand: `deliver`, `persist`, `tick`, each in the order the test chooses. By itself:
  * `run`, where messages arrive and writes are done after small random delays.
@@ -213,7 +213,7 @@ export class Lab {
   crash(id: NodeId): void {
     const node = this.node(id);
     const lost = node.writes.map(({ effect }) => ` #${effect.writeId}`).join("");
-    this.#tell(`${id} crashes${lost === "" ? "" : ` and loses${lost}`}`);
+    this.#trace(`${id} crashes${lost === "" ? "" : ` and loses${lost}`}`);
     node.state = null;
     node.writes = [];
     node.arriving = null;
@@ -224,7 +224,7 @@ export class Lab {
   restart(id: NodeId): void {
     const node = this.node(id);
     if (node.state !== null) this.crash(id);
-    this.#tell(`${id} starts with ${hardStateText(node.disk)}`);
+    this.#trace(`${id} starts with ${hardStateText(node.disk)}`);
     this.#start(node);
   }
 
@@ -278,7 +278,7 @@ export class Lab {
   /** `flight` reaches its server, however it came there. */
   arrive({ to, message }: Flight): void {
     const node = this.node(to);
-    if (node.state === null) this.#tell(`${to} is down: lost ${messageText(message)}`);
+    if (node.state === null) this.#trace(`${to} is down: lost ${messageText(message)}`);
     else this.#step(node, { type: "receive", message });
   }
 
@@ -360,8 +360,8 @@ export class Lab {
   #step(node: LabNode, event: Event): void {
     const { state } = node;
     if (state === null) return;
-    const told = eventText(node.id, event);
-    if (told !== null) this.#tell(told);
+    const description = eventText(node.id, event);
+    if (description !== null) this.#trace(description);
     const before = { ...captureBeforeStep(state), lastIndex: lastPosition(state.log).index };
     const nowMs = this.nowMs * node.clockRate;
     try {
@@ -398,12 +398,12 @@ export class Lab {
 
   #perform(node: LabNode, state: ServerState, effect: Effect): void {
     const line = effectText(node.id, effect);
-    if (line !== null) this.#tell(line);
+    if (line !== null) this.#trace(line);
     if (effect.type === "send") this.#send(node, effect.message);
     else if (effect.type === "wakeAt") node.wakeAtMs = trueMs(node, effect.atMs);
     else if (effect.type === "setLease") this.leases.set(node, effect.lease, this.nowMs);
     else if (effect.type === "apply") this.log.applies(node, effect.entries);
-    else if (effect.type === "answer") this.#hearAnswer(effect);
+    else if (effect.type === "answer") this.#handleAnswer(effect);
     else if (effect.type === "persist")
       node.writes.push({ effect, dueAtMs: this.#stalled.has(node.id) ? Infinity : this.#syncedAtMs() });
     else if (effect.type === "sendSnapshot") this.#sendChunk(node, state, effect);
@@ -418,13 +418,13 @@ export class Lab {
   }
 
   #sendChunk(node: LabNode, state: ServerState, wanted: Extract<Effect, { type: "sendSnapshot" }>): void {
-    const message = this.snapshots.piece(node, state, wanted);
+    const message = this.snapshots.chunk(node, state, wanted);
     if (message === null) return;
-    this.#tell(`  ${messageText(message)}`);
+    this.#trace(`  ${messageText(message)}`);
     this.#send(node, message);
   }
 
-  #hearAnswer({ requestId, answer }: Extract<Effect, { type: "answer" }>): void {
+  #handleAnswer({ requestId, answer }: Extract<Effect, { type: "answer" }>): void {
     this.#answers.set(requestId, answerText(answer));
     if (answer.type === "readAt") this.log.readIsServed(requestId, answer.index);
   }
@@ -433,7 +433,7 @@ export class Lab {
     this.invariants.promiseIsDurable(node, message);
     if (node.state?.connected !== true) return;
     const to = message.to === null ? this.#options.ids.filter((id) => id !== node.id) : [message.to];
-    for (const id of to) if (!this.network.post(message, id, this.nowMs)) this.#tell(`    lost on ${node.id}>${id}`);
+    for (const id of to) if (!this.network.post(message, id, this.nowMs)) this.#trace(`    lost on ${node.id}>${id}`);
   }
 
   #makeDurable(node: LabNode, { hardState, entries, restartFrom }: Persist): void {
@@ -455,7 +455,7 @@ export class Lab {
     this.invariants.oneVotePerTerm(node);
   }
 
-  #tell(line: string): void {
+  #trace(line: string): void {
     if (this.#options.record !== true) this.lines.push(line);
   }
 }

@@ -1,4 +1,4 @@
-/** Leases, in true time. Law: no two servers hold one at the same moment. */
+/** Leases, in true time. Invariant: no two servers hold one at the same moment. */
 import type { Lease } from "../../../src/lib/core/effect.ts";
 import type { NodeId } from "../../../src/lib/core/types.ts";
 

@@ -123,7 +123,7 @@ describe("a lease", () => {
     expect(state.lease).toMatchObject({ untilMs: nowMs + LEASE_MS - MARGIN_MS });
   });
 
-  test("ends before anything else of the step in which the lead is lost", () => {
+  test("ends before anything else of the step in which leadership is lost", () => {
     const { state, nowMs } = settled();
     receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 10);
     const effects = receiveFrom(state, c, 2, voteRequest({ index: 9, term: 1 }, true), nowMs + 20);
@@ -172,7 +172,7 @@ describe("a vote is early", () => {
     expect(voteOf(effects)).toMatchObject([{ granted: true, early: true }]);
   });
 
-  test("after a restart, for as long as a lease could run that the former life had helped to", () => {
+  test("after a restart, for as long as a lease could run that the former run had helped to", () => {
     for (const [atMs, isNew, early] of [
       [LEASE_MS - 1, false, true],
       [LEASE_MS, false, false],
@@ -229,7 +229,7 @@ describe("a leader elected with an early vote", () => {
     expect(leaderIsAlive(state, nowMs + 1)).toBe(true);
   });
 
-  test("an early refusal, and an early vote of a stranger, delay nobody", () => {
+  test("an early refusal, and an early vote of a non-member, delay nobody", () => {
     const { state, nowMs } = candidate({ configuration: configurationOfVoters([a, b, c, d, e], LEASE_MS) });
     persisted(state, nowMs);
     receiveFrom(state, e, 1, { type: "voteResponse", granted: false, early: true }, nowMs);

@@ -1,6 +1,6 @@
 /**
- * The laws of the log that only a whole cluster can be asked (Figure 3): log matching, leader completeness, state-machine
- * safety, and that what is committed is on the disks of a majority and stays there. Law: each method throws where its law is
+ * The invariants of the log that only a whole cluster can be asked (Figure 3): log matching, leader completeness, state-machine
+ * safety, and that what is committed is on the disks of a majority and stays there. Invariant: each method throws where its invariant is
  * broken, and says whose and at which index.
  */
 import type { RoleName } from "../../../src/lib/core/effect.ts";

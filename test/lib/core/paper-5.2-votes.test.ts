@@ -61,7 +61,7 @@ describe("§5.2 (a): it wins with the votes of a majority of the whole cluster f
     expect(state.role.name).toBe("candidate");
   });
 
-  test("a stranger's vote counts for nothing", () => {
+  test("a non-member's vote counts for nothing", () => {
     const { state, nowMs } = candidate();
     persisted(state, nowMs);
     receiveFrom(state, member("x"), 1, voteGranted, nowMs);

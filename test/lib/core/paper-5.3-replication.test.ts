@@ -213,7 +213,7 @@ describe("§5.3: the leader", () => {
     expect(applied(effects)).toEqual([1]);
   });
 
-  test("counts no ack of another incarnation (scenario 8), of a stranger, or beyond its own log", () => {
+  test("counts no ack of another incarnation (scenario 8), of a non-member, or beyond its own log", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, member("b", "b-disk-2"), 1, appendAck(1), nowMs);
@@ -296,7 +296,7 @@ describe("§5.3: the leader", () => {
     expect(again).toMatchObject([{ to: "b", body: { prev: at(1, 1), entries: [{ index: 2 }] } }]);
   });
 
-  test("sends it again at a pace of its own, however many rounds reads add: a follower without room takes nothing for long", () => {
+  test("sends it again at a pace of its own, however many rounds reads add: a follower without space takes nothing for long", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);

@@ -70,15 +70,15 @@ describe("§5.5: a follower crashes", () => {
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
     on(state, { type: "wake" }, nowMs + 100);
-    const asked = (effects: readonly Effect[]): unknown[] => sentMessages(effects).filter(({ to }) => to === "b");
+    const requested = (effects: readonly Effect[]): unknown[] => sentMessages(effects).filter(({ to }) => to === "b");
     const question = { to: "b", body: appendEntries({ index: 1, term: 1 }, [], 1) };
-    expect(asked(receiveFrom(state, b, 1, heartbeatAck(2, 0), nowMs + 101))).toMatchObject([question]);
-    expect(asked(receiveFrom(state, b, 1, heartbeatAck(2, 0), nowMs + 102))).toEqual([]);
+    expect(requested(receiveFrom(state, b, 1, heartbeatAck(2, 0), nowMs + 101))).toMatchObject([question]);
+    expect(requested(receiveFrom(state, b, 1, heartbeatAck(2, 0), nowMs + 102))).toEqual([]);
     on(state, { type: "wake" }, nowMs + 200);
-    expect(asked(receiveFrom(state, b, 1, heartbeatAck(3, 0), nowMs + 201))).toMatchObject([question]);
-    expect(asked(receiveFrom(state, b, 1, appendAck(1), nowMs + 202))).toEqual([]);
+    expect(requested(receiveFrom(state, b, 1, heartbeatAck(3, 0), nowMs + 201))).toMatchObject([question]);
+    expect(requested(receiveFrom(state, b, 1, appendAck(1), nowMs + 202))).toEqual([]);
     on(state, { type: "wake" }, nowMs + 300);
-    expect(asked(receiveFrom(state, b, 1, heartbeatAck(4, 1), nowMs + 301))).toEqual([]);
+    expect(requested(receiveFrom(state, b, 1, heartbeatAck(4, 1), nowMs + 301))).toEqual([]);
   });
 
   test("whoever was asked that, and whose answer was lost, says the same in a heartbeat's, and gets what is new", () => {

@@ -174,8 +174,8 @@ describe("§6: a server that is left out waits for no timeout once it knows that
       (state) => {
         receiveFrom(state, b, 1, appendEntries(NO_LOG, [joint, without], 1), 10);
         const configuration = without.type === "configuration" ? without.configuration : JOINT;
-        const piece = { totalBytes: 1, offset: 0, data: new Uint8Array(1) };
-        receiveFrom(state, b, 1, { type: "installSnapshot", last, configuration, ...piece }, 20);
+        const chunk = { totalBytes: 1, offset: 0, data: new Uint8Array(1) };
+        receiveFrom(state, b, 1, { type: "installSnapshot", last, configuration, ...chunk }, 20);
       },
     ],
   ])("%s", (_, learns) => {
@@ -188,7 +188,7 @@ describe("§6: a server that is left out waits for no timeout once it knows that
   });
 });
 
-describe("§6: a server that seeks the lead gives up once a snapshot that is on disk at last says that it may not", () => {
+describe("§6: a server that seeks leadership gives up once a snapshot that is on disk at last says that it may not", () => {
   const leavesOut: SnapshotMeta = {
     last: { index: 2, term: 1 },
     configuration: configurationOfVoters([b, c]),

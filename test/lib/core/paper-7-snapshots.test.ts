@@ -1,5 +1,5 @@
 /**
- * §7 and Figure 13: log compaction, a test a rule. How pieces are put together on disk is in test/lib/driver/snapshots,
+ * §7 and Figure 13: log compaction, a test a rule. How chunks are put together on disk is in test/lib/driver/snapshots,
  * how they get lost and are resumed in the scripts snapshot.txt and snapshot-conflict.txt.
  */
 import { describe, expect, test } from "vitest";
@@ -37,7 +37,7 @@ const meta = (last: LogPosition): SnapshotMeta => ({
   configuration: configurationOfVoters([a, b, c, d, e]),
   bytes: 10,
 });
-const piece = (last: LogPosition, offset = 0): Body => {
+const chunk = (last: LogPosition, offset = 0): Body => {
   const { configuration, bytes: totalBytes } = meta(last);
   return { type: "installSnapshot", last, configuration, totalBytes, offset, data: new Uint8Array(5) };
 };
@@ -47,16 +47,16 @@ const typesOf = (effects: readonly Effect[]): string[] => effects.map(({ type })
 const installedUpTo = (lastIndex: number) => ({ type: "snapshotAck", lastIndex, offset: 0, installed: true });
 
 describe("Figure 13, InstallSnapshot, receiver", () => {
-  test("1: a piece of an older term is not kept, and makes nobody a leader", () => {
+  test("1: a chunk of an older term is not kept, and makes nobody a leader", () => {
     const state = followerOf(b, 5, 0);
-    expect(typesOf(receiveFrom(state, c, 4, piece(at(9, 4)), 10))).not.toContain("saveSnapshotChunk");
+    expect(typesOf(receiveFrom(state, c, 4, chunk(at(9, 4)), 10))).not.toContain("saveSnapshotChunk");
     expect(state).toMatchObject({ term: 5, role: { leader: b } });
     expect(messages(receiveFrom(state, c, 4, heartbeat(1), 10))).toMatchObject([{ to: "c", term: 5 }]);
   });
 
-  test("2-4: a piece is handed on to be kept, and answered, once it is, by how much is there", () => {
+  test("2-4: a chunk is handed on to be kept, and answered, once it is, by how much is there", () => {
     const state = followerOf(b, 5, 0);
-    const effects = receiveFrom(state, b, 5, piece(at(9, 4)), 10);
+    const effects = receiveFrom(state, b, 5, chunk(at(9, 4)), 10);
     expect(typesOf(effects)).toContain("saveSnapshotChunk");
     expect(messages(effects)).toEqual([]);
     const saved = on(state, { type: "snapshotChunkSaved", last: at(9, 4), offset: 5 }, 11);
@@ -66,9 +66,9 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(state).toMatchObject({ commitIndex: 0, verifiedIndex: 0 });
   });
 
-  test("a piece is a sign of life: whoever receives one waits anew", () => {
+  test("a chunk is a sign of life: whoever receives one waits anew", () => {
     const state = followerOf(b, 5, 0);
-    receiveFrom(state, b, 5, piece(at(9, 4)), 400);
+    receiveFrom(state, b, 5, chunk(at(9, 4)), 400);
     expect(state.leaderContactAtMs).toBe(400);
   });
 
@@ -83,14 +83,14 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
 
   test('6: "if existing log entry has same index and term as snapshot\'s last included entry, retain log entries following it and reply"', () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 4, 4, 5) });
-    const effects = receiveFrom(state, b, 5, piece(at(3, 4)), 10);
+    const effects = receiveFrom(state, b, 5, chunk(at(3, 4)), 10);
     expect(typesOf(effects)).not.toContain("saveSnapshotChunk");
     expect(messages(effects)).toMatchObject([{ to: "b", body: installedUpTo(3) }]);
     expect(state.log.entries).toHaveLength(4);
     expect(state).toMatchObject({ commitIndex: 3, verifiedIndex: 3 });
   });
 
-  test("6: also where that entry came while the last piece was being written", () => {
+  test("6: also where that entry came while the last chunk was being written", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1) });
     receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 4), command(3, 4), command(4, 5)]), 10);
     persisted(state, 10);
@@ -221,7 +221,7 @@ describe("§7: the leader", () => {
     expect(sentMessages(next)).toMatchObject([{ to: "c", body: { prev: last, entries: [{ index: last.index + 1 }] } }]);
   });
 
-  test("sends the next piece when one is answered, none for an answer that is repeated, and no entries meanwhile", () => {
+  test("sends the next chunk when one is answered, none for an answer that is repeated, and no entries meanwhile", () => {
     const { state, nowMs, last } = laggard();
     const ack = { type: "snapshotAck", lastIndex: last.index, offset: 5, installed: false } as const;
     expect(receiveFrom(state, c, 1, ack, nowMs)).toContainEqual({ type: "sendSnapshot", to: "c", last, offset: 5 });
@@ -230,7 +230,7 @@ describe("§7: the leader", () => {
     expect(sentMessages(effects).map(({ to }) => to)).toEqual(["b"]);
   });
 
-  test("sends a piece again once three rounds were answered without news of it, from where the follower stands", () => {
+  test("sends a chunk again once three rounds were answered without news of it, from where the follower stands", () => {
     const { state, nowMs, last } = laggard();
     receiveFrom(state, c, 1, { type: "snapshotAck", lastIndex: last.index, offset: 5, installed: false }, nowMs);
     const sent: (readonly [number, Effect[]])[] = [];

@@ -11,7 +11,7 @@
  *   Rules, candidates            paper-5.2-elections, paper-5.2-votes
  *   Rules, leaders               paper-5.2-elections (heartbeats), test/lib/driver/clients ("respond after entry applied"), here
  *
- * Figure 3's properties are asked by the lab (laws, log-laws) after every step of every history. §5.6 is in timing.
+ * Figure 3's properties are asked by the lab (cluster-invariants, log-invariants) after every step of every history. §5.6 is in timing.
  */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../src/lib/core/effect.ts";

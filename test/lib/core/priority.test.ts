@@ -1,4 +1,4 @@
-/** A server of higher priority that has caught up is handed the lead. */
+/** A server of higher priority that has caught up is handed leadership. */
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../src/lib/core/log.ts";
 import type { Body } from "../../../src/lib/core/message.ts";
@@ -26,13 +26,13 @@ const ackOf = (state: ServerState, priority: number): Body => {
 };
 
 /** Beats for `ms`; those in `heard` answer each round with their priority. Gives back what left. */
-function beat(state: ServerState, ms: number, heard: readonly (readonly [ReturnType<typeof member>, number])[]) {
+function beat(state: ServerState, ms: number, responders: readonly (readonly [ReturnType<typeof member>, number])[]) {
   const untilMs = state.wakeAtMs + ms;
   const left = [];
   while (state.role.name === "leader" && state.wakeAtMs <= untilMs) {
     const { nowMs, effects } = expire(state);
     left.push(...sentMessages(effects));
-    for (const [voter, priority] of heard)
+    for (const [voter, priority] of responders)
       left.push(...sentMessages(receiveFrom(state, voter, 1, ackOf(state, priority), nowMs)));
   }
   return left.filter(({ body }) => body.type === "timeoutNow").map(({ to }) => to);
@@ -66,13 +66,13 @@ describe("priority", () => {
   });
 
   test.each([
-    ["a little behind what is committed gets the lead", 1, [{ to: "c" }]],
+    ["a little behind what is committed gets leadership", 1, [{ to: "c" }]],
     ["behind by less than an election timeout gets it, too", 4, [{ to: "c" }]],
     ["farther behind does not, since clients would wait for it in vain", 7, []],
   ])("while clients write, one that is always %s", (_, beatsBehind, expected) => {
     const state = settled();
     const command = new Uint8Array(1);
-    const heirs = [];
+    const successors = [];
     const lasts: number[] = [];
     for (let beats = 0; beats < 20 && state.role.name === "leader"; beats += 1) {
       const { nowMs } = expire(state);
@@ -84,9 +84,9 @@ describe("priority", () => {
       lasts.push(index);
       receiveFrom(state, c, 1, { ...ackOf(state, 9), round: state.role.round - beatsBehind } as Body, nowMs);
       const behind = receiveFrom(state, c, 1, appendAck(lasts.at(-1 - beatsBehind) ?? 1), nowMs);
-      heirs.push(...sentMessages(behind).filter(({ body }) => body.type === "timeoutNow"));
+      successors.push(...sentMessages(behind).filter(({ body }) => body.type === "timeoutNow"));
     }
-    expect(heirs).toMatchObject(expected);
+    expect(successors).toMatchObject(expected);
   });
 
   test("none is asked of the same priority, or of a lower one", () => {
@@ -107,7 +107,7 @@ describe("priority", () => {
     expect(beat(state, 3 * LIMIT_MS, [[b, 0]])).toEqual([]);
   });
 
-  test("one that does not take the lead is not asked again at once, and the leader goes on", () => {
+  test("one that does not take leadership is not asked again at once, and the leader goes on", () => {
     const state = settled();
     expect(
       beat(state, 4 * LIMIT_MS, [
@@ -124,7 +124,7 @@ describe("priority", () => {
     ).toEqual(["c"]);
   });
 
-  test("the lead comes to rest with the server of the highest priority, and returns to it after a crash", () => {
+  test("leadership comes to rest with the server of the highest priority, and returns to it after a crash", () => {
     const priorities = { n2: 1, n3: 7 };
     for (let seed = 0; seed < 10; seed += 1) {
       const lab = new Lab({ ids: ["n1", "n2", "n3"], seed, priorities });

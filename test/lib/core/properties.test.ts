@@ -1,5 +1,5 @@
 /**
- * Laws over random clusters and random histories. The lab asks the invariants, election safety, one durable vote a term, and
+ * Invariants over random clusters and random histories. The lab asks the invariants, election safety, one durable vote a term, and
  * durability before promises after each step, and its error begins with its seed; fast-check adds the history, shrunk.
  */
 import { isDeepStrictEqual } from "node:util";
@@ -22,7 +22,7 @@ const isJointEntry = (entry: Entry): boolean => entry.type === "configuration" &
 const BOUNDED = { interruptAfterTimeLimit: 20_000 };
 
 describe("whatever is delivered, lost, repeated, reordered, cut, crashed and restarted", () => {
-  test("no law of elections or of the log is broken, no promise is made that is not durable, no read is stale, and no two leases overlap", {
+  test("no invariant of elections or of the log is broken, no promise is made that is not durable, no read is stale, and no two leases overlap", {
     tags: ["long"],
   }, () => {
     const seen = { leaders: 0, terms: 0, lost: 0, committed: 0, reads: 0, joint: 0, leases: 0, delayed: 0 };
@@ -53,8 +53,8 @@ describe("whatever is delivered, lost, repeated, reordered, cut, crashed and res
 });
 
 describe("a server that needs what the log no longer holds", () => {
-  test("whatever becomes of the pieces, no law is broken, and once the faults end it has what the others have", () => {
-    const seen = { installed: 0, pieces: 0 };
+  test("whatever becomes of the chunks, no invariant is broken, and once the faults end it has what the others have", () => {
+    const seen = { installed: 0, chunks: 0 };
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 20 }), actionsOf(120), (seed, actions) => {
         const lab = laggard(seed);
@@ -65,16 +65,16 @@ describe("a server that needs what the log no longer holds", () => {
         expect(lab.runUntil(() => lab.leading().length === 1 && same(), 60_000)).toBe(true);
         const lines = lab.lines.join("\n");
         seen.installed += lines.split("takes up snapshot").length - 1;
-        seen.pieces += lines.split("installSnapshot").length - 1;
+        seen.chunks += lines.split("installSnapshot").length - 1;
       }),
       { ...BOUNDED, numRuns: 150 },
     );
     expect(seen.installed).toBeGreaterThan(100);
-    expect(seen.pieces).toBeGreaterThan(500);
+    expect(seen.chunks).toBeGreaterThan(500);
   });
 });
 
-/** Takes the steps of one life again, on a copy, and changes horses in the middle: a copy of that copy. */
+/** Takes the steps of one run again, on a copy, and changes horses in the middle: a copy of that copy. */
 function replay({ first, taken, state }: Instance): void {
   let twin = structuredClone(first);
   taken.forEach(({ event, nowMs, effects }, place) => {
@@ -146,7 +146,7 @@ function restartOneFollower(lab: Lab, leader: string): void {
 /** Three of the longest election timeouts; the worst of 20,000 histories had a leader after 1.6 s, one in two after 13 ms. */
 const CALM_MS = 3000;
 
-/** By then a preferred server that could not take the lead was asked again: five of the longest election timeouts, and drift. */
+/** By then a preferred server that could not take leadership was asked again: five of the longest election timeouts, and drift. */
 const OFFERS_MS = 6000;
 
 describe("liveness", () => {

@@ -46,7 +46,7 @@ describe("a majority", () => {
     expect(majority(voters)).toBe(least);
   });
 
-  test("is more yes than no; strangers do not count", () => {
+  test("is more yes than no; non-members do not count", () => {
     fc.assert(
       fc.property(configuration, someIds, (voters, granted) => {
         fc.pre(voters.voters.length > 0);

@@ -1,6 +1,6 @@
 /**
  * Faults that real Raft systems have shipped, replayed on the virtual cluster, as far as they concern the log, snapshots and reads.
- * The numbers are those of the project's list of such scenarios. After every step the lab asks for all laws of elections and
+ * The numbers are those of the project's list of such scenarios. After every step the lab asks for all invariants of elections and
  * of the log; the tests say what else must come out.
  */
 import { describe, expect, test } from "vitest";
@@ -157,7 +157,7 @@ test("scenario 18: a snapshot that is slow to install never begins again, and th
   const { term } = lab.state(leader);
   lab.network.heal();
   const answer = flightsOf(`n3>${leader}`, "snapshotAck");
-  // Within the leader's patience, and beyond it: then the same piece is sent again, and no other.
+  // Within the leader's patience, and beyond it: then the same chunk is sent again, and no other.
   for (const waitMs of [250, 650]) {
     expect(lab.runUntil(() => lab.flights.some(answer), 3000)).toBe(true);
     const late = lab.network.take(answer);
@@ -167,8 +167,8 @@ test("scenario 18: a snapshot that is slow to install never begins again, and th
     for (const flight of late) lab.arrive(flight);
   }
   lab.run(1000);
-  const pieces = lab.lines.filter((line) => line.startsWith(`  ${leader} > n3`) && line.includes("installSnapshot"));
-  const offsets = pieces.map((line) => Number(/bytes (\d+) to/.exec(line)?.[1]));
+  const chunks = lab.lines.filter((line) => line.startsWith(`  ${leader} > n3`) && line.includes("installSnapshot"));
+  const offsets = chunks.map((line) => Number(/bytes (\d+) to/.exec(line)?.[1]));
   expect(offsets).toEqual([...offsets].sort((a, b) => a - b));
   expect(offsets.filter((offset) => offset === 0)).toHaveLength(1);
   expect(offsets.length).toBeGreaterThan(3);

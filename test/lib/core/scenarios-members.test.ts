@@ -1,6 +1,6 @@
 /**
  * Faults that real Raft systems have shipped, replayed on the virtual cluster, as far as they concern who the members are.
- * The numbers are those of the project's list of such scenarios. After every step the lab asks for all laws of elections and
+ * The numbers are those of the project's list of such scenarios. After every step the lab asks for all invariants of elections and
  * of the log; the tests say what else must come out.
  */
 import { describe, expect, test } from "vitest";
@@ -90,7 +90,7 @@ describe("scenario 7: membership, partition and kills", () => {
 });
 
 describe("scenario 8: a voter with an empty disk", () => {
-  test("does not help one who lacks what was acknowledged to the lead", () => {
+  test("does not help one who lacks what was acknowledged to leadership", () => {
     const lab = ledByN1();
     part(lab, ["n3"], ["n1", "n2"]);
     lab.propose("n1", "acknowledged");
@@ -128,7 +128,7 @@ describe("scenario 8: a voter with an empty disk", () => {
   });
 });
 
-test("scenario 16: the lead is not handed to a learner, which could not win and would leave the cluster without one", () => {
+test("scenario 16: leadership is not handed to a learner, which could not win and would leave the cluster without one", () => {
   const lab = ledByN1({ ids: [...THREE, "n4"], voters: THREE, promptDisk: true });
   part(lab, ["n2", "n3"], ["n1"]);
   lab.add("n1", "n4");

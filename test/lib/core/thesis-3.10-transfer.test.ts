@@ -1,4 +1,4 @@
-/** §3.10 of Ongaro's thesis, a test a sentence: handing over the lead. */
+/** §3.10 of Ongaro's thesis, a test a sentence: handing over leadership. */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../src/lib/core/effect.ts";
 import type { ServerState } from "../../../src/lib/core/state.ts";
@@ -173,7 +173,7 @@ describe("thesis 3.10: the successor", () => {
     expect(state).toMatchObject({ term: 2, role: { name: "follower", leader: b } });
   });
 
-  test("does not listen where it knows no leader, or seeks the lead already", () => {
+  test("does not listen where it knows no leader, or seeks leadership already", () => {
     for (const state of [follower(), preCandidate().state]) {
       receiveFrom(state, b, 0, timeoutNow, 1);
       expect(state.term).toBe(0);

@@ -29,12 +29,12 @@ const LIMIT_MS = TIMING.electionTimeoutMaxMs;
  * Wakes the leader at each of its deadlines until `untilMs`; `heard` says whose answers come back, at once. Its disk is
  * prompt.
  */
-function lead(state: ServerState, untilMs: number, heard: readonly (typeof a)[] = []): void {
+function lead(state: ServerState, untilMs: number, responders: readonly (typeof a)[] = []): void {
   while (state.role.name === "leader" && state.wakeAtMs <= untilMs) {
     const { nowMs } = expire(state);
     if (state.role.name !== "leader") return;
     persisted(state, nowMs);
-    for (const voter of heard) receiveFrom(state, voter, state.term, heartbeatAck(state.role.round), nowMs);
+    for (const voter of responders) receiveFrom(state, voter, state.term, heartbeatAck(state.role.round), nowMs);
   }
 }
 
@@ -78,7 +78,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("answers of other incarnations and of strangers do not keep it up", () => {
+  test("answers of other incarnations and of non-members do not keep it up", () => {
     const { state, nowMs } = leader();
     lead(state, nowMs + 2 * LIMIT_MS, [member("b", "b-disk-2"), member("c", "c-disk-2"), member("x")]);
     expect(state.role.name).toBe("follower");
@@ -111,7 +111,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(state.role.name).toBe("follower");
   });
 
-  test("answers kept back through a pause do not revive its lead: what they prove is too old", () => {
+  test("answers kept back through a pause do not revive its leadership: what they prove is too old", () => {
     const { state, nowMs } = leader();
     const lateMs = nowMs + 5 * LIMIT_MS;
     receiveFrom(state, b, 1, heartbeatAck(1), lateMs);

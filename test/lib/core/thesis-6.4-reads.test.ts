@@ -42,7 +42,7 @@ describe("thesis 6.4: the leader", () => {
     expect(answers(receiveFrom(state, b, 1, heartbeatAck(2, 1), nowMs))).toEqual(["read at 1"]);
   });
 
-  test("lets no other incarnation and no stranger confirm a round (scenario 8)", () => {
+  test("lets no other incarnation and no non-member confirm a round (scenario 8)", () => {
     const { state, nowMs } = settled();
     read(state, nowMs, 7);
     for (const from of [member("b", "b-disk-2"), member("x")])

@@ -1,4 +1,4 @@
-/** The waits and the dice. */
+/** The waits and the rng. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { nextBetween, nextRandom } from "../../../src/lib/core/random.ts";
@@ -23,7 +23,7 @@ describe("timing", () => {
   });
 });
 
-describe("the dice", () => {
+describe("the rng", () => {
   test("give the same for the same seed, and stay within [low, high)", () => {
     fc.assert(
       fc.property(fc.integer(), fc.nat(1000), fc.integer({ min: 1, max: 1000 }), (seed, low, width) => {

@@ -1,7 +1,7 @@
 /**
  * One server under glass: states reached by steps alone, and what a step's effects say, as plain lists.
  *
- * Law: no test writes into a state. What a test needs, it reaches as a cluster would, by events, so that it tests a state
+ * Invariant: no test writes into a state. What a test needs, it reaches as a cluster would, by events, so that it tests a state
  * that can exist.
  */
 import type { Effect } from "../../../src/lib/core/effect.ts";

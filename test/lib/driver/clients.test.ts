@@ -53,54 +53,54 @@ describe("proposals that arrive in one turn", () => {
 describe("an answer to a command", () => {
   test("is given only once the command is committed and applied", async () => {
     const rig = await readyLeader();
-    const asked = rig.propose("a");
+    const requested = rig.propose("a");
     rig.clock.settle();
     rig.sync();
-    expect([asked.answers, rig.machine.journal]).toEqual([[], []]);
+    expect([requested.answers, rig.machine.journal]).toEqual([[], []]);
     let appliedFirst = false;
     rig.machine.onApply = () => {
-      appliedFirst = asked.answers.length === 0;
+      appliedFirst = requested.answers.length === 0;
     };
     rig.acknowledge("n2", 1, 2);
     expect(appliedFirst).toBe(true);
-    expect(asked.answers).toEqual([{ type: "ok", index: 2, result: utf8("a@2") }]);
+    expect(requested.answers).toEqual([{ type: "ok", index: 2, result: utf8("a@2") }]);
   });
 
-  test("is that it may yet commit where the lead is lost first", async () => {
+  test("is that it may yet commit where leadership is lost first", async () => {
     const rig = await readyLeader();
-    const asked = rig.propose("a");
+    const requested = rig.propose("a");
     rig.clock.settle();
-    rig.hearHeartbeat("n3", 2);
+    rig.receiveHeartbeat("n3", 2);
     rig.sync();
     rig.sync();
-    expect(asked.answers).toMatchObject([{ code: "UNCERTAIN", mayHaveExecuted: true, leader: "n3" }]);
+    expect(requested.answers).toMatchObject([{ code: "UNCERTAIN", mayHaveExecuted: true, leader: "n3" }]);
   });
 
   test("does not wait for a disk that is stalled where the connection is lost", async () => {
     const rig = await readyLeader();
-    const asked = rig.propose("a");
+    const requested = rig.propose("a");
     rig.clock.settle();
     rig.transport.handlers.onDisconnected("gone");
     rig.clock.settle();
     expect(rig.storage.writing).toBe(true);
-    expect(asked.answers).toMatchObject([{ code: "UNCERTAIN" }]);
-    expect(rig.door.isOpen).toBe(false);
+    expect(requested.answers).toMatchObject([{ code: "UNCERTAIN" }]);
+    expect(rig.clientListener.isOpen).toBe(false);
   });
 
   test("of a follower is that it does not lead, and who does", async () => {
     const rig = await follower();
-    const asked = rig.propose("a");
+    const requested = rig.propose("a");
     rig.clock.settle();
-    expect(asked.answers).toMatchObject([{ code: "NOT_LEADER", mayHaveExecuted: false, leader: "n2" }]);
+    expect(requested.answers).toMatchObject([{ code: "NOT_LEADER", mayHaveExecuted: false, leader: "n2" }]);
     expect(rig.state.log.entries).toEqual([]);
   });
 
   test("that is too large is refused before it comes near the log", async () => {
     const rig = await readyLeader();
     const command = new Uint8Array(300 * 1024);
-    const asked = rig.ask({ type: "propose", clientId: 0, sequence: 0, command });
+    const requested = rig.ask({ type: "propose", clientId: 0, sequence: 0, command });
     rig.clock.settle();
-    expect(asked.answers).toMatchObject([{ code: "TOO_LARGE", mayHaveExecuted: false }]);
+    expect(requested.answers).toMatchObject([{ code: "TOO_LARGE", mayHaveExecuted: false }]);
     expect(rig.state.log.entries).toHaveLength(1);
   });
 
@@ -123,8 +123,8 @@ test("more than a slow machine can execute is refused, so that what is accepted 
   rig.machine.onApply = () => rig.clock.freeze(10);
   const startMs = rig.clock.now;
   const waitedMs: number[] = [];
-  let [asked, refused] = [0, 0];
-  const ask = (nowMs: number): void =>
+  let [requested, refused] = [0, 0];
+  const request = (nowMs: number): void =>
     rig.driver.request({ type: "propose", clientId: 0, sequence: 0, command: utf8("x") }, (response) => {
       if (response.type === "ok") waitedMs.push(rig.clock.now - nowMs);
       else if (response.code === "OVERLOADED" && !response.mayHaveExecuted) refused += 1;
@@ -133,12 +133,12 @@ test("more than a slow machine can execute is refused, so that what is accepted 
   const arrive = (): void => {
     rig.clock.freeze(1);
     const passedMs = rig.clock.now - startMs;
-    for (; asked < passedMs / 5; asked += 1) ask(rig.clock.now);
+    for (; requested < passedMs / 5; requested += 1) request(rig.clock.now);
     if (passedMs < 6_000) rig.clock.afterInput(arrive);
   };
   rig.clock.afterInput(arrive);
   rig.clock.settle();
-  expect(waitedMs.length + refused).toBe(asked);
+  expect(waitedMs.length + refused).toBe(requested);
   expect(waitedMs.length).toBeGreaterThan(500);
   expect(Math.max(...waitedMs)).toBeLessThan(3_000);
 });
@@ -160,7 +160,7 @@ describe("nothing is applied before it is durable here", () => {
   test("on a follower that learns of the commit together with the entry", async () => {
     const rig = await follower();
     const entry = { type: "noOp", index: 1, term: 1 } as const;
-    rig.hear("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [entry], commitIndex: 1 });
+    rig.receive("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [entry], commitIndex: 1 });
     expect(rig.driver.report()).toMatchObject({ commitIndex: 1, appliedIndex: 0 });
     expect(rig.sentOf("appendAck")).toEqual([]);
     rig.sync();
@@ -170,11 +170,11 @@ describe("nothing is applied before it is durable here", () => {
 
   test("on a single voter: it acknowledges what its disk has, not what it was asked (scenario 14)", async () => {
     const rig = await settledLeader({ size: 1 });
-    const asked = rig.propose("a");
+    const requested = rig.propose("a");
     rig.clock.settle();
-    expect([asked.answers, rig.machine.journal]).toEqual([[], []]);
+    expect([requested.answers, rig.machine.journal]).toEqual([[], []]);
     rig.sync();
-    expect(asked.answers).toMatchObject([{ type: "ok", index: 2 }]);
+    expect(requested.answers).toMatchObject([{ type: "ok", index: 2 }]);
     expect(rig.storage.log).toEqual(["1@1", "2@1"]);
   });
 });
@@ -188,9 +188,9 @@ describe("a read", () => {
     const { answers } = read(rig, "linearizable");
     rig.clock.settle();
     const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 0;
-    rig.hear("n2", 1, heartbeatAck(round - 1, 1));
+    rig.receive("n2", 1, heartbeatAck(round - 1, 1));
     expect(answers).toEqual([]);
-    rig.hear("n2", 1, heartbeatAck(round, 1));
+    rig.receive("n2", 1, heartbeatAck(round, 1));
     expect(answers).toEqual([{ type: "ok", index: 1, result: utf8("0") }]);
   });
 
@@ -200,7 +200,7 @@ describe("a read", () => {
     const all = Array.from({ length: 20 }, () => read(rig, "linearizable"));
     rig.clock.settle();
     expect(rig.sentOf("heartbeat")).toHaveLength(rounds + 1);
-    rig.hear("n2", 1, heartbeatAck(rounds + 1, 1));
+    rig.receive("n2", 1, heartbeatAck(rounds + 1, 1));
     expect(all.map(({ answers }) => answers.length)).toEqual(all.map(() => 1));
   });
 
@@ -215,15 +215,15 @@ describe("a read", () => {
     const { answers } = read(rig, "linearizable");
     rig.clock.settle();
     const requestId = rig.sentOf("readIndexRequest").at(-1)?.body.requestId ?? 0;
-    rig.hear("n2", 1, { type: "readIndexResponse", requestId, index: 1 });
+    rig.receive("n2", 1, { type: "readIndexResponse", requestId, index: 1 });
     expect(answers).toEqual([]);
     const entry = { type: "noOp", index: 1, term: 1 } as const;
-    rig.hear("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [entry], commitIndex: 1 });
+    rig.receive("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [entry], commitIndex: 1 });
     rig.sync();
     expect(answers).toMatchObject([{ type: "ok", index: 1 }]);
   });
 
-  test("of one life is not allowed by the answer to one of a former life", async () => {
+  test("of one run is not allowed by the answer to one of a former run", async () => {
     const [first, second] = [await follower({ seed: 1 }), await follower({ seed: 2 })];
     for (const rig of [first, second]) {
       read(rig, "linearizable");
@@ -232,22 +232,22 @@ describe("a read", () => {
     const former = first.sentOf("readIndexRequest").map(({ body }) => body.requestId);
     const { answers } = read(second, "linearizable");
     second.clock.settle();
-    for (const requestId of former) second.hear("n2", 1, { type: "readIndexResponse", requestId, index: 0 });
+    for (const requestId of former) second.receive("n2", 1, { type: "readIndexResponse", requestId, index: 0 });
     expect(answers).toEqual([]);
   });
 
   test("is refused while those that wait hold too many bytes, and taken again once they are answered", async () => {
     const rig = await readyLeader();
     const query = new Uint8Array(256 * 1024);
-    const ask = () => rig.ask({ type: "read", consistency: "linearizable", query });
-    const taken = Array.from({ length: 128 }, ask);
-    expect(ask().answers).toMatchObject([{ code: "OVERLOADED", mayHaveExecuted: false, leader: "n1" }]);
+    const request = () => rig.ask({ type: "read", consistency: "linearizable", query });
+    const taken = Array.from({ length: 128 }, request);
+    expect(request().answers).toMatchObject([{ code: "OVERLOADED", mayHaveExecuted: false, leader: "n1" }]);
     expect(read(rig, "stale").answers).toMatchObject([{ type: "ok" }]);
     rig.clock.settle();
-    expect(ask().answers).toMatchObject([{ code: "OVERLOADED" }]);
-    rig.hear("n2", 1, heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 0, 1));
+    expect(request().answers).toMatchObject([{ code: "OVERLOADED" }]);
+    rig.receive("n2", 1, heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 0, 1));
     expect(taken.filter(({ answers }) => answers.length === 1)).toHaveLength(128);
-    expect(ask().answers).toEqual([]);
+    expect(request().answers).toEqual([]);
   });
 
   test("that nobody confirms is given up in time, and is surely not executed", async () => {
@@ -256,7 +256,7 @@ describe("a read", () => {
     rig.clock.settle();
     for (let round = 2; rig.clock.now < 5_000 + 10_500; round++) {
       rig.clock.pass(TIMING.heartbeatMs);
-      rig.hear("n2", 1, heartbeat(round));
+      rig.receive("n2", 1, heartbeat(round));
     }
     expect(answers).toMatchObject([{ code: "NOT_LEADER", mayHaveExecuted: false }]);
   });
@@ -267,63 +267,65 @@ describe.each(["linearizable", "stale"] as const)("%s reads that are dear to the
   async function allowed(count: number, eachMs: number) {
     const rig = await readyLeader();
     rig.machine.onQuery = () => rig.clock.freeze(eachMs);
-    const ask = () => rig.ask({ type: "read", consistency, query: utf8("count") });
-    const asked = Array.from({ length: count }, ask);
+    const request = () => rig.ask({ type: "read", consistency, query: utf8("count") });
+    const requested = Array.from({ length: count }, request);
     if (consistency === "linearizable") rig.clock.settle();
     rig.arrive("n2", 1, heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 0, 1));
-    return { rig, asked, ask };
+    return { rig, requested, request };
   }
 
   test("leave the thread to others every few ms; whose clients are about to ask again are refused", async () => {
-    const { rig, asked, ask } = await allowed(400, 3);
+    const { rig, requested, request } = await allowed(400, 3);
     let [lookedMs, longestMs] = [rig.clock.now, 0];
-    const look = (): void => {
+    const check = (): void => {
       longestMs = Math.max(longestMs, rig.clock.now - lookedMs);
       lookedMs = rig.clock.now;
-      if (asked.some(({ answers }) => answers.length === 0)) rig.clock.afterInput(look);
+      if (requested.some(({ answers }) => answers.length === 0)) rig.clock.afterInput(check);
     };
-    look();
+    check();
     rig.clock.settle();
     expect(longestMs).toBeLessThan(20);
-    const codes = asked.flatMap(({ answers }) => answers.map((answer) => (answer.type === "ok" ? "ok" : answer.code)));
+    const codes = requested.flatMap(({ answers }) =>
+      answers.map((answer) => (answer.type === "ok" ? "ok" : answer.code)),
+    );
     const served = codes.filter((code) => code === "ok").length;
     expect(served).toBeGreaterThan(150);
-    expect(codes).toEqual(asked.map((_, place) => (place < served ? "ok" : "OVERLOADED")));
-    const { answers } = ask();
+    expect(codes).toEqual(requested.map((_, place) => (place < served ? "ok" : "OVERLOADED")));
+    const { answers } = request();
     rig.clock.settle();
-    rig.hear("n2", 1, heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 0, 1));
+    rig.receive("n2", 1, heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 0, 1));
     expect(answers).toMatchObject([{ type: "ok" }]);
   });
 
   test("are answered also where the node stops before it has served them", async () => {
-    const { rig, asked } = await allowed(20, 20);
+    const { rig, requested } = await allowed(20, 20);
     rig.clock.afterInput(() => void rig.driver.close());
     rig.clock.settle();
-    expect(asked.map(({ answers }) => answers.length)).toEqual(asked.map(() => 1));
-    expect(asked.at(-1)?.answers).toMatchObject([{ code: "NODE_STOPPED", mayHaveExecuted: false }]);
+    expect(requested.map(({ answers }) => answers.length)).toEqual(requested.map(() => 1));
+    expect(requested.at(-1)?.answers).toMatchObject([{ code: "NODE_STOPPED", mayHaveExecuted: false }]);
   });
 });
 
-describe("the door for clients", () => {
-  test("opens with the lead and shuts with its loss", async () => {
+describe("the client listener", () => {
+  test("opens with leadership and shuts with its loss", async () => {
     const rig = await leader();
-    expect(rig.door.journal).toEqual(["open"]);
-    rig.hearHeartbeat("n3", 2);
+    expect(rig.clientListener.journal).toEqual(["open"]);
+    rig.receiveHeartbeat("n3", 2);
     rig.sync();
     rig.sync();
-    expect(rig.door.journal).toEqual(["open", "shut"]);
+    expect(rig.clientListener.journal).toEqual(["open", "shut"]);
   });
 
   test("is never open at a node that does not lead", async () => {
     const rig = await follower();
     rig.clock.pass(3 * TIMING.electionTimeoutMaxMs);
-    expect(rig.door.journal).toEqual([]);
+    expect(rig.clientListener.journal).toEqual([]);
   });
 
-  test("opens before the lead: who asks a candidate is served by the leader that it becomes", async () => {
+  test("opens before leadership: who asks a candidate is served by the leader that it becomes", async () => {
     const rig = await candidate();
     rig.sync();
-    const answers = rig.door.knock({ type: "register" });
+    const answers = rig.clientListener.knock({ type: "register" });
     rig.clock.settle();
     expect([rig.role, answers]).toEqual(["candidate", []]);
     rig.grant("n2", 1);
@@ -335,20 +337,20 @@ describe("the door for clients", () => {
     rig.sync();
     rig.acknowledge("n2", 1, 2);
     expect(answers).toMatchObject([{ type: "ok", index: levelOneClientId(2) }]);
-    expect(rig.door.journal).toEqual(["open"]);
+    expect(rig.clientListener.journal).toEqual(["open"]);
   });
 
   test("of a candidate that another has beaten: a command was surely not executed, a read is asked of the leader", async () => {
     const rig = await candidate();
     rig.sync();
-    const command = rig.door.knock({ type: "register" });
-    const read = rig.door.knock({ type: "read", consistency: "linearizable", query: utf8("count") });
-    rig.hearHeartbeat("n2", 1);
+    const command = rig.clientListener.knock({ type: "register" });
+    const read = rig.clientListener.knock({ type: "read", consistency: "linearizable", query: utf8("count") });
+    rig.receiveHeartbeat("n2", 1);
     expect(command).toMatchObject([{ code: "NOT_LEADER", mayHaveExecuted: false }]);
-    expect([rig.door.journal, rig.state.log.entries]).toEqual([["open", "shut"], []]);
+    expect([rig.clientListener.journal, rig.state.log.entries]).toEqual([["open", "shut"], []]);
     const [{ to, body } = { to: null, body: null }] = rig.sentOf("readIndexRequest");
     expect(to).toBe("n2");
-    rig.hear("n2", 1, { type: "readIndexResponse", requestId: body?.requestId ?? 0, index: 0 });
+    rig.receive("n2", 1, { type: "readIndexResponse", requestId: body?.requestId ?? 0, index: 0 });
     expect(read).toMatchObject([{ type: "ok", result: utf8("0") }]);
   });
 
@@ -356,47 +358,47 @@ describe("the door for clients", () => {
     const rig = await candidate();
     rig.sync();
     if (rig.state.role.name === "candidate") rig.state.role.electionDeadlineMs = 60_000;
-    const answers = rig.door.knock({ type: "register" });
+    const answers = rig.clientListener.knock({ type: "register" });
     while (answers.length === 0 && rig.clock.now < 30_000) rig.clock.pass(TIMING.heartbeatMs);
     expect([rig.role, answers]).toMatchObject(["candidate", [{ code: "NOT_LEADER", mayHaveExecuted: false }]]);
     rig.grant("n2", 1);
     expect(rig.state.log.entries).toMatchObject([{ type: "noOp" }]);
   });
 
-  test("is shut before the heir hears that it is one, and open again where that does not take the lead", async () => {
+  test("is shut before the successor hears that it is one, and open again where that does not take leadership", async () => {
     const rig = await readyLeader();
     let atHandOver: boolean | null = null;
     rig.transport.onSend = ({ body }) => {
-      if (body.type === "timeoutNow") atHandOver = rig.door.isOpen;
+      if (body.type === "timeoutNow") atHandOver = rig.clientListener.isOpen;
     };
     const handOver = rig.driver.transferLeadership("n2");
     handOver.catch(() => undefined);
     rig.clock.settle();
-    expect([atHandOver, rig.door.journal]).toEqual([false, ["open", "shut"]]);
+    expect([atHandOver, rig.clientListener.journal]).toEqual([false, ["open", "shut"]]);
     rig.clock.pass(TIMING.electionTimeoutMinMs);
     await expect(handOver).rejects.toMatchObject({ code: "TIMED_OUT" });
-    expect([rig.role, rig.door.journal]).toEqual(["leader", ["open", "shut", "open"]]);
+    expect([rig.role, rig.clientListener.journal]).toEqual(["leader", ["open", "shut", "open"]]);
   });
 
-  test("stays shut at a leader that has heard of the heir's term, though that is not durable yet", async () => {
+  test("stays shut at a leader that has heard of the successor's term, though that is not durable yet", async () => {
     const rig = await readyLeader();
     rig.driver.transferLeadership("n2").catch(() => undefined);
     rig.clock.settle();
-    rig.hear("n2", 2, { type: "voteRequest", last: { index: 1, term: 1 }, transfer: true });
-    expect([rig.storage.writing, rig.door.journal]).toEqual([true, ["open", "shut"]]);
+    rig.receive("n2", 2, { type: "voteRequest", last: { index: 1, term: 1 }, transfer: true });
+    expect([rig.storage.writing, rig.clientListener.journal]).toEqual([true, ["open", "shut"]]);
     rig.sync();
-    expect(rig.door.journal).toEqual(["open", "shut"]);
+    expect(rig.clientListener.journal).toEqual(["open", "shut"]);
   });
 
   test("shuts when the leader stops", async () => {
     const rig = await readyLeader();
     await rig.driver.close();
-    expect(rig.door.journal).toEqual(["open", "shut"]);
+    expect(rig.clientListener.journal).toEqual(["open", "shut"]);
   });
 
   test("leads to the log and back", async () => {
     const rig = await settledLeader({ size: 1 });
-    const answers = rig.door.knock({ type: "register" });
+    const answers = rig.clientListener.knock({ type: "register" });
     rig.clock.settle();
     rig.sync();
     expect(answers).toMatchObject([{ type: "ok", index: levelOneClientId(2) }]);
@@ -431,9 +433,9 @@ describe("snapshots of a node's own", () => {
     while (rig.state.appliedIndex < 20) expect(await execute()).toMatchObject({ type: "ok" });
     expect(await execute()).toMatchObject({ code: "OVERLOADED", mayHaveExecuted: false });
     expect(rig.logged).toContainEqual({ level: "error", message: expect.stringContaining("snapshot() gave String") });
-    const told = rig.logged.length;
+    const reported = rig.logged.length;
     for (let i = 0; i < 10; i++) expect(await execute()).toMatchObject({ code: "OVERLOADED" });
-    expect(rig.logged).toHaveLength(told); // they do not keep the machine at it
+    expect(rig.logged).toHaveLength(reported); // they do not keep the machine at it
     expect([rig.role, rig.stopped]).toEqual(["leader", []]);
     Object.assign(rig.machine, { snapshot });
     rig.clock.pass(1000);

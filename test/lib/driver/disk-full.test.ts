@@ -26,7 +26,7 @@ const commandAt = (index: number, term: number): Entry => ({
 
 /** Hears of an entry behind those it has. */
 const append = (rig: Rig, index: number): void =>
-  rig.hear("n2", 1, {
+  rig.receive("n2", 1, {
     type: "appendEntries",
     prev: { index: index - 1, term: index === 1 ? 0 : 1 },
     entries: [commandAt(index, 1)],
@@ -38,7 +38,7 @@ function lead(rig: Rig, rounds: number): void {
   for (let i = 0; i < rounds; i++) {
     rig.clock.pass(TIMING.heartbeatMs);
     const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 0;
-    rig.hear("n2", 1, heartbeatAck(round, 1));
+    rig.receive("n2", 1, heartbeatAck(round, 1));
   }
 }
 
@@ -46,9 +46,9 @@ describe("a leader whose disk is full", () => {
   test("refuses commands, each as surely not executed, and proposes none", async () => {
     const rig = await readyLeader();
     rig.storage.full = true;
-    const asked = rig.propose("a");
+    const requested = rig.propose("a");
     rig.clock.settle();
-    expect(asked.answers).toMatchObject([OVERLOADED]);
+    expect(requested.answers).toMatchObject([OVERLOADED]);
     expect(rig.driver.report()).toMatchObject({ diskFull: true, lastIndex: 1 });
   });
 
@@ -62,43 +62,43 @@ describe("a leader whose disk is full", () => {
     expect(rig.stopped).toEqual([]);
   });
 
-  test("looks for room at the period of heartbeats, and takes commands once there is some", async () => {
+  test("looks for space at the period of heartbeats, and takes commands once there is some", async () => {
     const rig = await readyLeader();
     rig.storage.full = true;
     lead(rig, 1);
     await settled(); // it has taken a snapshot
     lead(rig, 1);
     rig.sync();
-    const before = rig.storage.roomAskedFor;
+    const before = rig.storage.spaceChecks;
     lead(rig, 5);
-    expect(rig.storage.roomAskedFor - before).toBe(5);
+    expect(rig.storage.spaceChecks - before).toBe(5);
     rig.storage.full = false;
     lead(rig, 2);
-    const asks = rig.storage.roomAskedFor;
-    const asked = rig.propose("a");
+    const spaceChecks = rig.storage.spaceChecks;
+    const requested = rig.propose("a");
     rig.clock.settle();
     rig.sync();
     rig.acknowledge("n2", 1, 2);
-    expect(asked.answers).toMatchObject([{ type: "ok" }]);
+    expect(requested.answers).toMatchObject([{ type: "ok" }]);
     lead(rig, 3);
-    expect(rig.storage.roomAskedFor).toBe(asks);
+    expect(rig.storage.spaceChecks).toBe(spaceChecks);
     expect(rig.logged.map(({ message }) => message).filter((message) => message.includes("disk"))).toHaveLength(2);
   });
 
   test("answers what it had taken only once that is on its disk, whoever else has it", async () => {
     const rig = await readyLeader();
-    const asked = rig.propose("a");
+    const requested = rig.propose("a");
     rig.clock.settle();
     rig.storage.refuse();
     rig.clock.settle();
     rig.acknowledge("n2", 1, 2);
     rig.acknowledge("n3", 1, 2);
-    expect([asked.answers, rig.machine.journal, rig.stopped]).toEqual([[], [], []]);
+    expect([requested.answers, rig.machine.journal, rig.stopped]).toEqual([[], [], []]);
     rig.storage.full = false;
     rig.clock.pass(TIMING.heartbeatMs);
     expect(rig.propose("while that is being tried").answers).toMatchObject([OVERLOADED]);
     rig.sync();
-    expect(asked.answers).toMatchObject([{ type: "ok" }]);
+    expect(requested.answers).toMatchObject([{ type: "ok" }]);
     expect(rig.machine.journal).toEqual(["a"]);
   });
 
@@ -110,30 +110,30 @@ describe("a leader whose disk is full", () => {
       sequence: 1,
       command: utf8("a"),
     };
-    const asked = rig.ask(request);
+    const requested = rig.ask(request);
     rig.clock.settle();
     rig.storage.refuse();
     rig.clock.settle();
     const again = rig.ask(request);
     expect(rig.ask({ ...request, sequence: 2 }).answers).toMatchObject([OVERLOADED]);
-    expect([asked.answers, again.answers]).toEqual([[], []]);
+    expect([requested.answers, again.answers]).toEqual([[], []]);
     await rig.driver.close();
-    expect([asked.answers, again.answers]).toMatchObject([[{ code: "UNCERTAIN" }], [{ code: "UNCERTAIN" }]]);
+    expect([requested.answers, again.answers]).toMatchObject([[{ code: "UNCERTAIN" }], [{ code: "UNCERTAIN" }]]);
   });
 
   test("does not refuse a command that it has executed, and that comes again: its outcome is known", async () => {
     const rig = await readyLeader();
-    const ask = (request: ClientRequest): ClientResponse[] => {
+    const sendRequest = (request: ClientRequest): ClientResponse[] => {
       const { answers } = rig.ask(request);
       rig.clock.settle();
       rig.sync();
       rig.acknowledge("n2", 1, rig.driver.report().lastIndex);
       return answers;
     };
-    const [session] = ask({ type: "register" });
+    const [session] = sendRequest({ type: "register" });
     if (session?.type !== "ok") throw new Error("not registered");
     const request: ClientRequest = { type: "propose", clientId: session.index, sequence: 1, command: utf8("a") };
-    const first = ask(request);
+    const first = sendRequest(request);
     expect(first).toMatchObject([{ type: "ok" }]);
     rig.storage.full = true;
     expect(rig.ask(request).answers).toEqual(first);
@@ -144,35 +144,35 @@ describe("a leader whose disk is full", () => {
     const { state, clock, storage } = await readyLeader();
     const handlers = { release: () => {}, persisted: () => {}, withheld: () => {}, failed: () => {}, broken: () => {} };
     const persister = new Persister(storage, { term: 1, votedFor: null }, handlers);
-    let room = 0;
+    let space = 0;
     const log = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
     const retry = (): void => {
-      room += 1;
+      space += 1;
     };
     const snapshots = { isTaking: false, takeNow: () => {}, retry };
     const offers = new LeadershipOffers(state, () => {});
-    const desk = new DiskSpace({ state, storage, clock, log }, persister, snapshots, offers);
+    const diskSpace = new DiskSpace({ state, storage, clock, log }, persister, snapshots, offers);
     const before = storage.appended.length;
     storage.full = true;
-    desk.watch();
+    diskSpace.watch();
     clock.pass(TIMING.heartbeatMs);
     expect(storage.appended).toHaveLength(before);
-    desk.forget({ index: 1, term: 1 });
+    diskSpace.forget({ index: 1, term: 1 });
     clock.pass(TIMING.heartbeatMs);
     expect(storage.appended.slice(before)).toMatchObject([{ hardState: null, entries: [], restartFrom: null }]);
     storage.sync();
     clock.pass(5 * TIMING.heartbeatMs);
-    expect([storage.appended.length, room]).toEqual([before + 1, 0]);
+    expect([storage.appended.length, space]).toEqual([before + 1, 0]);
     storage.full = false;
     clock.pass(TIMING.heartbeatMs);
-    expect(room).toBe(1);
+    expect(space).toBe(1);
   });
 });
 
-describe("the lead of a node whose disk is full", () => {
+describe("the leadership of a node whose disk is full", () => {
   const timeouts = (count: number): number => (count * TIMING.electionTimeoutMaxMs) / TIMING.heartbeatMs;
 
-  /** Both others are in step, and answer each round. */
+  /** Both others are caught up, and answer each round. */
   async function fullLeader(): Promise<Rig> {
     const rig = await readyLeader();
     rig.acknowledge("n3", 1, 1);
@@ -182,12 +182,12 @@ describe("the lead of a node whose disk is full", () => {
   function pass(rig: Rig, rounds: number): void {
     for (let i = 0; i < rounds; i += 1) {
       lead(rig, 1);
-      rig.hear("n3", 1, heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 0, 1));
+      rig.receive("n3", 1, heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 0, 1));
     }
   }
   const offered = (rig: Rig): string[] => rig.sentOf("timeoutNow").map(({ to }) => to ?? "");
 
-  test("is offered to one in step after an election timeout, and not before", async () => {
+  test("is offered to one that is caught up after an election timeout, and not before", async () => {
     const rig = await fullLeader();
     pass(rig, timeouts(1));
     expect(offered(rig)).toEqual([]);
@@ -219,7 +219,7 @@ describe("the lead of a node whose disk is full", () => {
     for (const isFull of [true, false]) {
       const rig = await follower();
       rig.storage.full = isFull;
-      rig.hear("n2", 1, { type: "timeoutNow" });
+      rig.receive("n2", 1, { type: "timeoutNow" });
       expect([isFull, rig.role]).toEqual([isFull, isFull ? "follower" : "candidate"]);
     }
   });
@@ -245,7 +245,7 @@ describe("a disk that the log itself has filled", () => {
   test("is given a snapshot at once, and nothing else is written meanwhile; then the log begins behind it", async () => {
     const { rig, goOn } = await fullLeader();
     lead(rig, 5);
-    expect(rig.storage.roomAskedFor).toBe(0);
+    expect(rig.storage.spaceChecks).toBe(0);
     expect(rig.storage.snapshots.journal).toEqual(["begin 2"]);
     goOn();
     await settled();
@@ -254,10 +254,10 @@ describe("a disk that the log itself has filled", () => {
     rig.sync();
     expect(rig.storage.appended.at(-1)).toMatchObject({ hardState: null, entries: [] });
     lead(rig, 3);
-    expect(rig.storage.roomAskedFor).toBeGreaterThan(0);
+    expect(rig.storage.spaceChecks).toBeGreaterThan(0);
   });
 
-  test("is given one snapshot for what is applied, also where that finds no room", async () => {
+  test("is given one snapshot for what is applied, also where that finds no space", async () => {
     const { rig, goOn } = await fullLeader();
     rig.storage.snapshots.full = true;
     goOn();
@@ -267,7 +267,7 @@ describe("a disk that the log itself has filled", () => {
       await settled();
     }
     expect(rig.storage.snapshots.journal).toEqual(["begin 2", "abort 2"]);
-    expect(rig.storage.roomAskedFor).toBeGreaterThan(0);
+    expect(rig.storage.spaceChecks).toBeGreaterThan(0);
     expect(rig.stopped).toEqual([]);
   });
 });
@@ -278,13 +278,13 @@ describe("a follower whose disk is full", () => {
     rig.storage.full = true;
     const writes = rig.storage.appended.length;
     append(rig, 1);
-    rig.hearHeartbeat("n2", 1, 2);
+    rig.receiveHeartbeat("n2", 1, 2);
     expect(rig.sentOf("appendAck")).toEqual([]);
     expect(rig.sentOf("heartbeatAck").at(-1)?.body).toMatchObject({ round: 2, matchIndex: 0 });
     expect([rig.storage.appended.length, rig.state.log.durableIndex]).toEqual([writes, 0]);
   });
 
-  test("takes them when they are sent again and there is room", async () => {
+  test("takes them when they are sent again and there is space", async () => {
     const rig = await follower();
     rig.storage.full = true;
     append(rig, 1);
@@ -295,12 +295,12 @@ describe("a follower whose disk is full", () => {
     expect(rig.sentOf("appendAck").map(({ body }) => body.matchIndex)).toEqual([1]);
   });
 
-  test("does not acknowledge what it had taken in and found no room for, until it has", async () => {
+  test("does not acknowledge what it had taken in and found no space for, until it has", async () => {
     const rig = await follower();
     append(rig, 1);
     rig.storage.refuse();
     rig.clock.settle();
-    rig.hearHeartbeat("n2", 1, 2);
+    rig.receiveHeartbeat("n2", 1, 2);
     expect(rig.sentOf("appendAck")).toEqual([]);
     expect(rig.sentOf("heartbeatAck").at(-1)?.body).toMatchObject({ round: 2, matchIndex: 0 });
     rig.storage.full = false;
@@ -311,13 +311,13 @@ describe("a follower whose disk is full", () => {
     expect(rig.storage.log).toEqual(["1@1"]);
   });
 
-  test("votes, durably, while entries wait for room", async () => {
+  test("votes, durably, while entries wait for space", async () => {
     const rig = await follower();
     append(rig, 1);
     rig.storage.refuse();
     rig.clock.settle();
     const better = { index: 5, term: 1 };
-    rig.hear("n3", 2, { type: "voteRequest", last: better, transfer: true });
+    rig.receive("n3", 2, { type: "voteRequest", last: better, transfer: true });
     expect(rig.sentOf("voteResponse")).toEqual([]);
     expect(rig.storage.appended.at(-1)).toMatchObject({ hardState: { term: 2, votedFor: member("n3") }, entries: [] });
     rig.sync();
@@ -345,16 +345,16 @@ describe("a follower whose disk is full", () => {
   });
 });
 
-describe("entries that are withheld for want of room", () => {
+describe("entries that are withheld for want of space", () => {
   const message = (body: Message["body"]): Message => ({ from: member("n1"), to: "n2", term: 1, body });
-  const write = (writeId: number, parts: Partial<PersistEffect>): PersistEffect => ({
+  const write = (writeId: number, overrides: Partial<PersistEffect>): PersistEffect => ({
     type: "persist",
     writeId,
     hardState: null,
     entries: [],
     restartFrom: null,
     release: [],
-    ...parts,
+    ...overrides,
   });
 
   function bench() {
@@ -378,7 +378,7 @@ describe("entries that are withheld for want of room", () => {
     return { storage, persister, released };
   }
 
-  test("hold back all that promises them, and nothing else, however often there is no room", () => {
+  test("hold back all that promises them, and nothing else, however often there is no space", () => {
     const { storage, persister, released } = bench();
     const ack = message({ type: "appendAck", matchIndex: 1 });
     const installed = message({ type: "snapshotAck", lastIndex: 1, offset: 0, installed: true });
@@ -411,7 +411,7 @@ describe("entries that are withheld for want of room", () => {
     expect([storage.log, storage.durable]).toEqual([["1@1"], { term: 2, votedFor: null }]);
   });
 
-  test("are none where only a vote found no room, and that was written since", () => {
+  test("are none where only a vote found no space, and that was written since", () => {
     const { storage, persister, released } = bench();
     persister.add(write(1, { hardState: { term: 1, votedFor: null } }));
     persister.flush();

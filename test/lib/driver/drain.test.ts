@@ -114,21 +114,21 @@ describe("a timer that fires late, after a pause", () => {
 describe("what a drain has applied", () => {
   /** Drains, each of which is put off until the input has been read. */
   function drainsOf(rig: Awaited<ReturnType<typeof follower>>, work: () => void): number {
-    const asked = vi.spyOn(rig.clock, "afterInput");
+    const requested = vi.spyOn(rig.clock, "afterInput");
     work();
-    const drains = asked.mock.calls.length;
-    asked.mockRestore();
+    const drains = requested.mock.calls.length;
+    requested.mockRestore();
     return drains;
   }
 
   test("is told within it: a commit takes no other turn for that", async () => {
     const rig = await readyLeader();
-    const asked = rig.propose("x");
+    const requested = rig.propose("x");
     rig.clock.settle();
     rig.sync();
     expect(drainsOf(rig, () => rig.acknowledge("n2", 1, 2))).toBe(1);
     expect(rig.state.appliedIndex).toBe(2);
-    expect(asked.answers).toHaveLength(1);
+    expect(requested.answers).toHaveLength(1);
   });
 
   test("goes on in another one where there is much more, so that what arrives meanwhile is heard in between", async () => {
@@ -140,16 +140,16 @@ describe("what a drain has applied", () => {
       term: 1,
       command: encodeEnvelope({ type: "propose", clientId: 0, sequence: 0, command: utf8("x") }),
     }));
-    rig.hear("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries, commitIndex: 0 });
+    rig.receive("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries, commitIndex: 0 });
     rig.sync();
-    let heardAt = 0;
+    let receivedAt = 0;
     rig.machine.onApply = (_command, index) => {
       if (index === 1) rig.arrive("n2", 1, heartbeat(3, count));
-      if (rig.sentOf("heartbeatAck").some(({ body }) => body.round === 3)) heardAt ||= index;
+      if (rig.sentOf("heartbeatAck").some(({ body }) => body.round === 3)) receivedAt ||= index;
     };
-    expect(drainsOf(rig, () => rig.hearHeartbeat("n2", 1, 2, count))).toBeGreaterThan(1);
+    expect(drainsOf(rig, () => rig.receiveHeartbeat("n2", 1, 2, count))).toBeGreaterThan(1);
     expect(rig.state.appliedIndex).toBe(count);
-    expect(heardAt).toBeGreaterThan(1);
+    expect(receivedAt).toBeGreaterThan(1);
   });
 });
 
@@ -157,19 +157,19 @@ test("a slow machine keeps nobody waiting: what arrives is heard while it has mu
   const count = 500;
   const rig = await settledLeader({ size: 1 });
   rig.machine.onApply = () => rig.clock.freeze(1);
-  const asked = Array.from({ length: count }, (_, at) => rig.propose(`c${at}`));
+  const requested = Array.from({ length: count }, (_, at) => rig.propose(`c${at}`));
   let atOnce = 0;
   let before = 0;
-  const look = (): void => {
+  const check = (): void => {
     atOnce = Math.max(atOnce, rig.machine.journal.length - before);
     before = rig.machine.journal.length;
-    if (before < count) rig.clock.afterInput(look);
+    if (before < count) rig.clock.afterInput(check);
   };
   rig.clock.settle();
-  rig.clock.afterInput(look);
+  rig.clock.afterInput(check);
   rig.sync();
-  expect(rig.machine.journal).toEqual(asked.map((_, at) => `c${at}`));
-  expect(asked.every(({ answers }) => answers.length === 1)).toBe(true);
+  expect(rig.machine.journal).toEqual(requested.map((_, at) => `c${at}`));
+  expect(requested.every(({ answers }) => answers.length === 1)).toBe(true);
   expect(atOnce).toBeLessThan(30);
 });
 
@@ -181,7 +181,7 @@ describe("what leaves, and when", () => {
 
   test("an answer leaves after the sync of what it rests on", async () => {
     const rig = await startedNode();
-    rig.askForVote("n2", 1);
+    rig.requestVote("n2", 1);
     expect(rig.journal).toEqual(["append 1"]);
     rig.sync();
     expect(rig.journal).toEqual(["append 1", "synced 1", "send voteResponse"]);
@@ -191,7 +191,7 @@ describe("what leaves, and when", () => {
   test("an answer that rests on nothing new leaves at once", async () => {
     const rig = await follower();
     const appended = rig.storage.appended.length;
-    rig.hearHeartbeat("n2", 1, 2);
+    rig.receiveHeartbeat("n2", 1, 2);
     expect(rig.sentOf("heartbeatAck").at(-1)?.body.round).toBe(2);
     expect(rig.storage.appended).toHaveLength(appended);
   });
@@ -235,25 +235,25 @@ describe("what leaves, and when", () => {
 describe("the timer", () => {
   test("is one, and never later than the deadline of the core", async () => {
     const rig = await startedNode();
-    const look = (): void => {
+    const check = (): void => {
       expect(rig.clock.alarms).toBe(1);
       expect(rig.clock.nextAlarmMs).toBeLessThanOrEqual(rig.state.wakeAtMs);
     };
-    look();
+    check();
     rig.clock.pass(TIMING.earlyStartStepMs);
-    look();
-    rig.hear("n2", 0, { type: "preVoteResponse", nextTerm: 1, granted: true });
-    look();
+    check();
+    rig.receive("n2", 0, { type: "preVoteResponse", nextTerm: 1, granted: true });
+    check();
     rig.sync();
-    look();
+    check();
     rig.grant("n2", 1);
-    look();
+    check();
     rig.sync();
-    look();
+    check();
     for (let round = 1; round <= 50; round++) {
       rig.clock.pass(heartbeatMs);
-      rig.hear("n2", 1, heartbeatAck(round));
-      look();
+      rig.receive("n2", 1, heartbeatAck(round));
+      check();
     }
     expect(rig.role).toBe("leader");
     expect(rig.sentOf("heartbeat").length).toBeGreaterThan(40);
@@ -263,7 +263,7 @@ describe("the timer", () => {
     const rig = await follower();
     rig.clock.pass(1);
     const alarmMs = rig.clock.nextAlarmMs;
-    rig.hear("n2", 1, { type: "timeoutNow" });
+    rig.receive("n2", 1, { type: "timeoutNow" });
     expect(rig.role).toBe("candidate");
     expect(rig.clock.nextAlarmMs).toBeLessThan(alarmMs);
     expect(rig.clock.alarms).toBe(1);
@@ -275,7 +275,7 @@ describe("the timer", () => {
     for (let round = 2; round < 102; round++) {
       expect(rig.clock.nextAlarmMs).toBeGreaterThan(rig.clock.now + heartbeatMs);
       rig.clock.pass(heartbeatMs);
-      rig.hearHeartbeat("n2", 1, round);
+      rig.receiveHeartbeat("n2", 1, round);
       alarms.add(rig.clock.nextAlarmMs);
     }
     expect(alarms.size).toBeLessThan(60);

@@ -1,4 +1,4 @@
-/** Where clients come in, in the hands of the test. Law: a request that comes while it is shut finds nobody. */
+/** Where clients come in, in the hands of the test. Invariant: a request that comes while it is shut finds nobody. */
 import type { ClientListener, ClientRequest, ClientResponse, Respond } from "../../../src/lib/ports/client-listener.ts";
 
 export class FakeDoor implements ClientListener {

@@ -1,5 +1,5 @@
 /**
- * A disk that does what the test says. Law: a batch is durable when `sync` says so, and not before; what the port forbids its
+ * A disk that does what the test says. Invariant: a batch is durable when `sync` says so, and not before; what the port forbids its
  * callers (two writes at once, a write after an error or a close) throws here.
  */
 import type { Entry } from "../../../src/lib/core/entry.ts";
@@ -60,8 +60,8 @@ export class FakeStorage implements Storage {
 
   readonly bytesOnDisk = 4096;
   full = false;
-  /** How often room was asked for. */
-  roomAskedFor = 0;
+  /** How often space was asked for. */
+  spaceChecks = 0;
 
   /** The durable log, as (index, term) in words. */
   get log(): readonly string[] {
@@ -124,18 +124,18 @@ export class FakeStorage implements Storage {
     this.#base = base;
   }
 
-  /** The write under way is refused for want of room: it left no trace, and the disk goes on. */
+  /** The write under way is refused for want of space: it left no trace, and the disk goes on. */
   refuse(): void {
     const write = this.#write;
     if (write === null) throw new Error("nothing is being written");
     this.#write = null;
     this.full = true;
-    this.#journal.push(`no room ${describe(write.batch)}`);
+    this.#journal.push(`no space ${describe(write.batch)}`);
     write.done(new GraftError("DISK_FULL", "no space left", { reason: "no space left" }));
   }
 
   recheckSpace(): void {
-    this.roomAskedFor += 1;
+    this.spaceChecks += 1;
   }
 
   fail(error: Error = new GraftError("STORAGE_FAILED", "no space left", { reason: "no space left" })): void {

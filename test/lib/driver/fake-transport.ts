@@ -1,4 +1,4 @@
-/** A link in the hands of the test. Law: it keeps what was sent, in order, and delivers only what the test gives it. */
+/** A link in the hands of the test. Invariant: it keeps what was sent, in order, and delivers only what the test gives it. */
 import type { Message } from "../../../src/lib/core/message.ts";
 import type {
   Transport,

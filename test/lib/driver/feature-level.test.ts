@@ -9,7 +9,7 @@ const POSTPONED = statusOf({ featureLevel: 1 });
 const levelOf = (rig: Rig) => featureLevelOf(configurationIn(rig.state));
 
 const report = (rig: Rig, id: string, status?: typeof NEW) =>
-  rig.hear(id, 1, { ...heartbeatAck(1), ...(status && { status }) });
+  rig.receive(id, 1, { ...heartbeatAck(1), ...(status && { status }) });
 
 /** The raise is entry 2, and is not committed. */
 async function raisingLeader() {

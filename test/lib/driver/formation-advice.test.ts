@@ -13,7 +13,7 @@ function start(id: string, aim: FormationAim, ...clusters: readonly Partial<Form
   const onWait = vi.fn();
   const formed = { type: "formed", clusterId: "c", members: pods(0, 3), learners: [], isClosed: false } as const;
   const from = { id: "pod-0", incarnation: "old" };
-  let hearAll = (): void => undefined;
+  let receiveAll = (): void => undefined;
   const driver = new FormationDriver({
     ...{
       aim,
@@ -27,10 +27,10 @@ function start(id: string, aim: FormationAim, ...clusters: readonly Partial<Form
     },
     store: { record: { type: "free" }, save: async () => undefined, form: async () => undefined },
     transport: {
-      async start(onWord) {
-        hearAll = () => {
+      async start(onMessage) {
+        receiveAll = () => {
           for (const [changeIndex, cluster] of clusters.entries())
-            onWord({ from, size: 3, leaseMs: 300, body: { ...formed, changeIndex, ...cluster } });
+            onMessage({ from, size: 3, leaseMs: 300, body: { ...formed, changeIndex, ...cluster } });
         };
       },
       send: () => undefined,
@@ -42,8 +42,8 @@ function start(id: string, aim: FormationAim, ...clusters: readonly Partial<Form
     onRemoved: () => undefined,
   });
   const refusal = driver.run().catch((error: unknown) => error);
-  const heard = new Promise((resolve) => setImmediate(resolve)).then(() => hearAll());
-  return { heard, refusal, warn: log.warn, onWait };
+  const received = new Promise((resolve) => setImmediate(resolve)).then(() => receiveAll());
+  return { received, refusal, warn: log.warn, onWait };
 }
 
 test("a member with an empty folder is told that its data is gone, and that join is the way back", async () => {
@@ -68,8 +68,8 @@ test.each([
   ["the eighth voter", "new", { members: pods(0, 7) }],
   ["the eighth voter, counting learners", "new", { members: pods(0, 3), learners: pods(3, 7) }],
 ])("a join that makes %s is warned of, once", async (_, id, cluster) => {
-  const { heard, warn, onWait } = start(id, "join", cluster, { members: pods(0, 8) });
-  await heard;
+  const { received, warn, onWait } = start(id, "join", cluster, { members: pods(0, 8) });
+  await received;
   expect(warn.mock.calls).toEqual([
     [{ voters: 8, recommendedMax: 7 }, expect.stringContaining("more than seven voters")],
   ]);
@@ -80,7 +80,7 @@ test.each([
   ["the seventh voter", "new", 6],
   ["a replacement among nine", "pod-2", 9],
 ])("%s joins without a warning", async (_, id, voters) => {
-  const { heard, warn } = start(id, "join", { members: pods(0, voters) });
-  await heard;
+  const { received, warn } = start(id, "join", { members: pods(0, voters) });
+  await received;
   expect(warn).not.toHaveBeenCalled();
 });

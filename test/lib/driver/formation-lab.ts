@@ -1,4 +1,4 @@
-/** Unformed nodes with disks that crash, on a network that loses, doubles and reorders; and the laws that hold whatever happens. */
+/** Unformed nodes with disks that crash, on a network that loses, duplicates and reorders; and the invariants that hold whatever happens. */
 
 import {
   type CommittedMembership,
@@ -25,7 +25,7 @@ export type Action =
 
 export interface LabNode {
   readonly id: string;
-  life: number;
+  run: number;
   disk: FormationStatus;
   /** null: it is down. */
   state: FormationState | null;
@@ -55,16 +55,16 @@ export class FormationLab {
   changeIndex = 0;
 
   /** Who wanted to be a member, as each member heard it. */
-  readonly asked: Member[] = [];
+  readonly requested: Member[] = [];
 
-  /** Laws of single steps that were broken. */
+  /** Invariants of single steps that were broken. */
   readonly broken: string[] = [];
 
   constructor(starters: number, size: number) {
     this.#size = size;
     this.nodes = Array.from({ length: starters }, (_, i) => ({
       id: `n${i + 1}`,
-      life: 1,
+      run: 1,
       disk: { type: "free" },
       state: null,
       inbox: [],
@@ -80,10 +80,10 @@ export class FormationLab {
       case "deliver":
       case "lose": {
         const at = action.which % Math.max(1, node.inbox.length);
-        const word = node.inbox[at];
-        if (word === undefined) return;
+        const message = node.inbox[at];
+        if (message === undefined) return;
         if (action.type === "lose" || !action.keep) node.inbox.splice(at, 1);
-        if (action.type === "deliver") this.#step(node, { type: "receive", message: word });
+        if (action.type === "deliver") this.#step(node, { type: "receive", message: message });
         return;
       }
       case "save":
@@ -97,7 +97,7 @@ export class FormationLab {
         return;
       case "wipe":
         node.state = null;
-        node.life += 1;
+        node.run += 1;
         node.disk = { type: "free" };
         return;
       case "start":
@@ -115,7 +115,7 @@ export class FormationLab {
     if (node.state !== null) return;
     node.outcome = null;
     node.waits = null;
-    const self = { id: node.id, incarnation: `${node.id}-${node.life}` };
+    const self = { id: node.id, incarnation: `${node.id}-${node.run}` };
     node.state = initialFormation(self, { size: this.#size, leaseMs: LEASE_MS, aim }, node.disk);
     this.#step(node, { type: "wake" });
   }
@@ -131,7 +131,7 @@ export class FormationLab {
         for (const node of this.nodes) {
           busy ||= node.state !== null && (node.state.saving !== null || node.inbox.length > 0);
           this.#saved(node);
-          for (const word of node.inbox.splice(0)) this.#step(node, { type: "receive", message: word });
+          for (const message of node.inbox.splice(0)) this.#step(node, { type: "receive", message: message });
         }
       }
     }
@@ -148,7 +148,7 @@ export class FormationLab {
     this.#checkLetGo(node, stance);
     if (stance.type === "formed") this.#checkAllBound(node, stance.formation.clusterId);
     node.disk = stance;
-    if (stance.type === "formed") this.formed.push({ by: `${node.id}-${node.life}`, formation: stance.formation });
+    if (stance.type === "formed") this.formed.push({ by: `${node.id}-${node.run}`, formation: stance.formation });
   }
 
   /**
@@ -161,7 +161,7 @@ export class FormationLab {
     const after =
       next.type === "formed" ? next.formation.clusterId : next.type === "bound" ? next.proposal.clusterId : "";
     if (after === clusterId) return;
-    const holder = this.nodes.find((node) => `${node.id}-${node.life}` === proposer.incarnation)?.disk;
+    const holder = this.nodes.find((node) => `${node.id}-${node.run}` === proposer.incarnation)?.disk;
     const isHeld = holder?.type === "proposing" && holder.proposal.clusterId === clusterId;
     const isFormed = this.formed.some(({ formation }) => formation.clusterId === clusterId);
     const isDead = this.formed.some(
@@ -174,7 +174,7 @@ export class FormationLab {
   #checkAllBound({ id, disk }: LabNode, clusterId: string): void {
     if (disk.type !== "proposing") return;
     for (const { id: member, incarnation } of disk.proposal.members) {
-      const other = this.nodes.find((node) => `${node.id}-${node.life}` === incarnation);
+      const other = this.nodes.find((node) => `${node.id}-${node.run}` === incarnation);
       if (member === id || other === undefined) continue;
       const isBound = other.disk.type === "bound" && other.disk.proposal.clusterId === clusterId;
       if (!isBound) this.broken.push(`${id} formed ${clusterId} without the yes of ${member}`);
@@ -182,7 +182,7 @@ export class FormationLab {
   }
 
   /** What is said is what the disk holds. */
-  #checkSaid({ id, disk, state }: LabNode, { body }: FormationMessage): void {
+  #checkSent({ id, disk, state }: LabNode, { body }: FormationMessage): void {
     if (body.type === "abandoned") {
       const held = disk.type === "proposing" ? disk.proposal.clusterId : "";
       const isFormed = this.formed.some(({ formation }) => formation.clusterId === body.clusterId);
@@ -200,26 +200,26 @@ export class FormationLab {
     const effects = stepFormation(node.state, event, moment);
     for (const effect of effects) {
       if (effect.type === "send") {
-        this.#checkSaid(node, effect.message);
+        this.#checkSent(node, effect.message);
         this.#broadcast(node, effect.message);
       }
       if (OUTCOMES.has(effect.type)) node.outcome = effect;
-      if (effect.type === "admit") this.asked.push(effect.member);
+      if (effect.type === "admit") this.requested.push(effect.member);
       if (effect.type === "waits") node.waits = effect.on;
     }
   }
 
-  #broadcast(from: LabNode, word: FormationMessage): void {
+  #broadcast(from: LabNode, message: FormationMessage): void {
     for (const node of this.nodes) {
       if (node === from) continue;
-      node.inbox.push(word);
+      node.inbox.push(message);
       if (node.inbox.length > INBOX_MAX) node.inbox.shift();
     }
   }
 }
 
-/** The broken law, or null. */
-export function brokenLaw({ formed, broken }: FormationLab): string | null {
+/** The broken invariant, or null. */
+export function brokenInvariant({ formed, broken }: FormationLab): string | null {
   if (broken[0] !== undefined) return broken[0];
   for (const one of formed) {
     const { clusterId, configuration } = one.formation;

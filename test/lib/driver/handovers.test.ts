@@ -31,7 +31,7 @@ async function workingLeader(priorities: Record<string, number> = { n2: 0, n3: 0
       const { role, term } = rig.state;
       if (role.name === "leader")
         for (const [id, priority] of Object.entries(priorities))
-          rig.hear(id, term, {
+          rig.receive(id, term, {
             ...heartbeatAck(role.round, 1),
             priority,
             status: statusOf({ isReplaying: replaying.has(id) }),
@@ -54,7 +54,7 @@ const outcomeOf = (promise: Promise<void>): Promise<string> =>
 const transfers = (rig: Rig): (string | null)[] => rig.sentOf("timeoutNow").map(({ to }) => to);
 
 function depose(rig: Rig): void {
-  rig.hear("n2", 2, heartbeat(1));
+  rig.receive("n2", 2, heartbeat(1));
   rig.sync();
 }
 

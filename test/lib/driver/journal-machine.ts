@@ -1,5 +1,5 @@
 /**
- * A state machine that remembers every command, in order: two nodes agree when their journals do. Law: what it gives as a
+ * A state machine that remembers every command, in order: two nodes agree when their journals do. Invariant: what it gives as a
  * snapshot is the state of that moment, and `restore` replaces all that was there.
  */
 import type { StateMachine } from "../../../src/lib/ports/state-machine.ts";

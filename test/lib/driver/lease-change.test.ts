@@ -7,7 +7,7 @@ const leaseOf = ({ state }: Rig) => [configurationIn(state).leaseMs, configurati
 /** Followers answer the latest heartbeat, and have stored the log up to `storedIndex`. */
 function answer(rig: Rig, ids: string[], leaseMs: number, storedIndex = rig.state.log.entries.length) {
   const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 0;
-  for (const id of ids) rig.hear(id, 1, { ...heartbeatAck(round, storedIndex), status: statusOf({ leaseMs }) });
+  for (const id of ids) rig.receive(id, 1, { ...heartbeatAck(round, storedIndex), status: statusOf({ leaseMs }) });
   if (rig.storage.writing) rig.sync();
 }
 
@@ -88,7 +88,7 @@ describe("the lease duration", () => {
       const rig = await follower({ featureLevel: 2, leaseMs });
       const configuration = { ...configurationIn(rig.state), nextLeaseMs };
       const entries = [{ type: "configuration", index: 1, term: 1, configuration } as const];
-      rig.hear("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries, commitIndex: 1 });
+      rig.receive("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries, commitIndex: 1 });
       rig.sync();
       return rig;
     }
@@ -96,7 +96,7 @@ describe("the lease duration", () => {
     test("a voter marks its vote as early for the larger one", async () => {
       const rig = await followerInChange();
       rig.clock.pass(60);
-      rig.hear("n3", 2, { type: "voteRequest", last: { index: 1, term: 1 }, transfer: true });
+      rig.receive("n3", 2, { type: "voteRequest", last: { index: 1, term: 1 }, transfer: true });
       rig.sync();
       expect(rig.state.votedFor).toEqual(member("n3"));
       expect(rig.sentOf("voteResponse").at(-1)?.body.early).toBe(true);
@@ -104,7 +104,7 @@ describe("the lease duration", () => {
 
     test("a successor waits for the larger one", async () => {
       const rig = await followerInChange();
-      rig.hear("n2", 1, { type: "timeoutNow" });
+      rig.receive("n2", 1, { type: "timeoutNow" });
       rig.sync();
       rig.grant("n3", 2);
       const { role } = rig.state;

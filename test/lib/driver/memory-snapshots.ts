@@ -1,5 +1,5 @@
 /**
- * Snapshots in memory, with what the port promises and nothing more. Law: the latest is replaced only by `commit`; a sink is
+ * Snapshots in memory, with what the port promises and nothing more. Invariant: the latest is replaced only by `commit`; a sink is
  * good until the next `begin`, and its use after that throws.
  */
 import type { Configuration, LogPosition } from "../../../src/lib/core/types.ts";
@@ -18,7 +18,7 @@ export class MemorySnapshots implements SnapshotStore {
   #open: SnapshotSink | null = null;
   /** Until it resolves, a write waits. */
   writeGate: Promise<void> = Promise.resolve();
-  /** There is no room for a write. */
+  /** There is no space for a write. */
   full = false;
 
   constructor(whole: Whole | null = null) {

@@ -2,7 +2,7 @@
  * A few nodes on one memory network and one virtual clock: real drivers, cores, codec and transport checks; disks worked by
  * hand, or prompt.
  *
- * Law: a node that is crashed is only forgotten, with its disk as the last sync left it. What it had asked for besides never
+ * Invariant: a node that is crashed is only forgotten, with its disk as the last sync left it. What it had asked for besides never
  * comes to pass.
  */
 
@@ -28,10 +28,10 @@ import { VirtualClock } from "./virtual-clock.ts";
 
 const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
-export interface Life {
+export interface Instance {
   readonly id: NodeId;
   readonly storage: FakeStorage;
-  readonly door: FakeDoor;
+  readonly listener: FakeDoor;
   readonly machine: JournalMachine;
   readonly state: ServerState;
   readonly transport: MemoryTransport;
@@ -58,7 +58,7 @@ export class NetworkRig {
   /** Who has ever led, and in which term. */
   readonly led: { readonly id: NodeId; readonly term: Term }[] = [];
   readonly #options: NetworkOptions;
-  #lives = 0;
+  #starts = 0;
 
   constructor(options: NetworkOptions) {
     this.#options = options;
@@ -69,25 +69,25 @@ export class NetworkRig {
     this.network = createMemoryNetwork({ codec: createCodec(), clock, ...schedule });
   }
 
-  async start(id: NodeId, disk: Disk = newDisk(), promptDisk = false): Promise<Life> {
-    this.#lives += 1;
+  async start(id: NodeId, disk: Disk = newDisk(), promptDisk = false): Promise<Instance> {
+    this.#starts += 1;
     const { size, snapshotEvery = Infinity, chunkBytes } = this.#options;
     const { hardState } = disk;
     const storage = new FakeStorage(disk, []);
-    const door = new FakeDoor();
+    const listener = new FakeDoor();
     const machine = new JournalMachine(chunkBytes);
     const sessions = new Sessions(machine);
     if (storage.snapshots.latest !== null) await sessions.restore(latestChunks(storage.snapshots));
     if (promptDisk) storage.onAppend = () => this.clock.afterInput(() => storage.sync());
-    const transport = this.network.transport(`boot-${this.#lives}`);
+    const transport = this.network.transport(`boot-${this.#starts}`);
     const stopped: (GraftError | null)[] = [];
     const { driver, state } = makeDriver({
       id,
       size,
       hardState,
-      seed: this.#lives,
+      seed: this.#starts,
       storage,
-      listener: door,
+      listener: listener,
       stateMachine: sessions,
       snapshotEvery,
       transport,
@@ -102,11 +102,11 @@ export class NetworkRig {
     Object.assign(state, { timing: this.#options.timing ?? state.timing });
     await driver.start();
     this.clock.settle();
-    return { id, storage, door, machine, state, transport, driver, stopped };
+    return { id, storage, listener, machine, state, transport, driver, stopped };
   }
 
   /** The power is cut: what is left is on the disk. */
-  crash({ storage, transport }: Life): Disk {
+  crash({ storage, transport }: Instance): Disk {
     transport.disconnect();
     return storage.afterCrash();
   }
@@ -117,12 +117,12 @@ export class NetworkRig {
     while (this.network.flush() > 0);
   }
 
-  sync({ storage }: Life): void {
+  sync({ storage }: Instance): void {
     if (!storage.sync()) throw new Error("nothing is being written");
     this.clock.settle();
   }
 
-  /** Time in small steps, with room for promises to run out between them. */
+  /** Time in small steps, with time for promises to run out between them. */
   async pass(forMs: number): Promise<void> {
     for (let passedMs = 0; passedMs < forMs; passedMs++) {
       this.clock.pass(1);

@@ -122,7 +122,7 @@ class NaiveLog {
     }
   }
 
-  get inWords(): string[] {
+  get asText(): string[] {
     return this.terms.map((term, i) => `${this.base + 1 + i}@${term}`);
   }
 }
@@ -154,7 +154,7 @@ test("however writes gather, once all are synced the disk holds what writing eac
       }
       persister.flush();
       while (storage.sync());
-      expect(storage.log).toEqual(naive.inWords);
+      expect(storage.log).toEqual(naive.asText);
       expect(storage.afterCrash().base.index).toBe(naive.base);
       expect(confirmed.at(-1) ?? 0).toBe(writeId);
     }),

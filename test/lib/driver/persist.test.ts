@@ -25,7 +25,7 @@ const write = (writeId: number, hardState: HardState | null = { term: writeId, v
   release: [answerOf(writeId)],
 });
 
-class Desk {
+class Fixture {
   readonly storage = new FakeStorage(newDisk(EMPTY), []);
   readonly released: number[] = [];
   readonly confirmed: number[] = [];
@@ -48,149 +48,152 @@ class Desk {
 
 describe("the way to the disk", () => {
   test("nothing is released or confirmed before the sync, and both after it", () => {
-    const desk = new Desk();
-    desk.drain(write(1));
-    expect(desk.storage.writing).toBe(true);
-    expect([desk.released, desk.confirmed]).toEqual([[], []]);
-    desk.storage.sync();
-    expect([desk.released, desk.confirmed]).toEqual([[1], [1]]);
+    const fixture = new Fixture();
+    fixture.drain(write(1));
+    expect(fixture.storage.writing).toBe(true);
+    expect([fixture.released, fixture.confirmed]).toEqual([[], []]);
+    fixture.storage.sync();
+    expect([fixture.released, fixture.confirmed]).toEqual([[1], [1]]);
   });
 
-  test("the world is told of what is durable only, in order with what is released", () => {
-    const desk = new Desk();
-    desk.persister.add(write(1));
-    desk.persister.notifyWhenDurable(() => desk.released.push(-1));
-    desk.drain(write(2));
-    expect([desk.released, desk.persister.durable.term]).toEqual([[], 0]);
-    desk.storage.sync();
-    expect([desk.released, desk.persister.durable.term]).toEqual([[1, -1, 2], 2]);
-    desk.persister.notifyWhenDurable(() => desk.released.push(-2));
-    expect(desk.released).toEqual([1, -1, 2, -2]);
+  test("the observer is notified of what is durable only, in order with what is released", () => {
+    const fixture = new Fixture();
+    fixture.persister.add(write(1));
+    fixture.persister.notifyWhenDurable(() => fixture.released.push(-1));
+    fixture.drain(write(2));
+    expect([fixture.released, fixture.persister.durable.term]).toEqual([[], 0]);
+    fixture.storage.sync();
+    expect([fixture.released, fixture.persister.durable.term]).toEqual([[1, -1, 2], 2]);
+    fixture.persister.notifyWhenDurable(() => fixture.released.push(-2));
+    expect(fixture.released).toEqual([1, -1, 2, -2]);
   });
 
-  test("the world is told at once where only entries are being written, and in order where it already waits", () => {
-    const desk = new Desk();
+  test("the observer is notified at once where only entries are being written, and in order where it already waits", () => {
+    const fixture = new Fixture();
     const entries = [{ type: "noOp", index: 1, term: 1 }] as const;
-    desk.drain({ ...write(1, null), entries });
-    desk.persister.notifyWhenDurable(() => desk.released.push(-1));
-    expect(desk.released).toEqual([-1]);
-    desk.drain(write(2));
-    desk.persister.notifyWhenDurable(() => desk.released.push(-2));
-    desk.drain({ ...write(3, null), entries });
-    desk.storage.sync();
-    desk.persister.notifyWhenDurable(() => desk.released.push(-3));
-    expect(desk.released).toEqual([-1, 1]);
-    desk.storage.sync();
-    expect(desk.released).toEqual([-1, 1, 2, -2, 3, -3]);
+    fixture.drain({ ...write(1, null), entries });
+    fixture.persister.notifyWhenDurable(() => fixture.released.push(-1));
+    expect(fixture.released).toEqual([-1]);
+    fixture.drain(write(2));
+    fixture.persister.notifyWhenDurable(() => fixture.released.push(-2));
+    fixture.drain({ ...write(3, null), entries });
+    fixture.storage.sync();
+    fixture.persister.notifyWhenDurable(() => fixture.released.push(-3));
+    expect(fixture.released).toEqual([-1, 1]);
+    fixture.storage.sync();
+    expect(fixture.released).toEqual([-1, 1, 2, -2, 3, -3]);
   });
 
   test("the writes of one drain go to disk as one, with the last state", () => {
-    const desk = new Desk();
-    desk.drain(write(1), write(2), write(3));
-    expect(desk.storage.appended).toEqual([
+    const fixture = new Fixture();
+    fixture.drain(write(1), write(2), write(3));
+    expect(fixture.storage.appended).toEqual([
       { formation: null, hardState: { term: 3, votedFor: null }, entries: [], restartFrom: null },
     ]);
-    desk.storage.sync();
-    expect(desk.released).toEqual([1, 2, 3]);
-    expect(desk.confirmed).toEqual([3]);
-    expect(desk.persister.syncs).toBe(1);
+    fixture.storage.sync();
+    expect(fixture.released).toEqual([1, 2, 3]);
+    expect(fixture.confirmed).toEqual([3]);
+    expect(fixture.persister.syncs).toBe(1);
   });
 
   test("of writes that go to disk as one, a later one replaces what stands from its first entry on", () => {
     const noOp = (index: number, term: number) => ({ type: "noOp", index, term }) as const;
-    const desk = new Desk();
-    desk.drain(
+    const fixture = new Fixture();
+    fixture.drain(
       { ...write(1, null), entries: [noOp(1, 1), noOp(2, 1), noOp(3, 1)] },
       { ...write(2, null), entries: [noOp(4, 1)] },
       { ...write(3, null), entries: [noOp(2, 2)] },
     );
-    desk.storage.sync();
-    desk.drain({ ...write(4, null), entries: [noOp(3, 2)] }, { ...write(5, null), entries: [noOp(1, 3), noOp(2, 3)] });
-    expect(desk.storage.appended.map(({ entries }) => entries)).toEqual([
+    fixture.storage.sync();
+    fixture.drain(
+      { ...write(4, null), entries: [noOp(3, 2)] },
+      { ...write(5, null), entries: [noOp(1, 3), noOp(2, 3)] },
+    );
+    expect(fixture.storage.appended.map(({ entries }) => entries)).toEqual([
       [noOp(1, 1), noOp(2, 2)],
       [noOp(1, 3), noOp(2, 3)],
     ]);
   });
 
   test("all that gathers during a write goes with one further write", () => {
-    const desk = new Desk();
-    desk.drain(write(1));
-    for (let writeId = 2; writeId <= 40; writeId++) desk.drain(write(writeId));
-    expect(desk.storage.appended).toHaveLength(1);
-    desk.storage.sync();
-    expect(desk.released).toEqual([1]);
-    expect(desk.storage.appended).toHaveLength(2);
-    desk.storage.sync();
-    expect(desk.released).toHaveLength(40);
-    expect(desk.storage.appended).toHaveLength(2);
-    expect(desk.persister.syncs).toBe(2);
+    const fixture = new Fixture();
+    fixture.drain(write(1));
+    for (let writeId = 2; writeId <= 40; writeId++) fixture.drain(write(writeId));
+    expect(fixture.storage.appended).toHaveLength(1);
+    fixture.storage.sync();
+    expect(fixture.released).toEqual([1]);
+    expect(fixture.storage.appended).toHaveLength(2);
+    fixture.storage.sync();
+    expect(fixture.released).toHaveLength(40);
+    expect(fixture.storage.appended).toHaveLength(2);
+    expect(fixture.persister.syncs).toBe(2);
   });
 
   test("an answer without a state to write waits for the writes before it, and costs no sync of its own", () => {
-    const desk = new Desk();
-    desk.drain(write(1));
-    desk.drain(write(2, null));
-    expect(desk.released).toEqual([]);
-    desk.storage.sync();
-    expect(desk.released).toEqual([1, 2]);
-    expect(desk.confirmed).toEqual([1, 2]);
-    expect(desk.storage.appended).toHaveLength(1);
+    const fixture = new Fixture();
+    fixture.drain(write(1));
+    fixture.drain(write(2, null));
+    expect(fixture.released).toEqual([]);
+    fixture.storage.sync();
+    expect(fixture.released).toEqual([1, 2]);
+    expect(fixture.confirmed).toEqual([1, 2]);
+    expect(fixture.storage.appended).toHaveLength(1);
   });
 
   test("a state that comes before an answer without one is written, not forgotten", () => {
-    const desk = new Desk();
-    desk.drain(write(1), write(2, null));
-    expect(desk.storage.appended).toEqual([
+    const fixture = new Fixture();
+    fixture.drain(write(1), write(2, null));
+    expect(fixture.storage.appended).toEqual([
       { formation: null, hardState: { term: 1, votedFor: null }, entries: [], restartFrom: null },
     ]);
-    expect(desk.released).toEqual([]);
+    expect(fixture.released).toEqual([]);
   });
 
   test("after a failed write nothing is released, confirmed or written, however often it is asked", () => {
-    const desk = new Desk();
-    desk.drain(write(1));
-    desk.drain(write(2), write(3, null));
-    desk.storage.fail(new Error("EIO"));
-    desk.drain(write(4, null));
-    desk.drain(write(5));
-    expect(desk.failures.map(({ message }) => message)).toEqual(["EIO"]);
-    expect([desk.released, desk.confirmed]).toEqual([[], []]);
-    expect(desk.storage.appended).toHaveLength(1);
+    const fixture = new Fixture();
+    fixture.drain(write(1));
+    fixture.drain(write(2), write(3, null));
+    fixture.storage.fail(new Error("EIO"));
+    fixture.drain(write(4, null));
+    fixture.drain(write(5));
+    expect(fixture.failures.map(({ message }) => message)).toEqual(["EIO"]);
+    expect([fixture.released, fixture.confirmed]).toEqual([[], []]);
+    expect(fixture.storage.appended).toHaveLength(1);
   });
 
   test("once stopped it neither writes on nor releases, also when the write under way ends", () => {
-    const desk = new Desk();
-    desk.drain(write(1));
-    desk.drain(write(2));
-    desk.persister.stop();
-    desk.storage.sync();
-    desk.drain(write(3, null));
-    expect([desk.released, desk.confirmed]).toEqual([[], []]);
-    expect(desk.storage.appended).toHaveLength(1);
-    expect(desk.failures).toEqual([]);
+    const fixture = new Fixture();
+    fixture.drain(write(1));
+    fixture.drain(write(2));
+    fixture.persister.stop();
+    fixture.storage.sync();
+    fixture.drain(write(3, null));
+    expect([fixture.released, fixture.confirmed]).toEqual([[], []]);
+    expect(fixture.storage.appended).toHaveLength(1);
+    expect(fixture.failures).toEqual([]);
   });
 
   test("whatever the order of drains and syncs, what left is durable, in order, each once", () => {
     const drain = fc.array(fc.boolean(), { minLength: 1, maxLength: 4 });
     fc.assert(
       fc.property(fc.array(fc.option(drain), { maxLength: 40 }), (acts) => {
-        const desk = new Desk();
+        const fixture = new Fixture();
         let writeId = 0;
         let lastWritten = 0;
         for (const act of acts) {
-          if (act === null) desk.storage.sync();
+          if (act === null) fixture.storage.sync();
           else {
             const effects = act.map((changes) => {
               writeId += 1;
               if (changes) lastWritten = writeId;
               return write(writeId, changes ? { term: writeId, votedFor: null } : null);
             });
-            desk.drain(...effects);
+            fixture.drain(...effects);
           }
-          const left = desk.released.length;
-          expect(desk.released).toEqual(Array.from({ length: left }, (_, i) => i + 1));
-          if (desk.storage.durable.term < lastWritten) expect(left).toBeLessThan(lastWritten);
-          if (!desk.storage.writing) expect(left).toBe(writeId);
+          const left = fixture.released.length;
+          expect(fixture.released).toEqual(Array.from({ length: left }, (_, i) => i + 1));
+          if (fixture.storage.durable.term < lastWritten) expect(left).toBeLessThan(lastWritten);
+          if (!fixture.storage.writing) expect(left).toBe(writeId);
         }
       }),
     );

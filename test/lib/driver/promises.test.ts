@@ -16,30 +16,30 @@ const granted = (rig: Rig): NodeId[] =>
 describe("scenario 2: a vote that is not durable", () => {
   test("never left: power is cut before the sync, the vote is forgotten, and another may have it", async () => {
     const first = await startedNode();
-    first.askForVote("n2", 1);
+    first.requestVote("n2", 1);
     expect(granted(first)).toEqual([]);
     const second = await afterCrash(first);
-    second.askForVote("n3", 1);
+    second.requestVote("n3", 1);
     second.sync();
     expect([granted(first), granted(second)]).toEqual([[], ["n3"]]);
   });
 
   test("that left is kept: power is cut after the sync, and the other is refused in that term", async () => {
     const first = await startedNode();
-    first.askForVote("n2", 1);
+    first.requestVote("n2", 1);
     first.sync();
     expect(granted(first)).toEqual(["n2"]);
     const second = await afterCrash(first);
-    second.askForVote("n3", 1);
+    second.requestVote("n3", 1);
     expect(second.sentOf("voteResponse").map(({ body }) => body.granted)).toEqual([false]);
-    second.askForVote("n2", 1);
+    second.requestVote("n2", 1);
     expect(granted(second)).toEqual(["n2"]);
   });
 
   test("and a term that is not durable is told to nobody", async () => {
     const rig = await startedNode();
-    rig.askForVote("n2", 3);
-    rig.askForVote("n3", 2);
+    rig.requestVote("n2", 3);
+    rig.requestVote("n3", 2);
     expect(rig.sent).toEqual([]);
     rig.sync();
     expect(rig.sent.map(({ to, term }) => [to, term])).toEqual([
@@ -50,16 +50,16 @@ describe("scenario 2: a vote that is not durable", () => {
 
   test("is kept by a graceful restart as well", async () => {
     const first = await startedNode();
-    first.askForVote("n2", 1);
+    first.requestVote("n2", 1);
     first.sync();
     await first.driver.close();
     const second = await afterCrash(first);
-    second.askForVote("n3", 1);
+    second.requestVote("n3", 1);
     expect(granted(second)).toEqual([]);
   });
 });
 
-/** Over all lives of a node: what it has told others, against what its disk would give back. */
+/** Over all runs of a node: what it has told others, against what its disk would give back. */
 class Conscience {
   readonly votes = new Map<Term, NodeId>();
   readonly led = new Set<Term>();
@@ -70,8 +70,8 @@ class Conscience {
   }
 
   /** `expect` is slow, and this is asked often. */
-  #must(holds: boolean, law: string): void {
-    if (!holds) expect.fail(law);
+  #must(holds: boolean, invariant: string): void {
+    if (!holds) expect.fail(invariant);
   }
 
   #left({ body, term, to }: Message, durable: HardState): void {
@@ -130,17 +130,17 @@ function perform(rig: Rig, act: Act, leaders: Map<Term, NodeId>): void {
     leaders.set(led, act.from);
     rig.arrive(act.from, led, heartbeat(1));
   } else if (act.do === "grant") {
-    rig.hear(act.from, Math.max(0, term - 1), { type: "preVoteResponse", nextTerm: term + 1, granted: true });
-    const asked = rig.state.term;
-    if (rig.role !== "candidate" || (leaders.get(asked) ?? "n1") !== "n1") return;
-    leaders.set(asked, "n1");
-    rig.arrive(act.from, asked, { type: "voteResponse", granted: true, early: false });
+    rig.receive(act.from, Math.max(0, term - 1), { type: "preVoteResponse", nextTerm: term + 1, granted: true });
+    const requested = rig.state.term;
+    if (rig.role !== "candidate" || (leaders.get(requested) ?? "n1") !== "n1") return;
+    leaders.set(requested, "n1");
+    rig.arrive(act.from, requested, { type: "voteResponse", granted: true, early: false });
   } else if (act.do === "pass") rig.clock.pass(act.ms);
   else rig.clock.settle();
   if (act.do === "sync" && rig.storage.sync()) rig.clock.settle();
 }
 
-test("whatever happens, each promise that left is on disk, and over all lives there is one vote a term", async () => {
+test("whatever happens, each promise that left is on disk, and over all runs there is one vote a term", async () => {
   const tally = { votes: 0, led: 0 };
   await fc.assert(
     fc.asyncProperty(fc.array(act, { minLength: 60, maxLength: 160 }), fc.integer(), async (acts, seed) => {
@@ -204,7 +204,7 @@ describe("scenario 24: the candidate's own vote", () => {
     for (let step = 0; step < 100; step++) {
       rig.clock.pass(earlyStartStepMs);
       rig.flush();
-      for (const life of [again, n1]) if (life.storage.writing) rig.sync(life);
+      for (const instance of [again, n1]) if (instance.storage.writing) rig.sync(instance);
     }
     expect(rig.led[0]).toEqual({ id: "n3", term: 1 });
     expect(rig.led.slice(1).map(({ term }) => term)).toEqual([2]);
@@ -227,7 +227,7 @@ describe("scenario 22: one id, two machines", () => {
     }
   });
 
-  test("the votes of both are one: of five, two doubles and a third do not elect a leader", async () => {
+  test("the votes of both are one: of five, two duplicate nodes and a third do not elect a leader", async () => {
     const rig = new NetworkRig({ size: 5, delayMs: 1 });
     const original = await rig.start("n1", undefined, true);
     const copy = await rig.start("n1", undefined, true);
@@ -237,12 +237,12 @@ describe("scenario 22: one id, two machines", () => {
     for (const { stopped } of [original, copy]) expect(stopped.map((error) => error?.code)).toEqual(["DUPLICATE_ID"]);
   });
 
-  test("a node that restarts is not taken for the double of its former life", async () => {
+  test("a node that restarts is not taken for a duplicate of its former run", async () => {
     const rig = new NetworkRig({ size: 3, delayMs: 1 });
     await rig.start("n2", undefined, true);
     await rig.start("n3", undefined, true);
     let n1 = await rig.start("n1", undefined, true);
-    for (let life = 0; life < 10; life++) {
+    for (let instance = 0; instance < 10; instance++) {
       await rig.pass(60);
       n1 = await rig.start("n1", rig.crash(n1), true);
     }

@@ -9,7 +9,7 @@ function answer(rig: Rig, id: string, isReplaying: boolean, priority = 0) {
   const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 0;
   const storedIndex = rig.state.log.entries.length;
   const status = statusOf({ isReplaying, appliedIndex: isReplaying ? 0 : storedIndex });
-  rig.hear(id, 1, { ...heartbeatAck(round, storedIndex), priority, status });
+  rig.receive(id, 1, { ...heartbeatAck(round, storedIndex), priority, status });
 }
 
 describe("a member that has stored the log and is still replaying it", () => {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { NodeId } from "../../../src/lib/core/types.ts";
 import type { ClientResponse } from "../../../src/lib/ports/client-listener.ts";
-import { type Life, NetworkRig } from "./network-rig.ts";
+import { type Instance, NetworkRig } from "./network-rig.ts";
 import { utf8 } from "./rig.ts";
 
 const IDS: readonly NodeId[] = ["n1", "n2", "n3"];
@@ -20,7 +20,7 @@ function losing(perMille: number): () => boolean {
 
 class Cluster {
   readonly rig: NetworkRig;
-  readonly lives = new Map<NodeId, Life>();
+  readonly instances = new Map<NodeId, Instance>();
   lossy = false;
 
   constructor(options: { snapshotEvery?: number; chunkBytes?: number } = {}) {
@@ -33,23 +33,23 @@ class Cluster {
   }
 
   async start(): Promise<void> {
-    for (const id of IDS) this.lives.set(id, await this.rig.start(id, undefined, true));
+    for (const id of IDS) this.instances.set(id, await this.rig.start(id, undefined, true));
   }
 
-  life(id: NodeId): Life {
-    const life = this.lives.get(id);
-    if (life === undefined) throw new Error(`${id} is down`);
-    return life;
+  instance(id: NodeId): Instance {
+    const instance = this.instances.get(id);
+    if (instance === undefined) throw new Error(`${id} is down`);
+    return instance;
   }
 
   crash(id: NodeId): () => Promise<void> {
-    const disk = this.rig.crash(this.life(id));
-    this.lives.delete(id);
-    return async () => void this.lives.set(id, await this.rig.start(id, disk, true));
+    const disk = this.rig.crash(this.instance(id));
+    this.instances.delete(id);
+    return async () => void this.instances.set(id, await this.rig.start(id, disk, true));
   }
 
-  get leader(): Life | undefined {
-    const leaders = [...this.lives.values()].filter(({ door }) => door.isOpen);
+  get leader(): Instance | undefined {
+    const leaders = [...this.instances.values()].filter(({ listener }) => listener.isOpen);
     return leaders.sort((a, b) => b.state.term - a.state.term)[0];
   }
 
@@ -60,24 +60,24 @@ class Cluster {
     }
   }
 
-  async elect(): Promise<Life> {
+  async elect(): Promise<Instance> {
     await this.until(() => this.leader !== undefined, "a leader");
-    return this.leader as Life;
+    return this.leader as Instance;
   }
 
   propose(text: string): ClientResponse[] {
     if (this.leader === undefined) throw new Error("nobody leads");
-    return this.leader.door.knock({ type: "propose", clientId: 0, sequence: 0, command: utf8(text) });
+    return this.leader.listener.knock({ type: "propose", clientId: 0, sequence: 0, command: utf8(text) });
   }
 
   /** All that are up have applied the same, as far as the log goes. */
   async converge(): Promise<void> {
-    const lives = [...this.lives.values()];
+    const instances = [...this.instances.values()];
     const same = (): boolean =>
-      new Set(lives.map(({ driver }) => driver.report().appliedIndex)).size === 1 &&
-      lives.every(({ driver }) => driver.report().appliedIndex === driver.report().lastIndex);
+      new Set(instances.map(({ driver }) => driver.report().appliedIndex)).size === 1 &&
+      instances.every(({ driver }) => driver.report().appliedIndex === driver.report().lastIndex);
     await this.until(same, "all have applied all");
-    for (const { stopped } of lives) expect(stopped).toEqual([]);
+    for (const { stopped } of instances) expect(stopped).toEqual([]);
   }
 
   /** Proposes `count` commands in batches, each acknowledged before the next. */
@@ -96,28 +96,28 @@ test("what was acknowledged, under loss and the crash of a leader, all nodes app
   await cluster.start();
   await cluster.elect();
   cluster.lossy = true;
-  const asked: { text: string; answers: ClientResponse[] }[] = [];
+  const requested: { text: string; answers: ClientResponse[] }[] = [];
   let restart: () => Promise<void> = async () => undefined;
   for (let i = 0; i < 200; i++) {
     if (i === 100) restart = cluster.crash((await cluster.elect()).id);
     if (i === 150) await restart();
     await cluster.elect();
     const text = `c${i}`;
-    asked.push({ text, answers: cluster.propose(text) });
+    requested.push({ text, answers: cluster.propose(text) });
     if (i % 3 === 0) await cluster.rig.pass(2);
   }
   await cluster.rig.pass(1_000);
   cluster.lossy = false;
   await cluster.converge();
-  const acknowledged = asked.filter(({ answers }) => answers[0]?.type === "ok").map(({ text }) => text);
+  const acknowledged = requested.filter(({ answers }) => answers[0]?.type === "ok").map(({ text }) => text);
   expect(acknowledged.length).toBeGreaterThan(120);
-  const [first, ...others] = [...cluster.lives.values()].map(({ machine }) => machine.journal);
+  const [first, ...others] = [...cluster.instances.values()].map(({ machine }) => machine.journal);
   for (const other of others) expect(other).toEqual(first);
   expect(new Set(first).size).toBe(first?.length);
   expect(acknowledged.filter((text) => first?.includes(text) !== true)).toEqual([]);
-  const refused = asked.filter(({ answers: [answer] }) => answer?.type === "error" && !answer.mayHaveExecuted);
+  const refused = requested.filter(({ answers: [answer] }) => answer?.type === "error" && !answer.mayHaveExecuted);
   expect(refused.filter(({ text }) => first?.includes(text))).toEqual([]);
-  for (const { answers } of asked) expect(answers.length).toBeLessThanOrEqual(1);
+  for (const { answers } of requested) expect(answers.length).toBeLessThanOrEqual(1);
 });
 
 const KIB = "x".repeat(1_000);
@@ -136,20 +136,20 @@ async function laggard(cluster: Cluster) {
   return { id, restart, leader };
 }
 
-const piecesWritten = ({ storage }: Life): number[] =>
+const chunksWritten = ({ storage }: Instance): number[] =>
   storage.snapshots.journal.filter((line) => line.startsWith("write")).map((line) => Number(line.match(/\d+/)?.[0]));
 
 describe("a follower that needs what the log no longer holds", () => {
-  test("gets a snapshot in pieces, then the log, and converges", async () => {
+  test("gets a snapshot in chunks, then the log, and converges", async () => {
     const cluster = new Cluster({ snapshotEvery: 4_500, chunkBytes: 64 * 1024 });
     const { id, restart } = await laggard(cluster);
     await restart();
     await cluster.converge();
-    const life = cluster.life(id);
-    expect(life.machine.restores).toBe(1);
-    expect(piecesWritten(life).length).toBeGreaterThan(2);
-    for (const { machine } of cluster.lives.values()) expect(machine.journal).toEqual(life.machine.journal);
-    expect(life.machine.journal).toHaveLength(5 + 700 + TRAILING + 100);
+    const instance = cluster.instance(id);
+    expect(instance.machine.restores).toBe(1);
+    expect(chunksWritten(instance).length).toBeGreaterThan(2);
+    for (const { machine } of cluster.instances.values()) expect(machine.journal).toEqual(instance.machine.journal);
+    expect(instance.machine.journal).toHaveLength(5 + 700 + TRAILING + 100);
   });
 
   test("scenario 18: also under loss, and never begins the same snapshot again", async () => {
@@ -157,20 +157,20 @@ describe("a follower that needs what the log no longer holds", () => {
     const { id, restart, leader } = await laggard(cluster);
     const { term } = leader.state;
     await restart();
-    const life = cluster.life(id);
+    const instance = cluster.instance(id);
     let open: () => void = () => undefined;
-    life.storage.snapshots.writeGate = new Promise((resolve) => {
+    instance.storage.snapshots.writeGate = new Promise((resolve) => {
       open = resolve;
     });
     await cluster.rig.pass(1_500);
-    expect(life.driver.report()).toMatchObject({ role: "follower", leader: leader.id });
+    expect(instance.driver.report()).toMatchObject({ role: "follower", leader: leader.id });
     open();
     cluster.lossy = true;
-    await cluster.until(() => life.machine.restores === 1, "the snapshot is taken up");
+    await cluster.until(() => instance.machine.restores === 1, "the snapshot is taken up");
     cluster.lossy = false;
     await cluster.converge();
-    const written = piecesWritten(life);
-    expect(life.storage.snapshots.journal.filter((line) => line.startsWith("begin"))).toHaveLength(1);
+    const written = chunksWritten(instance);
+    expect(instance.storage.snapshots.journal.filter((line) => line.startsWith("begin"))).toHaveLength(1);
     expect(written).toEqual([...new Set(written)].sort((a, b) => a - b));
     expect(leader.state.term).toBe(term);
   });
@@ -197,9 +197,9 @@ describe("a follower that needs what the log no longer holds", () => {
     await cluster.fill(TRAILING + 700, "c");
     await cluster.until(() => leader.state.log.base.index > 100, "the log is cut");
     await restart();
-    const life = cluster.life(old.id);
+    const instance = cluster.instance(old.id);
     const end = leader.state.snapshot?.last;
-    expect(life.state.log.entries.some(({ index, term }) => index === end?.index && term !== end.term)).toBe(true);
+    expect(instance.state.log.entries.some(({ index, term }) => index === end?.index && term !== end.term)).toBe(true);
     for (const id of IDS)
       if (id !== old.id)
         for (const [a, b] of [
@@ -208,8 +208,8 @@ describe("a follower that needs what the log no longer holds", () => {
         ] as const)
           cluster.rig.network.heal(a, b);
     await cluster.converge();
-    expect(life.machine.restores).toBe(1);
-    expect(life.machine.journal).toEqual(leader.machine.journal);
-    expect(life.machine.journal.some((text) => text.startsWith("never"))).toBe(false);
+    expect(instance.machine.restores).toBe(1);
+    expect(instance.machine.journal).toEqual(leader.machine.journal);
+    expect(instance.machine.journal.some((text) => text.startsWith("never"))).toBe(false);
   });
 });

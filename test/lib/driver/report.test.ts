@@ -51,7 +51,7 @@ test("a new node reports who it is, and that it knows nobody", async () => {
 
 test("a follower reports its leader, the heartbeats heard and how long ago the last was", async () => {
   const rig = await follower();
-  rig.hearHeartbeat("n2", 1, 2);
+  rig.receiveHeartbeat("n2", 1, 2);
   rig.clock.freeze(15);
   expect(rig.driver.report()).toMatchObject({
     role: "follower",
@@ -67,7 +67,7 @@ test("a follower reports its leader, the heartbeats heard and how long ago the l
 test("a leader reports its election, its own vote, the rounds sent and when a majority last answered", async () => {
   const rig = await settledLeader();
   rig.clock.pass(TIMING.heartbeatMs);
-  rig.hear("n2", 1, heartbeatAck(2));
+  rig.receive("n2", 1, heartbeatAck(2));
   rig.clock.freeze(5);
   expect(rig.driver.report()).toMatchObject({
     role: "leader",
@@ -86,13 +86,13 @@ test("a leader reports its election, its own vote, the rounds sent and when a ma
 test("an election that was lost is not counted as won", async () => {
   const rig = await candidate();
   rig.sync();
-  rig.hearHeartbeat("n2", 1);
+  rig.receiveHeartbeat("n2", 1);
   expect(rig.driver.report()).toMatchObject({ role: "follower", leader: "n2", electionsWon: 0 });
 });
 
-test("messages of strangers and of a member's former disk are counted apart", async () => {
+test("messages of non-members and of a member's former disk are counted apart", async () => {
   const rig = await follower();
-  rig.hear("n9", 1, heartbeatAck(1));
+  rig.receive("n9", 1, heartbeatAck(1));
   const former = { id: "n3", incarnation: "n3-former-disk" };
   const body = heartbeat(1);
   rig.transport.handlers.onMessage({ from: former, to: "n1", term: 5, body });
@@ -110,9 +110,9 @@ test("a report is a value: it is cloneable, and does not change with the node", 
   const rig = await follower();
   const report = rig.driver.report();
   const copy = structuredClone(report);
-  rig.hear("n9", 1, heartbeatAck(1));
+  rig.receive("n9", 1, heartbeatAck(1));
   rig.transport.counters.framesSent += 1;
-  rig.hear("n3", 4, { type: "voteRequest", last: { index: 0, term: 0 }, transfer: true });
+  rig.receive("n3", 4, { type: "voteRequest", last: { index: 0, term: 0 }, transfer: true });
   expect(report).toEqual(copy);
 });
 

@@ -1,7 +1,7 @@
 /**
  * One node on the bench: the real driver and core over a virtual clock, a disk and a link that the test works by hand.
  *
- * Law: nothing happens by itself. A message is heard after `hear` and `settle`, a write is durable after `sync`. The journal
+ * Invariant: nothing happens by itself. A message is heard after `hear` and `settle`, a write is durable after `sync`. The journal
  * keeps what reached disk and link, in order.
  */
 import { createHash } from "node:crypto";
@@ -88,8 +88,8 @@ export const statusOf = (given: Partial<MemberStatus> = {}): MemberStatus => ({
 
 export const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** What a client has been told; the law is that it is one answer. */
-export interface Asked {
+/** What a client has been told; the invariant is that it is one answer. */
+export interface Requested {
   readonly answers: ClientResponse[];
 }
 
@@ -124,15 +124,15 @@ export function makeDriver({
   clusterId = "c-id",
   featureLevel,
   preferences,
-  ...parts
+  ...overrides
 }: DriverSpec): {
   driver: Driver;
   state: ServerState;
 } {
   const self = member(id);
   const voters = Array.from({ length: size }, (_, i) => member(`n${i + 1}`));
-  const { base, entries } = parts.storage.recovered;
-  const snapshot = parts.storage.snapshots.latest;
+  const { base, entries } = overrides.storage.recovered;
+  const snapshot = overrides.storage.snapshots.latest;
   const configuration = snapshot?.configuration ?? configurationOfVoters(voters, leaseMs, featureLevel);
   const isNew = hardState.term === 0;
   const state = initialState({
@@ -148,14 +148,14 @@ export function makeDriver({
     ...(preferences && { preferences }),
   });
   const identity = { clusterName: "c", clusterId, nodeId: id, incarnation: self.incarnation };
-  return { driver: new Driver({ state, identity, ...parts, snapshotEvery, randomHex }), state };
+  return { driver: new Driver({ state, identity, ...overrides, snapshotEvery, randomHex }), state };
 }
 
 export class Rig {
   readonly journal: string[] = [];
   readonly clock = new VirtualClock();
   readonly storage: FakeStorage;
-  readonly door = new FakeDoor();
+  readonly clientListener = new FakeDoor();
   readonly machine = new JournalMachine();
   readonly transport = new FakeTransport(this.journal);
   readonly state: ServerState;
@@ -184,7 +184,7 @@ export class Rig {
       hardState,
       seed,
       storage: this.storage,
-      listener: this.door,
+      listener: this.clientListener,
       stateMachine: new Sessions(this.machine),
       snapshotEvery,
       leaseMs,
@@ -219,37 +219,37 @@ export class Rig {
     this.transport.handlers.onMessage({ from: member(from), to: "n1", term, body });
   }
 
-  hear(from: NodeId, term: number, body: Body): void {
+  receive(from: NodeId, term: number, body: Body): void {
     this.arrive(from, term, body);
     this.clock.settle();
   }
 
-  hearHeartbeat(from: NodeId, term: number, round = 1, commitIndex = 0): void {
-    this.hear(from, term, heartbeat(round, commitIndex));
+  receiveHeartbeat(from: NodeId, term: number, round = 1, commitIndex = 0): void {
+    this.receive(from, term, heartbeat(round, commitIndex));
   }
 
   /** A client's request; it reaches the core with the next `settle`. */
-  ask(request: ClientRequest): Asked {
-    const asked: Asked = { answers: [] };
-    this.driver.request(request, (response) => asked.answers.push(response));
-    return asked;
+  ask(request: ClientRequest): Requested {
+    const requested: Requested = { answers: [] };
+    this.driver.request(request, (response) => requested.answers.push(response));
+    return requested;
   }
 
-  propose(text: string): Asked {
+  propose(text: string): Requested {
     return this.ask({ type: "propose", clientId: 0, sequence: 0, command: utf8(text) });
   }
 
   /** This follower has all up to `matchIndex` on its disk. */
   acknowledge(from: NodeId, term: number, matchIndex: number): void {
-    this.hear(from, term, { type: "appendAck", matchIndex });
+    this.receive(from, term, { type: "appendAck", matchIndex });
   }
 
-  askForVote(from: NodeId, term: number): void {
-    this.hear(from, term, { type: "voteRequest", last: LAST, transfer: false });
+  requestVote(from: NodeId, term: number): void {
+    this.receive(from, term, { type: "voteRequest", last: LAST, transfer: false });
   }
 
   grant(from: NodeId, term: number): void {
-    this.hear(from, term, { type: "voteResponse", granted: true, early: false });
+    this.receive(from, term, { type: "voteResponse", granted: true, early: false });
   }
 
   sync(): void {
@@ -283,7 +283,7 @@ export async function startedNode(options: RigOptions = {}): Promise<Rig> {
 /** Follows n2, which leads term 1; the term is durable. */
 export async function follower(options: RigOptions = {}): Promise<Rig> {
   const rig = await startedNode(options);
-  rig.hearHeartbeat("n2", 1);
+  rig.receiveHeartbeat("n2", 1);
   rig.sync();
   return rig;
 }
@@ -295,7 +295,7 @@ const enough = ({ size = 3 }: RigOptions): NodeId[] => ["n2", "n3"].slice(0, Mat
 export async function candidate(options: RigOptions = {}): Promise<Rig> {
   const rig = await startedNode(options);
   rig.clock.pass(TIMING.earlyStartStepMs);
-  for (const id of enough(options)) rig.hear(id, 0, { type: "preVoteResponse", nextTerm: 1, granted: true });
+  for (const id of enough(options)) rig.receive(id, 0, { type: "preVoteResponse", nextTerm: 1, granted: true });
   return rig;
 }
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { InFlight } from "../../../src/lab/memory/memory-transport.ts";
 import { WINDOW_BYTES_MAX } from "../../../src/lib/core/send-window.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
-import { type Life, NetworkRig } from "./network-rig.ts";
+import { type Instance, NetworkRig } from "./network-rig.ts";
 
 /** The link towards the follower. It carries one frame after another. */
 interface Link {
@@ -52,11 +52,11 @@ async function catchUp({ link, entries, entryBytes, bySnapshot = false, syncMs =
   const write = async (count: number, bytes: number): Promise<void> => {
     const command = Buffer.alloc(bytes, "x");
     const last = leader.state.commitIndex + count;
-    for (let i = 0; i < count; i++) leader.door.knock({ type: "propose", clientId: 0, sequence: 0, command });
+    for (let i = 0; i < count; i++) leader.listener.knock({ type: "propose", clientId: 0, sequence: 0, command });
     await until(() => leader.state.appliedIndex >= last);
   };
   if (!bySnapshot) await write(20, 100_000);
-  const hasAll = ({ state }: Life) => state.appliedIndex === leader.state.commitIndex;
+  const hasAll = ({ state }: Instance) => state.appliedIndex === leader.state.commitIndex;
   await until(() => hasAll(before));
   const disk = rig.crash(before);
   await write(entries, entryBytes);

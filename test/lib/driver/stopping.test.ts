@@ -10,8 +10,8 @@ const codes = (rig: Rig): (string | null)[] => rig.stopped.map((error) => error?
 describe("a disk that fails", () => {
   test("stops the node with STORAGE_FAILED: nothing that waited is sent, and nothing is written again", async () => {
     const rig = await startedNode();
-    rig.askForVote("n2", 1);
-    rig.askForVote("n3", 2);
+    rig.requestVote("n2", 1);
+    rig.requestVote("n3", 2);
     rig.storage.fail();
     rig.clock.settle();
     await letGo(rig);
@@ -27,7 +27,7 @@ describe("a disk that fails", () => {
     rig.storage.fail();
     await letGo(rig);
     expect([rig.transport.closed, rig.storage.closed]).toEqual([1, 1]);
-    rig.askForVote("n2", 7);
+    rig.requestVote("n2", 7);
     rig.clock.pass(10 * TIMING.electionTimeoutMaxMs);
     expect(rig.storage.appended).toHaveLength(1);
     expect(rig.state.term).toBe(1);
@@ -47,7 +47,7 @@ describe("a disk that fails", () => {
 describe("a broken invariant", () => {
   test("stops the node with INVARIANT_BROKEN, loudly", async () => {
     const rig = await leader();
-    rig.hearHeartbeat("n2", 1);
+    rig.receiveHeartbeat("n2", 1);
     await letGo(rig);
     expect(codes(rig)).toEqual(["INVARIANT_BROKEN"]);
     expect(rig.stopped[0]?.message).toContain("electionSafety");
@@ -72,7 +72,7 @@ describe("a broken invariant", () => {
     rig.storage.onAppend = () => {
       throw new RangeError("the entry 7 does not follow the entry 3");
     };
-    rig.hearHeartbeat("n2", 1);
+    rig.receiveHeartbeat("n2", 1);
     await letGo(rig);
     expect(codes(rig)).toEqual(["INVARIANT_BROKEN"]);
     expect(rig.stopped[0]?.message).toContain("does not follow");
@@ -81,7 +81,7 @@ describe("a broken invariant", () => {
 
   test("is also what is thrown once a write is done, by whoever is told of it", async () => {
     const rig = await startedNode();
-    rig.hearHeartbeat("n2", 1);
+    rig.receiveHeartbeat("n2", 1);
     rig.onAnnounce = () => {
       rig.onAnnounce = () => undefined;
       throw new TypeError("nobody expected a follower");
@@ -89,15 +89,15 @@ describe("a broken invariant", () => {
     rig.sync();
     await letGo(rig);
     expect(codes(rig)).toEqual(["INVARIANT_BROKEN"]);
-    rig.askForVote("n3", 2);
+    rig.requestVote("n3", 2);
     expect(rig.storage.appended).toHaveLength(1);
   });
 
   test("also what an earlier drain has left waiting for a write is not sent when that write ends", async () => {
     const rig = await startedNode();
-    rig.hearHeartbeat("n2", 1);
-    rig.hearHeartbeat("n2", 1, 2);
-    rig.hearHeartbeat("n3", 1);
+    rig.receiveHeartbeat("n2", 1);
+    rig.receiveHeartbeat("n2", 1, 2);
+    rig.receiveHeartbeat("n3", 1);
     await letGo(rig);
     rig.storage.sync();
     rig.clock.settle();
@@ -129,7 +129,7 @@ describe("a node that hears its own id from elsewhere", () => {
 
   test("gives no vote that was on its way to the disk", async () => {
     const rig = await startedNode();
-    rig.askForVote("n2", 1);
+    rig.requestVote("n2", 1);
     rig.transport.handlers.onDuplicateId();
     rig.storage.sync();
     rig.clock.settle();
@@ -170,8 +170,8 @@ describe("closing", () => {
 
   test("during a write begins no other, though more was waiting, and releases nothing", async () => {
     const rig = await startedNode();
-    rig.askForVote("n2", 1);
-    rig.askForVote("n3", 2);
+    rig.requestVote("n2", 1);
+    rig.requestVote("n3", 2);
     const closing = rig.driver.close();
     rig.storage.sync();
     await closing;

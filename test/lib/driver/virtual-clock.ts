@@ -1,5 +1,5 @@
 /**
- * Time in the hands of the test. Law: nothing runs but at the test's word. `pass` is a thread that is awake: each timer fires
+ * Time in the hands of the test. Invariant: nothing runs but at the test's word. `pass` is a thread that is awake: each timer fires
  * at its time, then what waits for input. `freeze` is one that is not: time goes by, nothing runs.
  */
 import type { Clock, Timer, WallClock } from "../../../src/lib/ports/clock.ts";
@@ -13,7 +13,7 @@ const ROUNDS_MAX = 10_000;
 
 export class VirtualClock implements Clock, WallClock {
   #nowMs = 5_000;
-  /** The calendar less the clock. */
+  /** The wall clock less the clock. */
   #wallAheadMs = 1_700_000_000_000;
   #alarms: Alarm[] = [];
   #afterInput: (() => void)[] = [];
@@ -66,7 +66,7 @@ export class VirtualClock implements Clock, WallClock {
     }
   }
 
-  /** The machine sleeps, or its calendar is set: the clock stands still. */
+  /** The machine sleeps, or its wall clock is set: the clock stands still. */
   sleep(forMs: number): void {
     this.#wallAheadMs += forMs;
   }

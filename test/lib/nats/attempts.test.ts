@@ -84,12 +84,12 @@ test("an attempt that was given up does not connect later, and its end is not th
   const { url, accepted } = await greeter((connection) => connection !== 2);
   const link = await connectNats({ servers: [url], name: "n1", timeoutMs: 250 });
   onTestFinished(() => link.close());
-  const told: string[] = [];
+  const reported: string[] = [];
   const up = new Promise<void>((resolve) => {
     link.watch({
-      onDown: () => told.push("down"),
+      onDown: () => reported.push("down"),
       onUp: () => {
-        told.push("up");
+        reported.push("up");
         resolve();
       },
     });
@@ -101,7 +101,7 @@ test("an attempt that was given up does not connect later, and its end is not th
   late?.socket.end();
   await late?.closed;
   await link.flush();
-  expect([told, accepted.length]).toEqual([["down", "up"], 3]);
+  expect([reported, accepted.length]).toEqual([["down", "up"], 3]);
 });
 
 test("a server that was away when the client first connected is found once it is back", async () => {
@@ -167,8 +167,8 @@ test("a server in lame duck mode is used until another one accepts the login, wh
   const lame = await greeter((connection) => connection === 1);
   const link = await connectNats({ servers: [lame.url], name: "n1", timeoutMs: 60_000, pingIntervalMs: 60_000 });
   onTestFinished(() => link.close());
-  const told: string[] = [];
-  link.watch({ onDown: (reason) => told.push(reason), onUp: () => told.push("up") });
+  const reported: string[] = [];
+  link.watch({ onDown: (reason) => reported.push(reason), onUp: () => reported.push("up") });
   link.subscribe(
     "a",
     () => {},
@@ -177,11 +177,11 @@ test("a server in lame duck mode is used until another one accepts the login, wh
   );
   lame.accepted[0]?.socket.write(infoWith({ ldm: true, connect_urls: [hostOf(other)] }));
   await expect.poll(() => other.accepted.length, { timeout: 20_000 }).toBe(1);
-  expect([link.publish("last", new Uint8Array()), told]).toEqual([true, []]);
+  expect([link.publish("last", new Uint8Array()), reported]).toEqual([true, []]);
   other.accepted[0]?.socket.write(INFO);
   await lame.accepted[0]?.closed;
   await link.flush();
-  expect(told).toEqual([expect.stringContaining("lame duck mode"), "up"]);
+  expect(reported).toEqual([expect.stringContaining("lame duck mode"), "up"]);
   expect(lame.accepted[0]?.text).toContain("PUB last");
   expect(other.accepted[0]?.text).toContain("SUB a workers");
 });
@@ -260,14 +260,14 @@ describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl
 
   test("a server that another one tells of is known by its own number", async () => {
     const authority = new Authority(await testFolder(), "ca");
-    const told = await secured("IP:0.0.0.0", authority); // another number of this very machine
-    const urls = [told.url.replace("nats://127.0.0.1", "0.0.0.0")];
+    const reported = await secured("IP:0.0.0.0", authority); // another number of this very machine
+    const urls = [reported.url.replace("nats://127.0.0.1", "0.0.0.0")];
     const given = await secured("IP:127.0.0.1", authority, { connect_urls: urls });
     const link = await connectNats({ servers: [given.url], name: "n1", tls: { caFile: authority.cert } });
     onTestFinished(() => link.close());
     const up = new Promise<void>((resolve) => link.watch({ onUp: resolve }));
     given.stop();
     await up;
-    expect(told.accepted.length).toBe(1);
+    expect(reported.accepted.length).toBe(1);
   }, 10_000);
 });

@@ -35,7 +35,7 @@ const transportOver = (options: Omit<LinkTransportOptions, "clock" | "log"> & Pa
 interface Peer {
   readonly link: NatsLink;
   readonly transport: LinkTransport;
-  readonly told: Recorder;
+  readonly reported: Recorder;
 }
 
 interface JoinOptions {
@@ -55,9 +55,9 @@ async function join(id: string, options: JoinOptions = {}): Promise<Peer> {
     ...(options.log === undefined ? {} : { log: options.log }),
   });
   cleanups.push(() => transport.close());
-  const told = new Recorder();
-  await transport.start(identityOf(id, options.identity), told);
-  return { link, transport, told };
+  const reported = new Recorder();
+  await transport.start(identityOf(id, options.identity), reported);
+  return { link, transport, reported };
 }
 
 async function weakLine(): Promise<WeakLine> {
@@ -119,16 +119,16 @@ describe("messages", () => {
     n1.transport.send(heartbeat("n1", 1));
     n1.transport.send(heartbeat("n1", 2, "n3"));
     n1.transport.send(heartbeat("n1", 3));
-    await Promise.all([n2, n3].map(({ told }) => told.until(() => told.rounds.includes(3))));
-    expect([n1.told.rounds, n2.told.rounds, n3.told.rounds]).toEqual([[], [1, 3], [1, 2, 3]]);
-    expect(n3.told.messages[1]).toEqual(heartbeat("n1", 2, "n3"));
+    await Promise.all([n2, n3].map(({ reported }) => reported.until(() => reported.rounds.includes(3))));
+    expect([n1.reported.rounds, n2.reported.rounds, n3.reported.rounds]).toEqual([[], [1, 3], [1, 2, 3]]);
+    expect(n3.reported.messages[1]).toEqual(heartbeat("n1", 2, "n3"));
   });
 
   test("frames and bytes are counted on both sides", async () => {
     const [n1, n2] = [await join("n1"), await join("n2")];
     const before = { ...n2.transport.counters };
     n1.transport.send(heartbeat("n1", 1, "n2"));
-    await n2.told.until(() => n2.told.messages.length === 1);
+    await n2.reported.until(() => n2.reported.messages.length === 1);
     const bytes = codec.encode({
       clusterId: "c1",
       boot: "n1-boot",
@@ -151,7 +151,7 @@ describe("messages", () => {
     connection.publish("graft.zy.from.n2.all", new Uint8Array());
     connection.publish("graft.zy.from.n2.all", codec.encode({ ...frame, clusterId: "c2" }));
     connection.publish("graft.zy.from.n2.all", codec.encode(frame));
-    await n1.told.until(() => n1.told.messages.length === 1);
+    await n1.reported.until(() => n1.reported.messages.length === 1);
     expect(n1.transport.counters).toMatchObject({ misaddressed: 2, malformed: 2, otherCluster: 1 });
     expect(n1.transport.problems).toMatchObject({ malformed: 2, tooLarge: 0 });
   });
@@ -224,41 +224,42 @@ describe("connecting", () => {
     const link = await connectNats({ servers: [await listening(server)], name: "n1" });
     const transport = transportOver({ link, codec, boot: "b" });
     cleanups.push(() => transport.close());
-    const told = new Recorder();
-    const error = await errorOf(transport.start(identityOf("n1"), told));
+    const reported = new Recorder();
+    const error = await errorOf(transport.start(identityOf("n1"), reported));
     expect(error.code).toBe("NATS_REFUSED");
     expect(error.values.reason).toContain("graft.zy.from.*.all");
-    expect(told.events).toEqual([]);
+    expect(reported.events).toEqual([]);
   });
 });
 
 test("a subscription that was refused is asked for again, until it is taken", async () => {
-  const told = new EventEmitter();
-  const asked: string[] = [];
+  const reported = new EventEmitter();
+  const requested: string[] = [];
   const server = refusing({}, "PONG\r\n");
   server.on("connection", (socket) =>
     socket.on("data", (bytes) => {
       const [, subject] = /^SUB (\S+)/m.exec(bytes.toString("latin1")) ?? [];
       if (subject === undefined) return;
-      if (asked.push(subject) < 3) socket.write(`-ERR 'Permissions Violation for Subscription to "${subject}"'\r\n`);
-      else told.emit("taken");
+      if (requested.push(subject) < 3)
+        socket.write(`-ERR 'Permissions Violation for Subscription to "${subject}"'\r\n`);
+      else reported.emit("taken");
     }),
   );
   const link = await connectNats({ servers: [await listening(server)], name: "n1", pingIntervalMs: 3_600_000 });
   cleanups.push(() => link.close());
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   cleanups.push(async () => void vi.useRealTimers());
-  const onRefused = (): void => void told.emit("refused");
-  const refusedOnce = once(told, "refused");
+  const onRefused = (): void => void reported.emit("refused");
+  const refusedOnce = once(reported, "refused");
   link.subscribe("a", () => {}, onRefused);
   await refusedOnce;
-  const refusedAgain = once(told, "refused");
+  const refusedAgain = once(reported, "refused");
   vi.advanceTimersByTime(5000);
   await refusedAgain;
-  const taken = once(told, "taken");
+  const taken = once(reported, "taken");
   vi.advanceTimersByTime(5000);
   await taken;
-  expect(asked).toEqual(["a", "a", "a"]);
+  expect(requested).toEqual(["a", "a", "a"]);
 });
 
 test("a node that may not publish is refused, and says so", async () => {
@@ -280,12 +281,12 @@ test("a server that comes to take less than a node sends counts as a lost connec
   const server = refusing({ max_payload: 1000 }, "PONG\r\n");
   const sockets: Socket[] = [];
   server.on("connection", (socket) => sockets.push(socket));
-  const { transport, told, link } = await join("n1", { url: await listening(server) });
+  const { transport, reported, link } = await join("n1", { url: await listening(server) });
   for (const socket of sockets) socket.write('INFO {"server_id":"x","version":"2.9.0","proto":1,"max_payload":10}\r\n');
   await expect.poll(() => link.payloadBytesMax).toBe(10);
   transport.send(heartbeat("n1", 1));
-  await told.until(() => told.count("disconnected") === 1);
-  expect(told.events).toEqual(["connected", "disconnected: it takes no more than 10 bytes by now"]);
+  await reported.until(() => reported.count("disconnected") === 1);
+  expect(reported.events).toEqual(["connected", "disconnected: it takes no more than 10 bytes by now"]);
   expect(transport.counters.droppedDisconnected).toBe(1);
 });
 
@@ -294,17 +295,17 @@ describe("when the connection goes", () => {
     const line = await weakLine();
     const [n1, n2] = [await join("n1", { url: line.url }), await join("n2")];
     line.cut();
-    await n1.told.until(() => n1.told.count("disconnected") === 1);
+    await n1.reported.until(() => n1.reported.count("disconnected") === 1);
     n1.transport.send(heartbeat("n1", 1));
     expect(n1.transport.counters.droppedDisconnected).toBe(1);
-    await n1.told.until(() => n1.told.count("connected") === 2);
+    await n1.reported.until(() => n1.reported.count("connected") === 2);
     n2.transport.send(heartbeat("n2", 2, "n1"));
     n1.transport.send(heartbeat("n1", 3, "n2"));
     await Promise.all([
-      n1.told.until(() => n1.told.rounds.includes(2)),
-      n2.told.until(() => n2.told.rounds.includes(3)),
+      n1.reported.until(() => n1.reported.rounds.includes(2)),
+      n2.reported.until(() => n2.reported.rounds.includes(3)),
     ]);
-    expect(n2.told.rounds).toEqual([3]);
+    expect(n2.reported.rounds).toEqual([3]);
     expect(n1.transport.counters.reconnects).toBe(1);
   });
 
@@ -313,16 +314,16 @@ describe("when the connection goes", () => {
     const [n1, n2] = [await join("n1", { url: line.url }), await join("n2")];
     line.hold();
     line.cut();
-    await n1.told.until(() => n1.told.count("disconnected") === 1);
+    await n1.reported.until(() => n1.reported.count("disconnected") === 1);
     n1.transport.send(heartbeat("n1", 1));
     // The client has sent CONNECT and waits for its PONG: what is published now, it would keep and send.
     await line.heldSomething();
     for (let round = 2; round < 100; round += 1) n1.transport.send(heartbeat("n1", round));
     line.release();
-    await n1.told.until(() => n1.told.count("connected") === 2);
+    await n1.reported.until(() => n1.reported.count("connected") === 2);
     n1.transport.send(heartbeat("n1", 1000));
-    await n2.told.until(() => n2.told.rounds.includes(1000));
-    expect(n2.told.rounds).toEqual([1000]);
+    await n2.reported.until(() => n2.reported.rounds.includes(1000));
+    expect(n2.reported.rounds).toEqual([1000]);
     expect(n1.transport.counters.droppedDisconnected).toBe(99);
   });
 
@@ -351,12 +352,12 @@ describe("when the connection goes", () => {
       }
     }
     line.cut();
-    await n1.told.until(() => n1.told.count("connected") === 2);
+    await n1.reported.until(() => n1.reported.count("connected") === 2);
     n1.transport.send(heartbeat("n1", 1000));
-    await n2.told.until(() => n2.told.rounds.includes(1000));
+    await n2.reported.until(() => n2.reported.rounds.includes(1000));
     expect(hops).toBeGreaterThanOrEqual(200);
     expect(limits).not.toContain(0);
-    expect(n2.told.rounds).toEqual([1000]);
+    expect(n2.reported.rounds).toEqual([1000]);
   });
 
   test("the node is back at once also where the wall clock was set back meanwhile", async () => {
@@ -367,7 +368,7 @@ describe("when the connection goes", () => {
     onTestFinished(() => clock.mockRestore());
     for (const times of [2, 3]) {
       line.cut();
-      await n1.told.until(() => n1.told.count("connected") === times);
+      await n1.reported.until(() => n1.reported.count("connected") === times);
     }
   }, 5000);
 
@@ -375,9 +376,9 @@ describe("when the connection goes", () => {
     const line = await weakLine();
     const n1 = await join("n1", { url: line.url, nats: { pingIntervalMs: 30 } });
     line.die();
-    await n1.told.until(() => n1.told.count("disconnected") === 1);
-    expect(n1.told.events[1]).toContain("does not answer pings");
-    expect(n1.told.events[1]).toContain(line.url);
+    await n1.reported.until(() => n1.reported.count("disconnected") === 1);
+    expect(n1.reported.events[1]).toContain("does not answer pings");
+    expect(n1.reported.events[1]).toContain(line.url);
   });
 
   test("because the server has revoked our credentials, the node is told so", async () => {
@@ -386,8 +387,8 @@ describe("when the connection goes", () => {
     server.on("connection", (socket) => sockets.push(socket));
     const n1 = await join("n1", { url: await listening(server) });
     sockets[0]?.write("-ERR 'Authorization Violation'\r\n");
-    await n1.told.until(() => n1.told.count("disconnected") === 1);
-    expect(n1.told.events[1]).toMatch(/ended the connection: AUTHORIZATION_VIOLATION$/);
+    await n1.reported.until(() => n1.reported.count("disconnected") === 1);
+    expect(n1.reported.events[1]).toMatch(/ended the connection: AUTHORIZATION_VIOLATION$/);
   });
 
   test("and servers do not let the node in again, that is complained of once, and it comes back once", async () => {
@@ -406,12 +407,12 @@ describe("when the connection goes", () => {
     );
     const logged: string[] = [];
     const url = await listening(server);
-    const { transport, told, link } = await join("n1", { url, log: (message) => logged.push(message) });
+    const { transport, reported, link } = await join("n1", { url, log: (message) => logged.push(message) });
     answer = "-ERR 'Authorization Violation'\r\n";
     sockets[0]?.destroy();
     await thirdAttempt;
     answer = "PONG\r\n";
-    await told.until(() => told.count("connected") === 2);
+    await reported.until(() => reported.count("connected") === 2);
     await link.flush();
     expect([logged, transport.counters.reconnects]).toEqual([["NATS refused the connection"], 1]);
   });
@@ -423,53 +424,53 @@ describe("when the connection goes", () => {
     const n1 = await join("n1", { url: await listening(server) });
     sockets[0]?.write("-ERR 'maximum connections exceeded'\r\n");
     sockets[0]?.end();
-    await n1.told.until(() => n1.told.count("disconnected") === 1);
-    expect(n1.told.events[1]).toMatch(/ended the connection: 'maximum connections exceeded'$/);
+    await n1.reported.until(() => n1.reported.count("disconnected") === 1);
+    expect(n1.reported.events[1]).toMatch(/ended the connection: 'maximum connections exceeded'$/);
   });
 
   test("the node says that it is here when it is back", async () => {
     const connection = await nonMember();
-    const heard: string[] = [];
-    connection.subscribe("graft.zy.>", { callback: (_, message) => heard.push(message.subject) });
+    const received: string[] = [];
+    connection.subscribe("graft.zy.>", { callback: (_, message) => received.push(message.subject) });
     await connection.flush();
     const line = await weakLine();
     const n1 = await join("n1", { url: line.url });
     await n1.link.flush();
     line.cut();
-    await n1.told.until(() => n1.told.count("connected") === 2);
+    await n1.reported.until(() => n1.reported.count("connected") === 2);
     await n1.link.flush();
     await connection.flush();
-    expect(heard).toEqual(["graft.zy.from.n1.all", "graft.zy.from.n1.all"]);
+    expect(received).toEqual(["graft.zy.from.n1.all", "graft.zy.from.n1.all"]);
   });
 });
 
 describe("one id, two machines (SCENARIO 22)", () => {
   test("both are told, though each closes as soon as it knows", async () => {
     const twins = [await join("n1", { boot: "boot-a" }), await join("n1", { boot: "boot-b" })];
-    const closed = twins.map(async ({ told, transport }) => {
-      await told.until(() => told.count("duplicate") > 0);
+    const closed = twins.map(async ({ reported, transport }) => {
+      await reported.until(() => reported.count("duplicate") > 0);
       await transport.close();
     });
     await Promise.all(closed);
-    expect(twins.map(({ told }) => told.events)).toEqual([
+    expect(twins.map(({ reported }) => reported.events)).toEqual([
       ["connected", "duplicate"],
       ["connected", "duplicate"],
     ]);
   });
 
-  test("our own boot in our own name is an echo, and no double", async () => {
+  test("our own boot in our own name is an echo, and no duplicate node", async () => {
     const n1 = await join("n1");
     const connection = await nonMember();
     const message = heartbeat("n1", 1);
     const echo = codec.encode({ clusterId: "c1", boot: "n1-boot", from: message.from, message });
-    const heardOf = n1.transport.counters.framesReceived;
+    const receivedBefore = n1.transport.counters.framesReceived;
     for (const subject of ["graft.zy.from.n1.all", "graft.zy.from.n1.all"]) connection.publish(subject, echo);
     await connection.flush();
     const n2 = await join("n2");
     n2.transport.send(heartbeat("n2", 2));
-    await n1.told.until(() => n1.told.rounds.includes(2));
-    expect(n1.told.events).toEqual(["connected", "message of n2"]);
-    expect(n1.transport.counters.framesReceived - heardOf).toBe(4); // Two echoes, once each; a presence and a heartbeat.
+    await n1.reported.until(() => n1.reported.rounds.includes(2));
+    expect(n1.reported.events).toEqual(["connected", "message of n2"]);
+    expect(n1.transport.counters.framesReceived - receivedBefore).toBe(4); // Two echoes, once each; a presence and a heartbeat.
   });
 });
 
@@ -480,10 +481,10 @@ describe("closing", () => {
     n1.transport.send(heartbeat("n1", 7));
     await n1.transport.close();
     await gone.ended;
-    await n2.told.until(() => n2.told.rounds.includes(7));
+    await n2.reported.until(() => n2.reported.rounds.includes(7));
     n2.transport.send(heartbeat("n2", 8));
     await n2.link.flush();
-    expect(n1.told.events).toEqual(["connected"]);
+    expect(n1.reported.events).toEqual(["connected"]);
   });
 
   test("twice is the same as once", async () => {
@@ -494,7 +495,7 @@ describe("closing", () => {
   test("does not hang when the server is gone", async () => {
     const n1 = await join("n1");
     await broker.close();
-    await n1.told.until(() => n1.told.count("disconnected") === 1);
+    await n1.reported.until(() => n1.reported.count("disconnected") === 1);
     const startMs = performance.now();
     await n1.transport.close();
     expect(performance.now() - startMs).toBeLessThan(2000);
@@ -520,7 +521,7 @@ describe("closing", () => {
     await n1.transport.close();
     line.release();
     await gone.ended;
-    expect(n1.told.events.map((event) => event.split(":")[0])).toEqual(["connected", "disconnected"]);
+    expect(n1.reported.events.map((event) => event.split(":")[0])).toEqual(["connected", "disconnected"]);
   });
 
   test("before the start was answered rejects the start", async () => {
@@ -537,17 +538,17 @@ describe("closing", () => {
 test("an adopted connection is left open, without our subscriptions", async () => {
   const connection = await nonMember();
   const transport = transportOver({ link: adoptNats(connection), codec, boot: "b" });
-  const told = new Recorder();
-  await transport.start(identityOf("n1"), told);
+  const reported = new Recorder();
+  await transport.start(identityOf("n1"), reported);
   const n2 = await join("n2");
   n2.transport.send(heartbeat("n2", 1));
-  await told.until(() => told.messages.length === 1);
+  await reported.until(() => reported.messages.length === 1);
   await transport.close();
   n2.transport.send(heartbeat("n2", 2));
   await n2.link.flush();
   await connection.flush();
   expect(connection.isClosed()).toBe(false);
-  expect(told.rounds).toEqual([1]);
+  expect(reported.rounds).toEqual([1]);
   expect(broker.stats().subscriptions).toBe(6); // Those of n2.
 });
 
@@ -558,8 +559,8 @@ test("an adopted connection brings back what we have told to be applied, which i
   cleanups.push(() => transport.close());
   const { clusterName, clusterId, nodeId: id, incarnation } = identityOf("n1");
   await transport.start(identityOf("n1"), new Recorder());
-  const tell = createAppliedPublisher({ link, clusterName, clusterId, member: { id, incarnation }, keys: () => [] });
-  tell({ from: 1, to: 256, digest: "0123456789abcdef" });
+  const notify = createAppliedPublisher({ link, clusterName, clusterId, member: { id, incarnation }, keys: () => [] });
+  notify({ from: 1, to: 256, digest: "0123456789abcdef" });
   await link.flush();
   expect([transport.counters.malformed, logged]).toEqual([0, []]);
 });
@@ -582,10 +583,10 @@ test("an adopted connection does not remember who has used it", async () => {
   const connection = await nonMember();
   async function use(): Promise<WeakRef<Recorder>> {
     const transport = transportOver({ link: adoptNats(connection), codec, boot: "b" });
-    const told = new Recorder();
-    await transport.start(identityOf("n1"), told);
+    const reported = new Recorder();
+    await transport.start(identityOf("n1"), reported);
     await transport.close();
-    return new WeakRef(told);
+    return new WeakRef(reported);
   }
   const used = await use();
   setFlagsFromString("--expose-gc");
@@ -601,14 +602,14 @@ test.each(["close", "drain"] as const)("an adopted connection that the applicati
   const connection = await nonMember();
   const transport = transportOver({ link: adoptNats(connection), codec, boot: "b" });
   cleanups.push(() => transport.close());
-  const told = new Recorder();
-  await transport.start(identityOf("n1"), told);
+  const reported = new Recorder();
+  await transport.start(identityOf("n1"), reported);
   const ended = connection[how]();
   transport.send(heartbeat("n1", 1));
-  await told.until(() => told.count("ended for good") === 1);
+  await reported.until(() => reported.count("ended for good") === 1);
   await ended;
   transport.send(heartbeat("n1", 2));
-  expect(told.events.slice(1)).toEqual([expect.stringMatching(/is closed$/), "ended for good: NATS_CLOSED"]);
+  expect(reported.events.slice(1)).toEqual([expect.stringMatching(/is closed$/), "ended for good: NATS_CLOSED"]);
   expect(transport.counters.droppedDisconnected).toBe(2);
   expect(() => adoptNats(connection)).toThrow(expect.objectContaining({ code: "NATS_UNREACHABLE" }));
 });

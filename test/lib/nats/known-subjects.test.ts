@@ -1,4 +1,4 @@
-/** Subjects that are kept are those that `subjects` gives, and strangers cannot make a node keep many. */
+/** Subjects that are kept are those that `subjects` gives, and non-members cannot make a node keep many. */
 import { expect, test } from "vitest";
 import { KnownSubjects } from "../../../src/lib/nats/known-subjects.ts";
 import { fromAll, fromTo, parseSubject } from "../../../src/lib/nats/subjects.ts";

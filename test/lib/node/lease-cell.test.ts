@@ -10,12 +10,12 @@ class Clocks {
   /** Passes with each look at the shared clock: the thread is preempted there. */
   lagMs = 0;
   /** Or it is for long, at one look alone: the one that comes after so many. */
-  looksBeforeStop = Number.POSITIVE_INFINITY;
+  readsBeforeStop = Number.POSITIVE_INFINITY;
 
   readonly shared = {
     monotonicNs: (): bigint => {
-      this.nowMs += this.looksBeforeStop === 0 ? 20 : this.lagMs;
-      this.looksBeforeStop -= 1;
+      this.nowMs += this.readsBeforeStop === 0 ? 20 : this.lagMs;
+      this.readsBeforeStop -= 1;
       return BigInt(Math.round(this.nowMs * 1e6));
     },
     wallMs: (): number => this.nowMs + this.wallAheadMs,
@@ -73,7 +73,7 @@ describe("the lease word", () => {
     expect(reader.read()).toBeNull();
   });
 
-  test("holds none once the calendar has outrun the clock by more than the margin: the machine slept", () => {
+  test("holds none once the wall clock has outrun the clock by more than the margin: the machine slept", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(0, 300));
     clocks.wallAheadMs += 6;
@@ -83,9 +83,9 @@ describe("the lease word", () => {
   });
 
   test("holds one though its writer was kept from its core for a moment, wherever that was", () => {
-    for (let looks = 0; looks < 12; looks += 1) {
+    for (let checks = 0; checks < 12; checks += 1) {
       const { clocks, reader, lease, write } = fresh();
-      clocks.looksBeforeStop = looks;
+      clocks.readsBeforeStop = checks;
       write(lease(0, 300));
       expect(reader.read()).toMatchObject({ term: 7 });
     }
@@ -101,7 +101,7 @@ describe("the lease word", () => {
     expect(reader.read()).toMatchObject({ endsInMs: 400 });
   });
 
-  test("does not mind a calendar that is set back", () => {
+  test("does not mind a wall clock that is set back", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(0, 300));
     clocks.wallAheadMs -= 3_600_000;

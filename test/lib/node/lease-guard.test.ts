@@ -7,32 +7,32 @@ const CLOCKS = { monotonicNs: () => BigInt(Date.now()) * 1_000_000n, wallMs: () 
 
 class Node {
   readonly buffer: SharedArrayBuffer;
-  readonly #word: LeaseCell;
-  readonly desk: LeaseGuard;
+  readonly #cell: LeaseCell;
+  readonly guard: LeaseGuard;
 
   constructor(readerClocks = CLOCKS) {
     const buffer = newLeaseBuffer();
     this.buffer = buffer;
-    this.#word = new LeaseCell(buffer, CLOCKS);
-    this.desk = new LeaseGuard("n1", new LeaseCell(buffer, readerClocks));
+    this.#cell = new LeaseCell(buffer, CLOCKS);
+    this.guard = new LeaseGuard("n1", new LeaseCell(buffer, readerClocks));
   }
 
   /** Written, as the node's thread does it, without a word to anybody. */
   renew(forMs: number, { term = 3, inMs = 0 } = {}): void {
     const nowMs = Date.now();
     const lease = { fromMs: nowMs + inMs, untilMs: nowMs + forMs, term, marginMs: 6 };
-    this.#word.write(lease, () => Date.now());
+    this.#cell.write(lease, () => Date.now());
   }
 
   /** The same, and tells of it where that is due. */
-  renewAndTell(forMs: number, how: { readonly inMs?: number } = {}): void {
+  renewAndNotify(forMs: number, how: { readonly inMs?: number } = {}): void {
     const nowMs = Date.now();
     const lease = { fromMs: nowMs + (how.inMs ?? 0), untilMs: nowMs + forMs, term: 3, marginMs: 6 };
-    if (this.#word.write(lease, () => Date.now())) this.desk.poll();
+    if (this.#cell.write(lease, () => Date.now())) this.guard.poll();
   }
 
   clear(): void {
-    this.#word.write(null, () => Date.now());
+    this.#cell.write(null, () => Date.now());
   }
 }
 
@@ -71,7 +71,7 @@ describe("lead", () => {
     const node = new Node();
     node.renew(300);
     const { seen, run, finish } = work();
-    const done = node.desk.lead(run);
+    const done = node.guard.lead(run);
     await vi.advanceTimersByTimeAsync(0);
     finish();
     expect(await done).toBe("done");
@@ -82,25 +82,25 @@ describe("lead", () => {
   test("waits for the lease, and begins once, however often it is renewed", async () => {
     const node = new Node();
     const { seen, run } = work();
-    void node.desk.lead(run);
+    void node.guard.lead(run);
     await vi.advanceTimersByTimeAsync(1_000);
     expect(seen).toEqual([]);
     node.renew(300);
-    node.desk.poll();
+    node.guard.poll();
     node.renew(300);
-    node.desk.poll();
+    node.guard.poll();
     await vi.advanceTimersByTimeAsync(0);
     expect(seen).toEqual(["began under 3"]);
   });
 
   test("begins also where the lease had lapsed just when it was to begin, and is renewed late", async () => {
     const node = new Node();
-    node.renewAndTell(294, { inMs: 306 });
+    node.renewAndNotify(294, { inMs: 306 });
     const { seen, run } = work();
-    void node.desk.lead(run);
+    void node.guard.lead(run);
     await vi.advanceTimersByTimeAsync(400);
     expect([seen, vi.getTimerCount()]).toEqual([[], 0]);
-    node.renewAndTell(300);
+    node.renewAndNotify(300);
     await vi.advanceTimersByTimeAsync(0);
     expect(seen).toEqual(["began under 3"]);
   });
@@ -108,12 +108,12 @@ describe("lead", () => {
   test("does not begin where other work, begun just before, has held the thread until the lease was over", async () => {
     const node = new Node();
     const { seen, run } = work();
-    void node.desk.lead(() => void vi.setSystemTime(Date.now() + 400));
-    void node.desk.lead(run);
-    node.renewAndTell(300);
+    void node.guard.lead(() => void vi.setSystemTime(Date.now() + 400));
+    void node.guard.lead(run);
+    node.renewAndNotify(300);
     await vi.advanceTimersByTimeAsync(0);
     expect(seen).toEqual([]);
-    node.renewAndTell(300);
+    node.renewAndNotify(300);
     await vi.advanceTimersByTimeAsync(0);
     expect(seen).toEqual(["began under 3"]);
   });
@@ -124,7 +124,7 @@ describe("lead", () => {
     const version = new BigInt64Array(node.buffer);
     Atomics.add(version, 0, 1n);
     const { seen, run } = work();
-    void node.desk.lead(run);
+    void node.guard.lead(run);
     await vi.advanceTimersByTimeAsync(10);
     expect(seen).toEqual([]);
     Atomics.add(version, 0, 1n);
@@ -136,10 +136,10 @@ describe("lead", () => {
     const node = new Node();
     node.renew(900, { inMs: 306 });
     const { seen, run } = work();
-    void node.desk.lead(run);
+    void node.guard.lead(run);
     await vi.advanceTimersByTimeAsync(305);
     expect(seen).toEqual([]);
-    expect(node.desk.isLeader()).toBe(false);
+    expect(node.guard.isLeader()).toBe(false);
     await vi.advanceTimersByTimeAsync(1);
     expect(seen).toEqual(["began under 3"]);
   });
@@ -148,7 +148,7 @@ describe("lead", () => {
     const node = new Node();
     node.renew(294, { inMs: 306 });
     const { seen, run } = work();
-    void node.desk.lead(run);
+    void node.guard.lead(run);
     await vi.advanceTimersByTimeAsync(100);
     node.renew(294, { inMs: 206 });
     await vi.advanceTimersByTimeAsync(206);
@@ -159,7 +159,7 @@ describe("lead", () => {
     const node = new Node();
     node.renew(300);
     const { seen, run } = work();
-    void node.desk.lead(run);
+    void node.guard.lead(run);
     await vi.advanceTimersByTimeAsync(200);
     node.renew(300);
     await vi.advanceTimersByTimeAsync(299);
@@ -172,10 +172,10 @@ describe("lead", () => {
     const node = new Node();
     node.renew(300);
     const { seen, run } = work();
-    void node.desk.lead(run);
+    void node.guard.lead(run);
     await vi.advanceTimersByTimeAsync(0);
     node.clear();
-    node.desk.poll();
+    node.guard.poll();
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
@@ -183,19 +183,19 @@ describe("lead", () => {
     const node = new Node();
     node.renew(300);
     const { seen, run } = work();
-    void node.desk.lead(run);
+    void node.guard.lead(run);
     await vi.advanceTimersByTimeAsync(0);
     node.renew(300, { term: 4 });
-    node.desk.poll();
+    node.guard.poll();
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
   test("settles as the work does: its error goes through", async () => {
     const node = new Node();
     node.renew(300);
-    await expect(node.desk.lead(() => Promise.reject(new Error("mine")))).rejects.toThrow("mine");
+    await expect(node.guard.lead(() => Promise.reject(new Error("mine")))).rejects.toThrow("mine");
     await expect(
-      node.desk.lead(() => {
+      node.guard.lead(() => {
         throw new Error("at once");
       }),
     ).rejects.toThrow("at once");
@@ -204,30 +204,30 @@ describe("lead", () => {
   test("leaves the thread to others, where short work is done in a loop, or the node has stopped", async () => {
     const node = new Node();
     node.renew(300);
-    expect(await roundsInATurn(() => node.desk.lead(() => undefined))).toBeLessThan(10);
-    node.desk.close();
-    const refused = (): Promise<void> => node.desk.lead(() => undefined).catch(() => undefined);
+    expect(await roundsInATurn(() => node.guard.lead(() => undefined))).toBeLessThan(10);
+    node.guard.close();
+    const refused = (): Promise<void> => node.guard.lead(() => undefined).catch(() => undefined);
     expect(await roundsInATurn(refused)).toBeLessThan(10);
   });
 
   test("ends its waiting by the caller's signal, also where that is aborted before", async () => {
     const node = new Node();
     const caller = new AbortController();
-    const waiting = node.desk.lead(() => undefined, { signal: caller.signal });
+    const waiting = node.guard.lead(() => undefined, { signal: caller.signal });
     caller.abort(new Error("no more"));
     await expect(waiting).rejects.toThrow("no more");
-    await expect(node.desk.lead(() => undefined, { signal: caller.signal })).rejects.toThrow("no more");
+    await expect(node.guard.lead(() => undefined, { signal: caller.signal })).rejects.toThrow("no more");
   });
 
   test("does not begin what other work, begun just before, has called off", async () => {
     const node = new Node();
     const caller = new AbortController();
     const { seen, run } = work();
-    const first = node.desk.lead(() => caller.abort(new Error("no more")), { signal: caller.signal });
-    const second = node.desk.lead(run, { signal: caller.signal });
+    const first = node.guard.lead(() => caller.abort(new Error("no more")), { signal: caller.signal });
+    const second = node.guard.lead(run, { signal: caller.signal });
     const refused = expect(second).rejects.toThrow("no more");
     await vi.advanceTimersByTimeAsync(1);
-    node.renewAndTell(300);
+    node.renewAndNotify(300);
     await vi.advanceTimersByTimeAsync(0);
     expect(seen).toEqual([]);
     await Promise.all([first, refused]);
@@ -235,8 +235,8 @@ describe("lead", () => {
 
   test("is refused when the node stops before it leads", async () => {
     const node = new Node();
-    const waiting = node.desk.lead(() => undefined);
-    node.desk.close();
+    const waiting = node.guard.lead(() => undefined);
+    node.guard.close();
     await expect(waiting).rejects.toMatchObject({ code: "NODE_STOPPED", values: { node: "n1" } });
   });
 
@@ -244,17 +244,17 @@ describe("lead", () => {
     const node = new Node();
     node.renew(10_000);
     const { seen, run } = work();
-    void node.desk.lead(run);
+    void node.guard.lead(run);
     await vi.advanceTimersByTimeAsync(0);
-    node.desk.close();
+    node.guard.close();
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
-    expect(node.desk.isLeader()).toBe(false);
-    await expect(node.desk.lead(() => undefined)).rejects.toMatchObject({ code: "NODE_STOPPED" });
+    expect(node.guard.isLeader()).toBe(false);
+    await expect(node.guard.lead(() => undefined)).rejects.toMatchObject({ code: "NODE_STOPPED" });
   });
 });
 
-describe.each([0, 1, 2, 3, 4, 5])("where the thread loses its core after %i looks at the clock", (looks) => {
-  /** `lead` has been called under such a lease; then the desk looks, and `meanwhile` happens in the middle of that, or behind it. */
+describe.each([0, 1, 2, 3, 4, 5])("where the thread loses its core after %i looks at the clock", (checks) => {
+  /** `lead` has been called under such a lease; then the guard checks, and `meanwhile` happens in the middle of that, or behind it. */
   async function interrupted(inMs: number, meanwhile: (node: Node) => void) {
     let left = Number.POSITIVE_INFINITY;
     const monotonicNs = (): bigint => {
@@ -264,10 +264,10 @@ describe.each([0, 1, 2, 3, 4, 5])("where the thread loses its core after %i look
     const node: Node = new Node({ ...CLOCKS, monotonicNs });
     node.renew(300, { inMs });
     const { seen, run } = work();
-    void node.desk.lead(run);
+    void node.guard.lead(run);
     await vi.advanceTimersByTimeAsync(0);
-    left = looks;
-    node.desk.poll();
+    left = checks;
+    node.guard.poll();
     while (left >= 0) monotonicNs();
     return seen;
   }

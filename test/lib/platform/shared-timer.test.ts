@@ -55,11 +55,11 @@ test("none is lost where one of them throws", () => {
 
 test("those that are put off again and again wake nobody more often than the earliest would", () => {
   const { at, fired, armed } = start();
-  let [probe, pulse] = [at("probe", 150), at("pulse", 125)];
+  let [probe, sample] = [at("probe", 150), at("pulse", 125)];
   for (let heartbeat = 0; heartbeat < 100; heartbeat += 1) {
     vi.advanceTimersByTime(100);
-    pulse.cancel();
-    pulse = at("pulse", 125);
+    sample.cancel();
+    sample = at("pulse", 125);
     probe.cancel();
     probe = at("probe", 150);
   }

@@ -36,7 +36,7 @@ async function node(name: string) {
     requests.push(request.type === "propose" ? { ...request, command: new Uint8Array(request.command) } : request);
     respond({ type: "ok", index: requests.length, result: new TextEncoder().encode(name) });
   };
-  return { link, door: clientListener, requests, serve };
+  return { link, clientListener, requests, serve };
 }
 
 /** All that was said until now, and what that led to, has been heard. */
@@ -73,12 +73,12 @@ describe("an attempt that arrives twice", () => {
     ["alone", command],
     ["in a batch", encodeBatch([codec.encodeRequest({ type: "register" }), command])],
   ])("is not executed once it was refused, though the next attempt is: %s", async (_, bytes) => {
-    const { link, door: clientListener, requests, serve } = await node("n1");
-    const asking = await linkTo("client");
+    const { link, clientListener, requests, serve } = await node("n1");
+    const requesting = await linkTo("client");
     const send = async (reply: string): Promise<void> => {
       await link.flush();
-      asking.publish(PROPOSE, bytes, reply);
-      await settled(asking, link);
+      requesting.publish(PROPOSE, bytes, reply);
+      await settled(requesting, link);
     };
     clientListener.open((_request, respond) => respond(refusal));
     await send("_INBOX.first");
@@ -89,38 +89,38 @@ describe("an attempt that arrives twice", () => {
     expect(requests.at(-1)).toMatchObject({ clientId: 7 });
   });
 
-  test("is not refused once it was taken, though the door was shut between the copies", async () => {
-    const { link, door: clientListener } = await node("n1");
-    const asking = await linkTo("client");
+  test("is not refused once it was taken, though the listener was shut between the copies", async () => {
+    const { link, clientListener } = await node("n1");
+    const requesting = await linkTo("client");
     clientListener.open(() => clientListener.close());
     await link.flush();
-    for (let copy = 0; copy < 2; copy++) asking.publish(PROPOSE, command, "_INBOX.first");
-    await settled(asking, link);
+    for (let copy = 0; copy < 2; copy++) requesting.publish(PROPOSE, command, "_INBOX.first");
+    await settled(requesting, link);
     expect(clientListener.counters).toMatchObject({ requests: 2, late: 0 });
   });
 });
 
-describe("the door", () => {
+describe("the listener", () => {
   test("serves requests while it is open, and NATS says that nobody is there before and afterwards", async () => {
-    const { link, door: clientListener, requests, serve } = await node("n1");
-    const { link: asking, requester } = await client();
-    const ask = (subject: string, request: ClientRequest) =>
+    const { link, clientListener, requests, serve } = await node("n1");
+    const { link: requesting, requester } = await client();
+    const sendRequest = (subject: string, request: ClientRequest) =>
       requester.request(subject, codec.encodeRequest(request), WAIT_MS);
-    expect(await ask(PROPOSE, propose)).toEqual({ kind: "noResponders" });
+    expect(await sendRequest(PROPOSE, propose)).toEqual({ kind: "noResponders" });
     clientListener.open(serve);
-    await settled(link, asking);
-    expect(responseOf(await ask(PROPOSE, propose))).toMatchObject({ type: "ok", index: 1 });
-    expect(responseOf(await ask(READ, read))).toMatchObject({ type: "ok", index: 2 });
+    await settled(link, requesting);
+    expect(responseOf(await sendRequest(PROPOSE, propose))).toMatchObject({ type: "ok", index: 1 });
+    expect(responseOf(await sendRequest(READ, read))).toMatchObject({ type: "ok", index: 2 });
     expect(requests).toEqual([propose, read]);
     clientListener.close();
     await link.flush();
-    expect([await ask(PROPOSE, propose), await ask(READ, read)]).toEqual([
+    expect([await sendRequest(PROPOSE, propose), await sendRequest(READ, read)]).toEqual([
       { kind: "noResponders" },
       { kind: "noResponders" },
     ]);
     clientListener.open(serve);
-    await settled(link, asking);
-    expect(responseOf(await ask(PROPOSE, { type: "register" }))).toMatchObject({ type: "ok", index: 3 });
+    await settled(link, requesting);
+    expect(responseOf(await sendRequest(PROPOSE, { type: "register" }))).toMatchObject({ type: "ok", index: 3 });
   });
 
   test.each([
@@ -129,7 +129,7 @@ describe("the door", () => {
     ["two nodes of one name", "n1", "graft.zy.propose.n1"],
   ])("of %s answers once", async (_, name, subject) => {
     const [older, newer] = [await node("n1"), await node(name)];
-    for (const { link, door: clientListener, serve } of [older, newer]) {
+    for (const { link, clientListener, serve } of [older, newer]) {
       clientListener.open(serve);
       await link.flush();
     }
@@ -148,20 +148,20 @@ describe("the door", () => {
   });
 
   test("answers what it cannot read, what is too large, and what came on the other subject", async () => {
-    const { link, door: clientListener, requests, serve } = await node("n1");
+    const { link, clientListener, requests, serve } = await node("n1");
     clientListener.open(serve);
     await settled(link);
     const { requester } = await client();
     const wide = createClientCodec({ commandBytesMax: 300 * 1024 });
     const large = wide.encodeRequest({ ...propose, command: new Uint8Array(257 * 1024) });
-    const asked: [string, Uint8Array, string][] = [
+    const requested: [string, Uint8Array, string][] = [
       [PROPOSE, new Uint8Array([0xff]), "INVALID_REQUEST"],
       [PROPOSE, new Uint8Array(), "INVALID_REQUEST"],
       [PROPOSE, large, "TOO_LARGE"],
       [PROPOSE, codec.encodeRequest(read), "INVALID_REQUEST"],
       [READ, codec.encodeRequest(propose), "INVALID_REQUEST"],
     ];
-    for (const [subject, bytes, code] of asked) {
+    for (const [subject, bytes, code] of requested) {
       const response = responseOf(await requester.request(subject, bytes, WAIT_MS));
       expect(response).toMatchObject({ type: "error", code, mayHaveExecuted: false });
     }
@@ -169,7 +169,7 @@ describe("the door", () => {
   });
 
   test("takes no request that names nowhere to answer to, or a subject of the cluster's own", async () => {
-    const { link, door: clientListener, requests, serve } = await node("n1");
+    const { link, clientListener, requests, serve } = await node("n1");
     clientListener.open(serve);
     await link.flush();
     const { link: other } = await client();
@@ -181,14 +181,14 @@ describe("the door", () => {
   });
 
   test("tells one who came just as it was shut that nobody leads here", async () => {
-    const { link, door: clientListener, requests, serve } = await node("n1");
-    const { link: asking, requester } = await client();
-    // Answers in the order in which they are asked: the first shuts the door before the second is read.
+    const { link, clientListener, requests, serve } = await node("n1");
+    const { link: requesting, requester } = await client();
+    // Answers in the order in which they are asked: the first shuts the listener before the second is read.
     clientListener.open((request, respond) => {
       serve(request, respond);
       clientListener.close();
     });
-    await settled(link, asking);
+    await settled(link, requesting);
     const bytes = codec.encodeRequest(propose);
     const [first, second] = [requester.request(PROPOSE, bytes, WAIT_MS), requester.request(PROPOSE, bytes, WAIT_MS)];
     expect(responseOf(await first)).toMatchObject({ type: "ok" });
@@ -197,7 +197,7 @@ describe("the door", () => {
   });
 
   test("answers once, however often it is told to", async () => {
-    const { link, door: clientListener } = await node("n1");
+    const { link, clientListener } = await node("n1");
     clientListener.open((_, respond) => {
       for (const index of [1, 2]) respond({ type: "ok", index, result: new Uint8Array() });
     });
@@ -215,14 +215,14 @@ describe("the door", () => {
   });
 
   test("says so where the result cannot be carried", async () => {
-    const { link, door: clientListener } = await node("n1");
+    const { link, clientListener } = await node("n1");
     clientListener.open((_, respond) => respond({ type: "ok", index: 1, result: new Uint8Array(1024 * 1024) }));
     await settled(link);
     const { requester } = await client();
-    const ask = async (subject: string, request: ClientRequest) =>
+    const sendRequest = async (subject: string, request: ClientRequest) =>
       responseOf(await requester.request(subject, codec.encodeRequest(request), WAIT_MS));
-    expect(await ask(PROPOSE, propose)).toMatchObject({ code: "TOO_LARGE", mayHaveExecuted: true });
-    expect(await ask(READ, read)).toMatchObject({ code: "TOO_LARGE", mayHaveExecuted: false });
+    expect(await sendRequest(PROPOSE, propose)).toMatchObject({ code: "TOO_LARGE", mayHaveExecuted: true });
+    expect(await sendRequest(READ, read)).toMatchObject({ code: "TOO_LARGE", mayHaveExecuted: false });
   });
 
   test("says once that the server does not let it answer", async () => {
@@ -241,11 +241,11 @@ describe("the door", () => {
     cleanups.push(() => line.close());
     const link = await linkTo("n1", line.url);
     const clientListener = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
-    const asked = new Promise<Respond>((resolve) => clientListener.open((_, respond) => resolve(respond)));
+    const requested = new Promise<Respond>((resolve) => clientListener.open((_, respond) => resolve(respond)));
     await settled(link);
     const { requester } = await client();
     void requester.request(PROPOSE, codec.encodeRequest(propose), WAIT_MS);
-    const respond = await asked;
+    const respond = await requested;
     const down = new Promise<void>((resolve) => link.watch({ onDown: () => resolve() }));
     line.hold();
     line.cut();
@@ -258,7 +258,7 @@ describe("the door", () => {
 
 describe("a requester", () => {
   test("gives each request its own answer, through one subscription", async () => {
-    const { link, door: clientListener } = await node("n1");
+    const { link, clientListener } = await node("n1");
     clientListener.open((request, respond) => {
       if (request.type === "propose") respond({ type: "ok", index: 1, result: request.command });
     });
@@ -266,14 +266,14 @@ describe("a requester", () => {
     const { link: other, requester } = await client();
     await other.flush();
     const before = broker.stats().subscriptions;
-    const asked = Array.from({ length: 100 }, (_, place) =>
+    const requested = Array.from({ length: 100 }, (_, place) =>
       requester.request(PROPOSE, codec.encodeRequest({ ...propose, command: new Uint8Array([place]) }), WAIT_MS),
     );
-    const results = (await Promise.all(asked)).map((outcome) => {
+    const results = (await Promise.all(requested)).map((outcome) => {
       const response = responseOf(outcome);
       return response.type === "ok" ? response.result[0] : -1;
     });
-    expect(results).toEqual(asked.map((_, place) => place));
+    expect(results).toEqual(requested.map((_, place) => place));
     expect([broker.stats().subscriptions, requester.waiting]).toEqual([before, 0]);
   });
 
@@ -290,12 +290,12 @@ describe("a requester", () => {
     const other = await linkTo("client");
     const requester = createRequester({ link: other, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
     const settled: RequestOutcome[] = [];
-    const asked = requester.request(PROPOSE, new Uint8Array([1]), 100).then((outcome) => settled.push(outcome));
+    const requested = requester.request(PROPOSE, new Uint8Array([1]), 100).then((outcome) => settled.push(outcome));
     clock.advance(99);
     await other.flush();
     expect([settled, requester.waiting]).toEqual([[], 1]);
     clock.advance(2);
-    await asked;
+    await requested;
     await link.flush();
     link.publish(replies[0] ?? "", new Uint8Array([2]));
     await link.flush();
@@ -316,10 +316,10 @@ describe("a requester", () => {
     const other = await linkTo("client", line.url);
     const requester = createRequester({ link: other, clusterName: "zy" });
     await other.flush();
-    const asked = requester.request(PROPOSE, new Uint8Array([1]), WAIT_MS);
+    const requested = requester.request(PROPOSE, new Uint8Array([1]), WAIT_MS);
     line.hold();
     line.cut();
-    expect(await asked).toEqual({ kind: "disconnected", wasSent: true });
+    expect(await requested).toEqual({ kind: "disconnected", wasSent: true });
     expect(await requester.request(PROPOSE, new Uint8Array([1]), WAIT_MS)).toEqual({
       kind: "disconnected",
       wasSent: false,
@@ -335,23 +335,23 @@ describe("a requester", () => {
     );
     await settled(link);
     const { requester } = await client();
-    const asked = requester.request(PROPOSE, new Uint8Array([1]), WAIT_MS);
+    const requested = requester.request(PROPOSE, new Uint8Array([1]), WAIT_MS);
     requester.close();
-    expect(await asked).toEqual({ kind: "closed", wasSent: true });
+    expect(await requested).toEqual({ kind: "closed", wasSent: true });
     expect(await requester.request(PROPOSE, new Uint8Array([1]), WAIT_MS)).toEqual({ kind: "closed", wasSent: false });
   });
 
   test("that is closed wakes who waits for a leader", async () => {
     const { requester } = await client();
-    const told = new Promise<void>((resolve) => requester.onLeader(resolve));
+    const reported = new Promise<void>((resolve) => requester.onLeader(resolve));
     requester.close();
-    await told;
+    await reported;
   });
 
   test("rejects what the server would not take, and lives on", async () => {
     const { requester } = await client();
-    const asked = requester.request(PROPOSE, new Uint8Array(2 * 1024 * 1024), WAIT_MS);
-    await expect(asked).rejects.toMatchObject({ code: "TOO_LARGE" });
+    const requested = requester.request(PROPOSE, new Uint8Array(2 * 1024 * 1024), WAIT_MS);
+    await expect(requested).rejects.toMatchObject({ code: "TOO_LARGE" });
     expect(await requester.request(PROPOSE, new Uint8Array([1]), WAIT_MS)).toEqual({ kind: "noResponders" });
   });
 });

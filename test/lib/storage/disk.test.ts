@@ -37,18 +37,18 @@ afterEach(async () => {
   await rm(scratch, { recursive: true });
 });
 
-async function startWorker(): Promise<{ worker: Worker; said: unknown }> {
+async function startWorker(): Promise<{ worker: Worker; message: unknown }> {
   const worker = new Worker(holderFile, { workerData: folder });
   workers.push(worker);
-  const [said] = await once(worker, "message");
-  return { worker, said };
+  const [message] = await once(worker, "message");
+  return { worker, message };
 }
 
-async function startProcess(options: ForkOptions = {}): Promise<{ child: ChildProcess; said: unknown }> {
+async function startProcess(options: ForkOptions = {}): Promise<{ child: ChildProcess; message: unknown }> {
   const child = fork(holderFile, [folder], options);
   children.push(child);
-  const [said] = await once(child, "message");
-  return { child, said };
+  const [message] = await once(child, "message");
+  return { child, message };
 }
 
 /** A process that shares the disk, and no network, as a container does. */
@@ -110,10 +110,10 @@ describe("on a real disk", () => {
   test("a log goes through many rolls and restarts", async () => {
     const at = { folder, segmentBytes: 1024 };
     let term = 0;
-    for (let life = 0; life < 4; life++) {
+    for (let restart = 0; restart < 4; restart++) {
       const storage = await open(realFileSystem, at);
       expect(storage.recovered).toMatchObject({ hardState: { term }, tornBytes: 0 });
-      if (life === 0) await append(storage, { ...NOTHING, formation });
+      if (restart === 0) await append(storage, { ...NOTHING, formation });
       for (let i = 0; i < 30; i++) await append(storage, vote(++term, "n2"));
       await storage.close();
     }
@@ -210,31 +210,31 @@ describe("a data folder has one holder at a time", () => {
   });
 
   test("against a worker thread, until that is terminated", async () => {
-    const { worker, said } = await startWorker();
-    expect(said).toBe("held");
+    const { worker, message } = await startWorker();
+    expect(message).toBe("held");
     expect(await refusal(open(realFileSystem, { folder }))).toEqual(inUse());
-    expect((await startWorker()).said).toBe("DATA_FOLDER_IN_USE");
+    expect((await startWorker()).message).toBe("DATA_FOLDER_IN_USE");
     await worker.terminate();
     await (await open(realFileSystem, { folder })).close();
   });
 
   test("against another process, until that is killed", async () => {
-    const { child, said } = await startProcess();
-    expect(said).toBe("held");
+    const { child, message } = await startProcess();
+    expect(message).toBe("held");
     expect(await refusal(open(realFileSystem, { folder }))).toEqual(inUse());
     await kill(child);
     const storage = await open(realFileSystem, { folder });
-    expect((await startProcess()).said).toBe("DATA_FOLDER_IN_USE");
+    expect((await startProcess()).message).toBe("DATA_FOLDER_IN_USE");
     await storage.close();
   });
 
   test.skipIf(!hasNetworksApart)("against a container with a network of its own, until that is killed", async () => {
-    const { child, said } = await startProcess(apart);
-    expect(said).toBe("held");
+    const { child, message } = await startProcess(apart);
+    expect(message).toBe("held");
     expect(await refusal(open(realFileSystem, { folder }))).toEqual(inUse());
     await kill(child);
     const storage = await open(realFileSystem, { folder });
-    expect((await startProcess(apart)).said).toBe("DATA_FOLDER_IN_USE");
+    expect((await startProcess(apart)).message).toBe("DATA_FOLDER_IN_USE");
     await storage.close();
     expect(await readdir(folder)).toEqual(["segment-0.log", "segment-1.log"]);
   });

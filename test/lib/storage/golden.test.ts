@@ -1,5 +1,5 @@
 /**
- * The format, byte for byte. Law: a change of what is written shows here first. The fixture holds a whole folder: each file's
+ * The format, byte for byte. Invariant: a change of what is written shows here first. The fixture holds a whole folder: each file's
  * length, and its bytes up to the last that is not zero.
  */
 import { readFileSync } from "node:fs";

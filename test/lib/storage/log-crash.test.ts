@@ -82,13 +82,13 @@ async function run(disk: MemoryFileSystem): Promise<Run> {
     for (const step of SCRIPT) {
       if (step.type === "append") {
         result.states.push(after(result.states.at(-1) ?? empty, step.batch));
-        await appendOnceThereIsRoom(storage, step.batch);
+        await appendOnceThereIsSpace(storage, step.batch);
         result.acknowledged = result.states.length - 1;
         continue;
       }
       result.snapshots.push(step.snapshot);
       if (step.type === "install") result.installed.push(step.snapshot);
-      await onceThereIsRoom(storage, () => takeSnapshot(storage, step.snapshot));
+      await onceThereIsSpace(storage, () => takeSnapshot(storage, step.snapshot));
       result.durableSnapshot = result.snapshots.length;
       if (step.type === "compact") storage.forget(step.base);
     }
@@ -100,7 +100,7 @@ async function run(disk: MemoryFileSystem): Promise<Run> {
 }
 
 /** The disk was full for a moment: nothing else may come of it. */
-async function onceThereIsRoom(storage: Storage, work: () => Promise<void>): Promise<void> {
+async function onceThereIsSpace(storage: Storage, work: () => Promise<void>): Promise<void> {
   try {
     await work();
   } catch (error) {
@@ -112,8 +112,8 @@ async function onceThereIsRoom(storage: Storage, work: () => Promise<void>): Pro
 }
 
 /** As the driver does: what rests on entries waits, a vote does not. */
-const appendOnceThereIsRoom = (storage: Storage, batch: StorageBatch): Promise<void> =>
-  onceThereIsRoom(storage, () => append(storage, batch));
+const appendOnceThereIsSpace = (storage: Storage, batch: StorageBatch): Promise<void> =>
+  onceThereIsSpace(storage, () => append(storage, batch));
 
 function cutAfter(disk: MemoryFileSystem, operations: number): void {
   let left = operations;
@@ -245,7 +245,7 @@ describe("a log with entries, after a crash", () => {
     const operations = await countOperations();
     for (const landed of [0, 7, Number.POSITIVE_INFINITY]) {
       for (let failing = 1; failing <= operations; failing++) {
-        const where = `operation ${failing} found no room, ${landed} bytes landed`;
+        const where = `operation ${failing} found no space, ${landed} bytes landed`;
         const disk = new MemoryFileSystem();
         disk.landedOfFailed = ({ bytes }) => Math.min(bytes, landed);
         const failed = failOnce(disk, failing, "ENOSPC");
@@ -257,7 +257,7 @@ describe("a log with entries, after a crash", () => {
   });
 });
 
-/** A sync is never tried again; nor is the end of a segment that has a successor, for which room was kept. */
+/** A sync is never tried again; nor is the end of a segment that has a successor, for which space was kept. */
 function goesOnAfter({ type, path, bytes }: FileOperation, { acknowledged }: Run): boolean {
   if (acknowledged === 0) return false;
   if (type === "write") return path.includes("snapshot") || bytes > SEAL_BYTES + END_MARK_BYTES;

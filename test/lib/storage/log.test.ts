@@ -39,7 +39,7 @@ async function chainOf(disk: MemoryFileSystem): Promise<string[]> {
 const flip = (disk: MemoryFileSystem, path: string, at: number): void =>
   disk.corrupt(path, at, Buffer.from([disk.contents(path).readUInt8(at) ^ 0x10]));
 
-/** Until the disk has no room for the next segment; the store has seen it. */
+/** Until the disk has no space for the next segment; the store has seen it. */
 async function fillUp(storage: Storage): Promise<void> {
   for (let index = 1; !storage.full && index < 200; index++) {
     await append(storage, write(...commands(1, index, index)));
@@ -155,7 +155,7 @@ describe("what is forgotten", () => {
     expect(await reopen(disk)).toMatchObject({ base: { index: 595, term: 1 }, entries: commands(1, 596, 600) });
   });
 
-  test("takes its room along where one batch needed a segment beyond the usual size", async () => {
+  test("takes its space along where one batch needed a segment beyond the usual size", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     let last = 0;
@@ -284,12 +284,12 @@ describe("damage (SCENARIO 6)", () => {
 });
 
 describe("a disk that is full", () => {
-  const noRoom = (): Error => Object.assign(new Error("ENOSPC: no space left"), { code: "ENOSPC" });
+  const noSpace = (): Error => Object.assign(new Error("ENOSPC: no space left"), { code: "ENOSPC" });
 
   test("while the next segment is made fails nothing: `full` says so, and votes still fit", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 2048, segmentBytesMax: 2048 });
-    disk.failOperation = ({ type }) => (type === "create" ? noRoom() : null);
+    disk.failOperation = ({ type }) => (type === "create" ? noSpace() : null);
     let index = 0;
     while (!storage.full && index < 200) {
       index += 1;
@@ -305,10 +305,10 @@ describe("a disk that is full", () => {
     expect(await reopen(disk)).toMatchObject({ hardState: { term: 7 }, entries: commands(1, 1, index) });
   });
 
-  test("and has room again is found out when asked", async () => {
+  test("and has space again is found out when asked", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
-    disk.failOperation = ({ type }) => (type === "create" ? noRoom() : null);
+    disk.failOperation = ({ type }) => (type === "create" ? noSpace() : null);
     await fillUp(storage);
     storage.recheckSpace();
     await settle();
@@ -335,10 +335,10 @@ describe("a disk that is full", () => {
     }
   });
 
-  test("and fails in another way when asked for room is full no longer: the next write says what it is", async () => {
+  test("and fails in another way when asked for space is full no longer: the next write says what it is", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
-    disk.failOperation = ({ type }) => (type === "create" ? noRoom() : null);
+    disk.failOperation = ({ type }) => (type === "create" ? noSpace() : null);
     await fillUp(storage);
     disk.failOperation = ({ type }) => (type === "sync" ? Object.assign(new Error("EIO"), { code: "EIO" }) : null);
     storage.recheckSpace();
@@ -348,10 +348,10 @@ describe("a disk that is full", () => {
     expect((await refusal(append(storage, vote(9, null)))).code).toBe("STORAGE_FAILED");
   });
 
-  test("leaves room for votes however many commands come", async () => {
+  test("leaves space for votes however many commands come", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 16_384, segmentBytesMax: 16_384 });
-    disk.failOperation = ({ type }) => (type === "create" ? noRoom() : null);
+    disk.failOperation = ({ type }) => (type === "create" ? noSpace() : null);
     let index = 0;
     const fill = async (): Promise<void> => {
       for (; index < 1000; index++) await append(storage, write(...commands(1, index + 1, index + 1)));
@@ -372,7 +372,7 @@ describe("a disk that is full", () => {
   test("leaves nothing of a segment that did not fit", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
-    disk.failOperation = ({ type, path }) => (type === "write" && path.endsWith(".new") ? noRoom() : null);
+    disk.failOperation = ({ type, path }) => (type === "write" && path.endsWith(".new") ? noSpace() : null);
     await fillUp(storage);
     expect(storage.full).toBe(true);
     expect((await disk.list(FOLDER)).filter((name) => name.endsWith(".new"))).toEqual([]);
@@ -382,7 +382,7 @@ describe("a disk that is full", () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096 });
     await append(storage, write(...commands(1, 1, 3)));
-    disk.failOperation = ({ type }) => (type === "write" ? noRoom() : null);
+    disk.failOperation = ({ type }) => (type === "write" ? noSpace() : null);
     expect((await refusal(append(storage, write(...commands(1, 4, 6))))).code).toBe("DISK_FULL");
     expect(storage.full).toBe(true);
     disk.failOperation = null;
@@ -402,7 +402,7 @@ describe("a disk that is full", () => {
     disk.failOperation = ({ type, path, bytes }) => {
       if (refused || type !== "write" || !path.endsWith("segment-1.log") || bytes < 64) return null;
       refused = true;
-      return noRoom();
+      return noSpace();
     };
     // Too large for what is left of the first segment, not for the spare one.
     let index = 0;
@@ -423,7 +423,7 @@ describe("a disk that is full", () => {
     const written: string[] = [];
     disk.failOperation = ({ type, path }) => {
       if (type === "write") written.push(path);
-      return type === "write" || type === "create" ? noRoom() : null;
+      return type === "write" || type === "create" ? noSpace() : null;
     };
     // Too large for what is left of the first segment.
     expect((await refusal(append(storage, write(...commands(2, 25, 50))))).code).toBe("DISK_FULL");
@@ -444,7 +444,7 @@ describe("a disk that is full", () => {
     const storage = await open(disk, { segmentBytes: 4096 });
     await append(storage, write(...commands(1, 1, 3)));
     disk.landedOfFailed = ({ bytes }) => bytes;
-    disk.failOperation = ({ type }) => (type === "write" ? noRoom() : null);
+    disk.failOperation = ({ type }) => (type === "write" ? noSpace() : null);
     expect((await refusal(append(storage, write(...commands(1, 4, 6))))).code).toBe("DISK_FULL");
     disk.failOperation = null;
     disk.onOperation = ({ type, path }) => {

@@ -89,7 +89,7 @@ describe("a folder is refused", () => {
     },
   );
 
-  test("when there is no room to make it, as one that cannot be used: no node goes on that could wait for some", async () => {
+  test("when there is no space to make it, as one that cannot be used: no node goes on that could wait for some", async () => {
     const disk = new MemoryFileSystem();
     disk.failOperation = ({ type }) => (type === "write" ? Object.assign(new Error("full"), { code: "ENOSPC" }) : null);
     const values = { folder: FOLDER, reason: "full" };

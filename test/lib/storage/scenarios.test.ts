@@ -122,8 +122,8 @@ describe("scenario 6: minority corruption", () => {
   });
 });
 
-describe("scenario 21: a segment's former life", () => {
-  /** Rolls until segment 0, whose first life voted for A, is in use again, and stops right after that roll. */
+describe("scenario 21: a segment's previous generation", () => {
+  /** Rolls until segment 0, whose first run voted for A, is in use again, and stops right after that roll. */
   async function reused(disk: MemoryFileSystem): Promise<{ storage: Storage; term: number }> {
     const storage = await open(disk, { segmentBytes: 1024 });
     const rolls: string[] = [];
@@ -140,14 +140,14 @@ describe("scenario 21: a segment's former life", () => {
     return { storage, term };
   }
 
-  test("whole batches of an older life behind the last one are not read when the power is cut", async () => {
+  test("whole batches of an older run behind the last one are not read when the power is cut", async () => {
     for (let seed = 0; seed < 60; seed++) {
       const disk = new MemoryFileSystem();
       const { storage, term } = await reused(disk);
       await append(storage, vote(term + 1, "B"));
       const generations = [...findBatches(disk.contents(SEGMENT_0), 0)].map(({ generation }) => generation);
-      expect(generations.slice(0, 2), "the new life").toEqual([3, 3]);
-      expect(generations.slice(2).length, "the former life stands behind it").toBeGreaterThan(3);
+      expect(generations.slice(0, 2), "the new generation").toEqual([3, 3]);
+      expect(generations.slice(2).length, "the previous generation stands behind it").toBeGreaterThan(3);
       expect(new Set(generations.slice(2))).toEqual(new Set([1]));
       await cutBeforeSync(disk, storage, term + 2, "B");
       disk.crash(seed === 0 ? loseAll : chooser(seed));
@@ -157,7 +157,7 @@ describe("scenario 21: a segment's former life", () => {
     }
   });
 
-  test("a batch of a former life right behind the last one is not read, though the mark between them never landed", async () => {
+  test("a batch of a former run right behind the last one is not read, though the mark between them never landed", async () => {
     let met = 0;
     for (let length = 1; length <= 60; length++) {
       const disk = new MemoryFileSystem();
@@ -233,7 +233,7 @@ describe("scenario 21: a segment's former life", () => {
 });
 
 describe("scenario 21, with entries", () => {
-  test("the entries of a segment's former life are not read behind the last batch of its new one", async () => {
+  test("the entries of a segment's previous generation are not read behind the last batch of its new one", async () => {
     for (let seed = 0; seed < 30; seed++) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk, { segmentBytes: 1024, segmentBytesMax: 1024 });

@@ -65,13 +65,13 @@ describe("a batch", () => {
     expect(batchAt(whole.subarray(0, 70), 64)).toBeNull();
   });
 
-  test("carries its end mark, as far as the segment has room for one", () => {
+  test("carries its end mark, as far as the segment has space for one", () => {
     const length = 32 + RECORDS.length;
-    const room = (size: number): number =>
+    const space = (size: number): number =>
       encodeBatch({ generation: 1, sequence: 1, position: 32, size }, RECORDS).length - length;
-    expect(room(1024)).toBe(END_MARK_BYTES);
-    expect(room(32 + length + 5)).toBe(5);
-    expect(room(32 + length)).toBe(0);
+    expect(space(1024)).toBe(END_MARK_BYTES);
+    expect(space(32 + length + 5)).toBe(5);
+    expect(space(32 + length)).toBe(0);
   });
 });
 

@@ -57,7 +57,7 @@ function holdSnapshot(disk: MemoryFileSystem, step: "create" | "sync"): Held {
 }
 
 describe("a snapshot", () => {
-  test("comes back as it was written, in pieces of any size, after a loss of power", async () => {
+  test("comes back as it was written, in chunks of any size, after a loss of power", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 5)));
@@ -121,7 +121,7 @@ describe("a snapshot", () => {
     await again.close();
   });
 
-  test("for which there is no room is given up, and the one before it stays", async () => {
+  test("for which there is no space is given up, and the one before it stays", async () => {
     for (const failing of ["create", "write", "rename"]) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk);
@@ -159,7 +159,7 @@ describe("a snapshot", () => {
     await storage.close();
   });
 
-  test("that was given up takes no room", async () => {
+  test("that was given up takes no space", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     const sink = await storage.snapshots.begin(at(3), configuration);

@@ -6,14 +6,14 @@ import { configurationOfVoters, type HardState } from "../../../src/lib/core/typ
 import type { Formation, Storage, StorageBatch } from "../../../src/lib/ports/storage.ts";
 import { append, chooser, formation, member, NOTHING, open, vote } from "./support.ts";
 
-interface Said {
+interface Sent {
   readonly formation: Formation | null;
   readonly hardState: HardState;
 }
 
 interface Twin {
   /** The last entry is the newest; the log must hold `said[oldest]` or a later one. */
-  said: Said[];
+  sent: Sent[];
   oldest: number;
 }
 
@@ -53,9 +53,9 @@ function batchOf(step: Step & { type: "append" }, term: number): StorageBatch {
   return { ...NOTHING, formation: formed, hardState: vote(term, step.voted ? "n2" : null).hardState };
 }
 
-function say(twin: Twin, batch: StorageBatch): void {
-  const last = twin.said.at(-1);
-  twin.said.push({
+function send(twin: Twin, batch: StorageBatch): void {
+  const last = twin.sent.at(-1);
+  twin.sent.push({
     formation: batch.formation ?? last?.formation ?? null,
     hardState: batch.hardState ?? last?.hardState ?? { term: 0, votedFor: null },
   });
@@ -65,17 +65,17 @@ function say(twin: Twin, batch: StorageBatch): void {
 async function resume(disk: MemoryFileSystem, twin: Twin): Promise<Storage> {
   const storage = await open(disk);
   const { formation: formed, hardState } = storage.recovered;
-  const possible = twin.said.slice(twin.oldest);
+  const possible = twin.sent.slice(twin.oldest);
   expect(possible).toContainEqual({ formation: formed, hardState });
-  twin.said = [{ formation: formed, hardState }];
+  twin.sent = [{ formation: formed, hardState }];
   twin.oldest = 0;
   return storage;
 }
 
 async function appendToBoth(storage: Storage, twin: Twin, batch: StorageBatch): Promise<void> {
-  say(twin, batch);
+  send(twin, batch);
   await append(storage, batch);
-  twin.oldest = twin.said.length - 1;
+  twin.oldest = twin.sent.length - 1;
 }
 
 async function crashDuringAppend(disk: MemoryFileSystem, storage: Storage, twin: Twin, after: number, term: number) {
@@ -92,7 +92,7 @@ test("after any sequence of appends, restarts, kills and crashes, the log holds 
   await fc.assert(
     fc.asyncProperty(fc.array(stepOf, { maxLength: 60 }), async (steps) => {
       const disk = new MemoryFileSystem();
-      const twin: Twin = { said: [{ formation: null, hardState: { term: 0, votedFor: null } }], oldest: 0 };
+      const twin: Twin = { sent: [{ formation: null, hardState: { term: 0, votedFor: null } }], oldest: 0 };
       let storage = await resume(disk, twin);
       for (const [index, step] of steps.entries()) {
         const term = index + 1;

@@ -130,35 +130,35 @@ describe("a disk that fails", () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, vote(1, "n1"));
-    let asked = 0;
+    let requested = 0;
     disk.failOperation = (operation) => {
-      asked += 1;
+      requested += 1;
       return operation.type === type ? ioError(code) : null;
     };
     const first = await refusal(append(storage, batch));
-    const askedOnce = asked;
+    const requestedOnce = requested;
     disk.failOperation = (operation) => {
-      asked += 1;
+      requested += 1;
       return operation.type === "open" ? ioError("unexpected") : null;
     };
     const second = await refusal(append(storage, vote(3, null)));
     disk.failOperation = null;
-    return { disk, storage, first, second, askedOnce, asked };
+    return { disk, storage, first, second, requestedOnce, requested };
   };
 
   test("at a sync stops the store for good, and is never asked again", async () => {
-    const { first, second, askedOnce, asked } = await failing("sync", "EIO", vote(2, "n2"));
+    const { first, second, requestedOnce, requested } = await failing("sync", "EIO", vote(2, "n2"));
     expect(first).toEqual({ code: "STORAGE_FAILED", values: { reason: "EIO: i/o error" } });
     expect(second).toEqual(first);
-    expect(askedOnce).toBe(2);
-    expect(asked).toBe(askedOnce);
+    expect(requestedOnce).toBe(2);
+    expect(requested).toBe(requestedOnce);
   });
 
   test("at a write stops the store for good", async () => {
-    const { first, second, askedOnce, asked } = await failing("write", "EIO", vote(2, "n2"));
+    const { first, second, requestedOnce, requested } = await failing("write", "EIO", vote(2, "n2"));
     expect(first).toEqual({ code: "STORAGE_FAILED", values: { reason: "EIO: i/o error" } });
     expect(second).toEqual(first);
-    expect(asked).toBe(askedOnce);
+    expect(requested).toBe(requestedOnce);
   });
 
   test("at a sync stops the store for good though it says that the disk is full", async () => {

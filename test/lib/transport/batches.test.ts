@@ -46,10 +46,10 @@ function responseOf(outcome: RequestOutcome): ClientResponse {
 async function clientListener() {
   const link = await linkTo();
   const clientListener = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
-  const asked: { request: ClientRequest; respond: Respond }[] = [];
-  clientListener.open((request, respond) => asked.push({ request, respond }));
+  const requested: { request: ClientRequest; respond: Respond }[] = [];
+  clientListener.open((request, respond) => requested.push({ request, respond }));
   await link.flush();
-  return { link, door: clientListener, asked };
+  return { link, clientListener, requested };
 }
 
 /** Whoever leads, as seen on the wire: messages as they come, answered by the test. */
@@ -65,20 +65,20 @@ async function leader() {
   return { link, messages };
 }
 
-async function asker(clock?: VirtualClock, url?: string) {
+async function newRequester(clock?: VirtualClock, url?: string) {
   const link = await linkTo(url);
   const requester = createRequester({ link: link, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
   // It has asked who listens.
   await link.flush();
   const outcomes: RequestOutcome[] = [];
-  const ask = (bytes: Uint8Array, timeoutMs = WAIT_MS): void => {
+  const sendRequest = (bytes: Uint8Array, timeoutMs = WAIT_MS): void => {
     const place = outcomes.length;
     outcomes.push({ kind: "timedOut" });
     requester.submit(PROPOSE, bytes, timeoutMs, (outcome) => {
       outcomes[place] = outcome.kind === "reply" ? { kind: "reply", bytes: outcome.bytes.slice() } : outcome;
     });
   };
-  return { link, requester, outcomes, ask };
+  return { link, requester, outcomes, sendRequest };
 }
 
 /** All that was sent until now has been read. */
@@ -90,8 +90,8 @@ async function settled(...links: NatsLink[]): Promise<void> {
 describe("the requests of a turn", () => {
   test("leave in one message and in their order, but for the first, which waits for none", async () => {
     const { link, messages } = await leader();
-    const client = await asker();
-    for (const command of [1, 2, 3, 4]) client.ask(proposal(command));
+    const client = await newRequester();
+    for (const command of [1, 2, 3, 4]) client.sendRequest(proposal(command));
     expect(client.requester.waiting).toBe(4);
     await settled(client.link, link);
     expect(messages.map(({ bytes }) => batchFrom(bytes)?.map((each) => [...each]) ?? [...bytes])).toEqual([
@@ -102,8 +102,8 @@ describe("the requests of a turn", () => {
 
   test("leave in several messages where one would be too large", async () => {
     const { link, messages } = await leader();
-    const client = await asker();
-    for (let count = 0; count <= 100; count += 1) client.ask(proposal(...new Array<number>(2000).fill(count)));
+    const client = await newRequester();
+    for (let count = 0; count <= 100; count += 1) client.sendRequest(proposal(...new Array<number>(2000).fill(count)));
     await settled(client.link, link);
     const batches = messages.slice(1).map(({ bytes }) => batchFrom(bytes)?.length ?? 1);
     expect(batches.reduce((sum, count) => sum + count)).toBe(100);
@@ -112,14 +112,14 @@ describe("the requests of a turn", () => {
   });
 
   test("are each given their own answer, as they come, whichever comes first", async () => {
-    const { link, asked } = await clientListener();
-    const client = await asker();
-    for (const command of [0, 1, 2, 3]) client.ask(proposal(command));
+    const { link, requested } = await clientListener();
+    const client = await newRequester();
+    for (const command of [0, 1, 2, 3]) client.sendRequest(proposal(command));
     await settled(client.link, link);
-    for (const place of [3, 1]) asked[place]?.respond(done(10 + place, new Uint8Array([place])));
+    for (const place of [3, 1]) requested[place]?.respond(done(10 + place, new Uint8Array([place])));
     await settled(link, client.link);
     expect(client.requester.waiting).toBe(2);
-    for (const place of [2, 0]) asked[place]?.respond(done(10 + place, new Uint8Array([place])));
+    for (const place of [2, 0]) requested[place]?.respond(done(10 + place, new Uint8Array([place])));
     await settled(link, client.link);
     const places = [0, 1, 2, 3];
     expect(client.outcomes.map(responseOf)).toEqual(places.map((place) => done(10 + place, new Uint8Array([place]))));
@@ -127,12 +127,12 @@ describe("the requests of a turn", () => {
   });
 
   test("are all told where nobody leads, or where one answer is given to the whole message", async () => {
-    const client = await asker();
-    for (const command of [1, 2, 3]) client.ask(proposal(command));
+    const client = await newRequester();
+    for (const command of [1, 2, 3]) client.sendRequest(proposal(command));
     await settled(client.link);
     expect(client.outcomes).toEqual(new Array(3).fill({ kind: "noResponders" }));
     const { link, messages } = await leader();
-    for (const command of [1, 2, 3]) client.ask(proposal(command));
+    for (const command of [1, 2, 3]) client.sendRequest(proposal(command));
     await settled(client.link, link);
     const refusal = {
       type: "error",
@@ -148,8 +148,8 @@ describe("the requests of a turn", () => {
   test("run out of time each at its own deadline; an answer that comes later is dropped", async () => {
     const { link, messages } = await leader();
     const clock = new VirtualClock();
-    const client = await asker(clock);
-    for (const timeoutMs of [300, 100, 200]) client.ask(proposal(1), timeoutMs);
+    const client = await newRequester(clock);
+    for (const timeoutMs of [300, 100, 200]) client.sendRequest(proposal(1), timeoutMs);
     clock.advance(0);
     await settled(client.link, link);
     const waiting: number[] = [];
@@ -167,9 +167,9 @@ describe("the requests of a turn", () => {
   test("run out of time also where they were asked for while another's was being looked at", async () => {
     await leader();
     const clock = new VirtualClock();
-    const client = await asker(clock);
-    client.ask(proposal(1), 100);
-    clock.at(clock.nowMs() + 100, () => client.ask(proposal(2), 200));
+    const client = await newRequester(clock);
+    client.sendRequest(proposal(1), 100);
+    clock.at(clock.nowMs() + 100, () => client.sendRequest(proposal(2), 200));
     clock.advance(100);
     expect(client.requester.waiting).toBe(1);
     clock.advance(200);
@@ -178,8 +178,8 @@ describe("the requests of a turn", () => {
 
   test("leave no timer behind once all are answered, which would keep their process alive", async () => {
     const clock = new VirtualClock();
-    const client = await asker(clock);
-    for (const command of [1, 2, 3]) client.ask(proposal(command));
+    const client = await newRequester(clock);
+    for (const command of [1, 2, 3]) client.sendRequest(proposal(command));
     clock.advance(0);
     expect(clock.waiting).toBe(1);
     await settled(client.link);
@@ -191,10 +191,10 @@ describe("the requests of a turn", () => {
     const line = await WeakLine.start(broker.port);
     cleanups.push(() => line.close());
     const clock = new VirtualClock();
-    const client = await asker(clock, line.url);
-    client.ask(proposal(1));
+    const client = await newRequester(clock, line.url);
+    client.sendRequest(proposal(1));
     await settled(client.link, link);
-    client.ask(proposal(2));
+    client.sendRequest(proposal(2));
     const down = new Promise<void>((resolve) => client.link.watch({ onDown: () => resolve() }));
     line.hold();
     line.cut();
@@ -212,58 +212,58 @@ describe("a new leader", () => {
   test("says so right behind its subscriptions: what is sent then is heard", async () => {
     const link = await linkTo();
     const other = await linkTo();
-    const told: string[] = [];
-    const heard = new Promise<void>((resolve) => {
+    const reported: string[] = [];
+    const received = new Promise<void>((resolve) => {
       other.subscribe(
         "graft.zy.events.*",
         ({ subject, bytes }) => {
-          told.push(subject, new TextDecoder().decode(bytes));
+          reported.push(subject, new TextDecoder().decode(bytes));
           resolve();
         },
         () => {},
       );
     });
     await other.flush();
-    const { link: asking, requester, outcomes, ask } = await asker();
+    const { link: requesting, requester, outcomes, sendRequest } = await newRequester();
     createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" }).open((_, respond) => respond(done(7)));
-    await heard;
-    await asking.flush();
-    ask(proposal(1));
-    await settled(asking, link);
+    await received;
+    await requesting.flush();
+    sendRequest(proposal(1));
+    await settled(requesting, link);
     expect(requester.waiting).toBe(0);
-    expect(told).toEqual(["graft.zy.events.n1", '{"type":"listens","node":"n1"}']);
+    expect(reported).toEqual(["graft.zy.events.n1", '{"type":"listens","node":"n1"}']);
     expect(outcomes.map(responseOf)).toEqual([done(7)]);
   });
 
   test("settles what an earlier one has not answered, and wakes those who wait for one, once", async () => {
     const { link } = await leader();
-    const client = await asker();
+    const client = await newRequester();
     await client.link.flush();
-    client.ask(proposal(1));
-    client.ask(proposal(2));
-    let told = 0;
+    client.sendRequest(proposal(1));
+    client.sendRequest(proposal(2));
+    let reported = 0;
     client.requester.onLeader(() => {
-      told += 1;
+      reported += 1;
     });
     client.requester.onLeader(() => {
-      told += 100;
+      reported += 100;
     })();
     await settled(client.link, link);
-    const say = async (text: string): Promise<void> => {
+    const send = async (text: string): Promise<void> => {
       link.publish("graft.zy.events.n2", new TextEncoder().encode(text));
       await settled(link, client.link);
     };
-    for (const text of ["", "{", "null", '{"type":"stops"}']) await say(text);
-    expect([client.requester.waiting, told]).toEqual([2, 0]);
-    for (let count = 0; count < 2; count += 1) await say('{"type":"listens","node":"n2"}');
-    expect([client.requester.waiting, told, client.requester.leaderAnnouncements]).toEqual([0, 1, 2]);
+    for (const text of ["", "{", "null", '{"type":"stops"}']) await send(text);
+    expect([client.requester.waiting, reported]).toEqual([2, 0]);
+    for (let count = 0; count < 2; count += 1) await send('{"type":"listens","node":"n2"}');
+    expect([client.requester.waiting, reported, client.requester.leaderAnnouncements]).toEqual([0, 1, 2]);
     expect(client.outcomes).toEqual([{ kind: "leaderChanged" }, { kind: "leaderChanged" }]);
   });
 });
 
-describe("a batch at the door", () => {
+describe("a batch at the listener", () => {
   test("is served request by request: those that cannot be read, or belong elsewhere, are refused alone", async () => {
-    const { link, door: opened, asked } = await clientListener();
+    const { link, clientListener: opened, requested } = await clientListener();
     const read = codec.encodeRequest({ type: "read", consistency: "stale", query: new Uint8Array() });
     const other = await linkTo();
     const answers: [number, ClientResponse][] = [];
@@ -277,8 +277,8 @@ describe("a batch at the door", () => {
     );
     other.publish(PROPOSE, encodeBatch([proposal(1), new Uint8Array([0xff]), read, proposal(2)]), "_INBOX.batch");
     await settled(other, link);
-    expect(asked.map(({ request }) => request.type)).toEqual(["propose", "propose"]);
-    for (const [place, { respond }] of asked.entries()) respond(done(place + 1));
+    expect(requested.map(({ request }) => request.type)).toEqual(["propose", "propose"]);
+    for (const [place, { respond }] of requested.entries()) respond(done(place + 1));
     await settled(link, other);
     const shown = answers.map(([position, response]) => [
       position,
@@ -294,27 +294,27 @@ describe("a batch at the door", () => {
   });
 
   test("is answered in as many messages as its results take", async () => {
-    const { link, asked } = await clientListener();
-    const client = await asker();
-    for (let count = 0; count < 4; count += 1) client.ask(proposal(count));
+    const { link, requested } = await clientListener();
+    const client = await newRequester();
+    for (let count = 0; count < 4; count += 1) client.sendRequest(proposal(count));
     await settled(client.link, link);
     const large = new Uint8Array(700 * 1024).fill(1);
-    for (const { respond } of asked) respond(done(1, large));
+    for (const { respond } of requested) respond(done(1, large));
     await settled(link, client.link);
     const responses = client.outcomes.map(responseOf);
     const sizes = responses.map((response) => (response.type === "ok" ? response.result.length : response.code));
     expect(sizes).toEqual(new Array(4).fill(large.length));
   });
 
-  test("that comes to a door just shut is told for each that nobody leads here", async () => {
-    const { link, door: opened } = await clientListener();
+  test("that comes to a listener just shut is told for each that nobody leads here", async () => {
+    const { link, clientListener: opened } = await clientListener();
     opened.open((_, respond) => {
       respond(done(1));
       opened.close();
     });
     await link.flush();
-    const client = await asker();
-    for (const command of [1, 2, 3]) client.ask(proposal(command));
+    const client = await newRequester();
+    for (const command of [1, 2, 3]) client.sendRequest(proposal(command));
     await settled(client.link, link);
     await settled(link, client.link);
     expect(responseOf(client.outcomes[0] ?? { kind: "timedOut" })).toEqual(done(1));

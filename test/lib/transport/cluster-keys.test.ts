@@ -58,18 +58,20 @@ describe("the file of a cluster's keys", () => {
 
   test("is taken over within a second of a change, and once", () => {
     const clock = new VirtualClock();
-    const told: string[] = [];
+    const reported: string[] = [];
     const file = put("changing", A);
-    const keys = openClusterKeys(file, clock, (message, values) => told.push(`${message} ${JSON.stringify(values)}`));
+    const keys = openClusterKeys(file, clock, (message, values) =>
+      reported.push(`${message} ${JSON.stringify(values)}`),
+    );
     put("changing", `${A}\n${B}\n`);
     expect(hex(keys())).toEqual([A]);
     clock.advance(1000);
     expect(hex(keys())).toEqual([A, B.toLowerCase()]);
     clock.advance(5000);
     keys();
-    expect(told).toHaveLength(1);
-    expect(told[0]).toContain('"keys":2');
-    expect(told[0]).not.toContain(A);
+    expect(reported).toHaveLength(1);
+    expect(reported[0]).toContain('"keys":2');
+    expect(reported[0]).not.toContain(A);
   });
 
   test.each([
@@ -77,12 +79,12 @@ describe("the file of a cluster's keys", () => {
     ["goes away", (name: string) => rmSync(join(folder, name))],
   ])("that %s changes nothing but is complained of", (_, spoil) => {
     const clock = new VirtualClock();
-    const told: string[] = [];
-    const keys = openClusterKeys(put("spoilt", A), clock, (message) => told.push(message));
+    const reported: string[] = [];
+    const keys = openClusterKeys(put("spoilt", A), clock, (message) => reported.push(message));
     spoil("spoilt");
     clock.advance(1000);
     expect(hex(keys())).toEqual([A]);
-    expect(told).toEqual(["the cluster's keys could not be reloaded, so the previous keys stay in use"]);
+    expect(reported).toEqual(["the cluster's keys could not be reloaded, so the previous keys stay in use"]);
     put("spoilt", C);
     clock.advance(1000);
     expect(hex(keys())).toEqual([C]);

@@ -33,7 +33,7 @@ describe("one frame of a foreign boot", () => {
     expect([twin.named, twin.found]).toEqual([["other"], 0]);
   });
 
-  test("is no proof, however often and however late it comes: a clogged network gives back what our former life has said", () => {
+  test("is no proof, however often and however late it comes: a clogged network gives back what our former run has said", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     for (let ms = 0; ms < 5_000; ms += 1) {
@@ -57,8 +57,8 @@ describe("one frame of a foreign boot", () => {
 test("presences in answer are 50 ms apart or more, however many frames come", () => {
   const clock = new VirtualClock();
   const twin = new Twin(clock);
-  for (let life = 0; life < 500; life += 1) {
-    twin.watch.handleForeignBoot(`life-${life}`, false);
+  for (let boots = 0; boots < 500; boots += 1) {
+    twin.watch.handleForeignBoot(`run-${boots}`, false);
     clock.advance(1);
   }
   const gaps = twin.presencesMs.slice(1).map((atMs, index) => atMs - (twin.presencesMs[index] ?? 0));
@@ -66,7 +66,7 @@ test("presences in answer are 50 ms apart or more, however many frames come", ()
   expect(Math.min(...gaps)).toBeGreaterThanOrEqual(PRESENCE_GAP_MS);
 });
 
-test("a boot is told once to be a double", () => {
+test("a boot is told once to be a duplicate", () => {
   const clock = new VirtualClock();
   const twin = new Twin(clock);
   for (let count = 0; count < 10; count += 1) {
@@ -98,7 +98,7 @@ test("silence is waited for: it comes when the farewell is out, at once where th
   expect(clock.waiting).toBe(0);
 });
 
-test("two doubles both find out, whatever the delays and whoever speaks first, and then fall silent", () => {
+test("two duplicate nodes both find out, whatever the delays and whoever speaks first, and then fall silent", () => {
   const delay = fc.integer({ min: 0, max: 30 });
   fc.assert(
     fc.property(

@@ -21,7 +21,7 @@ class ScriptedLink implements NatsLink {
 
   publish(subject: string, _bytes: Uint8Array, reply = ""): boolean {
     this.published.push(subject);
-    if (this.deserted.has(subject)) this.tell(`${reply.split(".").slice(0, -1).join(".")}.*`, NOTHING, reply, true);
+    if (this.deserted.has(subject)) this.emit(`${reply.split(".").slice(0, -1).join(".")}.*`, NOTHING, reply, true);
     return true;
   }
 
@@ -30,7 +30,7 @@ class ScriptedLink implements NatsLink {
     return { drain: () => {} };
   }
 
-  tell(subscription: string, bytes: Uint8Array, subject = subscription, isNoResponders = false): void {
+  emit(subscription: string, bytes: Uint8Array, subject = subscription, isNoResponders = false): void {
     this.#handlers.get(subscription)?.({ subject, bytes, reply: "", isNoResponders });
   }
 
@@ -81,7 +81,7 @@ describe("a source that is left out", () => {
     const link = new ScriptedLink();
     const { detector, ended } = detectorOver(link, "n1", { ...ALL_HINTS, connectionEnds: false });
     const event = { server: { id: "S" }, client: { id: 7 } };
-    link.tell("graft.disconnect", new TextEncoder().encode(JSON.stringify(event)));
+    link.emit("graft.disconnect", new TextEncoder().encode(JSON.stringify(event)));
     expect([ended, detector.report.connectionsEnded]).toEqual([[], 0]);
   });
 });
@@ -131,16 +131,16 @@ describe("that nobody listens where the leader would", () => {
     const link = new ScriptedLink();
     link.deserted.add(ALIVE);
     const { detector, clock, gone } = detectorOver(link);
-    const hear = async (): Promise<void> => {
+    const handle = async (): Promise<void> => {
       detector.handleHeartbeat("n2");
       await turn();
     };
-    await hear();
-    await hear();
+    await handle();
+    await handle();
     expect(detector.report.noResponders).toBe("broken");
     link.deserted.clear();
     clock.advance(1001);
-    await hear();
+    await handle();
     expect(detector.report.noResponders).toBe("proven");
     link.deserted.add(ALIVE);
     detector.probe("n2");
@@ -169,7 +169,7 @@ describe("that nobody listens where the leader would", () => {
     detector.probe("n2");
     expect(gone).toEqual([]);
     detector.handleHeartbeat("n2");
-    link.tell("_INBOX.test.*", NOTHING, "_INBOX.test.0-n2", true);
+    link.emit("_INBOX.test.*", NOTHING, "_INBOX.test.0-n2", true);
     expect([gone, detector.report.noResponders]).toEqual([[], "unproven"]);
   });
 });
@@ -181,7 +181,7 @@ describe("that a connection has ended", () => {
   test("is passed on by the names that INFO gave it", () => {
     const link = new ScriptedLink();
     const { detector, ended } = detectorOver(link);
-    link.tell("graft.disconnect", event("NSERVER", 17));
+    link.emit("graft.disconnect", event("NSERVER", 17));
     expect([ended, detector.report.connectionsEnded]).toEqual([["NSERVER/17"], 1]);
   });
 
@@ -196,7 +196,7 @@ describe("that a connection has ended", () => {
   ])("is not what %s says", (_, bytes) => {
     const link = new ScriptedLink();
     const { ended } = detectorOver(link);
-    link.tell("graft.disconnect", bytes);
+    link.emit("graft.disconnect", bytes);
     expect(ended).toEqual([]);
   });
 });

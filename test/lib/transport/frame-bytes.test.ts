@@ -48,7 +48,7 @@ test.each([
   ["a batch of middling commands", batch(commands(3_000, 1_000))],
   ["the largest configuration", batch([{ type: "configuration", ...AT_THE_END, configuration: JOINT }])],
   [
-    "a piece of a snapshot with the largest configuration",
+    "a chunk of a snapshot with the largest configuration",
     {
       type: "installSnapshot",
       last: AT_THE_END,

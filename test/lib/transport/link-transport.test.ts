@@ -92,63 +92,63 @@ function scripted() {
     log: (message) => logged.push(message),
     frameBytesMax: 1000,
   });
-  const told = new Recorder();
-  return { link, clock, transport, told, logged, started: transport.start(identityOf("n1"), told) };
+  const reported = new Recorder();
+  return { link, clock, transport, reported, logged, started: transport.start(identityOf("n1"), reported) };
 }
 
 describe("the node is said to be connected", () => {
   test("only when the server has read its subscriptions; until then nothing is sent", async () => {
-    const { link, transport, told, started } = scripted();
+    const { link, transport, reported, started } = scripted();
     transport.send(heartbeat("n1", 1));
-    expect([told.events, link.published, transport.counters.droppedDisconnected]).toEqual([[], [], 1]);
+    expect([reported.events, link.published, transport.counters.droppedDisconnected]).toEqual([[], [], 1]);
     await link.answer(0);
     await started;
     transport.send(heartbeat("n1", 2));
-    expect(told.events).toEqual(["connected"]);
+    expect(reported.events).toEqual(["connected"]);
     expect(link.published).toEqual(["graft.zy.from.n1.all", "graft.zy.from.n1.all"]);
   });
 
   test("after a reconnect likewise, with a presence first", async () => {
-    const { link, transport, told } = scripted();
+    const { link, transport, reported } = scripted();
     await link.answer(0);
     link.fall();
     link.rise();
     transport.send(heartbeat("n1", 1));
-    expect([told.events, link.published.length]).toEqual([["connected", "disconnected: gone"], 1]);
+    expect([reported.events, link.published.length]).toEqual([["connected", "disconnected: gone"], 1]);
     await link.answer(1);
-    expect([told.events.at(-1), link.published.length]).toEqual(["connected", 2]);
+    expect([reported.events.at(-1), link.published.length]).toEqual(["connected", 2]);
     expect(transport.counters).toMatchObject({ reconnects: 1, droppedDisconnected: 1, framesSent: 2 });
   });
 
   test("not by the answer to a flush of an earlier connection", async () => {
-    const { link, told } = scripted();
+    const { link, reported } = scripted();
     link.fall();
     link.rise();
     await link.answer(0);
-    expect(told.events).toEqual([]);
+    expect(reported.events).toEqual([]);
     await link.answer(1);
-    expect(told.events).toEqual(["connected"]);
+    expect(reported.events).toEqual(["connected"]);
   });
 
   test("not where the connection drops before the server has read the subscriptions", async () => {
-    const { link, told, started } = scripted();
+    const { link, reported, started } = scripted();
     link.fall();
     link.flushes[0]?.reject(new Error("disconnect"));
     await new Promise((resolve) => setImmediate(resolve));
-    expect(told.events).toEqual([]);
+    expect(reported.events).toEqual([]);
     link.rise();
     await link.answer(1);
     await started;
-    expect(told.events).toEqual(["connected"]);
+    expect(reported.events).toEqual(["connected"]);
   });
 });
 
 test("a subscription refused later counts as a lost connection, and is logged", async () => {
-  const { link, transport, told, logged } = scripted();
+  const { link, transport, reported, logged } = scripted();
   await link.answer(0);
   link.refusals.get("graft.zy.from.*.to.n1")?.("Permissions Violation");
   transport.send(heartbeat("n1", 1));
-  expect(told.events).toEqual(["connected", "disconnected: Permissions Violation"]);
+  expect(reported.events).toEqual(["connected", "disconnected: Permissions Violation"]);
   expect([logged, transport.counters.droppedDisconnected]).toEqual([["NATS refused a subscription"], 1]);
 });
 
@@ -156,22 +156,22 @@ describe("what an operator has corrected on the server", () => {
   const REFUSED = "graft.zy.from.*.to.n1";
 
   test("brings a node back whose subscription was refused, by itself; each refusal is logged once", async () => {
-    const { link, clock, told, logged } = scripted();
+    const { link, clock, reported, logged } = scripted();
     await link.answer(0);
     link.refusals.get(REFUSED)?.("Permissions Violation");
     link.refusals.delete(REFUSED);
     clock.advance(RETRY_WAIT_MS);
     link.refusals.get(REFUSED)?.("Permissions Violation");
     await link.answer(1);
-    expect(told.events).toEqual(["connected", "disconnected: Permissions Violation"]);
+    expect(reported.events).toEqual(["connected", "disconnected: Permissions Violation"]);
     clock.advance(RETRY_WAIT_MS);
     await link.answer(2);
-    expect(told.events.at(-1)).toBe("connected");
+    expect(reported.events.at(-1)).toBe("connected");
     expect(logged).toEqual(["NATS refused a subscription"]);
   });
 
   test("holds from the next connection on, if that comes first", async () => {
-    const { link, clock, told } = scripted();
+    const { link, clock, reported } = scripted();
     await link.answer(0);
     link.refusals.get(REFUSED)?.("Permissions Violation");
     link.refusals.delete(REFUSED);
@@ -179,11 +179,11 @@ describe("what an operator has corrected on the server", () => {
     link.rise();
     expect(link.refusals.has(REFUSED)).toBe(true);
     await link.answer(1);
-    expect([told.events.at(-1), told.count("connected"), clock.waiting]).toEqual(["connected", 2, 0]);
+    expect([reported.events.at(-1), reported.count("connected"), clock.waiting]).toEqual(["connected", 2, 0]);
   });
 
   test("is asked for by a new connection where the server took too little", async () => {
-    const { link, clock, told, logged } = scripted();
+    const { link, clock, reported, logged } = scripted();
     await link.answer(0);
     link.payloadBytesMax = 999;
     link.fall();
@@ -199,11 +199,11 @@ describe("what an operator has corrected on the server", () => {
     link.fall();
     link.rise();
     await link.answer(3);
-    expect([told.count("connected"), link.renewals, logged.length, clock.waiting]).toEqual([2, 2, 1, 0]);
+    expect([reported.count("connected"), link.renewals, logged.length, clock.waiting]).toEqual([2, 2, 1, 0]);
   });
 
   test("is not asked for where the application is about to end the connection; and that ends nobody else", async () => {
-    const { link, clock, told } = scripted();
+    const { link, clock, reported } = scripted();
     await link.answer(0);
     link.refusals.get(REFUSED)?.("Permissions Violation");
     link.subscribe = () => {
@@ -215,7 +215,7 @@ describe("what an operator has corrected on the server", () => {
     clock.advance(RETRY_WAIT_MS);
     await new Promise((resolve) => setImmediate(resolve));
     expect(unhandled).not.toHaveBeenCalled();
-    expect(told.events.at(-1)).toBe("disconnected: Permissions Violation");
+    expect(reported.events.at(-1)).toBe("disconnected: Permissions Violation");
   });
 
   test("is not asked for after the close", async () => {
@@ -233,51 +233,51 @@ const refuse = (link: ScriptedLink, subject: string): void => {
 
 describe("a node that may not speak", () => {
   test("does not start, and is never told that it is connected", async () => {
-    const { link, told, started } = scripted();
+    const { link, reported, started } = scripted();
     const failed = expect(started).rejects.toMatchObject({ code: "NATS_REFUSED" });
     link.taken = async () => refuse(link, "graft.zy.from.n1.all");
     await link.answer(0);
     await failed;
-    expect([told.events, link.published]).toEqual([[], ["graft.zy.from.n1.all"]]);
+    expect([reported.events, link.published]).toEqual([[], ["graft.zy.from.n1.all"]]);
   });
 
   test("is as good as disconnected until it may; what others may not publish is not its concern", async () => {
-    const { link, clock, told } = scripted();
+    const { link, clock, reported } = scripted();
     await link.answer(0);
     refuse(link, "graft.disconnect");
     refuse(link, "graft.zy.from.n10.all");
-    expect(told.events).toEqual(["connected"]);
+    expect(reported.events).toEqual(["connected"]);
     refuse(link, "graft.zy.from.n1.to.n2");
-    expect(told.events).toEqual(["connected", "disconnected: Permissions Violation"]);
+    expect(reported.events).toEqual(["connected", "disconnected: Permissions Violation"]);
     clock.advance(RETRY_WAIT_MS);
     await link.answer(1);
-    expect(told.events.at(-1)).toBe("connected");
+    expect(reported.events.at(-1)).toBe("connected");
   });
 });
 
 test("a node that may not detect failures works without, and says so once", async () => {
-  const { link, transport, told, logged } = scripted();
+  const { link, transport, reported, logged } = scripted();
   await link.answer(0);
   for (const subject of ["graft-alive.zy.n1", "graft.disconnect", "graft.disconnect"])
     link.refusals.get(subject)?.("Permissions Violation");
   transport.send(heartbeat("n1", 1));
-  expect([told.events, transport.counters.framesSent]).toEqual([["connected"], 2]);
+  expect([reported.events, transport.counters.framesSent]).toEqual([["connected"], 2]);
   expect(logged).toEqual(new Array(2).fill("NATS does not let this node detect failures"));
 });
 
 test("a flush answered after the close tells nobody anything", async () => {
-  const { link, transport, told, started } = scripted();
+  const { link, transport, reported, started } = scripted();
   const failed = expect(started).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
   await transport.close();
   await link.answer(0);
   link.fall();
   link.rise();
   await failed;
-  expect([told.events, link.isClosed, link.flushes.length]).toEqual([[], true, 1]);
+  expect([reported.events, link.isClosed, link.flushes.length]).toEqual([[], true, 1]);
 });
 
 test("a server that takes less than a node sends is as good as none, also one that it comes back to", async () => {
-  const { link, transport, told, logged } = scripted();
+  const { link, transport, reported, logged } = scripted();
   link.payloadBytesMax = 1000;
   await link.answer(0);
   link.fall();
@@ -285,13 +285,13 @@ test("a server that takes less than a node sends is as good as none, also one th
   link.rise();
   await link.answer(1);
   transport.send(heartbeat("n1", 1));
-  expect([told.events, transport.counters.droppedDisconnected]).toEqual([["connected", "disconnected: gone"], 1]);
+  expect([reported.events, transport.counters.droppedDisconnected]).toEqual([["connected", "disconnected: gone"], 1]);
   expect(logged).toEqual([expect.stringMatching(/999 bytes.* 1000$/)]);
   link.fall();
   link.payloadBytesMax = 1001;
   link.rise();
   await link.answer(2);
-  expect(told.events.at(-1)).toBe("connected");
+  expect(reported.events.at(-1)).toBe("connected");
 });
 
 test("it is started once, and before it sends", () => {

@@ -16,7 +16,7 @@ class GuardedLink extends MemoryLink {
   /** How the subjects begin. */
   refused = "";
   readonly #nats: MemoryNats;
-  readonly #told: LinkWatcher[] = [];
+  readonly #reported: LinkWatcher[] = [];
 
   constructor(nats: MemoryNats) {
     super(nats);
@@ -25,20 +25,20 @@ class GuardedLink extends MemoryLink {
 
   override watch(watcher: LinkWatcher): void {
     super.watch(watcher);
-    this.#told.push(watcher);
+    this.#reported.push(watcher);
   }
 
   override publish(subject: string, bytes: Uint8Array, reply?: string): boolean {
     if (!this.#refuses(subject)) return super.publish(subject, bytes, reply);
     this.#nats.later(() => {
-      for (const { onPublicationRefused } of this.#told) onPublicationRefused?.(subject, "Permissions Violation");
+      for (const { onPublicationRefused } of this.#reported) onPublicationRefused?.(subject, "Permissions Violation");
     });
     return true;
   }
 
-  override subscribe(...asked: Parameters<MemoryLink["subscribe"]>) {
-    const [subject, , onRefused] = asked;
-    if (!this.#refuses(subject)) return super.subscribe(...asked);
+  override subscribe(...requested: Parameters<MemoryLink["subscribe"]>) {
+    const [subject, , onRefused] = requested;
+    if (!this.#refuses(subject)) return super.subscribe(...requested);
     this.#nats.later(() => onRefused("Permissions Violation"));
     return { drain: () => undefined };
   }
@@ -57,20 +57,20 @@ test.each<[string, string, RequestOutcome]>([
   const link = new GuardedLink(new MemoryNats(clock));
   link.refused = refused;
   const requester = createRequester({ link, clusterName: "zy", clock });
-  const ask = (subject: string): Promise<RequestOutcome> => {
+  const request = (subject: string): Promise<RequestOutcome> => {
     const outcome = requester.request(subject, new Uint8Array([1]), 60_000);
     clock.settle();
     return outcome;
   };
-  expect(await ask(PROPOSE)).toEqual(first);
-  await expect(ask(PROPOSE)).rejects.toMatchObject({
+  expect(await request(PROPOSE)).toEqual(first);
+  await expect(request(PROPOSE)).rejects.toMatchObject({
     code: "NATS_REFUSED",
     values: { reason: "Permissions Violation" },
   });
-  if (refused === PROPOSE) expect(await ask(READ)).toEqual({ kind: "noResponders" });
+  if (refused === PROPOSE) expect(await request(READ)).toEqual({ kind: "noResponders" });
   link.refused = "";
   clock.pass(RETRY_WAIT_MS);
-  expect(await ask(PROPOSE)).toEqual({ kind: "noResponders" });
+  expect(await request(PROPOSE)).toEqual({ kind: "noResponders" });
 });
 
 test("requests of one turn share no message that is larger than the server takes", () => {
@@ -101,13 +101,13 @@ describe("a node that has said that it listens", () => {
   /** An old leader that hangs is subscribed first, so this server gives it all that is for any leader. */
   function scene() {
     const nats = new MemoryNats(clock);
-    const heard: string[] = [];
+    const received: string[] = [];
     const hanging = new Set(["n1"]);
     const listen = (link: MemoryLink, id: string, subject: string, queue?: string) =>
       link.subscribe(
         subject,
         ({ reply }) => {
-          heard.push(id);
+          received.push(id);
           if (!hanging.has(id)) link.publish(reply, new Uint8Array([7]));
         },
         () => undefined,
@@ -117,66 +117,66 @@ describe("a node that has said that it listens", () => {
     const [leader, link] = [nats.connect(), new GuardedLink(nats)];
     const clientListener = listen(leader, "n2", directSubject("n2", PROPOSE));
     const requester = createRequester({ link, clusterName: "zy", clock });
-    const ask = async (): Promise<string> => {
+    const request = async (): Promise<string> => {
       const outcome = requester.request(PROPOSE, new Uint8Array([1]), 100);
       clock.settle();
       clock.pass(101);
       return (await outcome).kind;
     };
-    const tells = (): void => {
+    const announce = (): void => {
       leader.publish(events("zy", "n2"), new TextEncoder().encode('{"type":"listens","node":"n2"}'));
       clock.settle();
     };
-    return { heard, hanging, link, door: clientListener, ask, tells };
+    return { received, hanging, link, clientListener, request, announce };
   }
 
   test("is asked, rather than an old leader that hangs", async () => {
-    const { heard, ask, tells } = scene();
-    expect(await ask()).toBe("timedOut");
-    tells();
-    expect([await ask(), await ask(), heard]).toEqual(["reply", "reply", ["n1", "n2", "n2"]]);
+    const { received, request, announce } = scene();
+    expect(await request()).toBe("timedOut");
+    announce();
+    expect([await request(), await request(), received]).toEqual(["reply", "reply", ["n1", "n2", "n2"]]);
   });
 
   test("and does so no more, is not waited for: the same request goes to any leader", async () => {
-    const { heard, door: clientListener, ask, tells } = scene();
-    tells();
+    const { received, clientListener, request, announce } = scene();
+    announce();
     clientListener.drain();
-    expect([await ask(), heard]).toEqual(["timedOut", ["n1"]]);
+    expect([await request(), received]).toEqual(["timedOut", ["n1"]]);
   });
 
   test("and may not be asked alone, is asked as any leader is", async () => {
-    const { heard, link, ask, tells } = scene();
+    const { received, link, request, announce } = scene();
     link.refused = directSubject("n2", PROPOSE);
-    tells();
-    expect([await ask(), heard]).toEqual(["timedOut", []]);
-    tells();
-    expect([await ask(), heard]).toEqual(["timedOut", ["n1"]]);
+    announce();
+    expect([await request(), received]).toEqual(["timedOut", []]);
+    announce();
+    expect([await request(), received]).toEqual(["timedOut", ["n1"]]);
     link.refused = "";
     link.flap();
     clock.settle();
-    tells();
-    expect([await ask(), heard]).toEqual(["reply", ["n1", "n2"]]);
+    announce();
+    expect([await request(), received]).toEqual(["reply", ["n1", "n2"]]);
   });
 
   test("and does not answer, is doubted: the next request goes to any leader", async () => {
-    const { heard, hanging, ask, tells } = scene();
-    tells();
+    const { received, hanging, request, announce } = scene();
+    announce();
     hanging.add("n2");
-    expect([await ask(), await ask(), heard]).toEqual(["timedOut", "timedOut", ["n2", "n1"]]);
+    expect([await request(), await request(), received]).toEqual(["timedOut", "timedOut", ["n2", "n1"]]);
   });
 });
 
 describe("a client that has not heard who listens", () => {
-  /** n1 has led and hangs: this server gives it all that is for any leader. n2 leads once its door is open. */
+  /** n1 has led and hangs: this server gives it all that is for any leader. n2 leads once its listener is open. */
   function scene() {
     const clock = new VirtualClock();
     const nats = new MemoryNats(clock);
-    const heard: string[] = [];
+    const received: string[] = [];
     const hung = nats.connect();
     for (const [subject, queue] of [[PROPOSE, LEADERS], [whoListens("zy")]] as const)
       hung.subscribe(
         subject,
-        ({ bytes }) => heard.push(`n1: ${bytes.join()}`),
+        ({ bytes }) => received.push(`n1: ${bytes.join()}`),
         () => undefined,
         queue,
       );
@@ -184,7 +184,7 @@ describe("a client that has not heard who listens", () => {
     let isSlow = false;
     const open = (): void => {
       clientListener.open((_, respond) => {
-        heard.push("n2");
+        received.push("n2");
         if (!isSlow) respond({ type: "ok", index: 1, result: new Uint8Array() });
       });
       clock.settle();
@@ -196,71 +196,71 @@ describe("a client that has not heard who listens", () => {
       const link = nats.connect();
       const requester = createRequester({ link, clusterName: "zy", clock });
       const outcomes: string[] = [];
-      const ask = (bytes = REGISTER, timeoutMs = 1000): void => {
+      const request = (bytes = REGISTER, timeoutMs = 1000): void => {
         requester.submit(PROPOSE, bytes, timeoutMs, ({ kind }) => outcomes.push(kind));
         clock.settle();
       };
-      return { link, requester, outcomes, ask };
+      return { link, requester, outcomes, request };
     };
-    return { clock, heard, open, slow, connect };
+    return { clock, received, open, slow, connect };
   }
 
   const REGISTER = createClientCodec().encodeRequest({ type: "register" });
   const QUESTION = "n1: ";
 
   test("asks, and is served at once by who does, though an old leader hangs", () => {
-    const { open, connect, heard } = scene();
+    const { open, connect, received } = scene();
     open();
-    const { outcomes, ask } = connect();
-    ask();
-    ask();
-    expect([outcomes, heard]).toEqual([
+    const { outcomes, request } = connect();
+    request();
+    request();
+    expect([outcomes, received]).toEqual([
       ["reply", "reply"],
       [QUESTION, "n2", "n2"],
     ]);
   });
 
   test("any more asks again: its connection is a new one, or one request was not answered in time", () => {
-    const { clock, open, slow, connect, heard } = scene();
+    const { clock, open, slow, connect, received } = scene();
     open();
-    const { link, outcomes, ask } = connect();
+    const { link, outcomes, request } = connect();
     link.flap();
     clock.settle();
-    ask();
+    request();
     slow(true);
-    ask();
+    request();
     clock.pass(1000);
     slow(false);
-    ask();
+    request();
     expect(outcomes).toEqual(["reply", "timedOut", "reply"]);
-    expect(heard).toEqual([QUESTION, QUESTION, "n2", "n2", QUESTION, "n2"]);
+    expect(received).toEqual([QUESTION, QUESTION, "n2", "n2", QUESTION, "n2"]);
   });
 
   test("and gets no answer, soon sends to any leader, in order; what has no time for that was not sent", () => {
-    const { clock, connect, heard } = scene();
-    const { requester, outcomes, ask } = connect();
-    ask(new Uint8Array([1]), 100);
-    ask(new Uint8Array([2]));
-    ask(new Uint8Array([3]));
+    const { clock, connect, received } = scene();
+    const { requester, outcomes, request } = connect();
+    request(new Uint8Array([1]), 100);
+    request(new Uint8Array([2]));
+    request(new Uint8Array([3]));
     expect(requester.waiting).toBe(3);
     clock.pass(499);
-    expect([heard, outcomes]).toEqual([[QUESTION], ["timedOut"]]);
+    expect([received, outcomes]).toEqual([[QUESTION], ["timedOut"]]);
     clock.pass(1);
-    expect(heard).toEqual([QUESTION, "n1: 2", "n1: 3"]);
+    expect(received).toEqual([QUESTION, "n1: 2", "n1: 3"]);
     clock.pass(500);
     expect([outcomes, requester.waiting]).toEqual([["timedOut", "timedOut", "timedOut"], 0]);
   });
 
   test("sends what has waited to who says meanwhile that it does", () => {
-    const { open, connect, heard } = scene();
-    const { outcomes, ask } = connect();
-    ask();
+    const { open, connect, received } = scene();
+    const { outcomes, request } = connect();
+    request();
     open();
-    expect([outcomes, heard]).toEqual([["reply"], [QUESTION, "n2"]]);
+    expect([outcomes, received]).toEqual([["reply"], [QUESTION, "n2"]]);
   });
 
   test("and is closed, or loses NATS, says of what has waited that it was not sent", () => {
-    const { clock, connect, heard } = scene();
+    const { clock, connect, received } = scene();
     const outcomes: RequestOutcome[] = [];
     for (const end of ["close", "flap"] as const) {
       const { link, requester } = connect();
@@ -274,6 +274,6 @@ describe("a client that has not heard who listens", () => {
       { kind: "closed", wasSent: false },
       { kind: "disconnected", wasSent: false },
     ]);
-    expect(heard).toEqual([QUESTION, QUESTION, QUESTION]);
+    expect(received).toEqual([QUESTION, QUESTION, QUESTION]);
   });
 });

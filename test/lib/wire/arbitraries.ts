@@ -118,7 +118,7 @@ const freeBody: fc.Arbitrary<Body> = fc.oneof(
   fc.record({ type: fc.constant("readIndexResponse" as const), requestId: count, index: count }),
 );
 
-export const said: fc.Arbitrary<{ term: number; body: Body }> = fc.oneof(
+export const termAndBody: fc.Arbitrary<{ term: number; body: Body }> = fc.oneof(
   { weight: 4, arbitrary: fc.record({ term: count, body: freeBody }) },
   { weight: 1, arbitrary: batch },
 );
@@ -128,11 +128,11 @@ export const frame: fc.Arbitrary<Frame> = fc
     clusterId: name,
     boot: name,
     from: fc.record({ id: name, incarnation: name }),
-    message: fc.option(fc.record({ to: fc.option(name), said })),
+    message: fc.option(fc.record({ to: fc.option(name), termAndBody })),
   })
   .map(({ message, ...head }) => ({
     ...head,
-    message: message === null ? null : { from: head.from, to: message.to, ...message.said },
+    message: message === null ? null : { from: head.from, to: message.to, ...message.termAndBody },
   }));
 
 export const request: fc.Arbitrary<ClientRequest> = fc.oneof(

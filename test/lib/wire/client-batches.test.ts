@@ -100,7 +100,7 @@ describe("answers", () => {
     expect(answersFrom(bytes)).toEqual([{ position: 3, response: new Uint8Array([7]) }]);
   });
 
-  test("take no more room than is reckoned with", () => {
+  test("take no more space than is reckoned with", () => {
     const response = new Uint8Array(2 ** 20);
     const answers = [{ position: BATCH_REQUESTS_MAX - 1, response }];
     expect(encodeAnswers(answers).length).toBeLessThanOrEqual(response.length + 2 * ANSWER_OVERHEAD_BYTES);

@@ -120,9 +120,9 @@ describe("responses", () => {
 
   test("are never read as requests, nor requests as responses", () => {
     fc.assert(
-      fc.property(request, response, (asked, answered) => {
+      fc.property(request, response, (requested, answered) => {
         expect(codec.decodeRequest(codec.encodeResponse(answered))).toEqual({ ok: false, problem: "unknownBody" });
-        expect(codec.decodeResponse(codec.encodeRequest(asked))).toEqual({ ok: false, problem: "unknownBody" });
+        expect(codec.decodeResponse(codec.encodeRequest(requested))).toEqual({ ok: false, problem: "unknownBody" });
       }),
     );
   });

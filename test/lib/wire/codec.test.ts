@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { Body } from "../../../src/lib/core/message.ts";
 import type { Frame } from "../../../src/lib/ports/codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
-import { said as anySaid, frame, name } from "./arbitraries.ts";
+import { termAndBody as anySaid, frame, name } from "./arbitraries.ts";
 import { bytesField, FIELD, frameBytes, head, textField, varint, varintField } from "./bytes.ts";
 
 const codec = createCodec();
@@ -28,9 +28,9 @@ const heartbeat = (round = 1): Frame => {
   };
 };
 
-const saying = (said: Body, term = 3): Frame => {
+const saying = (given: Body, term = 3): Frame => {
   const from = { id: "n1", incarnation: "i1" };
-  return { clusterId: "c1", boot: "b1", from, message: { from, to: "n2", term, body: said } };
+  return { clusterId: "c1", boot: "b1", from, message: { from, to: "n2", term, body: given } };
 };
 
 describe("round trip", () => {
@@ -106,7 +106,7 @@ describe("encode", () => {
         { type: "readIndexResponse", requestId: bad, index: 1 },
         { type: "readIndexResponse", requestId: 1, index: bad },
       ];
-      for (const said of bodies) expect(() => codec.encode(saying(said)), said.type).toThrow(RangeError);
+      for (const given of bodies) expect(() => codec.encode(saying(given)), given.type).toThrow(RangeError);
     }
   });
 
@@ -164,11 +164,11 @@ describe("decode", () => {
 
   test("refuses every version but 1 and 2, and one that only looks like 1 in 32 bits", () => {
     const rest = head().slice(2);
-    const said = bytesField(FIELD.timeoutNow, []);
-    expect(problemOf(frameBytes(...varintField(1, 1n), ...rest, ...said))).toBe("accepted");
-    expect(problemOf(frameBytes(...rest, ...said))).toBe("unknownVersion");
+    const given = bytesField(FIELD.timeoutNow, []);
+    expect(problemOf(frameBytes(...varintField(1, 1n), ...rest, ...given))).toBe("accepted");
+    expect(problemOf(frameBytes(...rest, ...given))).toBe("unknownVersion");
     for (const version of [0n, 3n, 128n, 2n ** 31n, 2n ** 32n + 1n, 2n ** 64n - 1n]) {
-      expect(problemOf(frameBytes(...varintField(1, version), ...rest, ...said))).toBe("unknownVersion");
+      expect(problemOf(frameBytes(...varintField(1, version), ...rest, ...given))).toBe("unknownVersion");
     }
   });
 
@@ -218,13 +218,13 @@ describe("decode", () => {
   });
 
   test("refuses a name with a character of a subject, a name too long, and bytes that are not text", () => {
-    const said = bytesField(FIELD.timeoutNow, []);
+    const given = bytesField(FIELD.timeoutNow, []);
     for (const field of [FIELD.clusterId, FIELD.from, FIELD.incarnation, FIELD.boot, FIELD.to]) {
       for (const bad of ["a.b", "a b", "*", ">", "n\u0000", "n\n", "é", "x".repeat(65)]) {
-        expect(problemOf(frameBytes(...head(), ...said, ...textField(field, bad))), bad).toBe("malformed");
+        expect(problemOf(frameBytes(...head(), ...given, ...textField(field, bad))), bad).toBe("malformed");
       }
-      expect(problemOf(frameBytes(...head(), ...said, ...bytesField(field, [0xff, 0xfe])))).toBe("malformed");
-      expect(problemOf(frameBytes(...head(), ...said, ...textField(field, "x".repeat(64))))).toBe("accepted");
+      expect(problemOf(frameBytes(...head(), ...given, ...bytesField(field, [0xff, 0xfe])))).toBe("malformed");
+      expect(problemOf(frameBytes(...head(), ...given, ...textField(field, "x".repeat(64))))).toBe("accepted");
     }
   });
 
@@ -301,10 +301,10 @@ describe("2^53, byte by byte", () => {
         ["readIndexRequest", 1],
         ["readIndexResponse", 2],
       ] as const
-    ).flatMap(([said, fields]): [string, (raw: number[]) => Uint8Array][] =>
+    ).flatMap(([given, fields]): [string, (raw: number[]) => Uint8Array][] =>
       Array.from({ length: fields }, (_, index) => [
-        `${said} field ${index + 1}`,
-        (raw: number[]) => frameBytes(...head(), ...bytesField(FIELD[said], [(index + 1) << 3, ...raw])),
+        `${given} field ${index + 1}`,
+        (raw: number[]) => frameBytes(...head(), ...bytesField(FIELD[given], [(index + 1) << 3, ...raw])),
       ]),
     ),
   ];
@@ -329,9 +329,9 @@ describe("2^53, byte by byte", () => {
   test("agrees with BigInt arithmetic on any 64 bits", () => {
     fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), (value) => {
-        const said = bodyOf(frameBytes(...head(), ...bytesField(FIELD.heartbeat, varintField(1, value))));
+        const given = bodyOf(frameBytes(...head(), ...bytesField(FIELD.heartbeat, varintField(1, value))));
         const fits = value <= BigInt(Number.MAX_SAFE_INTEGER);
-        expect(said).toEqual(fits ? { type: "heartbeat", round: Number(value), commitIndex: 0 } : undefined);
+        expect(given).toEqual(fits ? { type: "heartbeat", round: Number(value), commitIndex: 0 } : undefined);
       }),
       { examples: [[2n ** 53n - 1n], [2n ** 53n], [2n ** 53n + 1n]] },
     );

@@ -204,7 +204,7 @@ describe("decode", () => {
     for (const lists of bad) expect(outcome(carrying(configured(lists))), JSON.stringify(lists)).toBe("malformed");
   });
 
-  test("takes a member that comes back as a learner while its former life is still outgoing", () => {
+  test("takes a member that comes back as a learner while its former run is still outgoing", () => {
     const lists: [number, string[]][] = [
       [1, ["a"]],
       [2, ["a", "b"]],
@@ -222,7 +222,7 @@ describe("decode", () => {
     }
   });
 
-  test("refuses a piece that does not lie in its snapshot, an empty one, and one of a later term", () => {
+  test("refuses a chunk that does not lie in its snapshot, an empty one, and one of a later term", () => {
     const chunk = (total: bigint, offset: bigint, data: number[], lastTerm = 3n) =>
       frameBytes(
         ...head(),

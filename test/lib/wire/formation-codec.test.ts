@@ -39,8 +39,8 @@ const FREE: FormationMessage = { from: N1, size: 3, leaseMs: 300, body: { type: 
 describe("a formation message", () => {
   test("reads back as it was said", () => {
     fc.assert(
-      fc.property(sample, (said) => {
-        expect(codec.decode(codec.encode(said))).toEqual({ ok: true, message: said });
+      fc.property(sample, (sent) => {
+        expect(codec.decode(codec.encode(sent))).toEqual({ ok: true, message: sent });
       }),
     );
   });
@@ -48,8 +48,8 @@ describe("a formation message", () => {
   test("whatever arrives, decoding it does not throw, and yields only what could be said", () => {
     const bytes = fc.oneof(
       fc.uint8Array({ maxLength: 200 }),
-      fc.record({ word: sample, at: fc.nat(), byte: fc.nat(255) }).map((given) => {
-        const encoded = new Uint8Array(codec.encode(given.word));
+      fc.record({ message: sample, at: fc.nat(), byte: fc.nat(255) }).map((given) => {
+        const encoded = new Uint8Array(codec.encode(given.message));
         encoded[given.at % encoded.length] = given.byte;
         return encoded;
       }),

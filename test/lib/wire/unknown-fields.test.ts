@@ -63,8 +63,8 @@ test("frames", () => {
 
 test("client requests and responses", () => {
   fc.assert(
-    fc.property(request, response, (asked, answered) => {
-      expectSkipped("ClientRequest", client.encodeRequest(asked), client.decodeRequest);
+    fc.property(request, response, (requested, answered) => {
+      expectSkipped("ClientRequest", client.encodeRequest(requested), client.decodeRequest);
       expectSkipped("ClientResponse", client.encodeResponse(answered), client.decodeResponse);
     }),
   );

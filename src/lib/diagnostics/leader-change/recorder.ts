@@ -181,9 +181,9 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
     const isCampaigning =
       to.role === "preCandidate" || to.role === "candidate" || (to.role === "leader" && this.#candidacy === null);
     if (!isCampaigning || (this.#candidacy !== null && cause !== "timeoutNow")) return;
-    const { leaderContactAtMs: heardLeaderAtMs } = this.#state;
-    const followed = this.#previous !== null && this.#previous.node !== this.#id && Number.isFinite(heardLeaderAtMs);
-    const silenceMs = followed ? rounded(nowMs - heardLeaderAtMs) : null;
+    const { leaderContactAtMs } = this.#state;
+    const followed = this.#previous !== null && this.#previous.node !== this.#id && Number.isFinite(leaderContactAtMs);
+    const silenceMs = followed ? rounded(nowMs - leaderContactAtMs) : null;
     this.#candidacy = { sinceMs: nowMs, campaign: cause, silenceMs, hint: this.#hint };
   }
 
@@ -232,8 +232,8 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
   }
 
   #missed({ term }: RoleStatus, leader: NodeId, { to, cause }: Announcement, nowMs: number): Observation {
-    const { leaderContactAtMs: heardLeaderAtMs } = this.#state;
-    const silenceMs = Number.isFinite(heardLeaderAtMs) ? rounded(nowMs - heardLeaderAtMs) : null;
+    const { leaderContactAtMs } = this.#state;
+    const silenceMs = Number.isFinite(leaderContactAtMs) ? rounded(nowMs - leaderContactAtMs) : null;
     const health = this.#health(nowMs);
     return {
       type: "missed",

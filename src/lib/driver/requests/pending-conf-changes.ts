@@ -92,7 +92,8 @@ export class PendingConfChanges {
   leadershipLost(state: ServerState): void {
     this.poll(state);
     for (const [requestId, { index, isDeferred, change }] of [...this.#waiting]) {
-      if (index !== null) this.#take(requestId)?.reject(uncertain("the lead was lost before it was done"));
+      if (index !== null)
+        this.#take(requestId)?.reject(uncertain("leadership was lost before the change was complete"));
       else if (isDeferred) this.#take(requestId)?.reject(changeRefused("notLeader", change));
     }
   }

@@ -29,15 +29,15 @@ const summary = (more: Partial<Summary>): Summary => ({
 
 describe("the summary of a campaign", () => {
   test("says how much was simulated, what went wrong, how fast it was and how long a cluster was away in the calm", async () => {
-    const asked = await campaign(3, 1);
-    const told = summaryOf(asked, 2_000, 1_000);
-    expect(told).toMatchObject({ seeds: 1, firstSeed: 3, nextSeed: 4, seconds: 2, cpuSeconds: 1 });
-    expect(told.timesRealTimePerCore).toBeCloseTo(asked.simulatedMs / 1_000, 0);
-    expect(told.longestOutageMs).toBe(Math.round(asked.recoveryMsMax));
-    expect(summaryText(told)).toContain(
-      `longest outage in a calm phase: ${(told.longestOutageMs / 1000).toFixed(1)} s`,
+    const requested = await campaign(3, 1);
+    const reported = summaryOf(requested, 2_000, 1_000);
+    expect(reported).toMatchObject({ seeds: 1, firstSeed: 3, nextSeed: 4, seconds: 2, cpuSeconds: 1 });
+    expect(reported.timesRealTimePerCore).toBeCloseTo(requested.simulatedMs / 1_000, 0);
+    expect(reported.longestOutageMs).toBe(Math.round(requested.recoveryMsMax));
+    expect(summaryText(reported)).toContain(
+      `longest outage in a calm phase: ${(reported.longestOutageMs / 1000).toFixed(1)} s`,
     );
-    expect(parseSummary(JSON.stringify(told))).toEqual(told);
+    expect(parseSummary(JSON.stringify(reported))).toEqual(reported);
   });
 
   test("of parts is, added up, that of the whole", { tags: ["long"] }, async () => {
@@ -67,7 +67,7 @@ describe("the sum", () => {
 });
 
 describe("the command", () => {
-  async function asked(files: Readonly<Record<string, string>>, ...args: readonly string[]) {
+  async function requested(files: Readonly<Record<string, string>>, ...args: readonly string[]) {
     const out: string[] = [];
     const errors: string[] = [];
     const readFile = async (path: string): Promise<string> => files[path] ?? Promise.reject(new Error(`no ${path}`));
@@ -80,8 +80,11 @@ describe("the command", () => {
   const b = `something before\n${JSON.stringify(summary({ firstSeed: 11, nextSeed: 21, violations: 1 }))}\n`;
 
   test("adds up the last lines of files", async () => {
-    expect(await asked({ a }, "a")).toMatchObject({ code: 0, out: expect.stringMatching(/^10 seeds, 0 violations\n/) });
-    const both = await asked({ a, b }, "a", "b", "--json");
+    expect(await requested({ a }, "a")).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/^10 seeds, 0 violations\n/),
+    });
+    const both = await requested({ a, b }, "a", "b", "--json");
     expect(both.code).toBe(1);
     expect(JSON.parse(both.out)).toMatchObject({ seeds: 20, violations: 1 });
   });
@@ -93,8 +96,8 @@ describe("the command", () => {
     [{ a }, ["b"], /no b/],
     [{ a }, [], /nothing to sum/],
   ])("refuses %j", async (files, args, message) => {
-    const told = await asked(files, ...args);
-    expect(told.code).toBe(2);
-    expect(told.errors).toMatch(message);
+    const reported = await requested(files, ...args);
+    expect(reported.code).toBe(2);
+    expect(reported.errors).toMatch(message);
   });
 });

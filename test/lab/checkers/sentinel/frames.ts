@@ -9,11 +9,11 @@ import type { Frame } from "../../../../src/lib/ports/codec.ts";
 
 export const memberOf = (id: NodeId) => ({ id, incarnation: `inc-${id}` });
 
-/** Of `id`, in its first life; `n1/2`: in its second. */
+/** Of `id`, in its first run; `n1/2`: in its second. */
 export function frame(speaker: string, term: Term, body: Body, to: NodeId | null = null): Frame {
-  const [id = "", life = "1"] = speaker.split("/");
+  const [id = "", instance = "1"] = speaker.split("/");
   const from = memberOf(id);
-  return { clusterId: "c1", boot: `boot-${id}-${life}`, from, message: { from, to, term, body } };
+  return { clusterId: "c1", boot: `boot-${id}-${instance}`, from, message: { from, to, term, body } };
 }
 
 export const heartbeat = (speaker: string, term: Term, commitIndex = 0): Frame =>
@@ -25,7 +25,7 @@ export const grant = (speaker: string, term: Term, to: NodeId): Frame =>
 export const ack = (speaker: string, term: Term, to: NodeId): Frame =>
   frame(speaker, term, { type: "heartbeatAck", round: 1, verifiedIndex: 0, matchIndex: 0, priority: 0 }, to);
 
-export const askForVotes = (speaker: string, term: Term): Frame =>
+export const requestVotes = (speaker: string, term: Term): Frame =>
   frame(speaker, term, { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false });
 
 export const command = (index: Index, term: Term, text = "x"): Entry => ({
@@ -50,4 +50,5 @@ export function breachesOf(...frames: readonly Frame[]): SentinelViolation[] {
   return breaches;
 }
 
-export const lawsBrokenBy = (...frames: readonly Frame[]): string[] => breachesOf(...frames).map(({ law }) => law);
+export const invariantsBrokenBy = (...frames: readonly Frame[]): string[] =>
+  breachesOf(...frames).map(({ law }) => law);

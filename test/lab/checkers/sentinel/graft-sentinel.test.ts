@@ -14,38 +14,38 @@ const vote = (voter: string | null, candidate: string, term: number): ElectionMe
 });
 
 /** Each goes over the wire first. */
-function lawsBrokenBy(...messages: readonly ElectionMessage[]): string[] {
-  const laws: string[] = [];
-  const sentinel = new GraftSentinel(({ law }) => laws.push(law));
+function invariantsBrokenBy(...messages: readonly ElectionMessage[]): string[] {
+  const invariants: string[] = [];
+  const sentinel = new GraftSentinel(({ law }) => invariants.push(law));
   for (const message of messages) {
     const subjectOf = message.type === "voteResponse" ? message.candidate : "";
     const decoded = decodeElection(message.type, encodeElection(message), subjectOf);
     if (!decoded.ok) throw new Error(decoded.problem);
     sentinel.handle(decoded.message);
   }
-  return laws;
+  return invariants;
 }
 
 describe("the sentinel of protocol graft", () => {
   test("finds nothing where each term has one leader", () => {
-    expect(lawsBrokenBy(vote("b", "a", 1), heartbeat("a", 1), heartbeat("b", 2), heartbeat("a", 3))).toEqual([]);
+    expect(invariantsBrokenBy(vote("b", "a", 1), heartbeat("a", 1), heartbeat("b", 2), heartbeat("a", 3))).toEqual([]);
   });
 
   test("tells of two leaders in a term", () => {
-    expect(lawsBrokenBy(heartbeat("a", 2), heartbeat("b", 2))).toEqual(["oneLeader"]);
+    expect(invariantsBrokenBy(heartbeat("a", 2), heartbeat("b", 2))).toEqual(["oneLeader"]);
   });
 
   test("tells of a named voter that votes twice, also of a leader that votes for another", () => {
-    expect(lawsBrokenBy(vote("c", "a", 2), vote("c", "b", 2))).toEqual(["oneVote"]);
-    expect(lawsBrokenBy(heartbeat("a", 2), vote("a", "b", 2))).toEqual(["oneVote"]);
+    expect(invariantsBrokenBy(vote("c", "a", 2), vote("c", "b", 2))).toEqual(["oneVote"]);
+    expect(invariantsBrokenBy(heartbeat("a", 2), vote("a", "b", 2))).toEqual(["oneVote"]);
   });
 
   test("cannot hold anonymous votes against anybody", () => {
-    expect(lawsBrokenBy(vote(null, "a", 2), vote(null, "b", 2))).toEqual([]);
+    expect(invariantsBrokenBy(vote(null, "a", 2), vote(null, "b", 2))).toEqual([]);
   });
 
   test("tells of a term that goes back", () => {
-    expect(lawsBrokenBy(heartbeat("a", 3), heartbeat("a", 2))).toEqual(["term"]);
-    expect(lawsBrokenBy(vote("c", "a", 3), vote("c", "b", 2))).toEqual(["term"]);
+    expect(invariantsBrokenBy(heartbeat("a", 3), heartbeat("a", 2))).toEqual(["term"]);
+    expect(invariantsBrokenBy(vote("c", "a", 3), vote("c", "b", 2))).toEqual(["term"]);
   });
 });

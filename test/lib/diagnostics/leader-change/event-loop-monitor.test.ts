@@ -58,22 +58,22 @@ function start() {
     return bench.use;
   };
   const meter = { read, close: () => undefined };
-  const pulse = new EventLoopMonitor(bench, meter, 100);
+  const monitor = new EventLoopMonitor(bench, meter, 100);
   bench.runs(1_000);
   const beats = (times: number, everyMs: number): void => {
     for (let nth = 0; nth < times; nth += 1) {
       bench.runs(everyMs);
-      pulse.beat(bench.nowMs());
+      monitor.beat(bench.nowMs());
     }
   };
-  return { bench, pulse, beats };
+  return { bench, monitor, beats };
 }
 
 describe("a thread that stands still", () => {
   test("is none where its timers are in time, or a little late", () => {
-    const { bench, pulse } = start();
+    const { bench, monitor } = start();
     bench.stands(60, 0, 0);
-    expect(pulse.stallsSince(0)).toEqual([]);
+    expect(monitor.stallsSince(0)).toEqual([]);
   });
 
   test.each([
@@ -82,31 +82,31 @@ describe("a thread that stands still", () => {
     ["blocked", 2_900, 50],
     ["starved", 300, 2_600],
   ] as const)("was %s where it ran for %i ms and waited for %i", (kind, ranMs, waitedMs) => {
-    const { bench, pulse } = start();
+    const { bench, monitor } = start();
     bench.stands(3_125, ranMs, waitedMs);
-    expect(pulse.stallsSince(0)).toEqual([{ kind, untilMs: 4_125, forMs: 3_000 }]);
+    expect(monitor.stallsSince(0)).toEqual([{ kind, untilMs: 4_125, forMs: 3_000 }]);
   });
 
   test("is known before its timer fires, and once", () => {
-    const { bench, pulse } = start();
+    const { bench, monitor } = start();
     bench.stands(3_125, 0, 0, false);
-    expect(pulse.stallsSince(0)).toHaveLength(1);
+    expect(monitor.stallsSince(0)).toHaveLength(1);
     bench.runs(500);
-    expect(pulse.stallsSince(0)).toHaveLength(1);
+    expect(monitor.stallsSince(0)).toHaveLength(1);
   });
 
   test("is looked for at each turn of the thread, so that no timer wakes one that has enough to do", () => {
-    const { bench, pulse, beats } = start();
+    const { bench, monitor, beats } = start();
     const firedBefore = bench.fired;
     beats(20, 100);
     expect(bench.fired).toBe(firedBefore);
     bench.stands(525, 500, 0, false);
-    pulse.beat(bench.nowMs());
-    expect(pulse.stallsSince(0)).toEqual([{ kind: "blocked", untilMs: bench.nowMs(), forMs: 400 }]);
-    pulse.close();
+    monitor.beat(bench.nowMs());
+    expect(monitor.stallsSince(0)).toEqual([{ kind: "blocked", untilMs: bench.nowMs(), forMs: 400 }]);
+    monitor.close();
     const readBefore = bench.read;
     bench.runs(1_000);
-    pulse.beat(bench.nowMs());
+    monitor.beat(bench.nowMs());
     expect(bench.read).toBe(readBefore);
   });
 
@@ -118,23 +118,23 @@ describe("a thread that stands still", () => {
   });
 
   test("only stood where the machine does not tell", () => {
-    const { bench, pulse } = start();
+    const { bench, monitor } = start();
     bench.use = null;
     bench.stands(3_125, 0, 0);
-    expect(pulse.stallsSince(0)).toMatchObject([{ kind: "stood" }]);
+    expect(monitor.stallsSince(0)).toMatchObject([{ kind: "stood" }]);
   });
 
   test("is forgotten after a while, and the longest of many last", () => {
-    const { bench, pulse } = start();
+    const { bench, monitor } = start();
     bench.stands(3_125, 0, 0);
     for (let nth = 0; nth < 100; nth += 1) bench.stands(150, 0, 0);
-    const stops = pulse.stallsSince(0);
+    const stops = monitor.stallsSince(0);
     expect(stops).toHaveLength(32);
     expect(stops[0]).toMatchObject({ forMs: 3_000 });
     bench.runs(70_000);
     bench.stands(150, 0, 0);
-    expect(pulse.stallsSince(0)).toHaveLength(1);
-    pulse.close();
+    expect(monitor.stallsSince(0)).toHaveLength(1);
+    monitor.close();
     expect(bench.cancelled).toBe(1);
   });
 });

@@ -1,4 +1,4 @@
-/** One cause for what the witnesses have said, by tables: n1 led term 1, n2 leads term 2. */
+/** One cause for what the recorders have reported, by tables: n1 led term 1, n2 leads term 2. */
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { explain, WHY_CAUSES, type WhyCause } from "../../../../src/lib/diagnostics/leader-change/explain.ts";
@@ -92,14 +92,14 @@ const to = (by: TransferBy) => ({
   cause: "heardHigherTerm" as const,
   transfer: { to: "n2", by },
 });
-const asked = leads({ campaign: "timeoutNow", silenceMs: 5 });
+const requested = leads({ campaign: "timeoutNow", silenceMs: 5 });
 
 interface Row {
   readonly what: string;
   readonly leads?: Leads;
   /** When n1 had begun to lead. */
   readonly ledAtMs?: number;
-  readonly said: readonly Observation[];
+  readonly output: readonly Observation[];
   readonly cause: WhyCause;
   readonly blamed?: readonly string[];
   readonly forMs?: number;
@@ -107,111 +107,134 @@ interface Row {
 }
 
 const TABLE: readonly Row[] = [
-  { what: "its worker ended", said: [ended()], cause: "crash" },
-  { what: "its worker ended of an error", said: [ended({ code: "NODE_STOPPED" })], cause: "crash" },
-  { what: "its worker said goodbye", said: [ended({ how: "closed" })], cause: "shutdown" },
-  { what: "a worker's disk failed", said: [ended({ how: "closed", code: "STORAGE_FAILED" })], cause: "diskFailed" },
-  { what: "a worker lost its folder", said: [ended({ how: "closed", code: "DATA_FOLDER_LOST" })], cause: "diskFailed" },
-  { what: "it lost its folder", said: [lost({ cause: "closed", errorCode: "DATA_FOLDER_LOST" })], cause: "diskFailed" },
+  { what: "its worker ended", output: [ended()], cause: "crash" },
+  { what: "its worker ended of an error", output: [ended({ code: "NODE_STOPPED" })], cause: "crash" },
+  { what: "its worker said goodbye", output: [ended({ how: "closed" })], cause: "shutdown" },
+  { what: "a worker's disk failed", output: [ended({ how: "closed", code: "STORAGE_FAILED" })], cause: "diskFailed" },
   {
-    what: "NATS said that it is gone, and another life of it comes back",
+    what: "a worker lost its folder",
+    output: [ended({ how: "closed", code: "DATA_FOLDER_LOST" })],
+    cause: "diskFailed",
+  },
+  {
+    what: "it lost its folder",
+    output: [lost({ cause: "closed", errorCode: "DATA_FOLDER_LOST" })],
+    cause: "diskFailed",
+  },
+  {
+    what: "NATS said that it is gone, and another run of it comes back",
     leads: leads({ hint: "connectionEnded" }),
-    said: [{ type: "started", node: "n1", boot: "b9", atMs: T + 900 }],
+    output: [{ type: "started", node: "n1", boot: "b9", atMs: T + 900 }],
     cause: "crash",
   },
   {
-    what: "another life of it comes back, but its connection had not ended: it may have been cut off",
-    said: [{ type: "started", node: "n1", boot: "b9", atMs: T + 900 }],
+    what: "another run of it comes back, but its connection had not ended: it may have been cut off",
+    output: [{ type: "started", node: "n1", boot: "b9", atMs: T + 900 }],
     cause: "unknown",
     blamed: [],
     final: false,
   },
   {
-    what: "NATS said that it is gone, and another life of it comes back long after",
+    what: "NATS said that it is gone, and another run of it comes back long after",
     leads: leads({ hint: "connectionEnded" }),
-    said: [{ type: "started", node: "n1", boot: "b9", atMs: T + 60_000 }],
+    output: [{ type: "started", node: "n1", boot: "b9", atMs: T + 60_000 }],
     cause: "gone",
     final: false,
   },
   {
-    what: "another life of it comes back, long after the one that led has won again",
+    what: "another run of it comes back, long after the one that led has won again",
     leads: leads({ node: "n1", boot: "b1" }),
-    said: [{ type: "started", node: "n1", boot: "b9", atMs: T + 90_000 }],
+    output: [{ type: "started", node: "n1", boot: "b9", atMs: T + 90_000 }],
     cause: "unknown",
     blamed: [],
     final: false,
   },
   {
-    what: "the same life says that it started",
-    said: [{ type: "started", node: "n1", boot: "b1", atMs: T + 900 }],
+    what: "the same run says that it started",
+    output: [{ type: "started", node: "n1", boot: "b1", atMs: T + 900 }],
     cause: "unknown",
     blamed: [],
     final: false,
   },
-  { what: "nobody has said anything", said: [], cause: "unknown", blamed: [], final: false },
-  { what: "NATS said that it is gone", leads: leads({ hint: "noResponders" }), said: [], cause: "gone", final: false },
-  { what: "another was told so", said: [missed("n3", {}, "connectionEnded")], cause: "gone", final: false },
-  { what: "it closed", said: [lost({ cause: "closed" })], cause: "shutdown" },
-  { what: "it broke a rule", said: [lost({ cause: "closed", errorCode: "INVARIANT_BROKEN" })], cause: "crash" },
-  { what: "its disk failed", said: [lost({ cause: "diskFailed", errorCode: "STORAGE_FAILED" })], cause: "diskFailed" },
+  { what: "nobody has said anything", output: [], cause: "unknown", blamed: [], final: false },
+  {
+    what: "NATS said that it is gone",
+    leads: leads({ hint: "noResponders" }),
+    output: [],
+    cause: "gone",
+    final: false,
+  },
+  { what: "another was told so", output: [missed("n3", {}, "connectionEnded")], cause: "gone", final: false },
+  { what: "it closed", output: [lost({ cause: "closed" })], cause: "shutdown" },
+  { what: "it broke a rule", output: [lost({ cause: "closed", errorCode: "INVARIANT_BROKEN" })], cause: "crash" },
+  {
+    what: "its disk failed",
+    output: [lost({ cause: "diskFailed", errorCode: "STORAGE_FAILED" })],
+    cause: "diskFailed",
+  },
   {
     what: "its disk did not answer",
-    said: [lost({ cause: "diskStalled", health: hurt({ diskOwesMs: 1_400 }) })],
+    output: [lost({ cause: "diskStalled", health: hurt({ diskOwesMs: 1_400 }) })],
     cause: "diskStalled",
     forMs: 1_400,
   },
   {
     what: "its disk was full",
-    said: [lost({ cause: "diskStalled", health: hurt({ diskOwesMs: 1_400, diskFull: true }) })],
+    output: [lost({ cause: "diskStalled", health: hurt({ diskOwesMs: 1_400, diskFull: true }) })],
     cause: "diskFull",
   },
   {
     what: "it was paused, so that its disk seemed stalled",
-    said: [lost({ cause: "diskStalled", health: hurt({ diskOwesMs: 1_400, stops: [stop("paused", 1_400)] }) })],
+    output: [lost({ cause: "diskStalled", health: hurt({ diskOwesMs: 1_400, stops: [stop("paused", 1_400)] }) })],
     cause: "paused",
   },
-  { what: "it was removed", said: [lost({ cause: "removed" })], cause: "removed" },
-  { what: "it handed over on request", leads: asked, said: [lost(to("request"))], cause: "transferByRequest" },
-  { what: "it handed over by priority", leads: asked, said: [lost(to("priority"))], cause: "priority" },
-  { what: "it handed over to close", leads: asked, said: [lost(to("shutdown")), ended()], cause: "shutdown" },
-  { what: "it handed over since its disk was full", leads: asked, said: [lost(to("diskFull"))], cause: "diskFull" },
+  { what: "it was removed", output: [lost({ cause: "removed" })], cause: "removed" },
+  { what: "it handed over on request", leads: requested, output: [lost(to("request"))], cause: "transferByRequest" },
+  { what: "it handed over by priority", leads: requested, output: [lost(to("priority"))], cause: "priority" },
+  { what: "it handed over to close", leads: requested, output: [lost(to("shutdown")), ended()], cause: "shutdown" },
+  {
+    what: "it handed over since its disk was full",
+    leads: requested,
+    output: [lost(to("diskFull"))],
+    cause: "diskFull",
+  },
   {
     what: "it was paused",
-    said: [lost({ health: hurt({ stops: [stop("paused", 3_100)] }) })],
+    output: [lost({ health: hurt({ stops: [stop("paused", 3_100)] }) })],
     cause: "paused",
     forMs: 3_100,
   },
   {
     what: "it asked n2 to take over, but n2 campaigned by itself since n1 was paused",
-    said: [lost({ ...to("request"), health: hurt({ stops: [stop("paused", 3_100)] }) })],
+    output: [lost({ ...to("request"), health: hurt({ stops: [stop("paused", 3_100)] }) })],
     cause: "paused",
   },
   {
     what: "it was busy",
-    said: [lost({ health: hurt({ stops: [stop("blocked", 900)] }) })],
+    output: [lost({ health: hurt({ stops: [stop("blocked", 900)] }) })],
     cause: "eventLoopBlocked",
     forMs: 900,
   },
   {
     what: "it had no core",
-    said: [lost({ health: hurt({ stops: [stop("starved", 900)] }) })],
+    output: [lost({ health: hurt({ stops: [stop("starved", 900)] }) })],
     cause: "eventLoopBlocked",
   },
   {
     what: "it was busy many times",
-    said: [lost({ health: hurt({ stops: [100, 300, 500, 700].map((ago) => stop("blocked", 150, T - ago)) }) })],
+    output: [lost({ health: hurt({ stops: [100, 300, 500, 700].map((ago) => stop("blocked", 150, T - ago)) }) })],
     cause: "eventLoopBlocked",
     forMs: 150,
   },
   {
     what: "it was paused long before, and is cut off now",
-    said: [lost({ cause: "lostQuorum", health: hurt({ stops: [stop("paused", 3_000, T - 20_000)] }) })],
+    output: [lost({ cause: "lostQuorum", health: hurt({ stops: [stop("paused", 3_000, T - 20_000)] }) })],
     cause: "partition",
   },
   {
     what: "it was paused until just before, and is cut off now",
     leads: leads({ silenceMs: 416 }),
-    said: [
+    output: [
       lost({
         cause: "lostQuorum",
         quorumSilenceMs: 606,
@@ -225,7 +248,7 @@ const TABLE: readonly Row[] = [
   {
     what: "it was paused well before, and went on for long when it was cut off",
     leads: leads({ silenceMs: 322 }),
-    said: [
+    output: [
       lost({
         cause: "lostQuorum",
         quorumSilenceMs: 1_593,
@@ -239,7 +262,7 @@ const TABLE: readonly Row[] = [
   {
     what: "it was paused before, and is busy now",
     leads: leads({ silenceMs: 322 }),
-    said: [
+    output: [
       lost({
         cause: "heardLeader",
         quorumSilenceMs: 1_593,
@@ -253,7 +276,7 @@ const TABLE: readonly Row[] = [
   {
     what: "it was paused until just before, and is busy now",
     leads: leads({ silenceMs: 378 }),
-    said: [
+    output: [
       lost({
         cause: "heardLeader",
         quorumSilenceMs: 2_036,
@@ -266,14 +289,14 @@ const TABLE: readonly Row[] = [
   },
   {
     what: "it was paused for a moment, and is cut off now",
-    said: [lost({ cause: "lostQuorum", quorumSilenceMs: 800, health: hurt({ stops: [stop("paused", 60)] }) })],
+    output: [lost({ cause: "lostQuorum", quorumSilenceMs: 800, health: hurt({ stops: [stop("paused", 60)] }) })],
     cause: "partition",
     forMs: 800,
   },
   {
     what: "it lost NATS",
     leads: leads({ hint: "connectionEnded", silenceMs: 20 }),
-    said: [
+    output: [
       lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T - 20, stops: [stop("blocked", 40, T - 30)] }) }),
     ],
     cause: "disconnected",
@@ -281,27 +304,27 @@ const TABLE: readonly Row[] = [
   {
     what: "it was cut off for having been paused",
     leads: leads({ hint: "connectionEnded" }),
-    said: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T, stops: [stop("paused", 12_000)] }) })],
+    output: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T, stops: [stop("paused", 12_000)] }) })],
     cause: "paused",
   },
   {
     what: "all lost NATS",
     leads: leads({ silenceMs: null, health: hurt({ natsLostAtMs: T - 900 }) }),
-    said: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T - 1_000 }) })],
+    output: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T - 1_000 }) })],
     cause: "brokerDown",
     blamed: [],
   },
   {
     what: "it lost NATS, and leads again before anybody else has spoken",
     leads: leads({ node: "n1", boot: "b1", silenceMs: null }),
-    said: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T - 1_000 }) })],
+    output: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T - 1_000 }) })],
     cause: "disconnected",
     final: false,
   },
   {
     what: "all lost NATS, and it leads again",
     leads: leads({ node: "n1", boot: "b1", silenceMs: null }),
-    said: [
+    output: [
       lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T - 1_000 }) }),
       missed("n2", { natsLostAtMs: T - 1_010 }),
     ],
@@ -311,78 +334,78 @@ const TABLE: readonly Row[] = [
   {
     what: "n2 had lost NATS long before",
     leads: leads({ health: hurt({ natsLostAtMs: T - 20_000 }) }),
-    said: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T - 1_000 }) })],
+    output: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T - 1_000 }) })],
     cause: "disconnected",
   },
   {
     what: "it had lost NATS itself just before it led",
     ledAtMs: T - 500,
-    said: [lost({ cause: "lostQuorum", quorumSilenceMs: 450, health: hurt({ natsLostAtMs: T - 600 }) })],
+    output: [lost({ cause: "lostQuorum", quorumSilenceMs: 450, health: hurt({ natsLostAtMs: T - 600 }) })],
     cause: "partition",
   },
   {
     what: "n2 had lost NATS just before that lead began",
     ledAtMs: T - 1_100,
     leads: leads({ health: hurt({ natsLostAtMs: T - 1_200 }) }),
-    said: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T - 1_000 }) })],
+    output: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T - 1_000 }) })],
     cause: "disconnected",
   },
   {
     what: "NATS answered nobody",
-    said: [lost({ cause: "lostQuorum", atMs: T - 1_000, natsEchoMs: 1_000 })],
+    output: [lost({ cause: "lostQuorum", atMs: T - 1_000, natsEchoMs: 1_000 })],
     cause: "brokerDown",
     blamed: [],
   },
   {
     what: "NATS did not answer it, while n2 was elected there",
-    said: [lost({ cause: "lostQuorum", atMs: T + 100, quorumSilenceMs: 900, natsEchoMs: 1_000 })],
+    output: [lost({ cause: "lostQuorum", atMs: T + 100, quorumSilenceMs: 900, natsEchoMs: 1_000 })],
     cause: "disconnected",
   },
   {
     what: "NATS did not answer it, and then all lost their connections",
     leads: leads({ health: hurt({ natsLostAtMs: T - 200 }) }),
-    said: [lost({ cause: "lostQuorum", atMs: T - 500, quorumSilenceMs: 900, natsEchoMs: 1_000 })],
+    output: [lost({ cause: "lostQuorum", atMs: T - 500, quorumSilenceMs: 900, natsEchoMs: 1_000 })],
     cause: "brokerDown",
     blamed: [],
   },
-  { what: "NATS answered it at once", said: [lost({ cause: "lostQuorum", natsEchoMs: 1 })], cause: "partition" },
-  { what: "it was not heard, and ran", said: [lost()], cause: "partition", forMs: 800 },
+  { what: "NATS answered it at once", output: [lost({ cause: "lostQuorum", natsEchoMs: 1 })], cause: "partition" },
+  { what: "it was not heard, and ran", output: [lost()], cause: "partition", forMs: 800 },
   {
     what: "the others stood still",
     leads: leads({ silenceMs: null, health: hurt({ stops: [stop("paused", 2_000)] }) }),
-    said: [lost({ cause: "lostQuorum", quorumSilenceMs: 1_000 }), missed("n3", { stops: [stop("paused", 2_000)] })],
+    output: [lost({ cause: "lostQuorum", quorumSilenceMs: 1_000 }), missed("n3", { stops: [stop("paused", 2_000)] })],
     cause: "paused",
     blamed: ["n2", "n3"],
   },
   {
     what: "the others had stood still before that",
     leads: leads({ health: hurt({ stops: [stop("paused", 2_000, T - 950)] }) }),
-    said: [lost({ cause: "lostQuorum", quorumSilenceMs: 1_000 })],
+    output: [lost({ cause: "lostQuorum", quorumSilenceMs: 1_000 })],
     cause: "partition",
   },
   {
     what: "another stood still, but n2 ran and did not hear it",
-    said: [lost({ cause: "lostQuorum", quorumSilenceMs: 1_000 }), missed("n3", { stops: [stop("paused", 2_000)] })],
+    output: [lost({ cause: "lostQuorum", quorumSilenceMs: 1_000 }), missed("n3", { stops: [stop("paused", 2_000)] })],
     cause: "partition",
   },
   {
     what: "the others died, and it leads again",
     leads: leads({ node: "n1", boot: "b1", silenceMs: null, askedMs: 3_000 }),
-    said: [unanswered, ended({ node: "n2", atMs: T - 3_900 }), ended({ node: "n3", atMs: T - 3_800 })],
+    output: [unanswered, ended({ node: "n2", atMs: T - 3_900 }), ended({ node: "n3", atMs: T - 3_800 })],
     cause: "crash",
     blamed: ["n2", "n3"],
   },
   {
     what: "the others died, as their next lives prove, and n2 leads",
     leads: leads({ silenceMs: null }),
-    said: [unanswered, started("n2", T - 60), started("n3", T - 50)],
+    output: [unanswered, started("n2", T - 60), started("n3", T - 50)],
     cause: "crash",
     blamed: ["n2", "n3"],
   },
   {
     what: "the others died or were cut off, and were started again long after",
     leads: leads({ silenceMs: null }),
-    said: [{ ...unanswered, atMs: T - 60_000 }, started("n2", T - 60), started("n3", T - 50)],
+    output: [{ ...unanswered, atMs: T - 60_000 }, started("n2", T - 60), started("n3", T - 50)],
     cause: "gone",
     blamed: ["n2", "n3"],
     final: false,
@@ -390,51 +413,51 @@ const TABLE: readonly Row[] = [
   {
     what: "the others were shut down, and started again",
     leads: leads({ silenceMs: null }),
-    said: [unanswered, ...["n2", "n3"].flatMap((node) => [goodbye(node, T - 3_900), started(node, T - 50)])],
+    output: [unanswered, ...["n2", "n3"].flatMap((node) => [goodbye(node, T - 3_900), started(node, T - 50)])],
     cause: "shutdown",
     blamed: ["n2", "n3"],
   },
   {
     what: "n3 died, and n2, which had been down for long, came back",
     leads: leads({ silenceMs: null }),
-    said: [unanswered, goodbye("n2", T - 50_000), started("n2", T - 60), ended({ node: "n3", atMs: T - 3_900 })],
+    output: [unanswered, goodbye("n2", T - 50_000), started("n2", T - 60), ended({ node: "n3", atMs: T - 3_900 })],
     cause: "crash",
     blamed: ["n3"],
   },
   {
     what: "most others died, but n2 heard it until it stepped down",
     leads: leads({ silenceMs: 900, askedMs: 2_000 }),
-    said: [unanswered, ...["n3", "n4", "n5"].map((node) => ended({ node, atMs: T - 3_900 }))],
+    output: [unanswered, ...["n3", "n4", "n5"].map((node) => ended({ node, atMs: T - 3_900 }))],
     cause: "crash",
     blamed: ["n3", "n4", "n5"],
   },
   {
     what: "another died, but n2 ran and did not hear it",
-    said: [lost({ cause: "lostQuorum", quorumSilenceMs: 1_000 }), ended({ node: "n3", atMs: T - 900 })],
+    output: [lost({ cause: "lostQuorum", quorumSilenceMs: 1_000 }), ended({ node: "n3", atMs: T - 900 })],
     cause: "partition",
   },
   {
     what: "n2 had been shut down, and was back when nobody answered it any more",
     leads: leads({ silenceMs: 400 }),
-    said: [lost({ cause: "lostQuorum", quorumSilenceMs: 600 }), goodbye("n2", T - 680), started("n2", T - 620)],
+    output: [lost({ cause: "lostQuorum", quorumSilenceMs: 600 }), goodbye("n2", T - 680), started("n2", T - 620)],
     cause: "partition",
   },
   {
-    what: "its worker ended long after it had lost the lead",
-    said: [lost({ health: hurt({ stops: [stop("paused", 3_100)] }) }), ended({ atMs: T + 60_000 })],
+    what: "its worker ended long after it had lost leadership",
+    output: [lost({ health: hurt({ stops: [stop("paused", 3_100)] }) }), ended({ atMs: T + 60_000 })],
     cause: "paused",
   },
   {
     what: "its worker had ended, and started again, just before it led",
     ledAtMs: T - 200,
-    said: [ended({ atMs: T - 300 }), { type: "started", node: "n1", boot: "b1", atMs: T - 250 }],
+    output: [ended({ atMs: T - 300 }), { type: "started", node: "n1", boot: "b1", atMs: T - 250 }],
     cause: "unknown",
     blamed: [],
     final: false,
   },
   {
     what: "its worker ended in another term",
-    said: [ended({ atMs: T + 60_000 })],
+    output: [ended({ atMs: T + 60_000 })],
     cause: "unknown",
     blamed: [],
     final: false,
@@ -442,10 +465,10 @@ const TABLE: readonly Row[] = [
 ];
 
 describe("one cause is named", () => {
-  test.each(TABLE)("$what: $cause", ({ leads: won = leads(), ledAtMs, said, cause, ...row }) => {
+  test.each(TABLE)("$what: $cause", ({ leads: won = leads(), ledAtMs, output, cause, ...row }) => {
     const { blamed = ["n1"], forMs, final = true } = row;
     const before = { ...led, atMs: ledAtMs ?? led.atMs };
-    const why = explain(won, { node: "n1", term: 1 }, [before, ...said, won]);
+    const why = explain(won, { node: "n1", term: 1 }, [before, ...output, won]);
     expect(why).toMatchObject({ leader: won.node, term: 2, previous: "n1", cause, blamed, final });
     if (forMs !== undefined) expect(why.forMs).toBe(forMs);
   });
@@ -456,19 +479,19 @@ describe("one cause is named", () => {
     expect(explain(led, null, [led])).toMatchObject({ cause: "firstElection", previous: null, blamed: [] });
   });
 
-  test("and who died before it could say that it had won is known by its end, unless that was of an earlier life", () => {
+  test("and who died before it could say that it had won is known by its end, unless that was of an earlier run", () => {
     const started = (atMs: number): Observation => ({ type: "started", node: "n1", boot: "b1", atMs });
-    const causeOf = (...said: Observation[]): WhyCause => explain(leads(), { node: "n1", term: 1 }, said).cause;
+    const causeOf = (...output: Observation[]): WhyCause => explain(leads(), { node: "n1", term: 1 }, output).cause;
     expect(causeOf(started(T - 900), ended(), leads())).toBe("crash");
     expect(causeOf(started(T - 100), ended(), leads())).not.toBe("crash");
     expect(causeOf(ended(), leads())).not.toBe("crash");
   });
 
-  test("whatever the order in which the testimonies came", () => {
+  test("whatever the order in which the observations came", () => {
     fc.assert(
-      fc.property(fc.constantFrom(...TABLE), fc.infiniteStream(fc.nat()), ({ leads: won = leads(), said }, dice) => {
-        const all = [led, ...said, won];
-        const shuffled = [...all].map((one) => [dice.next().value, one] as const).sort((a, b) => a[0] - b[0]);
+      fc.property(fc.constantFrom(...TABLE), fc.infiniteStream(fc.nat()), ({ leads: won = leads(), output }, rng) => {
+        const all = [led, ...output, won];
+        const shuffled = [...all].map((one) => [rng.next().value, one] as const).sort((a, b) => a[0] - b[0]);
         const previous = { node: "n1", term: 1 };
         expect(
           explain(
@@ -482,46 +505,46 @@ describe("one cause is named", () => {
   });
 
   test("and a node that has said nothing of itself, nor its supervisor of it, is never blamed for good", () => {
-    const others = TABLE.flatMap(({ said }) => said).filter(({ node }) => node !== "n1");
+    const others = TABLE.flatMap(({ output }) => output).filter(({ node }) => node !== "n1");
     fc.assert(
-      fc.property(fc.subarray(others), (said) => {
-        const why = explain(leads(), { node: "n1", term: 1 }, [led, ...said, leads()]);
+      fc.property(fc.subarray(others), (output) => {
+        const why = explain(leads(), { node: "n1", term: 1 }, [led, ...output, leads()]);
         expect(why.final && why.blamed.includes("n1")).toBe(false);
       }),
     );
   });
 });
 
-describe("the book", () => {
+describe("the history", () => {
   test("tells a record once, and again when a later word changes it", () => {
-    const told: string[] = [];
-    const book = new WhyHistory(({ why, refined }) =>
-      told.push(`${why.term} ${why.cause}${refined ? " refined" : ""}`),
+    const reported: string[] = [];
+    const history = new WhyHistory(({ why, refined }) =>
+      reported.push(`${why.term} ${why.cause}${refined ? " refined" : ""}`),
     );
     const paused = lost({ health: hurt({ stops: [stop("paused", 3_100)] }) });
-    for (const testimony of [led, leads(), leads(), paused, paused]) book.handle(testimony);
-    expect(told).toEqual(["1 firstElection", "2 unknown", "2 paused refined"]);
-    expect(book.whys.map(({ term }) => term)).toEqual([2, 1]);
+    for (const observation of [led, leads(), leads(), paused, paused]) history.handle(observation);
+    expect(reported).toEqual(["1 firstElection", "2 unknown", "2 paused refined"]);
+    expect(history.whys.map(({ term }) => term)).toEqual([2, 1]);
   });
 
   test("takes the leader that it knows, where the new one had not heard of it", () => {
-    const book = new WhyHistory(() => undefined);
-    for (const testimony of [led, leads({ previous: null }), ended()]) book.handle(testimony);
-    expect(book.whys[0]).toMatchObject({ previous: "n1", cause: "crash" });
+    const history = new WhyHistory(() => undefined);
+    for (const observation of [led, leads({ previous: null }), ended()]) history.handle(observation);
+    expect(history.whys[0]).toMatchObject({ previous: "n1", cause: "crash" });
   });
 
   test("keeps 32 records, however many there are, and changes none that is old", () => {
-    let told = 0;
-    const book = new WhyHistory(() => told++);
+    let reported = 0;
+    const history = new WhyHistory(() => reported++);
     for (let term = 1; term <= 300; term += 1)
-      book.handle(leads({ node: `n${term % 3}`, term, atMs: term, previous: null }));
-    expect(book.whys.length).toBe(32);
-    expect(told).toBe(300);
+      history.handle(leads({ node: `n${term % 3}`, term, atMs: term, previous: null }));
+    expect(history.whys.length).toBe(32);
+    expect(reported).toBe(300);
   });
 });
 
 describe("what comes over NATS", () => {
-  test.each(TABLE.flatMap(({ said }) => said).concat(led))(
+  test.each(TABLE.flatMap(({ output }) => output).concat(led))(
     "is taken where it is whole and the speaker's own: %#",
     (one) => {
       const sent: unknown = JSON.parse(JSON.stringify(one));
@@ -543,39 +566,39 @@ describe("what comes over NATS", () => {
   });
 });
 
-describe("a book that has seen many changes", () => {
+describe("a history that has seen many changes", () => {
   const nodeOf = (term: number): string => `n${1 + (term % 2)}`;
   const won = (term: number): Leads => leads({ node: nodeOf(term), boot: `b${1 + (term % 2)}`, term, atMs: term * T });
-  function bookOf(first: readonly Observation[], terms: number): WhyHistory {
-    const book = new WhyHistory(() => undefined);
-    for (const one of first) book.handle(one);
-    for (let term = 2; term <= terms; term++) book.handle(won(term));
-    return book;
+  function historyOf(first: readonly Observation[], terms: number): WhyHistory {
+    const history = new WhyHistory(() => undefined);
+    for (const one of first) history.handle(one);
+    for (let term = 2; term <= terms; term++) history.handle(won(term));
+    return history;
   }
 
   test("looks no more at what was said of the first", () => {
-    let looks = 0;
+    let checks = 0;
     const get = (target: Leads, key: keyof Leads): unknown => {
-      looks += 1;
+      checks += 1;
       return target[key];
     };
-    const book = bookOf([new Proxy(won(1), { get })], 20);
-    looks = 0;
-    book.handle(won(21));
-    expect(looks).toBe(0);
+    const history = historyOf([new Proxy(won(1), { get })], 20);
+    checks = 0;
+    history.handle(won(21));
+    expect(checks).toBe(0);
   });
 
   test("still knows since when a node lives, which wins and dies before it can say so", () => {
-    const lives = [started("n3", 3_000), { ...started("n3", 1_000), boot: "before" }];
-    const book = bookOf([...lives, ended({ node: "n3", atMs: 2_000, how: "closed" })], 20);
-    book.handle(ended({ node: "n3", atMs: 21 * T }));
-    book.handle({ ...won(22), previous: { node: "n3", term: 21 } });
-    expect(book.whys[0]).toMatchObject({ term: 22, cause: "crash", blamed: ["n3"] });
+    const instances = [started("n3", 3_000), { ...started("n3", 1_000), boot: "before" }];
+    const history = historyOf([...instances, ended({ node: "n3", atMs: 2_000, how: "closed" })], 20);
+    history.handle(ended({ node: "n3", atMs: 21 * T }));
+    history.handle({ ...won(22), previous: { node: "n3", term: 21 } });
+    expect(history.whys[0]).toMatchObject({ term: 22, cause: "crash", blamed: ["n3"] });
   });
 
-  test("keeps the words of a node whose calendar is far behind", () => {
-    const book = bookOf([], 20);
-    for (const term of [14, 16, 18]) book.handle(lost({ term, atMs: term, cause: "diskStalled" }));
-    expect(book.whys.filter(({ cause }) => cause === "diskStalled").map(({ term }) => term)).toEqual([19, 17, 15]);
+  test("keeps the words of a node whose wall clock is far behind", () => {
+    const history = historyOf([], 20);
+    for (const term of [14, 16, 18]) history.handle(lost({ term, atMs: term, cause: "diskStalled" }));
+    expect(history.whys.filter(({ cause }) => cause === "diskStalled").map(({ term }) => term)).toEqual([19, 17, 15]);
   });
 });

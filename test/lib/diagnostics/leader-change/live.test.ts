@@ -19,7 +19,7 @@ test.each([
   ["block 4500", "eventLoopBlocked", 4_300],
   ["disconnect", "disconnected", null],
   ["throw", "crash", null],
-])("a leader that is harmed by %s loses the lead for that: %s", async (harm, cause, leastMs) => {
+])("a leader that is harmed by %s loses leadership for that: %s", async (harm, cause, leastMs) => {
   // A busy machine takes it from nobody before.
   const sabotage = new Sabotage({ timing: STEADY });
   const cluster = await sabotage.cluster;
@@ -65,7 +65,7 @@ test("a leader that is well is not blamed for the majority that died", async () 
   expect(await sabotage.why(term)).toMatchObject({ cause: "crash", blamed: others, previous: leader });
 });
 
-test("a node of higher priority is handed the lead, and the record says so", async () => {
+test("a node of higher priority is handed leadership, and the record says so", async () => {
   const sabotage = new Sabotage({ priorities: { n3: 1 }, timing: STEADY });
   const cluster = await sabotage.cluster;
   const { leader, term } = await leaderOf(cluster);

@@ -11,48 +11,44 @@ import { VirtualClock } from "../../driver/virtual-clock.ts";
 type Cause = Extract<Effect, { type: "announce" }>["cause"];
 
 /** Longer than a node waits with its word. */
-const TOLD_MS = 100;
+const REPORTED_MS = 100;
 
-class World {
+class Environment {
   readonly clock = new VirtualClock();
   readonly latest = new Map<NodeId, Why>();
   isNatsThere = true;
   readonly #listeners: ((from: string, event: unknown) => void)[] = [];
-  readonly nodes = ["n1", "n2", "n3"].map((id) => ({ id, witness: this.#witness(id), standing: FRESH }));
+  readonly nodes = ["n1", "n2", "n3"].map((id) => ({ id, recorder: this.#recorder(id), status: FRESH }));
 
   /** All of them at once; `leader` null: they know of none. */
-  hear(leader: NodeId | null, term: number, cause: Cause, event: Event): void {
+  handle(leader: NodeId | null, term: number, cause: Cause, event: Event): void {
     for (const node of this.nodes) {
       const to: RoleStatus = { role: node.id === leader ? "leader" : "follower", term, leader };
-      node.witness.observe({ type: "announce", from: node.standing, to, cause }, event, this.clock.nowMs())();
-      node.standing = to;
+      node.recorder.observe({ type: "announce", from: node.status, to, cause }, event, this.clock.nowMs())();
+      node.status = to;
     }
-    this.clock.pass(TOLD_MS);
+    this.clock.pass(REPORTED_MS);
   }
 
   /** All share one clock here, so the others elect `leader` as the sleep begins. */
   sleep(asleep: NodeId, leader: NodeId, forMs: number): void {
-    const hears = (node: (typeof this.nodes)[number], cause: Cause): void => {
+    const handleOn = (node: (typeof this.nodes)[number], cause: Cause): void => {
       const to: RoleStatus = { role: node.id === leader ? "leader" : "follower", term: 2, leader };
-      node.witness.observe(
-        { type: "announce", from: node.standing, to, cause },
-        { type: "wake" },
-        this.clock.nowMs(),
-      )();
+      node.recorder.observe({ type: "announce", from: node.status, to, cause }, { type: "wake" }, this.clock.nowMs())();
     };
     for (const node of this.nodes.filter(({ id }) => id !== asleep))
-      hears(node, node.id === leader ? "electionWon" : "heardLeader");
-    this.clock.pass(TOLD_MS);
+      handleOn(node, node.id === leader ? "electionWon" : "heardLeader");
+    this.clock.pass(REPORTED_MS);
     this.clock.sleep(forMs);
     for (const node of this.nodes.filter(({ id }) => id === asleep)) {
-      node.witness.afterStep({ type: "suspended" }, this.clock.nowMs());
-      hears(node, "heardHigherTerm");
+      node.recorder.afterStep({ type: "suspended" }, this.clock.nowMs());
+      handleOn(node, "heardHigherTerm");
     }
-    this.clock.pass(TOLD_MS);
+    this.clock.pass(REPORTED_MS);
   }
 
-  #witness(id: NodeId): LeaderChangeRecorder {
-    const board = {
+  #recorder(id: NodeId): LeaderChangeRecorder {
+    const bus = {
       listen: (listener: (from: string, event: unknown) => void) => void this.#listeners.push(listener),
       emit: (event: object) => {
         if (this.isNatsThere) for (const listener of this.#listeners) listener(id, event);
@@ -64,36 +60,41 @@ class World {
     const hardState = { term: 0, votedFor: null };
     const configuration = configurationOfVoters([self]);
     const state = initialState({ self, configuration, hardState, timing: DEFAULT_TIMING, seed: 1 });
-    const parts = {
-      bus: board,
+    const deps = {
+      bus: bus,
       meter: { read: () => null, close: () => undefined },
       boot: `b-${id}`,
       onObservation: () => undefined,
       onWhy: ({ why }: { readonly why: Why }) => void this.latest.set(id, why),
     };
-    const witness = new LeaderChangeRecorder(parts, state, this.clock, () => ({ diskFull: false, reconnects: 0 }));
-    witness.start();
-    return witness;
+    const recorder = new LeaderChangeRecorder(deps, state, this.clock, () => ({ diskFull: false, reconnects: 0 }));
+    recorder.start();
+    return recorder;
   }
 }
 
 const FRESH: RoleStatus = { role: "follower", term: 0, leader: null };
 
 test("a leader that all lost with NATS, and that leads again, is not blamed by anybody", () => {
-  const world = new World();
-  world.hear("n1", 1, "electionWon", { type: "wake" });
-  world.isNatsThere = false;
-  world.hear(null, 1, "disconnected", { type: "disconnected" });
-  world.isNatsThere = true;
-  world.hear("n1", 2, "electionWon", { type: "wake" });
-  const told = [...world.latest.values()].map(({ term, cause, final }) => ({ term, cause, final }));
-  expect(told).toEqual(Array(3).fill({ term: 2, cause: "brokerDown", final: true }));
+  const environment = new Environment();
+  environment.handle("n1", 1, "electionWon", { type: "wake" });
+  environment.isNatsThere = false;
+  environment.handle(null, 1, "disconnected", { type: "disconnected" });
+  environment.isNatsThere = true;
+  environment.handle("n1", 2, "electionWon", { type: "wake" });
+  const reported = [...environment.latest.values()].map(({ term, cause, final }) => ({ term, cause, final }));
+  expect(reported).toEqual(Array(3).fill({ term: 2, cause: "brokerDown", final: true }));
 });
 
 test("a leader whose machine slept was paused, though its clock stood still", () => {
-  const world = new World();
-  world.hear("n1", 1, "electionWon", { type: "wake" });
-  world.sleep("n1", "n2", 30_000);
-  const told = [...world.latest.values()].map(({ term, cause, blamed, forMs }) => ({ term, cause, blamed, forMs }));
-  expect(told).toEqual(Array(3).fill({ term: 2, cause: "paused", blamed: ["n1"], forMs: 30_000 }));
+  const environment = new Environment();
+  environment.handle("n1", 1, "electionWon", { type: "wake" });
+  environment.sleep("n1", "n2", 30_000);
+  const reported = [...environment.latest.values()].map(({ term, cause, blamed, forMs }) => ({
+    term,
+    cause,
+    blamed,
+    forMs,
+  }));
+  expect(reported).toEqual(Array(3).fill({ term: 2, cause: "paused", blamed: ["n1"], forMs: 30_000 }));
 });

@@ -15,7 +15,7 @@ type Is<E extends ClusterEvent> = (event: ClusterEvent) => event is E;
 
 export class Sabotage {
   readonly events: ClusterEvent[] = [];
-  readonly #looks = new Set<() => void>();
+  readonly #checks = new Set<() => void>();
   readonly cluster: Promise<Cluster>;
   readonly #closes: (() => Promise<void>)[] = [];
   #nats = "";
@@ -31,7 +31,7 @@ export class Sabotage {
       onEvent: (event) => {
         this.events.push(event);
         if (event.type === "clusterStarted") this.#nats = event.nats;
-        for (const look of [...this.#looks]) look();
+        for (const check of [...this.#checks]) check();
       },
     });
     onTestFinished(async () => {
@@ -40,7 +40,7 @@ export class Sabotage {
     });
   }
 
-  /** Has the leader do that to itself, and gives the lead that it had. */
+  /** Has the leader do that to itself, and returns the leadership that it had. */
   async harmLeader(what: string): Promise<Lead> {
     const cluster = await this.cluster;
     const { client, close } = await connectClient({ cluster: "graft", name: "saboteur", servers: [this.#nats] });
@@ -93,7 +93,7 @@ export class Sabotage {
     return this.#until(() => this.events.find(is));
   }
 
-  /** Why `from` lost a lead, or the lead that began after `term`; once that is settled. */
+  /** Why `from` lost leadership, or the leadership that began after `term`; once that is settled. */
   why(term: number): Promise<Why> {
     return this.#until(() => {
       const found = this.events.findLast((event) => event.type === "why" && event.why.term > term && event.why.final);
@@ -103,19 +103,19 @@ export class Sabotage {
 
   #until<T>(find: () => T | undefined): Promise<T> {
     return new Promise((resolve, reject) => {
-      const look = (): void => {
+      const check = (): void => {
         const found = find();
         if (found === undefined) return;
         clearTimeout(timer);
-        this.#looks.delete(look);
+        this.#checks.delete(check);
         resolve(found);
       };
       const timer = setTimeout(() => {
-        this.#looks.delete(look);
+        this.#checks.delete(check);
         reject(new Error(`not seen: ${JSON.stringify(this.events, null, 1)}`));
       }, WAIT_MS);
-      this.#looks.add(look);
-      look();
+      this.#checks.add(check);
+      check();
     });
   }
 }

@@ -1,5 +1,5 @@
 /**
- * What a recorder keeps is enough: random histories through the core, recorded in little room, replay to the same state bit for
+ * What a recorder keeps is enough: random histories through the core, recorded in little space, replay to the same state bit for
  * bit; and a core that is not the same is found out where it first does something else.
  */
 import fc from "fast-check";
@@ -18,7 +18,7 @@ import { histories, play } from "../../core/schedule.ts";
 const recorderOf = (state: ServerState, bytesMax: number): FlightRecorder =>
   new FlightRecorder({ state, cluster: "c", bytesMax, wallMs: () => 1e12, save: async () => "" });
 
-/** Lives that life once more, recorded. */
+/** Repeats that run, recorded. */
 function recorded({ first, taken }: Instance, bytesMax: number): { recorder: FlightRecorder; state: ServerState } {
   const state = structuredClone(first);
   const recorder = recorderOf(state, bytesMax);
@@ -37,20 +37,20 @@ afterEach(() => {
 });
 
 describe("a recording", () => {
-  test("of any history, in however little room, replays to the same state, bit for bit", { timeout: 120_000 }, () => {
+  test("of any history, in however little space, replays to the same state, bit for bit", { timeout: 120_000 }, () => {
     const seen = { steps: 0, dropped: 0, chunks: 0, taken: 0 };
     fc.assert(
       fc.property(histories({ actionsMax: 200 }), fc.integer({ min: 100, max: 20_000 }), (history, bytesMax) => {
-        for (const life of play(history, true).instances) {
-          const { recorder, state } = recorded(life, bytesMax);
+        for (const instance of play(history, true).instances) {
+          const { recorder, state } = recorded(instance, bytesMax);
           const { header, chunks } = decodeRecording(bytesOf(recorder));
           const replayed = replay({ header, chunks });
           expect(replayed).toMatchObject({ difference: null, broken: null, steps: header.steps });
           expect(replayed.stateHash).toBe(hashOfState(state));
-          expect(header.stateHash).toBe(hashOfState(life.state));
-          expect(header.firstStep - 1 + header.steps).toBe(life.taken.length);
+          expect(header.stateHash).toBe(hashOfState(instance.state));
+          expect(header.firstStep - 1 + header.steps).toBe(instance.taken.length);
           seen.steps += header.steps;
-          seen.taken += life.taken.length;
+          seen.taken += instance.taken.length;
           seen.dropped += header.firstStep - 1;
           seen.chunks += chunks.length;
         }
@@ -66,19 +66,19 @@ describe("a recording", () => {
 
   test("stays within its bound, whatever goes by, and keeps the latest", () => {
     const bytesMax = 16_384;
-    const { lab, life } = busyLeader(400);
-    const { recorder } = recorded(life, bytesMax);
+    const { lab, instance } = busyLeader(400);
+    const { recorder } = recorded(instance, bytesMax);
     expect(recorder.bytes).toBeLessThanOrEqual(bytesMax);
     expect(recorder.bytes).toBeGreaterThan(bytesMax / 4);
     const { header, chunks } = decodeRecording(bytesOf(recorder));
     expect(header.firstStep).toBeGreaterThan(100);
-    expect(chunks.at(-1)?.steps.at(-1)?.event).toEqual(life.taken.at(-1)?.event);
+    expect(chunks.at(-1)?.steps.at(-1)?.event).toEqual(instance.taken.at(-1)?.event);
     expect(lab.log.committed.length).toBeGreaterThan(400);
   });
 
   test("says why the node stopped, and where the exception came that its step ended in", () => {
-    const { life } = busyLeader(3);
-    const { recorder, state } = recorded(life, 1e6);
+    const { instance } = busyLeader(3);
+    const { recorder, state } = recorded(instance, 1e6);
     const { self, term } = state;
     const from = { id: "n9", incarnation: "other" };
     const body = { type: "heartbeat", round: 1, commitIndex: 0 } as const;
@@ -92,12 +92,15 @@ describe("a recording", () => {
     expect(recording.header).toMatchObject({ cluster: "c", node: self.id, fault, writtenAtMs: 1e12 });
     const replayed = replay(recording);
     expect(replayed.difference).toBe(null);
-    expect(replayed.broken).toEqual({ step: life.taken.length + 1, message: expect.stringContaining("n9 leads term") });
+    expect(replayed.broken).toEqual({
+      step: instance.taken.length + 1,
+      message: expect.stringContaining("n9 leads term"),
+    });
   });
 
   test("of a core that gives what is no plain value fails, and harms nobody", () => {
-    const { life } = busyLeader(1);
-    const { recorder } = recorded(life, 1e6);
+    const { instance } = busyLeader(1);
+    const { recorder } = recorded(instance, 1e6);
     const strange = { type: "wakeAt" as const, atMs: 1, why: () => 1 };
     recorder.recordEffects([strange]);
     recorder.recordEvent({ type: "wake" }, 1);
@@ -106,8 +109,8 @@ describe("a recording", () => {
   });
 });
 
-/** n1's life as a leader that has committed `count` commands, one at a time. */
-function busyLeader(count: number): { lab: Lab; life: Instance } {
+/** n1's run as a leader that has committed `count` commands, one at a time. */
+function busyLeader(count: number): { lab: Lab; instance: Instance } {
   const lab = new Lab({ ids: ["n1", "n2", "n3"], seed: 5, record: true });
   lab.connectAll();
   lab.run(3000);
@@ -116,9 +119,9 @@ function busyLeader(count: number): { lab: Lab; life: Instance } {
     lab.propose(leader, `command ${number}`);
     lab.run(10);
   }
-  const life = lab.instances.find(({ state }) => state.self.id === leader);
-  if (life === undefined) throw new Error("nobody leads");
-  return { lab, life };
+  const instance = lab.instances.find(({ state }) => state.self.id === leader);
+  if (instance === undefined) throw new Error("nobody leads");
+  return { lab, instance };
 }
 
 describe("a core with a rule taken out", () => {
@@ -131,9 +134,9 @@ describe("a core with a rule taken out", () => {
     lab.run(3000);
     const isRefusal = ({ effects }: { readonly effects: readonly Effect[] }): boolean =>
       JSON.stringify(effects).includes('"granted":false');
-    const life = lab.instances.find(({ taken, state }) => state.self.id === "n2" && taken.some(isRefusal));
-    if (life === undefined) throw new Error("n2 refuses nobody");
-    const recording = decodeRecording(bytesOf(recorded(life, 1e6).recorder));
+    const instance = lab.instances.find(({ taken, state }) => state.self.id === "n2" && taken.some(isRefusal));
+    if (instance === undefined) throw new Error("n2 refuses nobody");
+    const recording = decodeRecording(bytesOf(recorded(instance, 1e6).recorder));
     vi.resetModules();
     vi.doMock("../../../../src/lib/core/log.ts", async (original) => ({
       ...(await original<object>()),
@@ -142,13 +145,13 @@ describe("a core with a rule taken out", () => {
     const { replay: replayChanged } = await import("../../../../src/lab/simulator/replay.ts");
     const { difference } = replayChanged(recording);
     expect(difference?.kind).toBe("effects");
-    expect(difference?.step?.number).toBe(life.taken.findIndex(isRefusal) + 1);
+    expect(difference?.step?.number).toBe(instance.taken.findIndex(isRefusal) + 1);
     expect(JSON.stringify(difference?.step?.now)).toContain('"granted":true');
   });
 
   test("is found out also where its effects are the same and only what it knows is not", () => {
-    const { life } = busyLeader(60);
-    const { recorder } = recorded(life, 16_384);
+    const { instance } = busyLeader(60);
+    const { recorder } = recorded(instance, 16_384);
     const { header, chunks } = decodeRecording(bytesOf(recorder));
     expect(chunks.length).toBeGreaterThan(2);
     const atEnd = replay({ header: { ...header, stateHash: "0" }, chunks });
@@ -163,7 +166,7 @@ describe("a core with a rule taken out", () => {
 });
 
 describe("a file that is damaged", () => {
-  const whole = (): Buffer => bytesOf(recorded(busyLeader(30).life, 8192).recorder);
+  const whole = (): Buffer => bytesOf(recorded(busyLeader(30).instance, 8192).recorder);
   const refusal = (bytes: Buffer): unknown => {
     try {
       decodeRecording(bytes);
@@ -190,10 +193,10 @@ describe("a file that is damaged", () => {
   });
 
   test("is refused where a whole chunk is missing, though no step was in it", () => {
-    const [life] = new Lab({ ids: ["n1"], seed: 1, record: true }).instances;
-    if (life === undefined) throw new Error("nobody lives");
-    const bytes = bytesOf(recorderOf(life.state, 1e6));
-    expect(decodeRecording(bytes).chunks).toEqual([{ state: life.state, steps: [] }]);
+    const [instance] = new Lab({ ids: ["n1"], seed: 1, record: true }).instances;
+    if (instance === undefined) throw new Error("nobody lives");
+    const bytes = bytesOf(recorderOf(instance.state, 1e6));
+    expect(decodeRecording(bytes).chunks).toEqual([{ state: instance.state, steps: [] }]);
     const headerEnds = 9 + 9 + bytes.readUInt32LE(10);
     expect(refusal(bytes.subarray(0, headerEnds))).toMatchObject({ message: expect.stringContaining("0 of 1 chunks") });
   });

@@ -56,7 +56,7 @@ describe("a client that outlives a restore from a backup", () => {
     const rig = await readyLeader({ preferences: NEW });
     const refusal = { code: "NOT_LEADER", mayHaveExecuted: false };
     expect(answerTo(rig, { type: "register" })).toMatchObject(refusal);
-    for (const id of ["n2", "n3"]) rig.hear(id, 1, { ...heartbeatAck(1), status: NEW });
+    for (const id of ["n2", "n3"]) rig.receive(id, 1, { ...heartbeatAck(1), status: NEW });
     expect(answerTo(rig, { type: "register" })).toMatchObject(refusal);
     rig.acknowledge("n2", 1, 2);
     const { answers } = rig.ask({ type: "register" });
@@ -68,7 +68,7 @@ describe("a client that outlives a restore from a backup", () => {
 
   test("registers in the way of version 0.1 while a member runs that version", async () => {
     const rig = await readyLeader({ preferences: NEW });
-    rig.hear("n2", 1, heartbeatAck(1));
+    rig.receive("n2", 1, heartbeatAck(1));
     answerTo(rig, { type: "register" });
     expect(rig.state.log.entries.at(-1)).toMatchObject({ command: Uint8Array.of(1) });
   });
@@ -76,7 +76,7 @@ describe("a client that outlives a restore from a backup", () => {
   test("can register after an election timeout while a member stays silent", async () => {
     const rig = await readyLeader({ preferences: NEW });
     for (let round = 1; round <= 11; round++) {
-      rig.hear("n2", 1, { ...heartbeatAck(round), status: NEW });
+      rig.receive("n2", 1, { ...heartbeatAck(round), status: NEW });
       rig.clock.pass(TIMING.heartbeatMs);
     }
     answerTo(rig, { type: "register" });

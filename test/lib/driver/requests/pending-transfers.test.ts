@@ -11,22 +11,22 @@ const refused = (refusal: Refusal): Answer => ({ type: "refused", refusal });
 const open = (to: string | null = "n2") => {
   const clock = new VirtualClock();
   let lastRequestId = 0;
-  const desk = new PendingTransfers(clock, () => ++lastRequestId);
-  return { clock, desk, ...desk.open(to, TIMEOUT_MS) };
+  const transfers = new PendingTransfers(clock, () => ++lastRequestId);
+  return { clock, transfers, ...transfers.open(to, TIMEOUT_MS) };
 };
 
 describe("who waits for a hand-over", () => {
-  test("is done when the lead is lost after it has begun", async () => {
-    const { desk, requestId, done, clock } = open();
-    desk.answer(requestId, { type: "started" });
-    desk.leadershipLost();
+  test("is done when leadership is lost after it has begun", async () => {
+    const { transfers, requestId, done, clock } = open();
+    transfers.answer(requestId, { type: "started" });
+    transfers.leadershipLost();
     await expect(done).resolves.toBeUndefined();
     expect(clock.alarms).toBe(0);
   });
 
-  test("is done at once when the lead is where it is wanted", async () => {
-    const { desk, requestId, done } = open();
-    desk.answer(requestId, { type: "done" });
+  test("is done at once when leadership is where it is wanted", async () => {
+    const { transfers, requestId, done } = open();
+    transfers.answer(requestId, { type: "done" });
     await expect(done).resolves.toBeUndefined();
   });
 
@@ -35,22 +35,22 @@ describe("who waits for a hand-over", () => {
     ["unknownMember", "UNKNOWN_NODE"],
     ["notAVoter", "NOT_A_VOTER"],
     ["nobodyToTakeOver", "TIMED_OUT"],
-  ] as const)("is refused with the core's word: %s gives %s", async (refusal, code) => {
-    const { desk, requestId, done, clock } = open("n7");
-    desk.answer(requestId, refused(refusal));
+  ] as const)("is refused with the core's refusal: %s gives %s", async (refusal, code) => {
+    const { transfers, requestId, done, clock } = open("n7");
+    transfers.answer(requestId, refused(refusal));
     await expect(done).rejects.toMatchObject({ code });
     expect(clock.alarms).toBe(0);
   });
 
   test("is told which node is unknown", async () => {
-    const { desk, requestId, done } = open("n7");
-    desk.answer(requestId, refused("unknownMember"));
+    const { transfers, requestId, done } = open("n7");
+    transfers.answer(requestId, refused("unknownMember"));
     await expect(done).rejects.toMatchObject({ values: { node: "n7" } });
   });
 
-  test("is timed out when the heir does not take over, not a moment before", async () => {
-    const { clock, desk, requestId, done } = open();
-    desk.answer(requestId, { type: "started" });
+  test("is timed out when the successor does not take over, not a moment before", async () => {
+    const { clock, transfers, requestId, done } = open();
+    transfers.answer(requestId, { type: "started" });
     let settled = false;
     done.catch(() => undefined).finally(() => (settled = true));
     clock.pass(TIMEOUT_MS - 1);
@@ -60,9 +60,9 @@ describe("who waits for a hand-over", () => {
     await expect(done).rejects.toMatchObject({ code: "TIMED_OUT", values: { timeoutMs: TIMEOUT_MS } });
   });
 
-  test("is timed out with the name of the heir, and what may ail it", async () => {
-    const { clock, desk, requestId, done } = open("n2");
-    desk.answer(requestId, { type: "started" });
+  test("is timed out with the name of the successor, and what may ail it", async () => {
+    const { clock, transfers, requestId, done } = open("n2");
+    transfers.answer(requestId, { type: "started" });
     clock.pass(TIMEOUT_MS);
     await expect(done).rejects.toMatchObject({
       message: expect.stringContaining("n2 did not take over leadership"),
@@ -71,26 +71,26 @@ describe("who waits for a hand-over", () => {
   });
 
   test("is answered once: what comes later finds nobody", async () => {
-    const { clock, desk, requestId, done } = open();
-    desk.answer(requestId, refused("notLeader"));
-    desk.answer(requestId, { type: "done" });
-    desk.leadershipLost();
+    const { clock, transfers, requestId, done } = open();
+    transfers.answer(requestId, refused("notLeader"));
+    transfers.answer(requestId, { type: "done" });
+    transfers.leadershipLost();
     clock.pass(TIMEOUT_MS);
     await expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
   });
 
   test("is not told that it is done by a change of roles before the core has answered", async () => {
-    const { desk, requestId, done } = open();
-    desk.leadershipLost();
-    desk.answer(requestId, refused("notLeader"));
+    const { transfers, requestId, done } = open();
+    transfers.leadershipLost();
+    transfers.answer(requestId, refused("notLeader"));
     await expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
   });
 
-  test("is done when the desk closes after it has begun, and refused otherwise", async () => {
-    const { desk, requestId, done } = open();
-    const unanswered = desk.open("n3", TIMEOUT_MS).done;
-    desk.answer(requestId, { type: "started" });
-    desk.close();
+  test("is done when PendingTransfers closes after it has begun, and refused otherwise", async () => {
+    const { transfers, requestId, done } = open();
+    const unanswered = transfers.open("n3", TIMEOUT_MS).done;
+    transfers.answer(requestId, { type: "started" });
+    transfers.close();
     await expect(done).resolves.toBeUndefined();
     await expect(unanswered).rejects.toMatchObject({ code: "NOT_LEADER" });
   });
@@ -102,7 +102,7 @@ describe("a transfer asked of a node", () => {
     const done = rig.driver.transferLeadership("n2");
     rig.clock.settle();
     expect(rig.sent.at(-1)).toMatchObject({ to: "n2", body: { type: "timeoutNow" } });
-    rig.hear("n2", 2, { type: "voteRequest", last: { index: 1, term: 1 }, transfer: true });
+    rig.receive("n2", 2, { type: "voteRequest", last: { index: 1, term: 1 }, transfer: true });
     rig.sync();
     await expect(done).resolves.toBeUndefined();
   });
@@ -115,13 +115,13 @@ describe("a transfer asked of a node", () => {
     await expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
   });
 
-  test("to an heir that stays silent is timed out, and the node leads on", async () => {
+  test("to a successor that stays silent is timed out, and the node leads on", async () => {
     const rig = await leader({ size: 5 });
     const done = rig.driver.transferLeadership("n4");
     done.catch(() => undefined);
     for (let round = 1; round <= 12; round++) {
       rig.clock.pass(10);
-      for (const voter of ["n2", "n3"]) rig.hear(voter, 1, heartbeatAck(rig.sentOf("heartbeat").length));
+      for (const voter of ["n2", "n3"]) rig.receive(voter, 1, heartbeatAck(rig.sentOf("heartbeat").length));
     }
     await expect(done).rejects.toMatchObject({ code: "TIMED_OUT" });
     expect(rig.role).toBe("leader");

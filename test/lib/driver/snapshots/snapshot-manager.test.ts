@@ -19,7 +19,7 @@ import { settled } from "../network-rig.ts";
 import { member, TIMING, utf8 } from "../rig.ts";
 import { VirtualClock } from "../virtual-clock.ts";
 
-const PIECE_BYTES = 64 * 1024;
+const CHUNK_BYTES = 64 * 1024;
 const configuration = configurationOfVoters([member("n1"), member("n2")]);
 
 const command = (index: number): Entry => ({
@@ -29,7 +29,7 @@ const command = (index: number): Entry => ({
   command: encodeEnvelope({ type: "propose", clientId: 0, sequence: 0, command: utf8(`c${index}`) }),
 });
 
-class Desk {
+class Fixture {
   readonly machine = new JournalMachine();
   readonly sessions = new Sessions(this.machine);
   readonly host = new StateMachineHost(this.sessions, new PendingProposals(0, () => 1), 0, new VirtualClock());
@@ -39,14 +39,14 @@ class Desk {
   readonly sent: Message[] = [];
   readonly failures: unknown[] = [];
   readonly missed: GraftError[] = [];
-  readonly noRoom: string[] = [];
-  readonly keeper: SnapshotManager;
+  readonly noSpace: string[] = [];
+  readonly manager: SnapshotManager;
 
   constructor({
     every = 10,
     entries = 100,
     store = new MemorySnapshots(),
-    pieceBytes = PIECE_BYTES,
+    chunkBytes = CHUNK_BYTES,
     entryAt = command,
   } = {}) {
     this.store = store;
@@ -63,17 +63,17 @@ class Desk {
       send: (message) => this.sent.push(message),
       failed: (error) => this.failures.push(error),
       missed: (error) => this.missed.push(error),
-      noSpace: (error) => this.noRoom.push(error.code),
+      noSpace: (error) => this.noSpace.push(error.code),
       afterInput: (callback) => setImmediate(callback),
     };
-    this.keeper = new SnapshotManager(this.state, store, this.host, every, handlers, pieceBytes);
+    this.manager = new SnapshotManager(this.state, store, this.host, every, handlers, chunkBytes);
   }
 
   /** The machine applies all up to `index`, one entry at a time. */
   applyTo(index: number): void {
     while (this.host.appliedIndex < index) {
       this.host.apply([command(this.host.appliedIndex + 1)]);
-      this.keeper.applied();
+      this.manager.applied();
     }
   }
 
@@ -97,7 +97,7 @@ class Desk {
     };
   }
 
-  /** What the last answer to a piece said. */
+  /** What the last answer to a chunk said. */
   get offset(): number | null {
     const last = this.events.at(-1);
     return last?.type === "snapshotChunkSaved" ? last.offset : null;
@@ -120,7 +120,7 @@ function* brokenOff(): Iterable<Uint8Array> {
 }
 
 const snapshotBytes = async (): Promise<Uint8Array> => {
-  const other = new Desk();
+  const other = new Fixture();
   other.host.apply([command(1), command(2)]);
   const chunks: Uint8Array[] = [];
   for await (const chunk of other.host.snapshot()) chunks.push(chunk);
@@ -128,7 +128,7 @@ const snapshotBytes = async (): Promise<Uint8Array> => {
 };
 
 /** The snapshot `data` cut at these offsets. */
-const pieceOf = (data: Uint8Array, from: number, to: number, index = 500): InstallSnapshot => ({
+const chunkOf = (data: Uint8Array, from: number, to: number, index = 500): InstallSnapshot => ({
   type: "installSnapshot",
   last: { index, term: 1 },
   configuration,
@@ -139,21 +139,21 @@ const pieceOf = (data: Uint8Array, from: number, to: number, index = 500): Insta
 
 describe("a snapshot of one's own", () => {
   test("is taken every so many entries, and not before", async () => {
-    const desk = new Desk({ every: 10 });
-    desk.applyTo(9);
+    const fixture = new Fixture({ every: 10 });
+    fixture.applyTo(9);
     await settled();
-    expect(desk.store.journal).toEqual([]);
-    desk.applyTo(10);
+    expect(fixture.store.journal).toEqual([]);
+    fixture.applyTo(10);
     await settled();
-    expect(desk.events).toMatchObject([
+    expect(fixture.events).toMatchObject([
       { type: "snapshotSaved", snapshot: { last: { index: 10, term: 1 }, configuration } },
     ]);
-    desk.applyTo(19);
+    fixture.applyTo(19);
     await settled();
-    expect(desk.events).toHaveLength(1);
-    desk.applyTo(20);
+    expect(fixture.events).toHaveLength(1);
+    fixture.applyTo(20);
     await settled();
-    expect(desk.store.latest?.last).toEqual({ index: 20, term: 1 });
+    expect(fixture.store.latest?.last).toEqual({ index: 20, term: 1 });
   });
 
   test.each([
@@ -172,52 +172,52 @@ describe("a snapshot of one's own", () => {
         ? command(at)
         : { type: "configuration", index: at, term: 1, configuration: changed };
     };
-    const node = new Desk({ entryAt });
+    const node = new Fixture({ entryAt });
     node.host.apply(Array.from({ length: index }, (_, i) => entryAt(i + 1)));
-    node.keeper.takeNow();
+    node.manager.takeNow();
     await settled();
     expect(node.store.latest?.last.index).toBe(index);
     expect(node.store.latest?.configuration.voters.map(({ id }) => id)).toEqual(voters);
   });
 
   test("is taken sooner where the entries are large", async () => {
-    const desk = new Desk({ every: 100_000 });
+    const fixture = new Fixture({ every: 100_000 });
     const large = { type: "command", term: 1, command: new Uint8Array(4 * 1024 * 1024) } as const;
-    desk.machine.apply = () => utf8("");
+    fixture.machine.apply = () => utf8("");
     for (let index = 1; index <= 16; index += 1) {
-      expect(desk.store.journal).toEqual([]);
-      desk.host.apply([{ ...large, index }]);
-      desk.keeper.applied();
+      expect(fixture.store.journal).toEqual([]);
+      fixture.host.apply([{ ...large, index }]);
+      fixture.manager.applied();
       await settled();
     }
-    expect(desk.store.latest?.last.index).toBe(16);
+    expect(fixture.store.latest?.last.index).toBe(16);
   });
 
   test("is the state of its index, whatever is applied while it is written; and only one is written at a time", async () => {
-    const desk = new Desk({ every: 10 });
+    const fixture = new Fixture({ every: 10 });
     let open: () => void = () => undefined;
-    desk.store.writeGate = new Promise((resolve) => {
+    fixture.store.writeGate = new Promise((resolve) => {
       open = resolve;
     });
-    desk.applyTo(10);
+    fixture.applyTo(10);
     await settled();
-    desk.applyTo(35);
+    fixture.applyTo(35);
     await settled();
-    expect(desk.store.journal.filter((line) => line.startsWith("begin"))).toEqual(["begin 10"]);
+    expect(fixture.store.journal.filter((line) => line.startsWith("begin"))).toEqual(["begin 10"]);
     open();
     await settled();
-    expect(desk.store.journal.filter((line) => !line.startsWith("write"))).toEqual(["begin 10", "commit 10"]);
+    expect(fixture.store.journal.filter((line) => !line.startsWith("write"))).toEqual(["begin 10", "commit 10"]);
     const other = new JournalMachine();
-    await new Sessions(other).restore(latestChunks(desk.store));
-    expect(other.journal).toEqual(desk.machine.journal.slice(0, 10));
-    desk.applyTo(36);
+    await new Sessions(other).restore(latestChunks(fixture.store));
+    expect(other.journal).toEqual(fixture.machine.journal.slice(0, 10));
+    fixture.applyTo(36);
     await settled();
-    expect(desk.store.latest?.last.index).toBe(36);
+    expect(fixture.store.latest?.last.index).toBe(36);
   });
 
   test("is the state of its index, too, where a generator copies it: its body runs when it is first read from", async () => {
-    const desk = new Desk({ every: 10 });
-    const { machine } = desk;
+    const fixture = new Fixture({ every: 10 });
+    const { machine } = fixture;
     Object.assign(machine, {
       *snapshot() {
         const copy = JSON.stringify(machine.journal);
@@ -225,103 +225,103 @@ describe("a snapshot of one's own", () => {
         yield utf8(copy.slice(9));
       },
     });
-    desk.applyTo(15);
+    fixture.applyTo(15);
     await settled();
     const other = new JournalMachine();
-    await new Sessions(other).restore(latestChunks(desk.store));
-    expect([desk.store.latest?.last.index, other.journal]).toEqual([10, machine.journal.slice(0, 10)]);
+    await new Sessions(other).restore(latestChunks(fixture.store));
+    expect([fixture.store.latest?.last.index, other.journal]).toEqual([10, machine.journal.slice(0, 10)]);
   });
 
   test("that has come too late to be written lets go of what the machine holds for it, whatever is wrong with it", async () => {
-    const desk = new Desk({ every: 10 });
-    const asked: string[] = [];
+    const fixture = new Fixture({ every: 10 });
+    const requested: string[] = [];
     const whole = async function* () {
       try {
         yield utf8("a");
       } finally {
-        asked.push("whole, to its end");
+        requested.push("whole, to its end");
         await Promise.reject(new Error("left open"));
       }
     };
     const none = () => {
-      asked.push("none");
+      requested.push("none");
       return { [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(new Error("no such field")) }) };
     };
     for (const [at, snapshot] of [whole, none].entries()) {
-      Object.assign(desk.machine, { snapshot });
-      desk.keeper.saveChunk(pieceOf(new Uint8Array(10), 0, 10, 500 + at));
-      desk.applyTo(10 * (at + 1));
-      desk.keeper.takeNow();
+      Object.assign(fixture.machine, { snapshot });
+      fixture.manager.saveChunk(chunkOf(new Uint8Array(10), 0, 10, 500 + at));
+      fixture.applyTo(10 * (at + 1));
+      fixture.manager.takeNow();
       await settled();
     }
-    expect(asked).toEqual(["whole, to its end", "none"]);
-    expect([desk.failures, desk.missed, desk.store.latest?.last.index]).toEqual([[], [], 501]);
+    expect(requested).toEqual(["whole, to its end", "none"]);
+    expect([fixture.failures, fixture.missed, fixture.store.latest?.last.index]).toEqual([[], [], 501]);
   });
 
   test("of a large state is written in turns, between which the node goes on", async () => {
-    const desk = new Desk({ every: 10 });
-    Object.assign(desk.machine, { snapshot: () => Array.from({ length: 8 }, () => new Uint8Array(PIECE_BYTES)) });
-    desk.applyTo(10);
+    const fixture = new Fixture({ every: 10 });
+    Object.assign(fixture.machine, { snapshot: () => Array.from({ length: 8 }, () => new Uint8Array(CHUNK_BYTES)) });
+    fixture.applyTo(10);
     let turns = 0;
-    for (; desk.store.latest === null; turns += 1) await settled();
+    for (; fixture.store.latest === null; turns += 1) await settled();
     expect(turns).toBeGreaterThan(8);
   });
 
   test("is put off while the last one goes out, however many entries come, so that a slow receiver comes to its end", async () => {
-    const desk = new Desk({ every: 10, store: await storeWith(10, new Uint8Array(20)), pieceBytes: 1 });
-    desk.lead();
-    desk.applyTo(10);
+    const fixture = new Fixture({ every: 10, store: await storeWith(10, new Uint8Array(20)), chunkBytes: 1 });
+    fixture.lead();
+    fixture.applyTo(10);
     for (let offset = 0; offset < 15; offset += 1) {
-      desk.keeper.sendChunks("n2", { index: 10, term: 1 }, offset);
-      desk.applyTo(15 + 5 * offset);
+      fixture.manager.sendChunks("n2", { index: 10, term: 1 }, offset);
+      fixture.applyTo(15 + 5 * offset);
       await settled();
     }
-    expect(desk.sent).toHaveLength(20);
-    expect(desk.store.latest?.last.index).toBe(10);
-    desk.applyTo(95);
+    expect(fixture.sent).toHaveLength(20);
+    expect(fixture.store.latest?.last.index).toBe(10);
+    fixture.applyTo(95);
     await settled();
-    expect(desk.store.latest?.last.index).toBe(90);
+    expect(fixture.store.latest?.last.index).toBe(90);
   });
 
   test("is not put off by a receiver that gets no further", async () => {
-    const desk = new Desk({ every: 10, store: await storeWith(10, new Uint8Array(9)) });
-    desk.lead();
-    desk.applyTo(12);
-    while (desk.store.latest?.last.index === 10) {
-      desk.keeper.sendChunks("n2", { index: 10, term: 1 }, 4);
-      desk.applyTo(desk.host.appliedIndex + 1);
+    const fixture = new Fixture({ every: 10, store: await storeWith(10, new Uint8Array(9)) });
+    fixture.lead();
+    fixture.applyTo(12);
+    while (fixture.store.latest?.last.index === 10) {
+      fixture.manager.sendChunks("n2", { index: 10, term: 1 }, 4);
+      fixture.applyTo(fixture.host.appliedIndex + 1);
       await settled();
     }
-    expect(desk.store.latest?.last.index).toBe(22);
+    expect(fixture.store.latest?.last.index).toBe(22);
   });
 
   test("that cannot be written stops the node", async () => {
-    const desk = new Desk({ every: 10 });
-    desk.store.writeGate = Promise.reject(new Error("EIO"));
-    desk.applyTo(10);
+    const fixture = new Fixture({ every: 10 });
+    fixture.store.writeGate = Promise.reject(new Error("EIO"));
+    fixture.applyTo(10);
     await settled();
-    expect(desk.failures).toEqual([new Error("EIO")]);
-    expect(desk.events).toEqual([]);
+    expect(fixture.failures).toEqual([new Error("EIO")]);
+    expect(fixture.events).toEqual([]);
   });
 
-  test("that finds no room is given up, and tried again after some more entries, but not at each", async () => {
-    const desk = new Desk({ every: 16 });
-    desk.store.full = true;
-    desk.applyTo(16);
+  test("that finds no space is given up, and tried again after some more entries, but not at each", async () => {
+    const fixture = new Fixture({ every: 16 });
+    fixture.store.full = true;
+    fixture.applyTo(16);
     await settled();
-    expect(desk.store.journal).toEqual(["begin 16", "abort 16"]);
-    desk.applyTo(17);
+    expect(fixture.store.journal).toEqual(["begin 16", "abort 16"]);
+    fixture.applyTo(17);
     await settled();
-    expect(desk.store.journal).toHaveLength(2);
-    desk.applyTo(18);
+    expect(fixture.store.journal).toHaveLength(2);
+    fixture.applyTo(18);
     await settled();
-    expect(desk.store.journal.slice(2)).toEqual(["begin 18", "abort 18"]);
-    expect([desk.failures, desk.events, desk.store.latest]).toEqual([[], [], null]);
-    expect(desk.noRoom).toEqual(["DISK_FULL"]);
-    desk.store.full = false;
-    desk.applyTo(20);
+    expect(fixture.store.journal.slice(2)).toEqual(["begin 18", "abort 18"]);
+    expect([fixture.failures, fixture.events, fixture.store.latest]).toEqual([[], [], null]);
+    expect(fixture.noSpace).toEqual(["DISK_FULL"]);
+    fixture.store.full = false;
+    fixture.applyTo(20);
     await settled();
-    expect(desk.store.latest?.last.index).toBe(20);
+    expect(fixture.store.latest?.last.index).toBe(20);
   });
 
   test.each<[string, () => unknown, string]>([
@@ -337,95 +337,95 @@ describe("a snapshot of one's own", () => {
   ])(
     "that %s is given up and told of; the last one stays, the node goes on, and it is tried again",
     async (_, give, reason) => {
-      const desk = new Desk({ every: 16, store: await storeWith(1, utf8("good")) });
-      const { snapshot } = desk.machine;
-      Object.assign(desk.machine, { snapshot: give });
-      desk.applyTo(17);
+      const fixture = new Fixture({ every: 16, store: await storeWith(1, utf8("good")) });
+      const { snapshot } = fixture.machine;
+      Object.assign(fixture.machine, { snapshot: give });
+      fixture.applyTo(17);
       await settled();
-      expect(desk.missed).toMatchObject([{ code: "SNAPSHOT_FAILED", values: { reason } }]);
-      expect([desk.failures, desk.events, desk.store.latest?.last.index]).toEqual([[], [], 1]);
-      expect(desk.store.journal.at(-1)).toBe("abort 17");
-      Object.assign(desk.machine, { snapshot });
-      desk.applyTo(19);
+      expect(fixture.missed).toMatchObject([{ code: "SNAPSHOT_FAILED", values: { reason } }]);
+      expect([fixture.failures, fixture.events, fixture.store.latest?.last.index]).toEqual([[], [], 1]);
+      expect(fixture.store.journal.at(-1)).toBe("abort 17");
+      Object.assign(fixture.machine, { snapshot });
+      fixture.applyTo(19);
       await settled();
-      expect(desk.store.latest?.last.index).toBe(19);
+      expect(fixture.store.latest?.last.index).toBe(19);
     },
   );
 
-  test("that found no room is taken as soon as there is some", async () => {
-    const desk = new Desk({ every: 16 });
-    desk.store.full = true;
-    desk.applyTo(16);
+  test("that found no space is taken as soon as there is some", async () => {
+    const fixture = new Fixture({ every: 16 });
+    fixture.store.full = true;
+    fixture.applyTo(16);
     await settled();
-    desk.store.full = false;
-    desk.keeper.retry();
+    fixture.store.full = false;
+    fixture.manager.retry();
     await settled();
-    expect(desk.store.latest?.last.index).toBe(16);
-    desk.keeper.retry();
+    expect(fixture.store.latest?.last.index).toBe(16);
+    fixture.manager.retry();
     await settled();
-    expect(desk.store.journal.filter((line) => line.startsWith("begin"))).toEqual(["begin 16", "begin 16"]);
+    expect(fixture.store.journal.filter((line) => line.startsWith("begin"))).toEqual(["begin 16", "begin 16"]);
   });
 
   test("waits while one arrives, and is taken again once the log has overtaken that one", async () => {
-    const desk = new Desk({ every: 10 });
-    desk.keeper.saveChunk(pieceOf(new Uint8Array(10), 0, 4, 50));
-    desk.applyTo(40);
+    const fixture = new Fixture({ every: 10 });
+    fixture.manager.saveChunk(chunkOf(new Uint8Array(10), 0, 4, 50));
+    fixture.applyTo(40);
     await settled();
-    expect(desk.store.journal).toEqual(["begin 50", "write 0+4"]);
-    desk.applyTo(50);
+    expect(fixture.store.journal).toEqual(["begin 50", "write 0+4"]);
+    fixture.applyTo(50);
     await settled();
-    expect(desk.store.latest?.last.index).toBe(50);
-    expect(desk.failures).toEqual([]);
+    expect(fixture.store.latest?.last.index).toBe(50);
+    expect(fixture.failures).toEqual([]);
   });
 });
 
-describe("a snapshot that arrives and finds no room", () => {
+describe("a snapshot that arrives and finds no space", () => {
   test("is given up without an answer, told of once, and taken from its beginning once there is some", async () => {
-    const desk = new Desk();
+    const fixture = new Fixture();
     const data = await snapshotBytes();
-    desk.keeper.saveChunk(pieceOf(data, 0, 4));
+    fixture.manager.saveChunk(chunkOf(data, 0, 4));
     await settled();
-    desk.store.full = true;
-    desk.keeper.saveChunk(pieceOf(data, 4, 8));
+    fixture.store.full = true;
+    fixture.manager.saveChunk(chunkOf(data, 4, 8));
     await settled();
-    expect(desk.store.journal.at(-1)).toBe("abort 500");
-    expect([desk.events.length, desk.failures]).toEqual([1, []]);
-    desk.keeper.saveChunk(pieceOf(data, 0, 4));
+    expect(fixture.store.journal.at(-1)).toBe("abort 500");
+    expect([fixture.events.length, fixture.failures]).toEqual([1, []]);
+    fixture.manager.saveChunk(chunkOf(data, 0, 4));
     await settled();
-    expect(desk.noRoom).toEqual(["DISK_FULL"]);
-    desk.store.full = false;
-    desk.keeper.saveChunk(pieceOf(data, 4, 8));
+    expect(fixture.noSpace).toEqual(["DISK_FULL"]);
+    fixture.store.full = false;
+    fixture.manager.saveChunk(chunkOf(data, 4, 8));
     await settled();
-    expect(desk.offset).toBe(0);
-    desk.keeper.saveChunk(pieceOf(data, 0, data.length));
+    expect(fixture.offset).toBe(0);
+    fixture.manager.saveChunk(chunkOf(data, 0, data.length));
     await settled();
-    expect(desk.events.at(-1)).toMatchObject({ type: "snapshotReceived" });
+    expect(fixture.events.at(-1)).toMatchObject({ type: "snapshotReceived" });
   });
 });
 
-describe("a piece that is asked for", () => {
-  test("is sent from where it is wanted, at most a piece of it, with what the receiver must know", async () => {
-    const data = new Uint8Array(PIECE_BYTES + 10).map((_, i) => i);
-    const desk = new Desk({ store: await storeWith(7, data) });
-    desk.lead();
-    desk.keeper.sendChunks("n2", { index: 7, term: 1 }, 0);
-    desk.keeper.sendChunks("n2", { index: 7, term: 1 }, PIECE_BYTES);
+describe("a chunk that is asked for", () => {
+  test("is sent from where it is wanted, at most a chunk of it, with what the receiver must know", async () => {
+    const data = new Uint8Array(CHUNK_BYTES + 10).map((_, i) => i);
+    const fixture = new Fixture({ store: await storeWith(7, data) });
+    fixture.lead();
+    fixture.manager.sendChunks("n2", { index: 7, term: 1 }, 0);
+    fixture.manager.sendChunks("n2", { index: 7, term: 1 }, CHUNK_BYTES);
     await settled();
     const common = { type: "installSnapshot", last: { index: 7, term: 1 }, configuration, totalBytes: data.length };
-    expect(desk.sent).toEqual([
-      { from: member("n1"), to: "n2", term: 1, body: { ...common, offset: 0, data: data.slice(0, PIECE_BYTES) } },
-      { from: member("n1"), to: "n2", term: 1, body: { ...common, offset: PIECE_BYTES, data: data.slice(-10) } },
+    expect(fixture.sent).toEqual([
+      { from: member("n1"), to: "n2", term: 1, body: { ...common, offset: 0, data: data.slice(0, CHUNK_BYTES) } },
+      { from: member("n1"), to: "n2", term: 1, body: { ...common, offset: CHUNK_BYTES, data: data.slice(-10) } },
     ]);
   });
 
   test("is followed by others before it is answered, so that a far node does not wait a round trip for each", async () => {
-    const desk = new Desk({ store: await storeWith(7, new Uint8Array(20)), pieceBytes: 1 });
-    desk.lead();
+    const fixture = new Fixture({ store: await storeWith(7, new Uint8Array(20)), chunkBytes: 1 });
+    fixture.lead();
     const sentOnceItHas = async (offset: number): Promise<number[]> => {
-      desk.sent.length = 0;
-      desk.keeper.sendChunks("n2", { index: 7, term: 1 }, offset);
+      fixture.sent.length = 0;
+      fixture.manager.sendChunks("n2", { index: 7, term: 1 }, offset);
       await settled();
-      return desk.sent.map(({ body }) => (body.type === "installSnapshot" ? body.offset : -1));
+      return fixture.sent.map(({ body }) => (body.type === "installSnapshot" ? body.offset : -1));
     };
     expect(await sentOnceItHas(0)).toEqual([0]);
     expect(await sentOnceItHas(1)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
@@ -439,166 +439,170 @@ describe("a piece that is asked for", () => {
   });
 
   test("of a snapshot that a newer one has replaced is not sent", async () => {
-    const desk = new Desk({ store: await storeWith(9, new Uint8Array(4)) });
-    desk.lead();
-    desk.keeper.sendChunks("n2", { index: 7, term: 1 }, 0);
+    const fixture = new Fixture({ store: await storeWith(9, new Uint8Array(4)) });
+    fixture.lead();
+    fixture.manager.sendChunks("n2", { index: 7, term: 1 }, 0);
     await settled();
-    expect(desk.sent).toEqual([]);
+    expect(fixture.sent).toEqual([]);
   });
 
   test.each([
     ["has stopped", (state: ServerState) => (state.role = { name: "stopped" })],
     ["has gone to another term", (state: ServerState) => (state.term = 2)],
   ])("is not sent any more where the node %s by the time it is read", async (_what, change) => {
-    const desk = new Desk({ store: await storeWith(7, new Uint8Array(4)) });
-    desk.lead();
-    desk.keeper.sendChunks("n2", { index: 7, term: 1 }, 0);
-    change(desk.state);
+    const fixture = new Fixture({ store: await storeWith(7, new Uint8Array(4)) });
+    fixture.lead();
+    fixture.manager.sendChunks("n2", { index: 7, term: 1 }, 0);
+    change(fixture.state);
     await settled();
-    expect(desk.sent).toEqual([]);
+    expect(fixture.sent).toEqual([]);
   });
 });
 
-describe("pieces that arrive", () => {
+describe("chunks that arrive", () => {
   const data = new Uint8Array(10).map((_, i) => i);
 
   test("are put together in order, and the last one makes it the latest, durably, before it is told", async () => {
-    const desk = new Desk();
-    desk.keeper.saveChunk(pieceOf(data, 0, 4));
+    const fixture = new Fixture();
+    fixture.manager.saveChunk(chunkOf(data, 0, 4));
     await settled();
-    expect(desk.events).toEqual([{ type: "snapshotChunkSaved", last: { index: 500, term: 1 }, offset: 4 }]);
-    desk.keeper.saveChunk(pieceOf(data, 4, 10));
+    expect(fixture.events).toEqual([{ type: "snapshotChunkSaved", last: { index: 500, term: 1 }, offset: 4 }]);
+    fixture.manager.saveChunk(chunkOf(data, 4, 10));
     await settled();
-    expect(desk.events.at(-1)).toEqual({
+    expect(fixture.events.at(-1)).toEqual({
       type: "snapshotReceived",
       snapshot: { last: { index: 500, term: 1 }, configuration, bytes: 10 },
     });
-    expect(await desk.store.read(0, 100)).toEqual(data);
+    expect(await fixture.store.read(0, 100)).toEqual(data);
   });
 
   test("of an older snapshot, heard before a newer one was here, does not take its place: the log may begin behind that", async () => {
-    const desk = new Desk({ entries: 0 });
+    const fixture = new Fixture({ entries: 0 });
     const data = Uint8Array.from({ length: 10 }, (_, i) => i);
-    desk.keeper.saveChunk(pieceOf(data, 0, 10, 500));
-    desk.keeper.saveChunk(pieceOf(data, 0, 10, 499));
+    fixture.manager.saveChunk(chunkOf(data, 0, 10, 500));
+    fixture.manager.saveChunk(chunkOf(data, 0, 10, 499));
     await settled();
-    expect(desk.store.latest?.last.index).toBe(500);
-    expect(desk.events).toHaveLength(1);
-    expect(desk.failures).toEqual([]);
+    expect(fixture.store.latest?.last.index).toBe(500);
+    expect(fixture.events).toHaveLength(1);
+    expect(fixture.failures).toEqual([]);
   });
 
   test("out of order or once more are not written, and are answered with where to go on", async () => {
-    const desk = new Desk();
-    desk.keeper.saveChunk(pieceOf(data, 0, 4));
+    const fixture = new Fixture();
+    fixture.manager.saveChunk(chunkOf(data, 0, 4));
     for (const [from, to] of [
       [6, 8],
       [0, 4],
       [3, 5],
     ] as const) {
-      desk.keeper.saveChunk(pieceOf(data, from, to));
+      fixture.manager.saveChunk(chunkOf(data, from, to));
       await settled();
-      expect(desk.offset).toBe(4);
+      expect(fixture.offset).toBe(4);
     }
-    expect(desk.store.journal).toEqual(["begin 500", "write 0+4"]);
+    expect(fixture.store.journal).toEqual(["begin 500", "write 0+4"]);
   });
 
   test("of a snapshot of which there is nothing yet are answered with zero unless they begin it", async () => {
-    const desk = new Desk();
-    desk.keeper.saveChunk(pieceOf(data, 4, 8));
+    const fixture = new Fixture();
+    fixture.manager.saveChunk(chunkOf(data, 4, 8));
     await settled();
-    expect(desk.offset).toBe(0);
+    expect(fixture.offset).toBe(0);
   });
 
   test("of a newer snapshot replace those of an older one, from their own beginning", async () => {
-    const desk = new Desk();
-    desk.keeper.saveChunk(pieceOf(data, 0, 4, 500));
-    desk.keeper.saveChunk(pieceOf(data, 0, 7, 600));
+    const fixture = new Fixture();
+    fixture.manager.saveChunk(chunkOf(data, 0, 4, 500));
+    fixture.manager.saveChunk(chunkOf(data, 0, 7, 600));
     await settled();
-    expect(desk.offset).toBe(7);
-    desk.keeper.saveChunk(pieceOf(data, 7, 10, 600));
+    expect(fixture.offset).toBe(7);
+    fixture.manager.saveChunk(chunkOf(data, 7, 10, 600));
     await settled();
-    expect(desk.store.latest?.last.index).toBe(600);
-    expect(desk.failures).toEqual([]);
+    expect(fixture.store.latest?.last.index).toBe(600);
+    expect(fixture.failures).toEqual([]);
   });
 
   test("of an older one that come late do not take the place of what has arrived of the newer", async () => {
-    const desk = new Desk();
-    desk.keeper.saveChunk(pieceOf(data, 0, 7, 600));
-    desk.keeper.saveChunk(pieceOf(data, 4, 8, 500));
-    desk.keeper.saveChunk(pieceOf(data, 7, 10, 600));
+    const fixture = new Fixture();
+    fixture.manager.saveChunk(chunkOf(data, 0, 7, 600));
+    fixture.manager.saveChunk(chunkOf(data, 4, 8, 500));
+    fixture.manager.saveChunk(chunkOf(data, 7, 10, 600));
     await settled();
-    expect(desk.store.latest?.last.index).toBe(600);
+    expect(fixture.store.latest?.last.index).toBe(600);
   });
 
   test("of two leaders are not put together, though their snapshots end at the same place", async () => {
-    const desk = new Desk();
-    desk.keeper.saveChunk(pieceOf(data, 0, 4));
+    const fixture = new Fixture();
+    fixture.manager.saveChunk(chunkOf(data, 0, 4));
     await settled();
-    desk.state.term = 2;
+    fixture.state.term = 2;
     const other = data.map((byte) => 100 + byte);
-    desk.keeper.saveChunk(pieceOf(other, 4, 10));
+    fixture.manager.saveChunk(chunkOf(other, 4, 10));
     await settled();
-    expect(desk.offset).toBe(0);
-    desk.keeper.saveChunk(pieceOf(other, 0, 10));
+    expect(fixture.offset).toBe(0);
+    fixture.manager.saveChunk(chunkOf(other, 0, 10));
     await settled();
-    expect(await desk.store.read(0, 100)).toEqual(other);
+    expect(await fixture.store.read(0, 100)).toEqual(other);
   });
 
   test("once more after the last one are told the same, and begin nothing", async () => {
-    const desk = new Desk();
+    const fixture = new Fixture();
     for (const [from, to] of [
       [0, 4],
       [4, 10],
       [4, 10],
     ] as const)
-      desk.keeper.saveChunk(pieceOf(data, from, to));
+      fixture.manager.saveChunk(chunkOf(data, from, to));
     await settled();
-    expect(desk.events.map(({ type }) => type)).toEqual(["snapshotChunkSaved", "snapshotReceived", "snapshotReceived"]);
-    expect(desk.store.journal.filter((line) => line.startsWith("begin"))).toEqual(["begin 500"]);
+    expect(fixture.events.map(({ type }) => type)).toEqual([
+      "snapshotChunkSaved",
+      "snapshotReceived",
+      "snapshotReceived",
+    ]);
+    expect(fixture.store.journal.filter((line) => line.startsWith("begin"))).toEqual(["begin 500"]);
   });
 
   test("of an empty snapshot are one, which is the last", async () => {
-    const desk = new Desk();
-    desk.keeper.saveChunk(pieceOf(new Uint8Array(), 0, 0));
+    const fixture = new Fixture();
+    fixture.manager.saveChunk(chunkOf(new Uint8Array(), 0, 0));
     await settled();
-    expect(desk.events).toMatchObject([{ type: "snapshotReceived", snapshot: { bytes: 0 } }]);
+    expect(fixture.events).toMatchObject([{ type: "snapshotReceived", snapshot: { bytes: 0 } }]);
   });
 });
 
 describe("a snapshot that is taken up", () => {
   test("and that the machine does not take is no fault of the disk's", async () => {
-    const desk = new Desk({ store: await storeWith(2, await snapshotBytes()) });
-    desk.machine.restoreGate = Promise.reject(new Error("no such field"));
-    desk.keeper.restore();
+    const fixture = new Fixture({ store: await storeWith(2, await snapshotBytes()) });
+    fixture.machine.restoreGate = Promise.reject(new Error("no such field"));
+    fixture.manager.restore();
     await settled();
-    expect(desk.failures).toMatchObject([{ code: "SNAPSHOT_UNREADABLE", values: { reason: "no such field" } }]);
+    expect(fixture.failures).toMatchObject([{ code: "SNAPSHOT_UNREADABLE", values: { reason: "no such field" } }]);
   });
 
   test("replaces the machine's state, and then all up to its end is applied", async () => {
-    const desk = new Desk({ store: await storeWith(2, await snapshotBytes()) });
-    desk.keeper.restore();
-    desk.host.apply([command(3)]);
-    expect(desk.machine.journal).toEqual([]);
+    const fixture = new Fixture({ store: await storeWith(2, await snapshotBytes()) });
+    fixture.manager.restore();
+    fixture.host.apply([command(3)]);
+    expect(fixture.machine.journal).toEqual([]);
     await settled();
-    expect(desk.machine.journal).toEqual(["c1", "c2", "c3"]);
-    expect(desk.events).toEqual([{ type: "applied", index: 3 }]);
+    expect(fixture.machine.journal).toEqual(["c1", "c2", "c3"]);
+    expect(fixture.events).toEqual([{ type: "applied", index: 3 }]);
   });
 
   test("is read to its end before another may take its place", async () => {
-    const desk = new Desk({ store: await storeWith(2, await snapshotBytes()) });
-    desk.keeper.restore();
-    desk.keeper.saveChunk(pieceOf(new Uint8Array(3), 0, 3));
+    const fixture = new Fixture({ store: await storeWith(2, await snapshotBytes()) });
+    fixture.manager.restore();
+    fixture.manager.saveChunk(chunkOf(new Uint8Array(3), 0, 3));
     await settled();
-    expect(desk.machine.journal).toEqual(["c1", "c2"]);
-    expect(desk.store.latest?.last.index).toBe(500);
-    expect(desk.failures).toEqual([]);
+    expect(fixture.machine.journal).toEqual(["c1", "c2"]);
+    expect(fixture.store.latest?.last.index).toBe(500);
+    expect(fixture.failures).toEqual([]);
   });
 
   test("and cannot be read stops the node", async () => {
-    const desk = new Desk({ store: await storeWith(2, utf8("no snapshot at all")) });
-    desk.keeper.restore();
+    const fixture = new Fixture({ store: await storeWith(2, utf8("no snapshot at all")) });
+    fixture.manager.restore();
     await settled();
-    expect(desk.failures).toMatchObject([{ code: "SNAPSHOT_UNREADABLE" }]);
-    expect(desk.events).toEqual([]);
+    expect(fixture.failures).toMatchObject([{ code: "SNAPSHOT_UNREADABLE" }]);
+    expect(fixture.events).toEqual([]);
   });
 });

@@ -8,7 +8,7 @@ import type { NodeEvent } from "../../../../src/lib/node/worker/protocol.ts";
 import { nobodysAddress, silentServer, testFolder, workerOptions } from "../../../support/live-cluster.ts";
 
 interface Spawned {
-  readonly life: NodeWorker;
+  readonly worker: NodeWorker;
   readonly events: NodeEvent[];
   readonly options: NodeWorkerOptions;
 }
@@ -16,9 +16,9 @@ interface Spawned {
 async function spawn(options: Partial<NodeWorkerOptions> = {}): Promise<Spawned> {
   const all = workerOptions(await testFolder(), options);
   const events: NodeEvent[] = [];
-  const life = new NodeWorker(all, (event) => events.push(event));
-  onTestFinished(() => life.terminate());
-  return { life, events, options: all };
+  const worker = new NodeWorker(all, (event) => events.push(event));
+  onTestFinished(() => worker.terminate());
+  return { worker, events, options: all };
 }
 
 const errorOf = (work: Promise<unknown>): Promise<unknown> =>
@@ -31,11 +31,14 @@ const STOPPED = { code: "NODE_STOPPED", values: { node: "n1" } };
 
 describe("a call to a worker", () => {
   test("that is terminated meanwhile is rejected with NODE_STOPPED", async () => {
-    const { life } = await spawn();
+    const { worker } = await spawn();
     const server = await silentServer();
-    const pending = [errorOf(life.call((api) => api.open([server]))), errorOf(life.call((api) => api.open([server])))];
-    expect(await errorOf(life.call((api) => api.report()))).toMatchObject(STOPPED);
-    await life.terminate();
+    const pending = [
+      errorOf(worker.call((api) => api.open([server]))),
+      errorOf(worker.call((api) => api.open([server]))),
+    ];
+    expect(await errorOf(worker.call((api) => api.report()))).toMatchObject(STOPPED);
+    await worker.terminate();
     for (const error of await Promise.all(pending)) {
       expect(error).toBeInstanceOf(GraftError);
       expect(error).toMatchObject(STOPPED);
@@ -44,9 +47,9 @@ describe("a call to a worker", () => {
 
   test("that dies is rejected with what it died of", async () => {
     const stateMachine = new URL("../../../e2e/machines/exits.mjs", import.meta.url).href;
-    const { life } = await spawn({ stateMachine });
+    const { worker } = await spawn({ stateMachine });
     const reason = "the worker left with exit code 3";
-    expect(await errorOf(life.call((api) => api.open([])))).toMatchObject({
+    expect(await errorOf(worker.call((api) => api.open([])))).toMatchObject({
       code: "NODE_STOPPED",
       message: expect.stringContaining(reason),
       values: { node: "n1", reason },
@@ -54,31 +57,31 @@ describe("a call to a worker", () => {
   });
 
   test("that is gone is rejected with NODE_STOPPED, and does not reach for it", async () => {
-    const { life } = await spawn();
-    await life.terminate();
-    expect(life.hasExited).toBe(true);
-    const call = life.call(() => expect.fail("the worker was called"));
+    const { worker } = await spawn();
+    await worker.terminate();
+    expect(worker.hasExited).toBe(true);
+    const call = worker.call(() => expect.fail("the worker was called"));
     expect(await errorOf(call)).toMatchObject(STOPPED);
   });
 
   test("gets the node's own errors, with class, code and values", async () => {
-    const { life } = await spawn();
+    const { worker } = await spawn();
     const server = await nobodysAddress();
-    const error = await errorOf(life.call((api) => api.open([server])));
+    const error = await errorOf(worker.call((api) => api.open([server])));
     expect(error).toBeInstanceOf(GraftError);
     expect(error).toMatchObject({ code: "NATS_UNREACHABLE", message: expect.stringContaining(server.slice(7)) });
-    expect(life.hasExited).toBe(false);
+    expect(worker.hasExited).toBe(false);
   });
 
   test("is forgotten once it is answered", async () => {
-    const { life } = await spawn();
+    const { worker } = await spawn();
     const call = (): WeakRef<Promise<unknown>> => {
-      const answer = life.call((api) => api.report());
+      const answer = worker.call((api) => api.report());
       answer.catch(() => undefined);
       return new WeakRef(answer);
     };
     const calls = Array.from({ length: 20 }, call);
-    expect(await errorOf(life.call((api) => api.report()))).toMatchObject(STOPPED);
+    expect(await errorOf(worker.call((api) => api.report()))).toMatchObject(STOPPED);
     setFlagsFromString("--expose-gc");
     const collectGarbage: () => void = runInNewContext("gc");
     // A weak reference holds until the end of the turn in which it was made or looked at.
@@ -92,8 +95,8 @@ describe("a call to a worker", () => {
     const listen = (warning: Error): void => void warnings.push(warning);
     process.on("warning", listen);
     onTestFinished(() => void process.off("warning", listen));
-    const { life } = await spawn();
-    const calls = Array.from({ length: 300 }, () => errorOf(life.call((api) => api.report())));
+    const { worker } = await spawn();
+    const calls = Array.from({ length: 300 }, () => errorOf(worker.call((api) => api.report())));
     for (const error of await Promise.all(calls)) expect(error).toMatchObject(STOPPED);
     expect(warnings).toEqual([]);
   });
@@ -101,68 +104,71 @@ describe("a call to a worker", () => {
 
 describe("the end of a worker", () => {
   test("is told once, with no error, where it is terminated, however often", async () => {
-    const { life, events } = await spawn();
-    await Promise.all([life.terminate(), life.terminate()]);
-    await life.terminate();
-    expect(await life.ended).toBeNull();
+    const { worker, events } = await spawn();
+    await Promise.all([worker.terminate(), worker.terminate()]);
+    await worker.terminate();
+    expect(await worker.ended).toBeNull();
     expect(events).toEqual([]);
   });
 
   test("comes by itself when its node is closed, after all that it had to say", async () => {
-    const { life, events } = await spawn();
-    await life.call((api) => api.close());
-    expect(await life.ended).toBeNull();
+    const { worker, events } = await spawn();
+    await worker.call((api) => api.close());
+    expect(await worker.ended).toBeNull();
     expect(events).toMatchObject([{ type: "stopped", error: null }]);
   });
 
   test("comes by itself, too, where the state machine still holds the thread", async () => {
     const stateMachine = new URL("../../../e2e/machines/busy.mjs", import.meta.url).href;
-    const { life, events } = await spawn({ stateMachine });
+    const { worker, events } = await spawn({ stateMachine });
     const server = await nobodysAddress();
-    expect(await errorOf(life.call((api) => api.open([server])))).toMatchObject({ code: "NATS_UNREACHABLE" });
-    await life.call((api) => api.close());
-    expect(await life.ended).toBeNull();
-    expect(life.end.how).toBe("closed");
+    expect(await errorOf(worker.call((api) => api.open([server])))).toMatchObject({ code: "NATS_UNREACHABLE" });
+    await worker.call((api) => api.close());
+    expect(await worker.ended).toBeNull();
+    expect(worker.end.how).toBe("closed");
     expect(events.at(-1)).toEqual({ type: "stopped", error: null });
   });
 
   test("is that of its node, whatever the state machine's leavings throw afterwards", async () => {
     const stateMachine = new URL("../../../e2e/machines/leaves.mjs", import.meta.url).href;
-    const { life } = await spawn({ stateMachine });
+    const { worker } = await spawn({ stateMachine });
     const server = await nobodysAddress();
-    expect(await errorOf(life.call((api) => api.open([server])))).toMatchObject({ code: "NATS_UNREACHABLE" });
-    await life.call((api) => api.close());
-    expect(await life.ended).toBeNull();
-    expect(life.end.how).toBe("closed");
+    expect(await errorOf(worker.call((api) => api.open([server])))).toMatchObject({ code: "NATS_UNREACHABLE" });
+    await worker.call((api) => api.close());
+    expect(await worker.ended).toBeNull();
+    expect(worker.end.how).toBe("closed");
   });
 
   test("comes also where it was closed while it opened, which is refused then", async () => {
-    const { life } = await spawn();
+    const { worker } = await spawn();
     const broker = await startBroker();
     onTestFinished(() => broker.close());
-    const opening = errorOf(life.call((api) => api.open([broker.url])));
-    await life.call((api) => api.close());
-    expect(await life.ended).toBeNull();
+    const opening = errorOf(worker.call((api) => api.open([broker.url])));
+    await worker.call((api) => api.close());
+    expect(await worker.ended).toBeNull();
     expect(await opening).toMatchObject(STOPPED);
   });
 
   test("is told before the calls to it are rejected: who hears of that may start the node again at once", async () => {
-    const { life } = await spawn();
+    const { worker } = await spawn();
     const server = await silentServer();
-    const told: string[] = [];
-    void life.ended.then(() => told.push("the end"));
-    const call = life.call((api) => api.open([server])).catch(() => told.push("the call"));
-    await life.terminate();
+    const reported: string[] = [];
+    void worker.ended.then(() => reported.push("the end"));
+    const call = worker.call((api) => api.open([server])).catch(() => reported.push("the call"));
+    await worker.terminate();
     await call;
-    expect(told).toEqual(["the end", "the call"]);
+    expect(reported).toEqual(["the end", "the call"]);
   });
 
   test("by an exception is told with what it died of, and pending calls are rejected", async () => {
     const broken: NodeWorkerOptions["logLevel"] = JSON.parse('"no such level"');
-    const { life } = await spawn({ logLevel: broken });
-    const call = errorOf(life.call((api) => api.report()));
-    expect(await life.ended).toMatchObject({ code: "NODE_STOPPED", message: expect.stringContaining("no such level") });
+    const { worker } = await spawn({ logLevel: broken });
+    const call = errorOf(worker.call((api) => api.report()));
+    expect(await worker.ended).toMatchObject({
+      code: "NODE_STOPPED",
+      message: expect.stringContaining("no such level"),
+    });
     expect(await call).toMatchObject({ code: "NODE_STOPPED" });
-    expect(life.hasExited).toBe(true);
+    expect(worker.hasExited).toBe(true);
   });
 });
