@@ -14,6 +14,7 @@ import { type Cluster, type ClusterOptions, startCluster } from "../../src/lab/c
 import { connectKv } from "../../src/lib/client/connect.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
 import type { KvClient } from "../../src/lib/kv/client.ts";
+import { STEADY } from "../support/live-cluster.ts";
 import { Running } from "./run-cluster.ts";
 
 const run = promisify(execFile);
@@ -122,7 +123,7 @@ test("a cluster that was stopped in good order comes back with its log: written 
 test("values, revisions and compare-and-set hold, also over a hand-over of leadership", {
   tags: ["sample"],
 }, async () => {
-  const { cluster, client } = await clusterWithClient({ size: 3 });
+  const { cluster, client } = await clusterWithClient({ size: 3, timing: STEADY });
   const first = await client.put("a", text("1"));
   expect(await client.compareAndSet("a", { type: "revision", revision: first }, text("2"))).toMatchObject({
     done: true,

@@ -16,6 +16,7 @@ import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { connectNats } from "../../src/lib/nats/connection.ts";
 import { fromTo } from "../../src/lib/nats/subjects.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
+import { STEADY } from "../support/live-cluster.ts";
 import { Running } from "./run-cluster.ts";
 
 const SIMULATE = fileURLToPath(new URL("../../dist/simulate.js", import.meta.url));
@@ -78,7 +79,7 @@ describe("a cluster that records", () => {
     tags: ["sample"],
   }, async () => {
     const dataDir = testFolder();
-    const { cluster } = await started({ dataDir, record: true });
+    const { cluster } = await started({ dataDir, record: true, timing: STEADY });
     const leader = await cluster.waitForLeader();
     await cluster.node(leader).transferLeadership();
     await cluster.waitForLeader();
