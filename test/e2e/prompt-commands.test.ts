@@ -52,7 +52,7 @@ beforeAll(async () => {
     cluster: running,
     translate: translatorFor("en"),
     nowMs: () => performance.now(),
-    emit: emit,
+    emit,
     fail,
   });
   executor = executorIn("en", running);

@@ -55,7 +55,7 @@ const driver = new Driver({
   }),
   identity: { clusterName: "c", clusterId: "c-id", nodeId: "n1", incarnation: self.incarnation },
   storage,
-  listener: listener,
+  listener,
   stateMachine: new Sessions(machine),
   randomHex: () => randomBytes(16).toString("hex"),
   snapshotEvery: Number.POSITIVE_INFINITY,

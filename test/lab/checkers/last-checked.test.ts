@@ -47,8 +47,7 @@ test.each<[string, (state: ServerState) => void]>([
 test("another run is new", () => {
   const lastChecked = new LastChecked();
   const state = fresh();
-  const isNew = (instance: string): boolean =>
-    lastChecked.isNew({ instance: instance, id: "n1", incarnation: "one", state });
+  const isNew = (instance: string): boolean => lastChecked.isNew({ instance, id: "n1", incarnation: "one", state });
   expect([isNew("n1#1"), isNew("n1#2"), isNew("n1#1")]).toEqual([true, true, false]);
 });
 

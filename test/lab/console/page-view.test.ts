@@ -108,7 +108,7 @@ test("chaos that runs already is not begun a second time, wherever that was aske
   const translate = translatorFor("en");
   const elsewhere = new ChaosControl({
     cluster: fake.cluster,
-    translate: translate,
+    translate,
     nowMs: () => 0,
     emit: () => {},
     fail: () => {},

@@ -51,5 +51,5 @@ export function view(instance: string, { term, leads = false, commitIndex = 0, e
     learnersAtMs: Number.POSITIVE_INFINITY,
   };
   const state: ServerState = { ...fresh, commitIndex, ...(leads ? { role } : {}) };
-  return { instance: instance, id, incarnation: self.incarnation, state };
+  return { instance, id, incarnation: self.incarnation, state };
 }

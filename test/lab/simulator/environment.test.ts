@@ -170,7 +170,7 @@ function network() {
   const broker = new SimulatedBroker({
     loop,
     rng: new Rng("broker"),
-    conditions: conditions,
+    conditions,
     onDelivery: () => undefined,
   });
   const connect = (name: string) => broker.connect(name, new Host({ loop, clockRate: 1, onTurn: () => undefined }));

@@ -188,7 +188,7 @@ export const preVoteRequest = (nextTerm: number, last: LogPosition = NO_LOG, tie
   nextTerm,
   last,
   isHinted: false,
-  tiebreaker: tiebreaker,
+  tiebreaker,
 });
 export const preVoteGranted = (nextTerm: number): Body => ({ type: "preVoteResponse", nextTerm, granted: true });
 export const preVoteRefused = (nextTerm: number): Body => ({ type: "preVoteResponse", nextTerm, granted: false });

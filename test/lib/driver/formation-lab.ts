@@ -83,7 +83,7 @@ export class FormationLab {
         const message = node.inbox[at];
         if (message === undefined) return;
         if (action.type === "lose" || !action.keep) node.inbox.splice(at, 1);
-        if (action.type === "deliver") this.#step(node, { type: "receive", message: message });
+        if (action.type === "deliver") this.#step(node, { type: "receive", message });
         return;
       }
       case "save":
@@ -131,7 +131,7 @@ export class FormationLab {
         for (const node of this.nodes) {
           busy ||= node.state !== null && (node.state.saving !== null || node.inbox.length > 0);
           this.#saved(node);
-          for (const message of node.inbox.splice(0)) this.#step(node, { type: "receive", message: message });
+          for (const message of node.inbox.splice(0)) this.#step(node, { type: "receive", message });
         }
       }
     }

@@ -87,7 +87,7 @@ export class NetworkRig {
       hardState,
       seed: this.#starts,
       storage,
-      listener: listener,
+      listener,
       stateMachine: sessions,
       snapshotEvery,
       transport,

@@ -46,7 +46,7 @@ async function settled(...links: NatsLink[]): Promise<void> {
 
 async function client() {
   const link = await linkTo("client");
-  const requester = createRequester({ link: link, clusterName: "zy" });
+  const requester = createRequester({ link, clusterName: "zy" });
   // It has asked who listens.
   await link.flush();
   return { link, requester };

@@ -67,7 +67,7 @@ async function leader() {
 
 async function newRequester(clock?: VirtualClock, url?: string) {
   const link = await linkTo(url);
-  const requester = createRequester({ link: link, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
+  const requester = createRequester({ link, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
   // It has asked who listens.
   await link.flush();
   const outcomes: RequestOutcome[] = [];

@@ -61,7 +61,7 @@ class Environment {
     const configuration = configurationOfVoters([self]);
     const state = initialState({ self, configuration, hardState, timing: DEFAULT_TIMING, seed: 1 });
     const deps = {
-      bus: bus,
+      bus,
       meter: { read: () => null, close: () => undefined },
       boot: `b-${id}`,
       onObservation: () => undefined,
