@@ -3,9 +3,8 @@
 import { CHAOS_LEVELS, type ChaosLevel } from "../../lab/chaos/plan.ts";
 import { BROKERS } from "../../lab/cluster/options.ts";
 import { SEED_MAX } from "../../lab/console/prompt-command.ts";
-import { FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
+import type { Timing } from "../../lib/core/types.ts";
 import type { NatsAccess } from "../../lib/node/options.ts";
-import type { LogLevel } from "../../lib/node/worker/protocol.ts";
 import {
   fileName,
   type GivenValues,
@@ -20,9 +19,10 @@ import {
 } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
-import { CLUSTER_SIZE_MAX, FLAGS, LOG_LEVELS, SNAPSHOT_EVERY_MAX, SNAPSHOT_EVERY_MIN } from "./flags.ts";
+import { CLUSTER_SIZE_MAX, FLAGS } from "./flags.ts";
 import { isNatsFlag, natsSecurityOf } from "./nats-flags.ts";
 import { parseNatsUrls } from "./nats-url.ts";
+import { type SharedRaftSettings, sharedRaftSettingsOf } from "./raft-flags.ts";
 import { UsageError } from "./usage.ts";
 
 const PORT_MAX = 65_535;
@@ -36,27 +36,19 @@ export interface NatsSource {
   readonly broker: BrokerOption;
 }
 
-export interface ClusterCommandSettings extends NatsSource {
+export interface ClusterCommandSettings extends NatsSource, SharedRaftSettings {
   /** Null selects the number of nodes in the data folder, or the default for a new cluster. */
   readonly size: number | null;
   readonly name: string;
-  /** Null if frames are not signed. */
-  readonly clusterKeyFile: string | null;
   /** Null selects a temporary folder. */
   readonly dataDir: string | null;
   readonly timing: Timing;
-  /** The number of log entries between two snapshots. */
-  readonly snapshotEvery: number;
-  readonly featureLevel: number;
-  /** Whether each node records its most recent events. */
-  readonly record: boolean;
   /** Null if no faults are injected. */
   readonly chaos: ChaosFlags | null;
   /** The port of the dashboard: 0 selects a free port, and null turns the dashboard off. */
   readonly dashboardPort: number | null;
   /** Null runs the cluster until it is stopped. */
   readonly durationMs: number | null;
-  readonly logLevel: LogLevel;
   /** Whether to show the prompt when the command runs in a terminal. */
   readonly prompt: boolean;
 }
@@ -77,16 +69,12 @@ function settingsOf(given: GivenValues, env: EnvVars): ClusterCommandSettings {
     ...natsSourceOf(given, env),
     size: optional(given, "size", wholeNumber(1, CLUSTER_SIZE_MAX)),
     name: required(given, "name", parseName),
-    clusterKeyFile: optional(given, "cluster-key-file", fileName),
+    ...sharedRaftSettingsOf(given),
     dataDir: optional(given, "data", fileName),
     timing: timingOf(given),
-    snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
-    featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
-    record: given.has("record"),
     chaos: chaosOf(given),
     dashboardPort: optional(given, "dashboard", wholeNumber(0, PORT_MAX)),
     durationMs: optional(given, "duration", parseDuration),
-    logLevel: required(given, "log-level", oneOf(LOG_LEVELS)),
     prompt: !given.has("no-prompt"),
   };
 }

@@ -1,8 +1,7 @@
 /** The flags of `graft-node`, and the settings that they are parsed to. */
 
-import { FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
+import type { Timing } from "../../lib/core/types.ts";
 import type { NatsAccess } from "../../lib/node/options.ts";
-import type { LogLevel } from "../../lib/node/worker/protocol.ts";
 import {
   clusterNameOf,
   fileName,
@@ -19,17 +18,9 @@ import {
 } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
-import {
-  CLUSTER_SIZE_MAX,
-  type Flag,
-  LOG_LEVELS,
-  SNAPSHOT_EVERY_MAX,
-  SNAPSHOT_EVERY_MIN,
-  sharedFlags,
-  type ValueFlag,
-  valueFlag,
-} from "./flags.ts";
+import { CLUSTER_SIZE_MAX, type Flag, sharedFlags, type ValueFlag, valueFlag } from "./flags.ts";
 import { NATS_FLAGS, natsSecurityOf } from "./nats-flags.ts";
+import { type SharedRaftSettings, sharedRaftSettingsOf } from "./raft-flags.ts";
 import { UsageError } from "./usage.ts";
 
 export const NODE_PROGRAM = "graft-node";
@@ -51,14 +42,9 @@ export interface NodeSettings {
 }
 
 /** The settings that only protocol `raft` has. */
-export interface RaftSettings {
+export interface RaftSettings extends SharedRaftSettings {
   /** Whether to join an existing cluster and never form a new one. */
   readonly join: boolean;
-  readonly clusterKeyFile: string | null;
-  readonly snapshotEvery: number;
-  readonly featureLevel: number;
-  readonly record: boolean;
-  readonly logLevel: LogLevel;
 }
 
 export type NodeInvocation = Invocation<NodeSettings>;
@@ -104,11 +90,7 @@ function settingsOf(given: GivenValues, env: EnvVars): NodeSettings {
 
 const raftSettingsOf = (given: GivenValues): RaftSettings => ({
   join: given.has("join"),
-  clusterKeyFile: optional(given, "cluster-key-file", fileName),
-  snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
-  featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
-  record: given.has("record"),
-  logLevel: required(given, "log-level", oneOf(LOG_LEVELS)),
+  ...sharedRaftSettingsOf(given),
 });
 
 function noneOfRaft(given: GivenValues): null {

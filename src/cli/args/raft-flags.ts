@@ -1,0 +1,25 @@
+/** Parses the flags of protocol `raft` that `graft-cluster` and `graft-node` share. */
+
+import { FEATURE_LEVEL_MAX } from "../../lib/core/types.ts";
+import type { LogLevel } from "../../lib/node/worker/protocol.ts";
+import { fileName, type GivenValues, oneOf, optional, required, wholeNumber } from "./arguments.ts";
+import { LOG_LEVELS, SNAPSHOT_EVERY_MAX, SNAPSHOT_EVERY_MIN } from "./flags.ts";
+
+export interface SharedRaftSettings {
+  /** Null if frames are not signed. */
+  readonly clusterKeyFile: string | null;
+  /** The number of log entries between two snapshots. */
+  readonly snapshotEvery: number;
+  readonly featureLevel: number;
+  /** Whether each node records its most recent events. */
+  readonly record: boolean;
+  readonly logLevel: LogLevel;
+}
+
+export const sharedRaftSettingsOf = (given: GivenValues): SharedRaftSettings => ({
+  clusterKeyFile: optional(given, "cluster-key-file", fileName),
+  snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
+  featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
+  record: given.has("record"),
+  logLevel: required(given, "log-level", oneOf(LOG_LEVELS)),
+});
