@@ -1,10 +1,6 @@
 /**
  * Plays every scenario that a live cluster supports on worker threads, with the embedded broker and with a real nats-server. The
  * same files are tested in the simulator elsewhere.
- *
- * A scenario assumes that no node stalls for an election timeout unless the scenario says so, which a busy host does not
- * guarantee. A scenario that fails in a way that such a stall explains is therefore printed and played once more, alone. A
- * checker's finding, a wrong value or a crash of the command always fails the test.
  */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -13,7 +9,6 @@ import { basename, dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
-import type { Failure } from "../../src/lab/scenario/play.ts";
 
 const docs = fileURLToPath(new URL("../../docs/scenarios.md", import.meta.url));
 const folder = fileURLToPath(new URL("../scenarios", import.meta.url));
@@ -23,13 +18,10 @@ const SCENARIOS_MIN = 25;
 /** This scenario takes minutes of real time. */
 const TOO_LONG = ["20-leader-flap.scenario"];
 const AT_ONCE = 4;
-/** The failures that an unplanned election or a late answer can cause in a correct cluster. */
-const TIMING_FAILURES: readonly Failure["type"][] = ["notTrue", "notInTime", "answer", "nobody"];
 
 interface Result {
   readonly path: string;
   readonly code: number;
-  readonly mayBeTiming: boolean;
   readonly output: string;
 }
 
@@ -43,21 +35,15 @@ const supported = readdirSync(folder)
   .map((name) => `${folder}/${name}`)
   .filter((path) => parseScenario(readFileSync(path, "utf8")).simulatorOnly === null);
 
-function isTimingFailure(stdout: string): boolean {
-  const line = stdout.split("\n").find((one) => one.startsWith('{"scenario":'));
-  const { failure }: { failure?: Failure | null } = JSON.parse(line ?? "{}");
-  return TIMING_FAILURES.some((type) => type === failure?.type);
-}
-
 function play(path: string, broker: string): Promise<Result> {
   const beganMs = performance.now();
-  const args = [command, "--scenario", path, "--broker", broker, "--lang", "en", "--json"];
+  const args = [command, "--scenario", path, "--broker", broker, "--lang", "en"];
   return new Promise((resolve) => {
     execFile(process.execPath, args, { timeout: 120_000 }, (error, stdout, stderr) => {
       const code = error === null ? 0 : Number(error.code ?? -1);
       const seconds = ((performance.now() - beganMs) / 1_000).toFixed(1).padStart(5);
       process.stdout.write(`${code === 0 ? "passed" : "FAILED"} ${seconds} s  ${basename(path)}\n`);
-      resolve({ path, code, mayBeTiming: code === 1 && isTimingFailure(stdout), output: stderr + stdout });
+      resolve({ path, code, output: stderr + stdout });
     });
   });
 }
@@ -69,11 +55,6 @@ async function playAll(broker: string): Promise<Result[]> {
     for (let path = waiting.shift(); path !== undefined; path = waiting.shift()) results.push(await play(path, broker));
   };
   await Promise.all(Array.from({ length: AT_ONCE }, work));
-  for (const [at, { path, mayBeTiming, output }] of results.entries()) {
-    if (!mayBeTiming) continue;
-    process.stdout.write(`${output}Playing ${basename(path)} again, alone.\n`);
-    results[at] = await play(path, broker);
-  }
   return results;
 }
 
