@@ -16,6 +16,7 @@ import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { connectNats } from "../../src/lib/nats/connection.ts";
 import { fromTo } from "../../src/lib/nats/subjects.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
+import { STEADY } from "../support/live-cluster.ts";
 import { Running } from "./run-cluster.ts";
 
 const SIMULATE = fileURLToPath(new URL("../../dist/simulate.js", import.meta.url));
@@ -56,9 +57,9 @@ interface Started {
 
 async function started(options: ClusterOptions): Promise<Started> {
   let nats = "";
-  let tell: (stop: Stop) => void = () => undefined;
+  let emit: (stop: Stop) => void = () => undefined;
   const fault = new Promise<Stop>((resolve) => {
-    tell = resolve;
+    emit = resolve;
   });
   const cluster = await startCluster({
     size: 3,
@@ -66,7 +67,7 @@ async function started(options: ClusterOptions): Promise<Started> {
     ...options,
     onEvent: (event) => {
       if (event.type === "clusterStarted") nats = event.nats;
-      if (event.type === "nodeStopped" && event.error !== null) tell(event);
+      if (event.type === "nodeStopped" && event.error !== null) emit(event);
     },
   });
   onTestFinished(() => cluster.close());
@@ -78,7 +79,7 @@ describe("a cluster that records", () => {
     tags: ["sample"],
   }, async () => {
     const dataDir = testFolder();
-    const { cluster } = await started({ dataDir, record: true });
+    const { cluster } = await started({ dataDir, record: true, timing: STEADY });
     const leader = await cluster.waitForLeader();
     await cluster.node(leader).transferLeadership();
     await cluster.waitForLeader();
@@ -142,10 +143,10 @@ describe("a cluster that records", () => {
       fault: { code: "INVARIANT_BROKEN" },
       broken: { message: stop.error?.values.reason },
     });
-    const told = await simulate("--replay", file, "--trace", "--lang", "en");
-    expect(told.code).toBe(0);
-    expect(told.stdout).toContain(`${victim} receives from n9: t${term} heartbeat`);
-    expect(told.stdout).toMatch(/throws: invariant electionSafety is broken/);
+    const reported = await simulate("--replay", file, "--trace", "--lang", "en");
+    expect(reported.code).toBe(0);
+    expect(reported.stdout).toContain(`${victim} receives from n9: t${term} heartbeat`);
+    expect(reported.stdout).toMatch(/throws: invariant electionSafety is broken/);
   });
 
   test("by the command line keeps them beside the data", async () => {

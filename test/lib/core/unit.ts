@@ -1,7 +1,7 @@
 /**
  * One server under glass: states reached by steps alone, and what a step's effects say, as plain lists.
  *
- * Law: no test writes into a state. What a test needs, it reaches as a cluster would, by events, so that it tests a state
+ * Invariant: no test writes into a state. What a test needs, it reaches as a cluster would, by events, so that it tests a state
  * that can exist.
  */
 import type { Effect } from "../../../src/lib/core/effect.ts";
@@ -188,7 +188,7 @@ export const preVoteRequest = (nextTerm: number, last: LogPosition = NO_LOG, tie
   nextTerm,
   last,
   isHinted: false,
-  tiebreaker: tiebreaker,
+  tiebreaker,
 });
 export const preVoteGranted = (nextTerm: number): Body => ({ type: "preVoteResponse", nextTerm, granted: true });
 export const preVoteRefused = (nextTerm: number): Body => ({ type: "preVoteResponse", nextTerm, granted: false });
