@@ -11,12 +11,17 @@ import type { Lease } from "./lease.ts";
 import { hasCode, type Result } from "./store-access.ts";
 import type { CheckedWrite } from "./transactions.ts";
 
+/** How many ended leases are remembered, in case a restore from a backup brings one of them back. */
+const ENDED_LEASES_MAX = 16;
+
 export class EphemeralKeys {
   readonly #context: ClientContext;
   /** The last write of each key that is kept alive. */
   readonly #kept = new Map<string, CheckedWrite>();
   /** The lease whose end is being watched. */
   #lease: Lease | null = null;
+  #endedLeaseIds: readonly string[] = [];
+  #revoking: Promise<unknown> | null = null;
 
   constructor(context: ClientContext) {
     this.#context = context;
@@ -50,22 +55,34 @@ export class EphemeralKeys {
     if (lease === this.#lease) return lease;
     this.#lease = lease;
     lease.onChange(() => {
-      if (lease.hasEnded) for (const write of this.#kept.values()) void this.#restore(write, lease.id);
+      if (!lease.hasEnded) return;
+      this.#endedLeaseIds = [...this.#endedLeaseIds, lease.id].slice(-ENDED_LEASES_MAX);
+      this.#revoking = null;
+      for (const write of this.#kept.values()) void this.#restore(write);
     });
     return lease;
   }
 
-  async #restore(write: CheckedWrite, endedLeaseId: string): Promise<void> {
+  async #restore(write: CheckedWrite): Promise<void> {
     const { store, closing } = this.#context;
     const conditions = [{ key: write.key, kind: ConditionKind.ABSENT }];
     const attempt = async (): Promise<void> => {
       if (this.#kept.get(write.key) !== write) return;
-      // After a rollback the cluster may still have the old lease, whose key would fail the condition and then vanish.
-      await store.execute({ revokeLease: { id: endedLeaseId } });
+      // After a rollback the cluster may still have an old lease, whose key would fail the condition and then vanish.
+      await this.#revokeEndedLeases();
       if (this.#kept.get(write.key) === write) await this.transact({ conditions, writes: [write] });
     };
     // The pause lets a `put` that failed with the lease forget its key first. If the new lease ends too, that starts another restore.
     await store.pauseBeforeRetry(closing);
     await store.persist(attempt, closing).catch(() => undefined);
+  }
+
+  /** The keys that are restored together share these commands. */
+  #revokeEndedLeases(): Promise<unknown> {
+    const revoke = (id: string): Promise<Result> => this.#context.store.execute({ revokeLease: { id } });
+    this.#revoking ??= Promise.all(this.#endedLeaseIds.map(revoke)).finally(() => {
+      this.#revoking = null;
+    });
+    return this.#revoking;
   }
 }

@@ -292,6 +292,24 @@ test(
 );
 
 test(
+  "an ephemeral key survives a restore that brings back a lease from before the client's last one",
+  simulated(async (sim) => {
+    const client = sim.client();
+    await client.kv.put("workers/a", "x", { ephemeral: true });
+    const restore = sim.backUp();
+    const seen = follow(sim.client(), "workers/");
+    await sim.until(() => seen.state.size === 1);
+    client.host.pause();
+    await sim.until(() => seen.state.size === 0);
+    client.host.resume();
+    await sim.until(() => seen.state.size === 1);
+    restore();
+    await sim.sleep(3 * TTL_MS);
+    expect(await client.kv.get("workers/a")).not.toBeNull();
+  }),
+);
+
+test(
   "releaseOnDisconnect passes a lock on as soon as its holder's connection is gone, and only then",
   simulated(async (sim) => {
     const client = sim.client({ releaseOnDisconnect: true, ttlMs: 60_000 });
