@@ -310,6 +310,7 @@ test(
 
 test(
   "11. 10,000 leases end at once: heartbeats and writes go on",
+  { tags: ["long"] },
   simulated(async (sim) => {
     const client = sim.client();
     const { client: raw } = commandsOver({
