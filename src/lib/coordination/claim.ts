@@ -12,7 +12,7 @@ import { type Acquire, ClaimState, type Fence } from "../wire/store-codec.ts";
 import type { ClientContext } from "./context.ts";
 import type { Lease } from "./lease.ts";
 import { abortable, sharedController } from "./signals.ts";
-import { hasCode, isTemporary, lockLost } from "./store-access.ts";
+import { hasCode, lockLost } from "./store-access.ts";
 
 export type ClaimRequest = Pick<Acquire, "kind" | "limit" | "ifAvailable" | "value"> & { readonly name: string };
 
@@ -113,14 +113,10 @@ export class Claim {
    * lasts. The caller waits for the first try, unless the claim was lost, which may mean that the cluster cannot be reached.
    */
   async release(): Promise<void> {
-    const { store, closed } = this.#context;
     const wasLost = this.lost.aborted;
     this.lose();
-    const release = async (): Promise<void> => {
+    const firstTry = this.#context.releases.run(async () => {
       if (!this.#lease.hasEnded) await this.#lease.execute((lease) => ({ release: { lease, claim: this.#id } }));
-    };
-    const firstTry = release().catch((error: unknown) => {
-      if (isTemporary(error)) store.persist(release, closed).catch(() => undefined);
     });
     if (!wasLost) await firstTry;
   }

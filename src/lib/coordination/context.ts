@@ -2,6 +2,7 @@
 import { GraftError } from "../errors.ts";
 import type { Clock } from "../ports/clock.ts";
 import { Lease } from "./lease.ts";
+import { ReleaseRetries } from "./release-retries.ts";
 import { sharedController } from "./signals.ts";
 import type { StoreAccess } from "./store-access.ts";
 
@@ -18,6 +19,7 @@ const LEASE_ID_PARTS = 4;
 export class ClientContext {
   readonly store: StoreAccess;
   readonly clock: Clock;
+  readonly releases: ReleaseRetries;
   readonly #settings: LeaseSettings;
   readonly #random: () => number;
   readonly #closing = sharedController();
@@ -28,6 +30,7 @@ export class ClientContext {
   constructor(store: StoreAccess, clock: Clock, random: () => number, settings: LeaseSettings) {
     this.store = store;
     this.clock = clock;
+    this.releases = new ReleaseRetries(store, this.closed);
     this.#random = random;
     this.#settings = settings;
   }

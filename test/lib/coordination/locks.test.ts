@@ -277,6 +277,24 @@ test(
 );
 
 test(
+  "releases that time out do not pile up in the log of a cluster that is too slow for them",
+  simulated(async (sim) => {
+    const client = sim.client({ ttlMs: 60_000, callTimeoutMs: 200 });
+    await client.locks.request("job", () => {});
+    for (const { disk } of sim.nodes) disk.slowMs = 250;
+    const requests = Array.from({ length: 20 }, (_, at) => hold(client, `job ${at}`).outcome);
+    expect(new Set(await Promise.all(requests))).toEqual(new Set(["TIMED_OUT"]));
+    await sim.sleep(1000);
+    const before = sim.committed;
+    await sim.sleep(3000);
+    expect(sim.committed - before).toBeLessThan(20);
+    for (const { disk } of sim.nodes) disk.slowMs = 0;
+    await sim.sleep(1000);
+    expect(await client.locks.query()).toEqual([]);
+  }),
+);
+
+test(
   "work that outlasts drainMs loses its claim first, and work may close its own client",
   simulated(async (sim) => {
     const stop = new AbortController();
