@@ -6,6 +6,7 @@
  * The seed and the options determine everything, so two runs have the same trace on any host.
  */
 import { DEFAULT_TIMING, DRIFT_MAX, FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
+import type { StateHash } from "../../lib/driver/apply/state-hash.ts";
 import { History } from "../checkers/history.ts";
 import { Rng } from "../scenario/rng.ts";
 import { SimulatedBroker } from "./broker.ts";
@@ -185,15 +186,18 @@ class SeedRun {
     );
     const keys = Array.from({ length: 1 + scale.below(4) }, (_, at) => `k${at}`);
     const thinkMs = timing.electionTimeoutMaxMs * scale.scaled(0.15, 3);
-    const callTimeoutMs = scale.pick([1_000, 3_000, 8_000]);
+    const hasCoordination = drawsCoordination(rng.fork("workload"), about);
+    // That workload keeps the disks busy, so a commit can take several syncs. A shorter call would never succeed.
+    const callTimeoutMinMs = hasCoordination ? Math.ceil(4 * (this.#cluster.nodes[0]?.disk.syncMs[1] ?? 0)) : 0;
+    const callTimeoutMs = Math.max(callTimeoutMinMs, scale.pick([1_000, 3_000, 8_000]));
     const shared = { loop, broker, trace, history: this.#history, clusterName, nodes: this.#cluster.nodes, keys };
     const onBug = (error: unknown): void => checkers.report("client", `a client threw ${String(error)}`);
-    this.#coordination = drawsCoordination(rng.fork("workload"), about)
+    this.#coordination = hasCoordination
       ? new CoordinationWorkload({ ...shared, rng: rng.fork("coordination"), timing, checkers, callTimeoutMs })
       : null;
     // The coordination workload replaces most of the plain clients, so that a run costs about the same with it.
     const clients = 2 + scale.below(5);
-    this.#clients = Array.from({ length: this.#coordination === null ? clients : 1 }, (_, at) => {
+    this.#clients = Array.from({ length: hasCoordination ? 1 : clients }, (_, at) => {
       const name = `c${at + 1}`;
       return new SimulatedClient({ ...shared, name, rng: rng.fork(name), thinkMs, callTimeoutMs, onBug });
     });
@@ -230,6 +234,7 @@ class SeedRun {
     this.#faults.start();
     await this.#pass(this.#faultMs, () => false);
     await this.#recover();
+    await this.#compareStates();
     for (const node of this.#cluster.nodes) node.reportLease();
     this.checkers.finish(this.#history.operations());
     this.#coordination?.evidence.finish();
@@ -269,6 +274,20 @@ class SeedRun {
       this.checkers.report("liveness", `${unanswered} clients have no answer in ${CALM_MS_MAX} ms of calm`);
     const missing = this.#missing();
     if (missing !== null) this.checkers.report("liveness", `${missing} after ${CALM_MS_MAX} ms of calm`);
+  }
+
+  /** Snapshots, restarts and replays must have given all voters the same sessions, keys, leases and queues. */
+  async #compareStates(): Promise<void> {
+    if (this.checkers.violations.length > 0) return;
+    const voters = this.#cluster.voters();
+    const states: (StateHash & { readonly id: string })[] = [];
+    for (const { id, driver } of voters) void driver?.stateHash().then((state) => states.push({ id, ...state }));
+    await this.#pass(1_000, () => states.length === voters.length);
+    for (const { id, appliedIndex, hash } of states) {
+      const other = states.find((one) => one.appliedIndex === appliedIndex && one.hash !== hash);
+      if (other !== undefined)
+        return this.checkers.report("same machines", `${id} and ${other.id} have different states at ${appliedIndex}`);
+    }
   }
 
   /** Describes what has not recovered yet, or returns null. */
