@@ -23,6 +23,9 @@ export type ExpectedKind =
   | "newValue"
   | "name"
   | "termName"
+  | "claim"
+  | "knownClaim"
+  | "ownClaim"
   | "code"
   | "end"
   | "clusterFirst"
@@ -72,6 +75,11 @@ export class Cursor {
     const token = this.#tokens[this.#at] ?? this.#tokens.at(-1);
     if (token === undefined) throw new RangeError("a line must have an end token");
     return token;
+  }
+
+  /** The token that follows `next`. */
+  get afterNext(): Token {
+    return this.#tokens[this.#at + 1] ?? this.next;
   }
 
   get isEmpty(): boolean {

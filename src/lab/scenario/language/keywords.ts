@@ -9,16 +9,46 @@ import type { FaultLink, Filter, NodeName } from "./syntax.ts";
 
 export const NODE_ID = /^n[1-9]\d?$/;
 
+export type ClaimKind = "lock" | "election";
+
 /** The names and written values that earlier lines introduced. */
 export class Names {
   readonly #nodes = new Set<string>();
   readonly #terms = new Set<string>();
   readonly #written = new Set<string>();
+  /** The claims that each named client has requested. */
+  readonly #clients = new Map<string, Set<string>>();
+  readonly #claims = new Map<string, ClaimKind>();
   /** The highest node number seen so far. */
   highest = 0;
 
   give(name: string, what: "node" | "term"): void {
     (what === "node" ? this.#nodes : this.#terms).add(name);
+  }
+
+  giveClient(name: string): void {
+    this.#clients.set(name, new Set());
+  }
+
+  /** Records that `client` requests `claim`. Returns false if the name is in use for the other kind of claim. */
+  request(client: string, claim: string, kind: ClaimKind): boolean {
+    if ((this.#claims.get(claim) ?? kind) !== kind) return false;
+    this.#claims.set(claim, kind);
+    this.#clients.get(client)?.add(claim);
+    return true;
+  }
+
+  /** With a `client` of null, any client counts. */
+  hasRequested(client: string | null, claim: string): boolean {
+    return client === null ? this.#claims.has(claim) : this.#clients.get(client)?.has(claim) === true;
+  }
+
+  isClient(name: string): boolean {
+    return this.#clients.has(name);
+  }
+
+  isGiven(name: string): boolean {
+    return this.isNode(name) || this.isTerm(name) || this.isClient(name);
   }
 
   /** Returns false if `value` has been written to `key` before. */
@@ -101,10 +131,10 @@ export function needChance(cursor: Cursor): number {
 
 export const needNumber = (cursor: Cursor): number => cursor.needType("number", "number").value;
 
-/** Parses a bare name, a number or a quoted text. Keys and values stay exactly as they were written. */
-export function needText(cursor: Cursor, kind: "key" | "value" | "name" | "code"): string {
+/** Parses a bare name, a number or a quoted text. Keys, values and claims stay exactly as they were written. */
+export function needText(cursor: Cursor, kind: "key" | "value" | "claim" | "name" | "code"): string {
   const { text, written } = cursor.needType(kind, "word", "number", "text");
-  return kind === "key" || kind === "value" ? written : text;
+  return kind === "name" || kind === "code" ? text : written;
 }
 
 /** Parses the value of a write. It must be new for the key, so that a read identifies the write. */

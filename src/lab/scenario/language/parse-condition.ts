@@ -4,6 +4,7 @@
  */
 import type { Cursor } from "./cursor.ts";
 import { type Names, needFilter, needNode, needNumber, needText, takeNode } from "./keywords.ts";
+import { needUnclaimed, takeClientCondition } from "./parse-client.ts";
 import {
   type Compare,
   type Condition,
@@ -22,6 +23,8 @@ export function needCondition(cursor: Cursor, names: Names): Condition {
   if (cursor.take("term")) return { type: "term", node: null, ...needTermCompared(cursor, names) };
   if (cursor.take("held")) return { type: "held", filter: needFilter(cursor, names), is: true };
   if (cursor.take("write")) return { type: "answered", key: needText(cursor, "key"), answer: needAnswer(cursor) };
+  const ofClient = takeClientCondition(cursor, names);
+  if (ofClient !== null) return { type: "ofClients", condition: ofClient };
   const node = takeNode(cursor, names);
   if (node === null) return cursor.fail("condition");
   return node === "leader" ? ofLeader(cursor, names) : ofNode(cursor, names, node);
@@ -31,6 +34,7 @@ function negated(cursor: Cursor, names: Names): Condition {
   if (cursor.take("leader")) return { type: "led", is: false };
   if (cursor.take("lease")) return { type: "leases", count: 0 };
   if (cursor.take("held")) return { type: "held", filter: needFilter(cursor, names), is: false };
+  if (cursor.take("holder")) return { type: "ofClients", condition: needUnclaimed(cursor, names) };
   cursor.need("vote");
   cursor.need("from");
   const voter = needNode(cursor, names);

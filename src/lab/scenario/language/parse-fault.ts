@@ -73,9 +73,14 @@ function powerLoss(cursor: Cursor, names: Names): Fault<NodeName> {
 function copy(cursor: Cursor, names: Names): Fault<NodeName> {
   const node = needNode(cursor, names);
   cursor.need("as");
-  const as = needText(cursor, "name");
-  names.give(as, "node");
-  return { type: "copy", node, as };
+  return { type: "copy", node, as: needProcessName(cursor, names) };
+}
+
+function needProcessName(cursor: Cursor, names: Names): string {
+  if (names.isClient(cursor.next.text)) cursor.fail("name");
+  const name = needText(cursor, "name");
+  names.give(name, "node");
+  return name;
 }
 
 /** `broker restart`, `broker restart for 2s`, `broker stop`, `broker pause for 2s` */
@@ -97,9 +102,8 @@ function slow(cursor: Cursor, names: Names): Fault<NodeName> {
 /** `rival cluster r1 r2 r3` */
 function rival(cursor: Cursor, names: Names): Fault<NodeName> {
   cursor.need("cluster");
-  const as = [needText(cursor, "name")];
-  while (cursor.next.type === "word") as.push(needText(cursor, "name"));
-  for (const name of as) names.give(name, "node");
+  const as = [needProcessName(cursor, names)];
+  while (cursor.next.type === "word") as.push(needProcessName(cursor, names));
   return { type: "rival", as };
 }
 

@@ -4,6 +4,7 @@
  */
 import type { Cursor } from "./cursor.ts";
 import { type Names, needNewValue, needNode, needNumber, needText, needTime, takeNode } from "./keywords.ts";
+import { takeClientOperation } from "./parse-client.ts";
 import type { Operate, ScenarioOperation } from "./syntax.ts";
 
 const OPERATION_MS = 10_000;
@@ -73,8 +74,9 @@ export const OPERATION_KEYWORDS = Object.keys(OPERATIONS);
 export function takeOperate(cursor: Cursor, names: Names): Operate | null {
   const how = cursor.takeOneOf(["begin", "try"]);
   const keyword = cursor.takeOneOf(OPERATION_KEYWORDS);
-  if (keyword === null) return how === null ? null : cursor.fail();
-  const operation = (OPERATIONS[keyword] ?? cursor.fail())(cursor, names);
+  const operation =
+    keyword === null ? takeClientOperation(cursor, names) : (OPERATIONS[keyword] ?? cursor.fail())(cursor, names);
+  if (operation === null) return how === null ? null : cursor.fail();
   const fails = how === null && cursor.take("fails");
   const code = fails && cursor.take("with") ? needText(cursor, "code") : null;
   const withinMs = how !== "begin" && cursor.take("within") ? needTime(cursor) : OPERATION_MS;

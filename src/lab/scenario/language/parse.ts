@@ -16,6 +16,7 @@
  */
 import { Cursor } from "./cursor.ts";
 import { Names, needTime, takeTimeAfter } from "./keywords.ts";
+import { needClientStart, takeClientFault } from "./parse-client.ts";
 import { needClusterOptions } from "./parse-cluster.ts";
 import { needCondition } from "./parse-condition.ts";
 import { FAULT_KEYWORDS, takeFault } from "./parse-fault.ts";
@@ -34,7 +35,7 @@ const WAIT_MS = 10_000;
 
 /** The keywords that can begin a statement, used to suggest corrections. */
 export const STATEMENT_KEYWORDS: readonly string[] = [
-  ...["cluster", "at", "after", "wait", "expect", "let", "begin", "try"],
+  ...["cluster", "at", "after", "wait", "expect", "let", "begin", "try", "client"],
   ...OPERATION_KEYWORDS,
   ...FAULT_KEYWORDS,
 ];
@@ -83,7 +84,10 @@ function needAction(cursor: Cursor, names: Names): Action {
   if (cursor.take("wait")) return wait(cursor, names);
   if (cursor.take("expect")) return expect(cursor, names);
   if (cursor.take("let")) return give(cursor, names);
-  return takeOperate(cursor, names) ?? takeFault(cursor, names) ?? cursor.fail("statement");
+  if (cursor.take("client")) return needClientStart(cursor, names, STATEMENT_KEYWORDS);
+  return (
+    takeOperate(cursor, names) ?? takeClientFault(cursor, names) ?? takeFault(cursor, names) ?? cursor.fail("statement")
+  );
 }
 
 /** `wait 3s`, `wait n2 leader within 1s` */
@@ -108,7 +112,8 @@ function expect(cursor: Cursor, names: Names): Action {
 function give(cursor: Cursor, names: Names): Action {
   const given = cursor.next;
   const name = cursor.needType("name", "word").text;
-  if (names.isNode(name) || ["term", "all", "followers", "nothing"].includes(name)) cursor.fail("name", given);
+  const isTaken = names.isNode(name) || names.isClient(name) || ["term", "all", "followers", "nothing"].includes(name);
+  if (isTaken) cursor.fail("name", given);
   cursor.need("be");
   if (cursor.take("term")) {
     names.give(name, "term");
@@ -124,9 +129,18 @@ function give(cursor: Cursor, names: Names): Action {
 const SIMULATED_CONDITIONS: readonly Condition["type"][] = ["held", "forming"];
 
 function onlyOf(action: Action): Statement["only"] {
-  if (action.type === "wait" || action.type === "expect")
-    return SIMULATED_CONDITIONS.includes(action.condition.type) ? "simulator" : null;
-  const isOther =
-    action.type === "let" || action.type === "pass" || action.type === "audit" || action.type === "operate";
-  return !isOther && isSimulatedOnly(action) ? "simulator" : null;
+  switch (action.type) {
+    case "wait":
+    case "expect":
+      return SIMULATED_CONDITIONS.includes(action.condition.type) ? "simulator" : null;
+    case "let":
+    case "pass":
+    case "audit":
+    case "operate":
+    case "client":
+    case "clientFault":
+      return null;
+    default:
+      return isSimulatedOnly(action) ? "simulator" : null;
+  }
 }

@@ -4,6 +4,7 @@
  * The types are independent of any backend. A statement that only the simulator can play is marked by `only`, so that a
  * live backend can refuse the scenario before it starts.
  */
+import type { ClientCondition, ClientFault, ClientOperation, ClientStart } from "./client-syntax.ts";
 
 /** `n2`, `leader`, `follower`, `followers`, `all`, or a name defined by `let`. */
 export type NodeName = string;
@@ -71,12 +72,14 @@ export type Action =
   | { readonly type: "expect"; readonly condition: Condition; readonly forMs: number | null }
   | { readonly type: "audit" }
   | Operate
+  | ClientStart
+  | ClientFault
   | Fault<NodeName>;
 
 /** A request to the cluster, with the expected kind of answer. */
 export interface Operate {
   readonly type: "operate";
-  readonly operation: ScenarioOperation;
+  readonly operation: ScenarioOperation | ClientOperation;
   /**
    * "must" has to succeed, "begin" is not awaited, "try" accepts any result, and "fail" has to be refused or stay
    * unanswered.
@@ -150,7 +153,8 @@ export type Condition =
   /** Whether a matching message is being held. */
   | { readonly type: "held"; readonly filter: Filter<NodeName>; readonly is: boolean }
   /** The answer to the most recently started write to `key`. */
-  | { readonly type: "answered"; readonly key: string; readonly answer: WriteAnswer };
+  | { readonly type: "answered"; readonly key: string; readonly answer: WriteAnswer }
+  | { readonly type: "ofClients"; readonly condition: ClientCondition };
 
 export const ROLES = ["leading", "following", "campaigning", "running", "down"] as const;
 /** "campaigning" includes the PreVote phase. */
