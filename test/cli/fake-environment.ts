@@ -114,6 +114,7 @@ export const CHAOS_REPORT: ChaosReport = {
   faults: { crash: 3, link: 4 },
   refused: 1,
   leaderChanges: 4,
+  coordination: { grants: 40, fencedWrites: 75, refusedWrites: 2, changes: 900, expiries: 30 },
   leases: { samples: 10, held: 9 },
   sighted: { frames: 9, term: 3, leaders: 2, committedIndex: 99, comparisons: 4, unreadable: 0, gaps: 0 },
   historyFailure: null,

@@ -18,6 +18,8 @@ export const CHAOS_EN = {
   "chaos.violated": "verdict: {count} violations",
   "chaos.summary":
     "{level}, seed {seed}, {duration}: {operations} operations ({unknown} of unknown outcome), {faults} faults, {leaderChanges} changes of leader; longest time without an acknowledged write {outage}",
+  "chaos.coordination":
+    "locks and elections: {grants} grants, {fencedWrites} fenced writes, {refusedWrites} refused as late; watchers saw {changes} changes, {expiries} of them expiries",
   "chaos.historyCut": "the history file is incomplete, because a write failed: {reason}",
   "chaos.again": "to repeat the same faults: --chaos {level} --seed {seed}",
 

@@ -20,7 +20,7 @@ export const SCENARIO_EN = {
   "scenario.expected.name": "a name that is not in use",
   "scenario.expected.termName": 'a name defined with "let ... be term"',
   "scenario.expected.claim": "the name of a lock or an election",
-  "scenario.expected.knownClaim": "a lock or an election that a client requests on an earlier line",
+  "scenario.expected.lock": "a lock that a client requests on an earlier line",
   "scenario.expected.ownClaim": "a lock or an election that this client requests on an earlier line",
   "scenario.expected.code": "the code of an error, such as OVERLOADED",
   "scenario.expected.end": "the end of the line",
@@ -54,6 +54,8 @@ export const SCENARIO_EN = {
   "scenario.node": "{node}: {role}, term {term}, commit {commit}, applied {applied}{lease}",
   "scenario.nodeDown": "{node}: down",
   "scenario.nodeStopped": "{node}: stopped with {code}",
+  "scenario.client": "{client}: holds {holds}; has lost {lost}",
+  "scenario.noClaim": "nothing",
   "scenario.lease": ", lease",
   "scenario.replay": "To see every event: {command}",
 

@@ -17,6 +17,8 @@ export const CHAOS_ZH = {
   "chaos.violated": "结论：{count} 处违规",
   "chaos.summary":
     "{level}，种子 {seed}，{duration}：{operations} 次操作（其中 {unknown} 次结果不明），{faults} 次故障，领导者更替 {leaderChanges} 次；最长 {outage} 没有写入得到确认",
+  "chaos.coordination":
+    "锁与选举：授予 {grants} 次，持锁写入 {fencedWrites} 次，另有 {refusedWrites} 次因迟到被拒绝；监听者共收到 {changes} 个变更，其中 {expiries} 个是过期",
   "chaos.historyCut": "历史文件中途无法继续写入，内容不全：{reason}",
   "chaos.again": "重现同样的故障：--chaos {level} --seed {seed}",
 

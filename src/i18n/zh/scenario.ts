@@ -21,7 +21,7 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.expected.name": "一个尚未使用的名字",
   "scenario.expected.termName": "用 let ... be term 起过的名字",
   "scenario.expected.claim": "锁或选举的名字",
-  "scenario.expected.knownClaim": "某个客户端在前面申请过的锁或选举",
+  "scenario.expected.lock": "某个客户端在前面申请过的锁",
   "scenario.expected.ownClaim": "这个客户端在前面申请过的锁或选举",
   "scenario.expected.code": "一个错误码，例如 OVERLOADED",
   "scenario.expected.end": "行尾",
@@ -55,6 +55,8 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.node": "{node}：{role}，任期 {term}，已提交 {commit}，已应用 {applied}{lease}",
   "scenario.nodeDown": "{node}：已停止",
   "scenario.nodeStopped": "{node}：因 {code} 停止",
+  "scenario.client": "{client}：持有：{holds}；已失去：{lost}",
+  "scenario.noClaim": "无",
   "scenario.lease": "，持有租约",
   "scenario.replay": "查看全过程：{command}",
 

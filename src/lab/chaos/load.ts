@@ -10,6 +10,7 @@ import type { KvOperation } from "../checkers/history.ts";
 import { callKv } from "../scenario/client-call.ts";
 import type { Rng } from "../scenario/rng.ts";
 import { ChaosClient } from "./client.ts";
+import { CoordinationLoad } from "./coordination-load.ts";
 import { OperationHistory } from "./operation-history.ts";
 
 export interface ChaosLoadOptions {
@@ -31,6 +32,7 @@ const CALL_TIMEOUT_MS = 4_000;
 export class ChaosLoad {
   readonly #options: ChaosLoadOptions;
   readonly history: OperationHistory;
+  readonly coordination: CoordinationLoad;
   readonly #clients: readonly ChaosClient[];
   readonly #running: Promise<unknown>;
 
@@ -51,11 +53,16 @@ export class ChaosLoad {
         onBug: (error) => report("client", `${name} threw ${String(error)}`),
       });
     });
+    this.coordination = new CoordinationLoad({ ...options, rng: rng.fork("coordination") });
     this.#running = Promise.all(this.#clients.map((client) => client.run()));
   }
 
-  /** Stops the clients, then reads each key once more, retrying for at most `withinMs`. */
+  /** Stops the clients, then reads each key and takes each lock once more, retrying for at most `withinMs`. */
   async end(withinMs: number): Promise<void> {
+    await Promise.all([this.#endKeys(withinMs), this.coordination.end(withinMs)]);
+  }
+
+  async #endKeys(withinMs: number): Promise<void> {
     for (const client of this.#clients) client.end();
     await this.#running;
     await this.#readBack(this.#options.nowMs() + withinMs);

@@ -12,7 +12,10 @@ export interface ChaosOptions {
   readonly durationMs?: number;
   /** Aborting the signal ends the faults immediately. The run then recovers and checks what it has recorded. */
   readonly signal?: AbortSignal;
-  /** The number of clients, from 0 to 1,000. Default: 8. */
+  /**
+   * The number of clients that read and write, from 0 to 1,000. Default: 8. As many again, but at most 4, use locks,
+   * elections and watches.
+   */
   readonly clients?: number;
   /** A file that receives one line of JSON for each client operation (`docs/chaos.md`). Default: no file. */
   readonly historyFile?: string;

@@ -3,12 +3,14 @@
  */
 import type { NodeId } from "../../lib/core/types.ts";
 import type { WatchStats } from "../checkers/sentinel/watch.ts";
+import type { CoordinationCounts } from "../scenario/clients/recorder.ts";
 import type { ChaosLevel } from "./plan.ts";
 
 export interface ChaosViolation {
   /**
    * The checker's name: a sentinel invariant, "linearizability", "acknowledged", "lease", "recovery", "machines",
-   * "node" or "client".
+   * "node" or "client"; or a checker of coordination: "one holder", "grant order", "tokens grow", "fencing", "watch" or
+   * "early expiry".
    */
   readonly checker: string;
   readonly what: string;
@@ -49,6 +51,8 @@ export interface ChaosReport {
   /** How often the leases of all nodes were sampled, and in how many samples a lease was held. */
   readonly leases: { readonly samples: number; readonly held: number };
   readonly sighted: WatchStats;
+  /** What the clients that use locks and watches did. All counts are 0 below feature level 2. */
+  readonly coordination: Readonly<CoordinationCounts>;
   /** The error that cut the history file short. null if the file is complete or none was requested. */
   readonly historyFailure: string | null;
   readonly timeline: readonly TimelineEntry[];

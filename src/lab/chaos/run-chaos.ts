@@ -272,7 +272,7 @@ class Chaos {
     return performance.now() - this.#startedAtMs;
   }
 
-  #report({ history }: ChaosLoad, durationMs: number, outage: Outage): ChaosReport {
+  #report({ history, coordination }: ChaosLoad, durationMs: number, outage: Outage): ChaosReport {
     const { violations, timeline } = this.findings;
     const { samples, held } = this.#leases;
     return {
@@ -290,6 +290,7 @@ class Chaos {
       leaderChanges: this.#leaderChanges,
       leases: { samples, held },
       sighted: this.#deps.watch.sighted,
+      coordination: { ...coordination.counts },
       historyFailure: this.#deps.history?.failure ?? null,
       timeline,
     };

@@ -52,5 +52,8 @@ function endLines(translate: Translate, report: ChaosReport, atMs: number): Span
   const again = violations.length === 0 ? [] : [[span(translate("chaos.again", { level, seed }))]];
   const { historyFailure: reason } = report;
   const cut = reason === null ? [] : [[span(translate("chaos.historyCut", { reason: printable(reason) }), "yellow")]];
-  return [noteLine(summary, atMs), [verdict], ...cut, ...again];
+  const { coordination } = report;
+  const counts =
+    coordination.grants === 0 ? [] : [noteLine(translate("chaos.coordination", { ...coordination }), atMs)];
+  return [noteLine(summary, atMs), ...counts, [verdict], ...cut, ...again];
 }

@@ -7,10 +7,11 @@ import type { Translate } from "../../i18n/messages.ts";
 import { suggest } from "../../i18n/suggest.ts";
 import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
 import type { NodeView, ScenarioAnswer } from "../scenario/backend.ts";
+import type { ClientView } from "../scenario/clients/named-client.ts";
 import type { ExpectedToken, SyntaxProblem } from "../scenario/language/cursor.ts";
 import { MESSAGE_KINDS } from "../scenario/language/kinds.ts";
 import { STATEMENT_KEYWORDS } from "../scenario/language/parse.ts";
-import type { Failure } from "../scenario/play.ts";
+import type { ActualState, Failure } from "../scenario/play.ts";
 
 const EXPECTED_MAX = 12;
 const shown = (text: string): string => clipText(printable(text), 300);
@@ -72,10 +73,10 @@ export function failureText(translate: Translate, file: string, failure: Failure
 function reasonLines(translate: Translate, failure: Failure): string[] {
   switch (failure.type) {
     case "notTrue":
-      return [translate("scenario.failed.notTrue"), ...nodeLines(translate, failure.nodes)];
+      return [translate("scenario.failed.notTrue"), ...actualLines(translate, failure)];
     case "notInTime": {
       const late = translate("scenario.failed.notInTime", { seconds: seconds(failure.withinMs) });
-      return [late, ...nodeLines(translate, failure.nodes)];
+      return [late, ...actualLines(translate, failure)];
     }
     case "answer":
       return [answerLine(translate, failure)];
@@ -119,10 +120,16 @@ function answerText(translate: Translate, answer: ScenarioAnswer): string {
 const valueText = (translate: Translate, value: string | null): string =>
   value === null ? translate("scenario.nothing") : quoted(value);
 
-const nodeLines = (translate: Translate, nodes: readonly NodeView[]): string[] => [
+const actualLines = (translate: Translate, { nodes, clients = [] }: ActualState): string[] => [
   translate("scenario.actual"),
   ...nodes.map((node) => `  ${nodeLine(translate, node)}`),
+  ...clients.map((client) => `  ${clientLine(translate, client)}`),
 ];
+
+function clientLine(translate: Translate, { name, holds, lost }: ClientView): string {
+  const listed = (claims: readonly string[]): string => claims.map(quoted).join(", ") || translate("scenario.noClaim");
+  return translate("scenario.client", { client: name, holds: listed(holds), lost: listed(lost) });
+}
 
 function nodeLine(translate: Translate, { id: node, role, stopCode, ...rest }: NodeView): string {
   if (role === null)

@@ -4,6 +4,7 @@
  * the cluster's observable state.
  */
 import type { RoleName } from "../../lib/core/effect.ts";
+import type { ClientHost } from "./clients/process.ts";
 import type { MessageType } from "./language/kinds.ts";
 import type { Fault, ScenarioCluster, ScenarioOperation } from "./language/syntax.ts";
 
@@ -95,10 +96,15 @@ export interface Backend {
   request(request: ScenarioRequest): Promise<ScenarioAnswer>;
   /** @throws UnsupportedAction if the backend cannot inject the fault */
   fault(fault: Fault<string>): Promise<void>;
+  /** Starts the processes of named clients. The caller ends them. */
+  readonly clientHost: ClientHost;
   /** The violations that the checkers have found so far. */
   readonly found: readonly Finding[];
-  /** Runs the final checks and shuts everything down. */
-  end(): Promise<void>;
+  /**
+   * Runs the final checks and shuts everything down. `uncheckedKeys` were also written by named clients, so the
+   * backend's history of them is incomplete.
+   */
+  end(uncheckedKeys: ReadonlySet<string>): Promise<void>;
 }
 
 /** Thrown when a backend cannot perform an action. */

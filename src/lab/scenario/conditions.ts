@@ -29,7 +29,10 @@ export class UnresolvedName extends Error {
 export const leaderOf = ({ nodes }: ClusterView): NodeView | undefined =>
   nodes.filter(({ role, isRival }) => role === "leader" && isRival !== true).sort((a, b) => b.term - a.term)[0];
 
-export function holds(condition: Condition, view: ClusterView, bindings: Bindings): boolean {
+/** A condition about the nodes. `clients/named-clients.ts` evaluates the others. */
+export type ClusterCondition = Exclude<Condition, { readonly type: "ofClients" }>;
+
+export function holds(condition: ClusterCondition, view: ClusterView, bindings: Bindings): boolean {
   try {
     return isTrue(condition, view, bindings);
   } catch (error) {
@@ -38,7 +41,7 @@ export function holds(condition: Condition, view: ClusterView, bindings: Binding
   }
 }
 
-function isTrue(condition: Condition, view: ClusterView, bindings: Bindings): boolean {
+function isTrue(condition: ClusterCondition, view: ClusterView, bindings: Bindings): boolean {
   const nodeOf = (name: string): NodeView => found(view, bindings.node(name));
   switch (condition.type) {
     case "led":

@@ -8,15 +8,25 @@
 import {
   type Backend,
   type ClusterView,
+  type Finding,
   type NodeView,
   type ScenarioAnswer,
   type ScenarioRequest,
   UnsupportedAction,
 } from "./backend.ts";
-import { type Bindings, holds, leaderOf, UnresolvedName } from "./conditions.ts";
+import type { ClientView } from "./clients/named-client.ts";
+import { NamedClients } from "./clients/named-clients.ts";
+import { type Bindings, type ClusterCondition, holds, leaderOf, UnresolvedName } from "./conditions.ts";
+import type { ClientOperation } from "./language/client-syntax.ts";
 import type { Action, Condition, Fault, NodeName, Operate, Scenario, Statement, Unfit } from "./language/syntax.ts";
 import { type NodeRoster, oneIn, resolvedFault, severalIn } from "./resolve.ts";
 import { WriteHistory } from "./write-history.ts";
+
+export interface ActualState {
+  readonly nodes: readonly NodeView[];
+  /** Absent if the scenario has no named clients. */
+  readonly clients?: readonly ClientView[];
+}
 
 export type Failure = {
   readonly line: number;
@@ -25,8 +35,8 @@ export type Failure = {
   /** The time since the scenario began. */
   readonly atMs: number;
 } & (
-  | { readonly type: "notTrue"; readonly nodes: readonly NodeView[] }
-  | { readonly type: "notInTime"; readonly withinMs: number; readonly nodes: readonly NodeView[] }
+  | ({ readonly type: "notTrue" } & ActualState)
+  | ({ readonly type: "notInTime"; readonly withinMs: number } & ActualState)
   /** `answer` is null if none arrived in time. */
   | { readonly type: "answer"; readonly withinMs: number; readonly answer: ScenarioAnswer | null }
   /** The request should have failed, with `code` unless that is null. */
@@ -70,20 +80,32 @@ export async function play(scenario: Scenario, backend: Backend, handlers: PlayH
   const unfit = unfitFor(backend.kind, scenario);
   if (unfit !== null) return { line: unfit.line, text: unfit.text, atMs: 0, type: "onlySimulated" };
   await backend.begin(scenario.cluster, scenario.nodes);
-  const failure = await new Play(backend, handlers).run(scenario.statements);
-  await backend.end();
-  return failure ?? foundAtTheEnd(scenario, backend);
+  const clients = new NamedClients(backend);
+  const failure = await new Play(backend, clients, handlers).run(scenario.statements).catch(async (error: unknown) => {
+    await clients.end();
+    throw error;
+  });
+  const ofClients = await clients.end();
+  await backend.end(clients.keys);
+  return failure ?? foundAtTheEnd(scenario, backend, ofClients);
 }
 
-function foundAtTheEnd({ statements }: Scenario, backend: Backend): Failure | null {
-  const [first] = backend.found;
+function foundAtTheEnd({ statements }: Scenario, backend: Backend, ofClients: readonly Finding[]): Failure | null {
+  const first = backend.found[0] ?? ofClients[0];
   const last = statements.at(-1);
   if (first === undefined) return null;
   return { line: last?.line ?? 1, text: last?.text ?? "", atMs: backend.nowMs, type: "found", ...first };
 }
 
+interface ConditionTest {
+  /** False while the condition still needs an answer of the cluster. */
+  isReady(): boolean;
+  holds(view: ClusterView): boolean;
+}
+
 class Play {
   readonly #backend: Backend;
+  readonly #clients: NamedClients;
   readonly #handlers: PlayHandlers;
   readonly #nodes = new Map<string, string>();
   readonly #terms = new Map<string, number>();
@@ -91,7 +113,8 @@ class Play {
   #lastMs = 0;
   #manyWritten = 0;
 
-  constructor(backend: Backend, handlers: PlayHandlers) {
+  constructor(backend: Backend, clients: NamedClients, handlers: PlayHandlers) {
+    this.#clients = clients;
     this.#backend = backend;
     this.#handlers = handlers;
   }
@@ -119,7 +142,7 @@ class Play {
     } catch (error) {
       problem = problemOf(error);
     }
-    const [first] = this.#backend.found;
+    const first = this.#backend.found[0] ?? this.#clients.found()[0];
     return first === undefined ? problem : { type: "found", ...first };
   }
 
@@ -141,9 +164,13 @@ class Play {
       case "pass":
         return this.#pass(action.forMs);
       case "wait":
-        return this.#wait(action.condition, action.withinMs);
+        return this.#testing(action.condition, (test) => this.#wait(test, action.withinMs));
       case "expect":
-        return this.#expect(action.condition, action.forMs);
+        return this.#testing(action.condition, (test) => this.#expect(test, action.forMs));
+      case "client":
+        return this.#clients.start(action);
+      case "clientFault":
+        return this.#clients.fault(action);
       case "audit":
         return this.#audit();
       case "operate":
@@ -159,19 +186,35 @@ class Play {
     else this.#nodes.set(name, this.#node(value, view));
   }
 
-  async #wait(condition: Condition, withinMs: number): Promise<void> {
-    const isTrue = await this.#backend.until((view) => this.#holds(condition, view), withinMs);
-    if (!isTrue) throw new Failed({ type: "notInTime", withinMs, nodes: this.#backend.currentView().nodes });
+  /** Calls `use` with a test of the condition. The test is valid until `use` has settled. */
+  async #testing(condition: Condition, use: (test: ConditionTest) => Promise<void>): Promise<void> {
+    if (condition.type !== "ofClients")
+      return use({ isReady: () => true, holds: (view) => this.#holds(condition, view) });
+    const probe = await this.#clients.probe(condition.condition);
+    await use(probe).finally(() => probe.stop());
   }
 
-  async #expect(condition: Condition, forMs: number | null): Promise<void> {
-    let nodes: readonly NodeView[] | null = null;
+  async #wait(test: ConditionTest, withinMs: number): Promise<void> {
+    const isTrue = await this.#backend.until((view) => test.holds(view), withinMs);
+    if (!isTrue) throw new Failed({ type: "notInTime", withinMs, ...this.#actual(this.#backend.currentView()) });
+  }
+
+  async #expect(test: ConditionTest, forMs: number | null): Promise<void> {
+    if (!test.isReady() && !(await this.#backend.until(() => test.isReady(), QUERY_MS)))
+      throw new Failed({ type: "answer", withinMs: QUERY_MS, answer: null });
+    const broken: ActualState[] = [];
     const isBroken = (view: ClusterView): boolean => {
-      if (!this.#holds(condition, view)) nodes ??= view.nodes;
-      return nodes !== null;
+      if (broken.length === 0 && !test.holds(view)) broken.push(this.#actual(view));
+      return broken.length > 0;
     };
     if (!isBroken(this.#backend.currentView()) && forMs !== null) await this.#backend.until(isBroken, forMs);
-    if (nodes !== null) throw new Failed({ type: "notTrue", nodes });
+    const [actual] = broken;
+    if (actual !== undefined) throw new Failed({ type: "notTrue", ...actual });
+  }
+
+  #actual({ nodes }: ClusterView): ActualState {
+    const clients = this.#clients.views;
+    return clients.length === 0 ? { nodes } : { nodes, clients };
   }
 
   async #fault(named: Fault<NodeName>): Promise<void> {
@@ -187,7 +230,8 @@ class Play {
 
   async #operate({ operation, how, code, withinMs }: Operate): Promise<void> {
     if (operation.type === "writeMany") return this.#writeMany(operation, how, withinMs);
-    const pending = this.#send(this.#resolved(operation));
+    const pending =
+      operation.type === "byClient" ? this.#sendByClient(operation) : this.#send(this.#resolved(operation));
     if (how === "begin") return;
     const answer = await this.#answerOf([pending], withinMs).then(([first = null]) => first);
     if (how === "try") return;
@@ -231,12 +275,30 @@ class Play {
   }
 
   #send(request: ScenarioRequest): { readonly answer: ScenarioAnswer | null } {
-    const backend = this.#backend;
     const recordAnswer = this.#recordWrite(request);
+    return this.#pending(this.#backend.request(request), [recordAnswer]);
+  }
+
+  #sendByClient(operation: ClientOperation): { readonly answer: ScenarioAnswer | null } {
+    const { call } = operation;
+    const { nowMs } = this.#backend;
+    const answer = this.#clients.request(operation);
+    if (call.type === "put" && (call.ttlMs !== null || call.isEphemeral)) this.#writes.mayExpire(call.key, nowMs);
+    const writes = call.type === "put" ? [call] : call.type === "transact" ? call.writes : [];
+    return this.#pending(
+      answer,
+      writes.map(({ key, value }) => this.#writes.begin(key, value, nowMs)),
+    );
+  }
+
+  #pending(
+    promise: Promise<ScenarioAnswer>,
+    recorders: readonly ((answer: ScenarioAnswer, nowMs: number) => void)[],
+  ): { readonly answer: ScenarioAnswer | null } {
     const box: { answer: ScenarioAnswer | null } = { answer: null };
-    void backend.request(request).then((answer) => {
+    void promise.then((answer) => {
       box.answer = answer;
-      recordAnswer(answer, backend.nowMs);
+      for (const record of recorders) record(answer, this.#backend.nowMs);
     });
     return box;
   }
@@ -272,7 +334,7 @@ class Play {
     }
   }
 
-  #holds(condition: Condition, view: ClusterView): boolean {
+  #holds(condition: ClusterCondition, view: ClusterView): boolean {
     const bindings: Bindings = {
       node: (name) => this.#node(name, view),
       term: (name) => (typeof name === "number" ? name : (this.#terms.get(name.name) ?? Number.NaN) + name.plus),
@@ -309,6 +371,7 @@ const areBack = ({ nodes }: ClusterView, ids: readonly string[]): boolean =>
     .filter(({ id }) => ids.includes(id))
     .every(({ isRunning, stopCode, waitsFor }) => isRunning || stopCode !== null || waitsFor.length > 0);
 
+const QUERY_MS = 10_000;
 const AUDIT_MS = 30_000;
 const RESTART_MS = 10_000;
 const DONE: ScenarioAnswer = { type: "done", value: null };

@@ -24,6 +24,11 @@ export class WriteHistory {
     };
   }
 
+  /** Allows `key` to be absent from now on, because a TTL or a lease may delete it. */
+  mayExpire(key: string, nowMs: number): void {
+    this.#history.end(this.#history.begin("expiry", key, { type: "delete" }, nowMs), { type: "unknown" }, nowMs);
+  }
+
   /**
    * Returns the answer to the last write to `key`: undefined if there was no write, null if the write is still pending.
    */

@@ -4,9 +4,11 @@
  */
 
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../scenario/backend.ts";
+import type { ClientHost } from "../scenario/clients/process.ts";
 import type { Fault, Scenario, ScenarioCluster } from "../scenario/language/syntax.ts";
 import { type Failure, type PlayHandlers, play } from "../scenario/play.ts";
 import { forbidNondeterminism } from "./determinism-guard.ts";
+import { scriptClientHost } from "./script-clients.ts";
 import { ScriptEnvironment } from "./script-environment.ts";
 import { ScriptFaults } from "./script-faults.ts";
 import { ScriptRequests } from "./script-requests.ts";
@@ -52,6 +54,7 @@ class SimulatedBackend implements Backend {
   #environment: ScriptEnvironment | null = null;
   #requests: ScriptRequests | null = null;
   #faults: ScriptFaults | null = null;
+  #clientHost: ClientHost | null = null;
   #beganMs = 0;
 
   constructor(options: ScriptOptions) {
@@ -64,6 +67,11 @@ class SimulatedBackend implements Backend {
 
   get found(): readonly Finding[] {
     return this.#begun.violations;
+  }
+
+  get clientHost(): ClientHost {
+    this.#clientHost ??= scriptClientHost(this.#begun);
+    return this.#clientHost;
   }
 
   get #begun(): ScriptEnvironment {
@@ -98,10 +106,10 @@ class SimulatedBackend implements Backend {
     await this.#faults?.perform(fault);
   }
 
-  async end(): Promise<void> {
+  async end(uncheckedKeys: ReadonlySet<string>): Promise<void> {
     const { nodes, checkers, history } = this.#begun;
     for (const node of nodes) node.reportLease();
-    checkers.finish(history.operations());
+    checkers.finish(history.operations().filter(({ key }) => !uncheckedKeys.has(key)));
   }
 
   measured(): Pick<ScriptVerdict, "simulatedMs" | "events" | "traceHash"> {

@@ -83,7 +83,8 @@ describe("a named client", () => {
     ["bob locks mailer", "6:11: expected a name that is not in use"],
     ["client carol, lease 2s", 'expected "ttl" or "release on disconnect"'],
     ["bob unlocks invoice", "6:13: expected a lock or an election that this client requests on an earlier line"],
-    ["wait no holder of invoce", "6:19: expected a lock or an election that a client requests on an earlier line"],
+    ["wait no holder of invoce", "6:19: expected a lock that a client requests on an earlier line"],
+    ["wait alice waits for mailer", "6:22: expected a lock that"],
     ["bob lock invoice", 'Did you mean "locks"?'],
     ["carol locks invoice", "6:1: expected a statement"],
     ["restart alice", "6:9: expected a node"],
@@ -97,12 +98,15 @@ describe("a named client", () => {
   });
 });
 
-test.each(["client", "locks", "holder", "holds", "under", "ttl", "saw"])("%s can still name a node or a key", (word) => {
-  const lines = [`let ${word} be leader`, `crash ${word}`, `wait ${word} down`, `write ${word} = ${word}`];
-  expect(parseScenario(["cluster of 3", ...lines].join("\n")).statements.map((one) => one.action)).toMatchObject([
-    { type: "let", name: word },
-    { type: "crash", nodes: [word] },
-    { condition: { type: "role", node: word } },
-    { operation: { type: "write", key: word, value: word } },
-  ]);
-});
+test.each(["client", "locks", "holder", "holds", "under", "ttl", "saw"])(
+  "%s can still name a node or a key",
+  (word) => {
+    const lines = [`let ${word} be leader`, `crash ${word}`, `wait ${word} down`, `write ${word} = ${word}`];
+    expect(parseScenario(["cluster of 3", ...lines].join("\n")).statements.map((one) => one.action)).toMatchObject([
+      { type: "let", name: word },
+      { type: "crash", nodes: [word] },
+      { condition: { type: "role", node: word } },
+      { operation: { type: "write", key: word, value: word } },
+    ]);
+  },
+);

@@ -10,6 +10,7 @@ import type {
   ScenarioAnswer,
   ScenarioRequest,
 } from "../../../src/lab/scenario/backend.ts";
+import type { ClientHost } from "../../../src/lab/scenario/clients/process.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import type { Fault } from "../../../src/lab/scenario/language/syntax.ts";
 import { play } from "../../../src/lab/scenario/play.ts";
@@ -52,6 +53,10 @@ class PaperStage implements Backend {
 
   async begin(): Promise<void> {
     this.done.push("begin");
+  }
+
+  get clientHost(): ClientHost {
+    throw new Error("this backend has no named clients");
   }
 
   currentView(): ClusterView {

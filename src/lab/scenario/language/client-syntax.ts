@@ -49,7 +49,7 @@ export interface ClientOperation {
 }
 
 export const CLIENT_FATES = ["crash", "stop", "resume"] as const;
-export const CLIENT_INTERRUPTIONS = ["pause", "clog", "disconnect"] as const;
+export const CLIENT_INTERRUPTIONS = ["pause", "suspend", "clog", "disconnect"] as const;
 
 /** The words mean the same as for a node. */
 export interface ClientFault {
@@ -60,7 +60,7 @@ export interface ClientFault {
 }
 
 export type ClientCondition =
-  /** "holds" and "lost" are what the client has been told. "waits" is what the cluster's queue says. */
+  /** "holds" and "lost" are what the client has been told. "waits" is what the queue of a lock says. */
   | {
       readonly type: "claim";
       readonly client: string;
@@ -68,7 +68,7 @@ export type ClientCondition =
       readonly state: "holds" | "waits" | "lost";
       readonly is: boolean;
     }
-  /** The cluster has granted the claim to no client. */
+  /** The cluster has granted the lock to no client. */
   | { readonly type: "unclaimed"; readonly claim: string }
   /** The client's watches have delivered this change at some time. */
   | { readonly type: "saw"; readonly client: string; readonly key: string; readonly change: SeenChange }

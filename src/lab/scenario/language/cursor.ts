@@ -24,7 +24,7 @@ export type ExpectedKind =
   | "name"
   | "termName"
   | "claim"
-  | "knownClaim"
+  | "lock"
   | "ownClaim"
   | "code"
   | "end"

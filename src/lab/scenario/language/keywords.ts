@@ -38,9 +38,12 @@ export class Names {
     return true;
   }
 
-  /** With a `client` of null, any client counts. */
-  hasRequested(client: string | null, claim: string): boolean {
-    return client === null ? this.#claims.has(claim) : this.#clients.get(client)?.has(claim) === true;
+  hasRequested(client: string, claim: string): boolean {
+    return this.#clients.get(client)?.has(claim) === true;
+  }
+
+  isLock(claim: string): boolean {
+    return this.#claims.get(claim) === "lock";
   }
 
   isClient(name: string): boolean {

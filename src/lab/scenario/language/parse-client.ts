@@ -57,11 +57,18 @@ function needNewClaim(cursor: Cursor, names: Names, client: string, kind: ClaimK
   return names.request(client, claim, kind) ? claim : cursor.fail("name", next);
 }
 
-/** Parses the name of a claim that `client` has requested, or that any client has if `client` is null. */
-function needClaim(cursor: Cursor, names: Names, client: string | null): string {
+/** Parses the name of a claim that `client` has requested. */
+function needClaim(cursor: Cursor, names: Names, client: string): string {
   const { next } = cursor;
   const claim = needText(cursor, "claim");
-  return names.hasRequested(client, claim) ? claim : cursor.fail(client === null ? "knownClaim" : "ownClaim", next);
+  return names.hasRequested(client, claim) ? claim : cursor.fail("ownClaim", next);
+}
+
+/** The cluster lists the holders and waiters of locks, but not those of elections. */
+function needLock(cursor: Cursor, names: Names): string {
+  const { next } = cursor;
+  const claim = needText(cursor, "claim");
+  return names.isLock(claim) ? claim : cursor.fail("lock", next);
 }
 
 /** `locks vendor limit 4 if available` */
@@ -136,7 +143,7 @@ export function takeClientOperation(cursor: Cursor, names: Names): ClientOperati
 /** Parses what follows `no holder`: `of invoice`. */
 export function needUnclaimed(cursor: Cursor, names: Names): ClientCondition {
   cursor.need("of");
-  return { type: "unclaimed", claim: needClaim(cursor, names, null) };
+  return { type: "unclaimed", claim: needLock(cursor, names) };
 }
 
 const CLAIM_PHRASES = [
@@ -151,8 +158,11 @@ const CLAIM_PHRASES = [
 export function takeClientCondition(cursor: Cursor, names: Names): ClientCondition | null {
   const client = takeClient(cursor, names);
   if (client === null) return null;
-  for (const [words, state, is] of CLAIM_PHRASES)
-    if (cursor.takeAll(...words)) return { type: "claim", client, claim: needClaim(cursor, names, client), state, is };
+  for (const [words, state, is] of CLAIM_PHRASES) {
+    if (!cursor.takeAll(...words)) continue;
+    const claim = state === "waits" ? needLock(cursor, names) : needClaim(cursor, names, client);
+    return { type: "claim", client, claim, state, is };
+  }
   const type = cursor.needOneOf(["saw", "sees"] as const);
   const key = needText(cursor, "key");
   const removal = type === "saw" ? cursor.takeOneOf(["deleted", "expired"] as const) : null;

@@ -138,8 +138,9 @@ function onlyOf(action: Action): Statement["only"] {
     case "audit":
     case "operate":
     case "client":
-    case "clientFault":
       return null;
+    case "clientFault":
+      return action.fault === "suspend" ? "simulator" : null;
     default:
       return isSimulatedOnly(action) ? "simulator" : null;
   }

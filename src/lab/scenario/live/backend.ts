@@ -17,6 +17,7 @@ import { firstIds } from "../../cluster/cluster-nodes.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
 import { type CheckedOptions, checkOptions } from "../../cluster/options.ts";
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../backend.ts";
+import type { ClientHost } from "../clients/process.ts";
 import type { Fault, Scenario, ScenarioCluster } from "../language/syntax.ts";
 import { type Failure, type PlayHandlers, play } from "../play.ts";
 import { Rng } from "../rng.ts";
@@ -86,6 +87,10 @@ class LiveBackend implements Backend {
     return [...this.#found, ...(this.#view?.found ?? []), ...(this.#begun?.clients.found ?? [])];
   }
 
+  get clientHost(): ClientHost {
+    return this.#playing.clients.host;
+  }
+
   async begin(options: ScenarioCluster, nodes: number): Promise<void> {
     const view = new LiveView(
       () => this.#nodes(),
@@ -145,7 +150,7 @@ class LiveBackend implements Backend {
     await this.refresh();
   }
 
-  async end(): Promise<void> {
+  async end(uncheckedKeys: ReadonlySet<string> = new Set()): Promise<void> {
     this.#elapsedMs ??= performance.now() - this.#beganMs;
     this.#view?.stop();
     const { clients } = this.#begun ?? {};
@@ -153,7 +158,7 @@ class LiveBackend implements Backend {
     this.#cluster = null;
     if (cluster === null) return;
     clients?.load(0);
-    const problem = linearizabilityViolation(this.#history.operations());
+    const problem = linearizabilityViolation(this.#history.operations().filter(({ key }) => !uncheckedKeys.has(key)));
     if (problem !== null) this.#find("linearizability", problem);
     await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).crash()));
     await Promise.all([clients?.close(), this.#watch?.close()]);

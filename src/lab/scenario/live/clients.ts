@@ -5,12 +5,16 @@
  */
 
 import { type ClientConnection, connectKv } from "../../../lib/client/connect.ts";
+import { isGraftError } from "../../../lib/errors.ts";
 import type { KvClient } from "../../../lib/kv/client.ts";
+import { realClock } from "../../../lib/platform/real-clock.ts";
 import type { NatsSecurity } from "../../../lib/ports/nats.ts";
 import type { Call, History, KvOutcome } from "../../checkers/history.ts";
-import type { Finding, ScenarioAnswer } from "../backend.ts";
+import { type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import { callKv, outcomeOfError } from "../client-call.ts";
+import type { ClientHost } from "../clients/process.ts";
 import { answerOf, callNode, type NodeRequester } from "../node-call.ts";
+import { LiveClientProcess } from "./client-process.ts";
 
 export interface LiveClientsOptions {
   readonly servers: readonly string[];
@@ -65,6 +69,18 @@ export class LiveClients {
     const perform = node === null ? () => callKv(client, key, call) : () => callNode(node, key, call, isStale);
     return answerOf(await this.#noted("scenario", key, call, isStale, perform));
   }
+
+  readonly host: ClientHost = {
+    clock: realClock,
+    start: async (name) => {
+      const { servers, security, cluster } = this.#options;
+      const nats = { ...security, servers, name: "scenario" };
+      // Lease ids are drawn from `random`, so it does not depend on the seed.
+      return LiveClientProcess.start({ cluster, nats, random: Math.random }).catch((error: unknown) => {
+        throw isGraftError(error) ? new UnsupportedAction(`${name} cannot connect: ${error.message}`) : error;
+      });
+    },
+  };
 
   /** Replaces the load with `count` clients that each make one call at a time. */
   load(count: number): void {

@@ -1,0 +1,176 @@
+/** One named client of a scenario. It performs the calls of its lines, and remembers what it has been told. */
+import { onAbort } from "../../../lib/coordination/signals.ts";
+import type { WatchBatch } from "../../../lib/coordination/watch.ts";
+import { isGraftError } from "../../../lib/errors.ts";
+import { type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
+import { outcomeOfError } from "../client-call.ts";
+import type { ClientCall, SeenChange } from "../language/client-syntax.ts";
+import { answerOf } from "../node-call.ts";
+import type { ClaimWork, HeldClaim, RecordedClient } from "./recorded-client.ts";
+
+/** A request for a lock, or a campaign. */
+interface ClaimRequest {
+  readonly giveUp: AbortController;
+  /** Resolves when the request is over and its claim is released. */
+  readonly over: Promise<unknown>;
+}
+
+interface LatestClaim {
+  readonly held: HeldClaim;
+  state: "held" | "released" | "lost";
+}
+
+export interface ClientView {
+  readonly name: string;
+  readonly holds: readonly string[];
+  readonly lost: readonly string[];
+}
+
+const DONE: ScenarioAnswer = { type: "done", value: null };
+const refused = (code: string): ScenarioAnswer => ({ type: "refused", code });
+
+export class NamedClient {
+  readonly recorded: RecordedClient;
+  readonly #onBug: (error: unknown) => void;
+  readonly #requests = new Map<string, ClaimRequest>();
+  readonly #claims = new Map<string, LatestClaim>();
+  readonly #watched = new Map<string, string>();
+  readonly #seen = new Set<string>();
+  #isKilled = false;
+
+  /** `onBug` receives an exception that is not a GraftError. */
+  constructor(recorded: RecordedClient, onBug: (error: unknown) => void) {
+    this.recorded = recorded;
+    this.#onBug = onBug;
+  }
+
+  get view(): ClientView {
+    const claims = [...this.#claims.keys()];
+    const [holds, lost] = [claims.filter((one) => this.holds(one)), claims.filter((one) => this.hasLost(one))];
+    return { name: this.recorded.name, holds, lost };
+  }
+
+  holds(claim: string): boolean {
+    return !this.#isKilled && this.#claims.get(claim)?.state === "held";
+  }
+
+  hasLost(claim: string): boolean {
+    return this.#claims.get(claim)?.state === "lost";
+  }
+
+  saw(key: string, change: SeenChange): boolean {
+    return this.#seen.has(seenKey(key, change));
+  }
+
+  watchedValue(key: string): string | null {
+    return this.#watched.get(key) ?? null;
+  }
+
+  kill(): Promise<void> {
+    this.#isKilled = true;
+    return this.recorded.kill();
+  }
+
+  /**
+   * Never rejects. The call is made as soon as the process runs.
+   * @throws UnsupportedAction if the call makes no sense in the client's state
+   */
+  call(call: ClientCall): Promise<ScenarioAnswer> {
+    this.#check(call);
+    return new Promise((answer) => {
+      const failed = (error: unknown): void => answer(answerOf(outcomeOfError(error, this.#onBug)));
+      this.recorded.process.input(() => void this.#perform(call, answer).catch(failed));
+    });
+  }
+
+  #check(call: ClientCall): void {
+    const { name, hasEnded } = this.recorded;
+    if (hasEnded) throw new UnsupportedAction(`${name} has ended`);
+    if ((call.type === "lock" || call.type === "campaign") && this.#requests.has(call.claim))
+      throw new UnsupportedAction(`${name} already holds or waits for ${call.claim}`);
+    if ("under" in call && call.under !== null && !this.#claims.has(call.under))
+      throw new UnsupportedAction(`${name} has never held ${call.under}`);
+  }
+
+  /** A lock, a campaign and a watch go on after their answer. Only the first answer counts. */
+  async #perform(call: ClientCall, answer: (answer: ScenarioAnswer) => void): Promise<void> {
+    const { recorded } = this;
+    switch (call.type) {
+      case "lock":
+        return this.#claim(call.claim, answer, async (signal, work) => {
+          const { claim, limit, ifAvailable } = call;
+          if (!(await recorded.lock(claim, { limit, ifAvailable, signal }, work))) answer(refused("BUSY"));
+        });
+      case "campaign":
+        return this.#claim(call.claim, answer, (signal, work) => recorded.campaign(call.claim, signal, work));
+      case "giveUp": {
+        const request = this.#requests.get(call.claim);
+        request?.giveUp.abort();
+        await request?.over;
+        return answer(DONE);
+      }
+      case "put": {
+        const options = call.ttlMs === null ? { ephemeral: call.isEphemeral } : { ttlMs: call.ttlMs };
+        await recorded.put(call.key, call.value, options, this.#heldClaim(call.under));
+        return answer(DONE);
+      }
+      case "transact": {
+        const isDone = await recorded.transact(call.writes, call.expected, this.#heldClaim(call.under));
+        return answer(isDone ? DONE : refused("CONFLICT"));
+      }
+      case "watch":
+        return recorded.watch(call.prefix, (batch) => {
+          this.#apply(call.prefix, batch);
+          answer(DONE);
+        });
+    }
+  }
+
+  /** Holds each grant of `name` until the client gives it up, loses it or closes. */
+  async #claim(
+    name: string,
+    answer: (answer: ScenarioAnswer) => void,
+    request: (signal: AbortSignal, work: ClaimWork) => Promise<void>,
+  ): Promise<void> {
+    const giveUp = new AbortController();
+    const work: ClaimWork = async (held) => {
+      const latest: LatestClaim = { held, state: "held" };
+      this.#claims.set(name, latest);
+      answer(DONE);
+      await new Promise((resolve) => onAbort(AbortSignal.any([held.grant.signal, giveUp.signal]), resolve));
+      latest.state = held.grant.lost.aborted ? "lost" : "released";
+    };
+    const requested = request(giveUp.signal, work).finally(() => this.#requests.delete(name));
+    this.#requests.set(name, { giveUp, over: requested.catch(() => undefined) });
+    await requested.catch((error: unknown) => {
+      if (isGraftError(error) || error !== giveUp.signal.reason) throw error;
+    });
+    answer(refused("ABORTED"));
+  }
+
+  #heldClaim(name: string | null): HeldClaim | null {
+    return name === null ? null : (this.#claims.get(name)?.held ?? null);
+  }
+
+  #apply(prefix: string, batch: WatchBatch): void {
+    const watched = this.#watched;
+    if (batch.type === "reset") {
+      for (const key of watched.keys()) if (key.startsWith(prefix)) watched.delete(key);
+      for (const entry of batch.entries) watched.set(entry.key, entry.string());
+      return;
+    }
+    for (const change of batch.changes) {
+      const { key } = change;
+      if (change.type === "put") {
+        watched.set(key, change.string());
+        this.#seen.add(seenKey(key, { type: "put", value: change.string() }));
+      } else {
+        watched.delete(key);
+        this.#seen.add(seenKey(key, { type: change.cause === "expired" ? "expired" : "deleted" }));
+      }
+    }
+  }
+}
+
+const seenKey = (key: string, change: SeenChange): string =>
+  JSON.stringify([key, change.type, change.type === "put" ? change.value : null]);

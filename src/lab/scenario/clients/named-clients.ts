@@ -1,0 +1,136 @@
+/** The named clients of one scenario: starts them, injects their faults, and evaluates conditions about them. */
+import type { LockState } from "../../../lib/coordination/locks.ts";
+import { pause } from "../../../lib/coordination/signals.ts";
+import { type Backend, type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
+import { outcomeOfError } from "../client-call.ts";
+import type { ClientCondition, ClientFault, ClientOperation, ClientStart } from "../language/client-syntax.ts";
+import { type ClientView, NamedClient } from "./named-client.ts";
+import { RecordedClient, type RecordedClientOptions } from "./recorded-client.ts";
+import { Recorder } from "./recorder.ts";
+
+const CALL_TIMEOUT_MS = 9_000;
+/** The default duration of a clog or a disconnect. */
+const INTERRUPTION_MS = 1_000;
+const QUERY_GAP_MS = 10;
+/** The client that asks for the queues of locks. No named client can have this name. */
+const OBSERVER = "scenario/observer";
+
+/** Evaluates one condition for the duration of one line. */
+export interface ClientProbe {
+  /** False until the cluster has answered, if the condition needs its answer. */
+  isReady(): boolean;
+  holds(): boolean;
+  stop(): void;
+}
+
+export class NamedClients {
+  readonly #backend: Pick<Backend, "clientHost" | "nowMs">;
+  readonly #clients = new Map<string, NamedClient>();
+  readonly #bugs: Finding[] = [];
+  /** The keys that named clients have written, or have tried to write. */
+  readonly keys = new Set<string>();
+  #recorder: Recorder | null = null;
+  #observer: RecordedClient | null = null;
+
+  constructor(backend: Pick<Backend, "clientHost" | "nowMs">) {
+    this.#backend = backend;
+  }
+
+  get views(): ClientView[] {
+    return [...this.#clients.values()].map(({ view }) => view);
+  }
+
+  /** Runs the checkers on the events so far. */
+  found(): readonly Finding[] {
+    return [...this.#bugs, ...(this.#recorder?.violations() ?? [])];
+  }
+
+  /** Ends all clients, and runs the final checks. */
+  async end(): Promise<readonly Finding[]> {
+    await Promise.all([...[...this.#clients.values()].map((client) => client.kill()), this.#observer?.kill()]);
+    return [...this.#bugs, ...(this.#recorder?.finish() ?? [])];
+  }
+
+  async start({ client: name, ttlMs, releaseOnDisconnect }: ClientStart): Promise<void> {
+    const recorded = await this.#connect({ name, releaseOnDisconnect, ...(ttlMs === null ? {} : { ttlMs }) });
+    this.#clients.set(name, new NamedClient(recorded, this.#onBug));
+  }
+
+  /** Never rejects. @throws UnsupportedAction */
+  request({ client, call }: ClientOperation): Promise<ScenarioAnswer> {
+    if (call.type === "put") this.keys.add(call.key);
+    if (call.type === "transact") for (const { key } of call.writes) this.keys.add(key);
+    return this.#client(client).call(call);
+  }
+
+  /** @throws UnsupportedAction */
+  async fault({ client: name, fault, forMs }: ClientFault): Promise<void> {
+    const client = this.#client(name);
+    const { recorded } = client;
+    switch (fault) {
+      case "crash":
+        return client.kill();
+      case "stop":
+        return void recorded.close().catch(this.#onBug);
+      case "resume":
+        return recorded.resume();
+      case "pause":
+      case "suspend":
+        return recorded[fault](forMs);
+      case "clog":
+      case "disconnect":
+        return recorded.process[fault](forMs ?? INTERRUPTION_MS);
+    }
+  }
+
+  async probe(condition: ClientCondition): Promise<ClientProbe> {
+    if (condition.type === "unclaimed") return this.#queueProbe(condition.claim, (lock) => lock === null);
+    const client = this.#client(condition.client);
+    const known = (holds: () => boolean): ClientProbe => ({ isReady: () => true, holds, stop: () => undefined });
+    if (condition.type === "saw") return known(() => client.saw(condition.key, condition.change));
+    if (condition.type === "sees") return known(() => client.watchedValue(condition.key) === condition.value);
+    const { claim, state, is } = condition;
+    if (state !== "waits") return known(() => (state === "holds" ? client.holds(claim) : client.hasLost(claim)) === is);
+    return this.#queueProbe(
+      claim,
+      (lock) => (lock?.waiters ?? []).some((one) => one.client === condition.client) === is,
+    );
+  }
+
+  /** Asks the cluster for the state of `lock` again and again, until the probe is stopped. */
+  async #queueProbe(lock: string, test: (state: LockState | null) => boolean): Promise<ClientProbe> {
+    this.#observer ??= await this.#connect({ name: OBSERVER, releaseOnDisconnect: false });
+    const observer = this.#observer;
+    const clients = [...this.#clients.values()].map(({ recorded }) => recorded);
+    const stopped = new AbortController();
+    let latest: boolean | null = null;
+    const poll = async (): Promise<void> => {
+      while (!stopped.signal.aborted) {
+        try {
+          latest = test(await observer.queue(lock, clients));
+        } catch (error) {
+          outcomeOfError(error, this.#onBug);
+        }
+        await pause(observer.process.clock, QUERY_GAP_MS, stopped.signal);
+      }
+    };
+    void poll();
+    return { isReady: () => latest !== null, holds: () => latest === true, stop: () => stopped.abort() };
+  }
+
+  async #connect(options: Omit<RecordedClientOptions, "callTimeoutMs">): Promise<RecordedClient> {
+    const { clientHost, nowMs } = this.#backend;
+    this.#recorder ??= new Recorder(clientHost.clock, clientHost.clock.nowMs() - nowMs);
+    const process = await clientHost.start(options.name);
+    return new RecordedClient(process, this.#recorder, { ...options, callTimeoutMs: CALL_TIMEOUT_MS });
+  }
+
+  #client(name: string): NamedClient {
+    const client = this.#clients.get(name);
+    if (client === undefined) throw new UnsupportedAction(`there is no client ${name}`);
+    return client;
+  }
+
+  readonly #onBug = (error: unknown): void =>
+    void this.#bugs.push({ checker: "client", what: `a client threw ${String(error)}` });
+}
