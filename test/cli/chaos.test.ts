@@ -73,6 +73,7 @@ describe("--chaos", () => {
     end();
     expect(await ended).toBe(0);
     expect(fake.stdout.text).toContain("n1 follower → candidate");
+    expect(fake.stdout.text).toContain("locks and elections: 40 grants, 75 fenced writes, 2 refused as late");
     expect(fake.stdout.text).toContain("verdict: no violation");
   });
 

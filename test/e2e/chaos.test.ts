@@ -32,6 +32,8 @@ test("a few seconds of chaos find nothing, and everything watched", { timeout: 9
   expect(operations).toBeGreaterThan(50);
   expect(Object.values(faults).reduce((sum, one) => sum + one, 0)).toBeGreaterThan(0);
   expect(leases.held).toBeGreaterThan(0);
+  expect(report.coordination.grants).toBeGreaterThan(0);
+  expect(report.coordination.changes).toBeGreaterThan(0);
   expect(sighted.committedIndex).toBeGreaterThan(20);
   expect(timeline.map(({ type }) => type)).toContain("calm");
   const lines = readFileSync(historyFile, "utf8").trimEnd().split("\n");
@@ -65,6 +67,15 @@ test("a second run of the same seed is not confused by what the first has left b
     const { verdict, violations } = await runChaos(cluster, { level: "gentle", seed: 1, durationMs: 1_500 });
     expect({ run, verdict, violations }).toEqual({ run, verdict: "ok", violations: [] });
   }
+});
+
+test("below feature level 2, the load only reads and writes", async () => {
+  const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent", featureLevel: 1 });
+  onTestFinished(() => cluster.close());
+  await cluster.waitForLeader();
+  const report = await runChaos(cluster, { level: "gentle", seed: 1, durationMs: 1_500 });
+  expect(report).toMatchObject({ verdict: "ok", violations: [], coordination: { grants: 0, changes: 0 } });
+  expect(report.operations).toBeGreaterThan(0);
 });
 
 test("it ends where somebody closes the cluster", async () => {

@@ -35,7 +35,6 @@ const KEYS = 3;
 /** The chance that a fault hits the holder of a claim. */
 const FAULT_CHANCE = 0.08;
 const EXPECTED_ERRORS: readonly ErrorCode[] = ["LOCK_LOST", "LEASE_EXPIRED", "CLIENT_CLOSED"];
-const NEVER = new AbortController().signal;
 
 export class CoordinationClient {
   readonly #options: CoordinationClientOptions;
@@ -53,9 +52,10 @@ export class CoordinationClient {
 
   async #repeat(step: () => Promise<unknown>): Promise<void> {
     const { client, rng } = this.#options;
+    const { clock } = client.process;
     while (!client.hasEnded) {
       await step().catch(this.#failed);
-      await pause(client.process.clock, rng.unit() * THINK_MS, NEVER);
+      await new Promise<void>((resolve) => clock.at(clock.nowMs() + rng.unit() * THINK_MS, resolve));
     }
   }
 

@@ -142,7 +142,7 @@ class Play {
     } catch (error) {
       problem = problemOf(error);
     }
-    const first = this.#backend.found[0] ?? this.#clients.found()[0];
+    const first = this.#backend.found[0] ?? (await this.#clients.found())[0];
     return first === undefined ? problem : { type: "found", ...first };
   }
 

@@ -12,6 +12,8 @@ const CALL_TIMEOUT_MS = 9_000;
 /** The default duration of a clog or a disconnect. */
 const INTERRUPTION_MS = 1_000;
 const QUERY_GAP_MS = 10;
+/** News that is not stamped within this time is checked after a later line. */
+const STAMP_MS = 100;
 /** The client that asks for the queues of locks. No named client can have this name. */
 const OBSERVER = "scenario/observer";
 
@@ -24,7 +26,7 @@ export interface ClientProbe {
 }
 
 export class NamedClients {
-  readonly #backend: Pick<Backend, "clientHost" | "nowMs">;
+  readonly #backend: Backend;
   readonly #clients = new Map<string, NamedClient>();
   readonly #bugs: Finding[] = [];
   /** The keys that named clients have written, or have tried to write. */
@@ -32,7 +34,7 @@ export class NamedClients {
   #recorder: Recorder | null = null;
   #observer: RecordedClient | null = null;
 
-  constructor(backend: Pick<Backend, "clientHost" | "nowMs">) {
+  constructor(backend: Backend) {
     this.#backend = backend;
   }
 
@@ -41,8 +43,10 @@ export class NamedClients {
   }
 
   /** Runs the checkers on the events so far. */
-  found(): readonly Finding[] {
-    return [...this.#bugs, ...(this.#recorder?.violations() ?? [])];
+  async found(): Promise<readonly Finding[]> {
+    const recorder = this.#recorder;
+    if (recorder?.isBehind) await this.#backend.until(() => !recorder.isBehind, STAMP_MS);
+    return [...this.#bugs, ...(recorder?.violations() ?? [])];
   }
 
   /** Ends all clients, and runs the final checks. */

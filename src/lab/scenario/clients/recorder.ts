@@ -54,6 +54,11 @@ export class Recorder {
     this.#counts = counts;
   }
 
+  /** Whether some news still waits for its stamp, so that `violations` does not see it yet. */
+  get isBehind(): boolean {
+    return this.#unstamped.length > 0;
+  }
+
   record(event: ClientEvent): void {
     this.#count(event);
     if (!NEWS.has(event.type)) return this.#stamp(event);
