@@ -1,6 +1,6 @@
 /**
  * What one client of the coordination load does. It competes for a lock, a semaphore and an election, writes under its
- * claims, puts keys that expire, runs transactions and watches all of that. Now and then a fault hits it as a holder.
+ * claims, puts keys that expire, runs transactions and may watch all of that. Now and then a fault hits it as a holder.
  */
 import { pause } from "../../lib/coordination/signals.ts";
 import { hasCode, isTemporary } from "../../lib/coordination/store-access.ts";
@@ -13,6 +13,7 @@ export interface CoordinationClientOptions {
   /** The beginning of every key and of every name of a claim. */
   readonly prefix: string;
   readonly rng: Rng;
+  readonly isWatcher: boolean;
   /** All clients that use the prefix. */
   readonly peers: () => readonly RecordedClient[];
   readonly onKilled: () => void;
@@ -28,7 +29,7 @@ export const LOCKS = [
   ["semaphore", 2],
 ] as const;
 
-const THINK_MS = 300;
+const THINK_MS = 600;
 const HOLD_MS = 100;
 const LEAD_MS = 1_000;
 const KEYS = 3;
@@ -43,8 +44,8 @@ export class CoordinationClient {
   /** Starts immediately, and goes on until the client has ended. */
   constructor(options: CoordinationClientOptions) {
     this.#options = options;
-    const { client, prefix } = options;
-    void this.#repeat(() => client.watch(prefix, () => undefined));
+    const { client, prefix, isWatcher } = options;
+    if (isWatcher) void this.#repeat(() => client.watch(prefix, () => undefined));
     void this.#repeat(() => client.campaign(`${prefix}election`, undefined, (claim) => this.#work(claim, LEAD_MS)));
     for (const [name, limit] of LOCKS) void this.#repeat(() => this.#lock(prefix + name, limit));
     void this.#repeat(() => this.#useKeys());

@@ -37,6 +37,8 @@ interface Round {
 }
 
 const CLIENTS_MAX = 4;
+/** Two watchers check each other. More would only take time from the other clients. */
+const WATCHERS = 2;
 const ROUND_MS = 15_000;
 const CALL_TIMEOUT_MS = 4_000;
 /** A client that has not closed by then is killed. */
@@ -97,6 +99,7 @@ export class CoordinationLoad {
       const ended = new AbortController();
       new CoordinationClient({
         ...{ client, prefix, rng: rng.fork(`${this.#rounds} ${seat} ${life}`) },
+        isWatcher: seat <= WATCHERS,
         peers: () => clients,
         onKilled: () => ended.abort(),
         onDisabled: () => void client.kill(),
