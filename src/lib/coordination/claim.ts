@@ -5,7 +5,7 @@
  * - A claim is handed to the caller only while the client's lease is valid, and `lost` aborts when the lease stops being valid.
  * - Every claim that may exist in the cluster is released, whatever became of the request for it. The client chooses the claim's
  *   number, so it can release a claim of which it never heard. The release cannot overtake the request, because a client's commands
- *   are executed in order.
+ *   are executed in order, and an abandoned one never after a later one.
  */
 import { GraftError, reasonOf } from "../errors.ts";
 import { type Acquire, ClaimState, type Fence } from "../wire/store-codec.ts";
@@ -28,17 +28,20 @@ export async function acquire(
   request: ClaimRequest,
   signal: AbortSignal,
 ): Promise<Claim | null> {
-  for (;;) {
+  for (let wasQueued = false; ; ) {
     signal.throwIfAborted();
     const claim = new Claim(context, request.name);
     try {
       const attempt = await claim.request(request, signal);
       if (attempt === "held") return claim;
       if (attempt === "refused") return null;
+      wasQueued = true;
     } catch (error) {
       void claim.release();
-      if (hasCode(error, "UNCERTAIN") && error !== signal.reason) throw notAcquired(error);
-      if (!hasCode(error, "LEASE_EXPIRED")) throw error;
+      signal.throwIfAborted();
+      if (wasQueued && isTemporary(error)) await context.store.pauseBeforeRetry(signal);
+      else if (hasCode(error, "UNCERTAIN")) throw notAcquired(error);
+      else if (!hasCode(error, "LEASE_EXPIRED")) throw error;
     }
   }
 }
@@ -60,6 +63,8 @@ export class Claim {
   readonly #lease: Lease;
   readonly #id: number;
   readonly #lost = sharedController();
+  /** Resolves to false if the request for the claim was surely not executed. */
+  #mayExist = Promise.resolve(false);
   #stopWatchingLease: () => void = () => {};
 
   constructor(context: ClientContext, name: string) {
@@ -91,10 +96,12 @@ export class Claim {
 
   async request(request: ClaimRequest, signal: AbortSignal): Promise<Attempt> {
     const [lease, claim] = [this.#lease, this.#id];
-    let { claim: status } = await abortable(
-      lease.execute((ref) => ({ acquire: { ...request, lease: ref, claim } })),
-      signal,
+    const requested = lease.execute((ref) => ({ acquire: { ...request, lease: ref, claim } }));
+    this.#mayExist = requested.then(
+      () => true,
+      (error: unknown) => hasCode(error, "UNCERTAIN"),
     );
+    let { claim: status } = await abortable(requested, signal);
     while (status?.state === ClaimState.WAITING && !lease.hasEnded)
       ({ claim: status } = await this.#context.store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal));
     if (status?.state === ClaimState.BUSY || status?.state === ClaimState.COMPLETE) return "refused";
@@ -117,7 +124,8 @@ export class Claim {
     const wasLost = this.lost.aborted;
     this.lose();
     const release = async (): Promise<void> => {
-      if (!this.#lease.hasEnded) await this.#lease.execute((lease) => ({ release: { lease, claim: this.#id } }));
+      if ((await this.#mayExist) && !this.#lease.hasEnded)
+        await this.#lease.execute((lease) => ({ release: { lease, claim: this.#id } }));
     };
     const firstTry = release().catch((error: unknown) => {
       if (isTemporary(error)) store.persist(release, closed).catch(() => undefined);
@@ -126,16 +134,28 @@ export class Claim {
   }
 
   /**
-   * Releases the claim of a `once`, and records that its work is complete.
+   * Releases the claim of a `once`, and records that its work is complete. It keeps trying through an outage, because otherwise the
+   * work would run again.
    * @throws GraftError LOCK_LOST if the claim was over; UNCERTAIN if the completion may or may not have been recorded
    */
   async complete(keepMs: number): Promise<void> {
     this.fence();
     this.lose();
+    let doubt: unknown = null;
+    const attempt = (): Promise<unknown> =>
+      this.#lease
+        .execute((lease) => ({ release: { lease, claim: this.#id, keepMs } }), this.name)
+        .catch((error: unknown) => {
+          if (hasCode(error, "UNCERTAIN")) doubt = error;
+          throw error;
+        });
     try {
-      await this.#lease.execute((lease) => ({ release: { lease, claim: this.#id, keepMs } }), this.name);
+      // No signal ends this. A closing client waits for the answer, and a closed one fails the next attempt.
+      await this.#context.store.persist(attempt, new AbortController().signal);
     } catch (error) {
-      throw hasCode(error, "LEASE_EXPIRED") ? lockLost(this.name) : error;
+      // While the lease lasts, only an earlier attempt can have removed the claim.
+      if (doubt !== null && hasCode(error, "LOCK_LOST")) return;
+      throw doubt ?? (hasCode(error, "LEASE_EXPIRED") ? lockLost(this.name) : error);
     }
   }
 

@@ -6,7 +6,7 @@ import { LockKind } from "../wire/store-codec.ts";
 import { checkedName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "./arguments.ts";
 import { acquire, type Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
-import { linkSignals } from "./signals.ts";
+import { linkSignals, pause } from "./signals.ts";
 import { isTemporary } from "./store-access.ts";
 import { DRAIN_MS, type Work, type WorkOptions, type WorkRunner } from "./work.ts";
 
@@ -26,6 +26,9 @@ export interface ElectionLeader {
   readonly client: string;
   readonly fencingToken: number;
 }
+
+/** A client is elected at most this often, so that work which returns at once does not flood the log. */
+const TERM_MS_MIN = 100;
 
 /**
  * An election with a name. `graft.election(name)` returns it.
@@ -59,7 +62,7 @@ export class Election {
     const value = new Uint8Array(checkedValue(given.value ?? "", CLAIM_VALUE_BYTES_MAX));
     const drainMs = checkedWhole("drainMs", given.drainMs ?? DRAIN_MS, 0, WAIT_MS_MAX);
     const request = { kind: LockKind.ELECTION, name: this.name, value };
-    const { store, closing } = this.#context;
+    const { store, clock, closing } = this.#context;
     closing.throwIfAborted();
     const { signal: stop, unlink } = linkSignals(checkedSignal(given.signal), closing);
     try {
@@ -69,7 +72,10 @@ export class Election {
           await store.pauseBeforeRetry(stop);
           return null;
         });
-        if (claim !== null) await this.#lead(claim, work, { stop, drainMs });
+        if (claim === null) continue;
+        const nextMs = clock.nowMs() + TERM_MS_MIN;
+        await this.#lead(claim, work, { stop, drainMs });
+        if (clock.nowMs() < nextMs) await pause(clock, nextMs - clock.nowMs(), stop);
       }
     } finally {
       unlink();
@@ -87,8 +93,12 @@ export class Election {
     const { signal, unlink } = linkSignals(checkedSignal(given.signal), this.#context.closing);
     try {
       // No leader has this token, so the first answer comes at once.
-      for (let knownToken = Number.MAX_SAFE_INTEGER; ; ) {
-        const { leader } = await this.#context.store.wait({ observeElection: { name: this.name, knownToken } }, signal);
+      for (let knownToken = Number.MAX_SAFE_INTEGER, answers = 0; ; ) {
+        const { leader } = await this.#context.store.wait(
+          { observeElection: { name: this.name, knownToken } },
+          signal,
+          answers++ > 1,
+        );
         if ((leader?.token ?? 0) === knownToken) continue;
         knownToken = leader?.token ?? 0;
         yield leader && {

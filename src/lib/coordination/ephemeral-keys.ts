@@ -8,23 +8,30 @@
 import { ConditionKind, type Transaction } from "../wire/store-codec.ts";
 import type { ClientContext } from "./context.ts";
 import type { Lease } from "./lease.ts";
+import { pause } from "./signals.ts";
 import { hasCode, type Result } from "./store-access.ts";
 import type { CheckedWrite } from "./transactions.ts";
 
+/** What the client last did to a key that it keeps or kept alive. `write` is null once it has deleted or overwritten the key. */
+interface Intent {
+  readonly write: CheckedWrite | null;
+  /** The intent that applies if this one's command changes nothing. It is dropped when that is known. */
+  earlier: Intent | undefined;
+  hasFailed: boolean;
+}
+
+const RESTORE_PAUSE_MS_MIN = 100;
+const RESTORE_PAUSE_MS_MAX = 5000;
+
 export class EphemeralKeys {
   readonly #context: ClientContext;
-  /** The last write of each key that is kept alive. */
-  readonly #kept = new Map<string, CheckedWrite>();
+  readonly #intents = new Map<string, Intent>();
   /** The lease whose end is being watched. */
   #lease: Lease | null = null;
+  #isRestoring = false;
 
   constructor(context: ClientContext) {
     this.#context = context;
-  }
-
-  /** Call this before any other write of the key by this client. */
-  forget(key: string): void {
-    this.#kept.delete(key);
   }
 
   /** Executes a transaction that has ephemeral writes. */
@@ -33,39 +40,84 @@ export class EphemeralKeys {
   }
 
   /** Writes a key and keeps it alive. */
-  async put(write: CheckedWrite): Promise<Result> {
-    this.#kept.set(write.key, write);
-    const isLatest = (): boolean => this.#kept.get(write.key) === write;
+  put(write: CheckedWrite): Promise<Result> {
+    const send = (): Promise<Result> => this.transact({ writes: [write] });
+    const sendAgain = (error: unknown): Promise<Result> =>
+      hasCode(error, "LEASE_EXPIRED") && this.#kept(write.key) === write ? send() : Promise.reject(error);
+    return this.#withIntent([write.key], write, () => send().catch(sendAgain));
+  }
+
+  /** Makes any other write. The keys are no longer kept alive, unless the write surely changes nothing. */
+  replace<T>(keys: readonly string[], send: () => Promise<T>, hasChanged?: (result: T) => boolean): Promise<T> {
+    const kept = this.#intents.size === 0 ? [] : keys.filter((key) => this.#intents.has(key));
+    return kept.length === 0 ? send() : this.#withIntent(kept, null, send, hasChanged);
+  }
+
+  async #withIntent<T>(
+    keys: readonly string[],
+    write: CheckedWrite | null,
+    send: () => Promise<T>,
+    hasChanged: (result: T) => boolean = () => true,
+  ): Promise<T> {
+    const intents = keys.map((key) => [key, { write, earlier: this.#intents.get(key), hasFailed: false }] as const);
+    for (const [key, intent] of intents) this.#intents.set(key, intent);
+    let mayHaveChanged = false;
     try {
-      return await this.transact({ writes: [write] }).catch((error: unknown) =>
-        hasCode(error, "LEASE_EXPIRED") && isLatest() ? this.transact({ writes: [write] }) : Promise.reject(error),
-      );
+      const result = await send();
+      mayHaveChanged = hasChanged(result);
+      return result;
     } catch (error) {
-      if (isLatest()) this.forget(write.key);
+      mayHaveChanged = hasCode(error, "UNCERTAIN");
       throw error;
+    } finally {
+      for (const [key, intent] of intents) this.#settle(key, intent, mayHaveChanged);
     }
+  }
+
+  #settle(key: string, intent: Intent, mayHaveChanged: boolean): void {
+    if (mayHaveChanged) intent.earlier = undefined;
+    else intent.hasFailed = true;
+    let latest = this.#intents.get(key);
+    while (latest?.hasFailed) latest = latest.earlier;
+    if (latest === undefined || (latest.write === null && latest.earlier === undefined)) this.#intents.delete(key);
+    else this.#intents.set(key, latest);
+  }
+
+  #kept(key: string): CheckedWrite | null {
+    return this.#intents.get(key)?.write ?? null;
   }
 
   #watched(lease: Lease): Lease {
     if (lease === this.#lease) return lease;
     this.#lease = lease;
     lease.onChange(() => {
-      if (lease.hasEnded) for (const write of this.#kept.values()) void this.#restore(write, lease.id);
+      if (!lease.hasEnded || this.#isRestoring) return;
+      this.#isRestoring = true;
+      void this.#restore(lease.id);
     });
     return lease;
   }
 
-  async #restore(write: CheckedWrite, endedLeaseId: string): Promise<void> {
-    const { store, closing } = this.#context;
-    const conditions = [{ key: write.key, kind: ConditionKind.ABSENT }];
-    const attempt = async (): Promise<void> => {
-      if (this.#kept.get(write.key) !== write) return;
-      // After a rollback the cluster may still have the old lease, whose key would fail the condition and then vanish.
-      await store.execute({ revokeLease: { id: endedLeaseId } });
-      if (this.#kept.get(write.key) === write) await this.transact({ conditions, writes: [write] });
-    };
-    // The pause lets a `put` that failed with the lease forget its key first. If the new lease ends too, that starts another restore.
-    await store.pauseBeforeRetry(closing);
-    await store.persist(attempt, closing).catch(() => undefined);
+  /** Tries, with growing pauses, until all keys are written under a lease that has not ended, or until the client closes. */
+  async #restore(endedLeaseId: string): Promise<void> {
+    const { store, clock, closing } = this.#context;
+    for (let pauseMs = RESTORE_PAUSE_MS_MIN; ; pauseMs = Math.min(2 * pauseMs, RESTORE_PAUSE_MS_MAX)) {
+      await pause(clock, pauseMs, closing);
+      if (closing.aborted || this.#intents.size === 0) break;
+      try {
+        // After a rollback the cluster may still have the old lease, whose keys would fail the condition and then vanish.
+        await store.execute({ revokeLease: { id: endedLeaseId } });
+        await Promise.all([...this.#intents.keys()].map((key) => this.#writeIfAbsent(key)));
+        if (this.#lease?.hasEnded === false) break;
+      } catch {
+        // The cluster cannot be reached, or a limit is in the way.
+      }
+    }
+    this.#isRestoring = false;
+  }
+
+  async #writeIfAbsent(key: string): Promise<void> {
+    const write = this.#kept(key);
+    if (write !== null) await this.transact({ conditions: [{ key, kind: ConditionKind.ABSENT }], writes: [write] });
   }
 }

@@ -37,7 +37,7 @@ export interface KvDeps {
  */
 export class Kv extends KvClient {
   readonly #deps: KvDeps;
-  /** The claim that fences all writes, or null. */
+  /** The claim that fences all writes. Without one, plain writes are `KvClient`'s, which also work below feature level 2. */
   readonly #claim: Claim | null;
 
   /** Use `graft.kv`. @internal */
@@ -55,22 +55,25 @@ export class Kv extends KvClient {
    */
   override async put(key: string, value: Value, options?: PutOptions): Promise<number> {
     const { ttlMs, ephemeral = false } = checkedOptions("options", options, ["ttlMs", "ephemeral"]);
-    if (ttlMs === undefined && ephemeral === false && this.#isPlain(key)) return super.put(key, value);
+    const { ephemeralKeys } = this.#deps;
+    if (ttlMs === undefined && ephemeral === false && this.#claim === null)
+      return ephemeralKeys.replace([key], () => super.put(key, value));
     const transaction = checkedTransaction({ write: [{ ...options, put: key, value }] });
     const [write] = transaction.writes;
     const isKept = write?.ephemeral === true && ttlMs === undefined && this.#claim === null;
-    return outcomeOf(await (isKept ? this.#deps.ephemeralKeys.put(write) : this.#execute(transaction))).revision;
+    return outcomeOf(await (isKept ? ephemeralKeys.put(write) : this.#execute(transaction))).revision;
   }
 
   /** Deletes a key. Returns the deleted revision, or null if the key was absent. */
   override async delete(key: string): Promise<number | null> {
-    if (this.#isPlain(key)) return super.delete(key);
+    if (this.#claim === null) return this.#deps.ephemeralKeys.replace([key], () => super.delete(key));
     return previousOf(await this.#execute(checkedTransaction({ write: [{ delete: key }] })));
   }
 
   /** Atomically writes the value if the key meets the expectation. */
   override async compareAndSet(key: string, expectation: Expectation<Value>, value: Value): Promise<CasOutcome> {
-    if (this.#isPlain(key)) return super.compareAndSet(key, expectation, value);
+    if (this.#claim === null)
+      return this.#deps.ephemeralKeys.replace([key], () => super.compareAndSet(key, expectation, value), isDone);
     const result = await this.#compare(key, expectation, { put: key, value });
     const { done, revision } = outcomeOf(result);
     return done ? { done, revision } : { done, revision: previousOf(result) };
@@ -81,7 +84,8 @@ export class Kv extends KvClient {
     key: string,
     expectation: Exclude<Expectation<Value>, { type: "absent" }>,
   ): Promise<CasOutcome> {
-    if (this.#isPlain(key)) return super.compareAndDelete(key, expectation);
+    if (this.#claim === null)
+      return this.#deps.ephemeralKeys.replace([key], () => super.compareAndDelete(key, expectation), isDone);
     if (checkedExpectation(expectation).type === "absent")
       throw invalidOption("expectation.type", "absent", "revision, value");
     const result = await this.#compare(key, expectation, { delete: key });
@@ -115,12 +119,6 @@ export class Kv extends KvClient {
     return watch(this.#deps.context, this.#deps.cluster, options);
   }
 
-  /** Announces a write of `key`, and returns whether it needs no fence. Such a write also works below feature level 2. */
-  #isPlain(key: string): boolean {
-    if (this.#claim === null) this.#deps.ephemeralKeys.forget(key);
-    return this.#claim === null;
-  }
-
   #compare(key: string, expectation: Expectation<Value>, write: KvWrite): Promise<Result> {
     return this.#execute(
       checkedTransaction({ expect: [conditionOf(key, checkedExpectation(expectation))], write: [write] }),
@@ -131,16 +129,24 @@ export class Kv extends KvClient {
     const { context, ephemeralKeys } = this.#deps;
     const claim = this.#claim;
     const transaction = { conditions, writes, fence: claim?.fence() ?? null };
-    for (const { key } of writes) ephemeralKeys.forget(key);
+    const send = (): Promise<Result> =>
+      writes.some(({ ephemeral }) => ephemeral)
+        ? ephemeralKeys.transact(transaction, claim?.name)
+        : context.store.execute({ transaction }, claim?.name);
     try {
-      if (writes.some(({ ephemeral }) => ephemeral)) return await ephemeralKeys.transact(transaction, claim?.name);
-      return await context.store.execute({ transaction }, claim?.name);
+      return await ephemeralKeys.replace(
+        writes.map(({ key }) => key),
+        send,
+        (result) => outcomeOf(result).done,
+      );
     } catch (error) {
       if (hasCode(error, "LOCK_LOST")) claim?.lose();
       throw error;
     }
   }
 }
+
+const isDone = ({ done }: CasOutcome): boolean => done;
 
 function conditionOf(key: string, expectation: Expectation): KvCondition {
   if (expectation.type === "absent") return { key, absent: true };

@@ -8,9 +8,9 @@
  * has ended, so the client keeps its ephemeral keys and its places in queues.
  */
 import { leaseMarginMs } from "../core/types.ts";
-import type { Clock, Timer } from "../ports/clock.ts";
+import type { Clock, Timer, WallClock } from "../ports/clock.ts";
 import type { GrantLease, LeaseRef, StoreCommand } from "../wire/store-codec.ts";
-import { hasCode, type Result, type StoreAccess } from "./store-access.ts";
+import { hasCode, isTemporary, type Result, type StoreAccess } from "./store-access.ts";
 
 const RENEWALS_PER_TTL = 4;
 
@@ -19,16 +19,28 @@ const TIMER_MARGIN_MS = 25;
 
 export type LeaseRequest = GrantLease & { readonly id: string; readonly ttlMs: number };
 
+/** The wall clock reveals a suspension of the host, during which the monotonic clock stands still. */
+export type LeaseClock = Clock & Partial<WallClock>;
+
+/** A moment on both clocks. */
+interface Moment {
+  readonly nowMs: number;
+  readonly wallMs: number;
+}
+
+const NEVER: Moment = { nowMs: Number.NEGATIVE_INFINITY, wallMs: Number.NEGATIVE_INFINITY };
+
 export class Lease {
   readonly id: string;
   readonly #ttlMs: number;
   readonly #store: StoreAccess;
-  readonly #clock: Clock;
+  readonly #clock: LeaseClock;
   readonly #listeners = new Set<() => void>();
   /** Settles when the cluster has answered the request for the lease. */
   readonly #granted: Promise<void>;
   #version = 0;
-  #validUntilMs = Number.NEGATIVE_INFINITY;
+  /** When the last acknowledged renewal was sent. */
+  #renewed = NEVER;
   /** Renewals that were sent before this time do not count. */
   #disconnectedMs = Number.NEGATIVE_INFINITY;
   #wasValid = false;
@@ -37,21 +49,26 @@ export class Lease {
   #validityTimer: Timer | null = null;
 
   /** Requests the lease. Commands that name it may follow at once, because a client's commands are executed in order. */
-  constructor(request: LeaseRequest, store: StoreAccess, clock: Clock) {
+  constructor(request: LeaseRequest, store: StoreAccess, clock: LeaseClock) {
     this.id = request.id;
     this.#ttlMs = request.ttlMs;
     this.#store = store;
     this.#clock = clock;
-    const sentMs = clock.nowMs();
+    const sent = this.#now();
     this.#granted = store.execute({ grantLease: request }).then(() => {
-      this.#acknowledged(sentMs);
-      this.#renewAt(sentMs + this.#ttlMs / RENEWALS_PER_TTL);
+      this.#acknowledged(sent);
+      this.#renewAt(sent.nowMs + this.#ttlMs / RENEWALS_PER_TTL);
     });
-    this.#granted.catch(() => this.end());
+    this.#granted.catch((error: unknown) => {
+      // Otherwise a claim that followed the request could keep others waiting for a whole TTL.
+      if (hasCode(error, "UNCERTAIN")) store.execute({ revokeLease: { id: this.id } }).catch(() => undefined);
+      this.end();
+    });
   }
 
   get isValid(): boolean {
-    return !this.#hasEnded && this.#clock.nowMs() < this.#validUntilMs;
+    const { nowMs, wallMs } = this.#now();
+    return !this.#hasEnded && Math.max(nowMs - this.#renewed.nowMs, wallMs - this.#renewed.wallMs) < this.#validMs;
   }
 
   get hasEnded(): boolean {
@@ -75,17 +92,19 @@ export class Lease {
       return result;
     } catch (error) {
       if (hasCode(error, "LEASE_EXPIRED")) this.end();
-      // The reason why there is no lease says more than its consequence. An uncertain grant is not an uncertain command.
-      if (!hasCode(error, "UNCERTAIN"))
-        await this.#granted.catch((cause) => Promise.reject(hasCode(cause, "UNCERTAIN") ? error : cause));
-      throw error;
+      throw hasCode(error, "UNCERTAIN")
+        ? error
+        : await this.#granted.then(
+            () => error,
+            (cause) => causeOf(error, cause),
+          );
     }
   }
 
   /** With `presence`, the cluster may end the lease as soon as the connection has ended. */
   disconnected(): void {
     this.#disconnectedMs = this.#clock.nowMs();
-    this.#validUntilMs = Number.NEGATIVE_INFINITY;
+    this.#renewed = NEVER;
     this.#notifyOfValidity();
   }
 
@@ -102,11 +121,12 @@ export class Lease {
   #renewAt(atMs: number): void {
     if (this.#hasEnded) return;
     this.#renewalTimer = this.#clock.at(atMs, () => {
-      const sentMs = this.#clock.nowMs();
-      this.#renewAt(sentMs + this.#ttlMs / RENEWALS_PER_TTL);
+      this.#notifyOfValidity();
+      const sent = this.#now();
+      this.#renewAt(sent.nowMs + this.#ttlMs / RENEWALS_PER_TTL);
       const renewLease = { lease: { id: this.id, version: this.#version } };
       this.#store.query({ renewLease }, { timeoutMs: this.#ttlMs }).then(
-        () => this.#acknowledged(sentMs),
+        () => this.#acknowledged(sent),
         (error: unknown) => {
           if (hasCode(error, "LEASE_EXPIRED") || hasCode(error, "FEATURE_NOT_ENABLED")) this.end();
         },
@@ -114,13 +134,22 @@ export class Lease {
     });
   }
 
-  #acknowledged(sentMs: number): void {
-    const untilMs = sentMs + this.#ttlMs - leaseMarginMs(this.#ttlMs) - TIMER_MARGIN_MS;
-    if (this.#hasEnded || untilMs <= this.#validUntilMs || sentMs < this.#disconnectedMs) return;
-    this.#validUntilMs = untilMs;
-    this.#validityTimer?.cancel();
-    this.#validityTimer = this.#clock.at(untilMs, () => this.#notifyOfValidity());
+  #acknowledged(sent: Moment): void {
+    // The validity may have lapsed without the timer having fired, if the event loop was blocked.
     this.#notifyOfValidity();
+    if (this.#hasEnded || sent.nowMs <= this.#renewed.nowMs || sent.nowMs < this.#disconnectedMs) return;
+    this.#renewed = sent;
+    this.#validityTimer?.cancel();
+    this.#validityTimer = this.#clock.at(sent.nowMs + this.#validMs + 1, () => this.#notifyOfValidity());
+    this.#notifyOfValidity();
+  }
+
+  get #validMs(): number {
+    return this.#ttlMs - leaseMarginMs(this.#ttlMs) - TIMER_MARGIN_MS;
+  }
+
+  #now(): Moment {
+    return { nowMs: this.#clock.nowMs(), wallMs: this.#clock.wallMs?.() ?? 0 };
   }
 
   #notifyOfValidity(): void {
@@ -132,4 +161,10 @@ export class Lease {
   #notify(): void {
     for (const listener of [...this.#listeners]) listener();
   }
+}
+
+/** Chooses the error that says more: that of a command which was not executed, or that of the request for its lease. */
+function causeOf(ofCommand: unknown, ofGrant: unknown): unknown {
+  if (hasCode(ofGrant, "UNCERTAIN")) return ofCommand;
+  return isTemporary(ofGrant) && !isTemporary(ofCommand) ? ofCommand : ofGrant;
 }

@@ -30,7 +30,8 @@ export async function once(
   const claim = await acquire(context, request, waiting.signal).finally(waiting.unlink);
   if (claim === null) return { ran: false };
   try {
-    await runner.start(claim, work, { stop: context.closing, drainMs: DRAIN_MS }).result;
+    // Work that returned early because of a drain would be taken for complete.
+    await runner.start(claim, work, { stop: context.closing, drainMs: DRAIN_MS, letFinish: true }).result;
     await claim.complete(keepMs);
     return { ran: true };
   } catch (error) {

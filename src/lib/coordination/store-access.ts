@@ -73,9 +73,19 @@ export class StoreAccess {
     return checkedResult(result, "INVALID_REQUEST", "");
   }
 
-  /** Sends a query that the leader may hold, and repeats it through any outage. Rejects with the reason of `signal` when that aborts. */
-  wait(query: StoreQuery, signal: AbortSignal): Promise<Result> {
-    return this.persist(() => this.query(query, { waitMs: HOLD_MS, signal }), signal);
+  /**
+   * Sends a query that the leader may hold, and repeats it through any outage. Rejects with the reason of `signal` when that aborts.
+   * A watcher gives up its place at each answer, so one that `hadPlace` waits for a free place instead of failing.
+   */
+  async wait(query: StoreQuery, signal: AbortSignal, hadPlace = false): Promise<Result> {
+    for (;;) {
+      try {
+        return await this.persist(() => this.query(query, { waitMs: HOLD_MS, signal }), signal);
+      } catch (error) {
+        if (!hadPlace || !hasCode(error, "LIMIT_EXCEEDED")) throw error;
+      }
+      await this.pauseBeforeRetry(signal);
+    }
   }
 
   persist<T>(call: () => Promise<T>, signal: AbortSignal): Promise<T> {

@@ -4,6 +4,7 @@
  *
  * Invariants: changes arrive in order and once each, a transaction is never split, and there is no gap without a reset.
  */
+import { crc32 } from "node:zlib";
 import { invalidOption } from "../errors.ts";
 import { checkedText } from "../kv/arguments.ts";
 import { byteStringOf } from "../kv/bytes.ts";
@@ -16,7 +17,7 @@ import { linkSignals } from "./signals.ts";
 export interface WatchOptions {
   /** The default is all keys. */
   readonly prefix?: string;
-  /** The `cursor` of the last batch that was handled, from a watch of the same prefix. Without it, the watch begins with a reset. */
+  /** The `cursor` of the last batch that was handled, from a watch of the same prefix. Otherwise the watch begins with a reset. */
   readonly after?: string | null | undefined;
   /** Ends the iteration. */
   readonly signal?: AbortSignal | undefined;
@@ -48,22 +49,25 @@ export async function* watch(
   const given = checkedOptions("options", options, ["prefix", "after", "signal"]);
   const { prefix = "" } = given;
   checkedText("prefix", prefix);
-  let after = given.after === undefined || given.after === null ? null : parseCursor(cluster, given.after);
+  const scope = { cluster, prefix };
+  let hadPlace = false;
+  let after = given.after === undefined || given.after === null ? null : parseCursor(scope, given.after);
   const { signal, unlink } = linkSignals(checkedSignal(given.signal), context.closing);
   const ask = async (query: Watch): Promise<Page> => {
-    const { watch: page } = await context.store.wait({ watch: { ...query, prefix } }, signal);
+    const { watch: page } = await context.store.wait({ watch: { ...query, prefix } }, signal, hadPlace);
     return page ?? ask(query);
   };
   try {
     for (;;) {
       const page = await ask({ after });
+      hadPlace ||= !page.reset;
       if (page.reset) {
         const { entries, cursor } = await readState(page, ask);
         after = cursor;
-        yield { type: "reset", entries, cursor: formatCursor(cluster, after) };
+        yield { type: "reset", entries, cursor: formatCursor(scope, after) };
       } else if (page.cursor?.position !== after?.position) {
         after = page.cursor;
-        yield { type: "changes", changes: page.changes.map(changeOf), cursor: formatCursor(cluster, after) };
+        yield { type: "changes", changes: page.changes.map(changeOf), cursor: formatCursor(scope, after) };
       }
     }
   } catch (error) {
@@ -106,14 +110,26 @@ function changeOf({ kind, key, revision, value }: Page["changes"][number]): KvCh
   return { type: "delete", key, revision, cause };
 }
 
-const formatCursor = (cluster: string, cursor: Decoded<Cursor> | null): string =>
-  [cluster, cursor?.history.toString(16), cursor?.position, cursor?.digest.toString(16)].join(".");
+interface Scope {
+  readonly cluster: string;
+  readonly prefix: string;
+}
 
-function parseCursor(cluster: string, text: string): Decoded<Cursor> {
+/** Mixes the prefix into a history's id, and out again. A cursor of another prefix thus names an unknown history, and gives a reset. */
+const mixed = (history: number, prefix: string): number => (history ^ crc32(`/${prefix}`)) >>> 0;
+
+const formatCursor = ({ cluster, prefix }: Scope, cursor: Decoded<Cursor> | null): string =>
+  [cluster, mixed(cursor?.history ?? 0, prefix).toString(16), cursor?.position, cursor?.digest.toString(16)].join(".");
+
+function parseCursor({ cluster, prefix }: Scope, text: string): Decoded<Cursor> {
   const match =
     typeof text === "string" ? /^([\w-]{1,64})\.([0-9a-f]{1,8})\.(\d{1,15})\.([0-9a-f]{1,8})$/.exec(text) : null;
   if (match === null) throw invalidOption("after", text, "the cursor of an earlier batch");
   const [, name, history = "", position, digest = ""] = match;
   if (name !== cluster) throw invalidOption("after", text, `a cursor of the cluster ${cluster}, not of ${name}`);
-  return { history: Number.parseInt(history, 16), position: Number(position), digest: Number.parseInt(digest, 16) };
+  return {
+    history: mixed(Number.parseInt(history, 16), prefix),
+    position: Number(position),
+    digest: Number.parseInt(digest, 16),
+  };
 }

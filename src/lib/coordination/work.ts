@@ -19,11 +19,17 @@ import { linkSignals, onAbort } from "./signals.ts";
  */
 export interface Grant {
   readonly name: string;
-  /** Aborts when the work should stop: the claim is lost, the client is closing, or the election's own signal has aborted. */
+  /**
+   * Aborts when the work should stop: the claim is lost, the client is closing, or the election's own signal has aborted. The work of a
+   * `once` is left to finish while the client closes.
+   */
   readonly signal: AbortSignal;
   /** Aborts, with LOCK_LOST, only when the claim is really gone. That happens before another client is granted it. */
   readonly lost: AbortSignal;
-  /** Greater than the token of every earlier holder. Give it to other systems, so that they can refuse a former holder. */
+  /**
+   * Greater than the token of every earlier holder, except that holders of a semaphore can share one. Give it to other systems, so that
+   * they can refuse a former holder.
+   */
   readonly fencingToken: number;
   /** The store. Its writes are refused with LOCK_LOST once the claim is over. */
   readonly kv: Kv;
@@ -35,6 +41,8 @@ export interface WorkOptions {
   /** Begins a drain. */
   readonly stop: AbortSignal;
   readonly drainMs: number;
+  /** A drain does not abort the work's signal, but only waits for the work. */
+  readonly letFinish?: boolean;
 }
 
 export interface RunningWork<T> {
@@ -63,10 +71,10 @@ export class WorkRunner {
   }
 
   /** The caller releases the claim. */
-  start<T>(claim: Claim, work: Work<T>, { stop, drainMs }: WorkOptions): RunningWork<T> {
+  start<T>(claim: Claim, work: Work<T>, { stop, drainMs, letFinish = false }: WorkOptions): RunningWork<T> {
     const { clock } = this.#context;
     const { name, lost, token: fencingToken } = claim;
-    const { signal, unlink } = linkSignals(lost, stop);
+    const { signal, unlink } = linkSignals(lost, letFinish ? undefined : stop);
     const grant: Grant = { name, signal, lost, fencingToken, kv: this.#fencedKv(claim) };
     let giveUp = (): void => {};
     const drained = new Promise<void>((resolve) => {

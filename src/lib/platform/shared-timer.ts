@@ -7,6 +7,7 @@
  * - Timers that are due together fire in the order of `atMs`.
  * - When the earliest deadline only moves later, the Node.js timer is left alone. It is armed again when it fires.
  */
+import { AsyncResource } from "node:async_hooks";
 import type { Timer } from "../ports/clock.ts";
 
 /** From this duration on, one more millisecond does not matter. */
@@ -20,6 +21,8 @@ interface Waiting extends Timer {
 }
 
 export class SharedTimer {
+  /** Callbacks must not run in the asynchronous context of whichever caller happened to arm the timer last. */
+  readonly #scope = new AsyncResource("graft-ts timer");
   readonly #waiting = new Set<Waiting>();
   #handle: NodeJS.Timeout | null = null;
   /** The deadline for which the Node.js timer is armed, or Infinity. */
@@ -47,7 +50,7 @@ export class SharedTimer {
     this.#disarm();
     const restMs = Math.min(Math.max(0, Math.ceil(atMs - this.#nowMs())), NODE_MS_MAX - 1);
     this.#armedAtMs = atMs;
-    this.#handle = setTimeout(this.#fire, restMs < LONG_MS ? restMs : restMs + 1);
+    this.#handle = this.#scope.runInAsyncScope(() => setTimeout(this.#fire, restMs < LONG_MS ? restMs : restMs + 1));
   }
 
   #disarm(): void {

@@ -2,10 +2,11 @@
  * Refuses commands and queries of the built-in store. A command makes all its checks before its first change, so a refused command
  * changes nothing.
  */
-import { shownValue } from "../errors.ts";
 import { type ByteString, byteStringOf } from "../kv/bytes.ts";
 import { type Refusal, RefusalCode, type StoreResult } from "../wire/store-codec.ts";
 import { type LimitName, NAME_BYTES_MAX, type StoreLimits } from "./limits.ts";
+
+const SHOWN_CHARACTERS_MAX = 100;
 
 export class Refused extends Error {
   readonly refusal: Refusal;
@@ -26,8 +27,14 @@ export function resultOrRefusal(execute: () => StoreResult): StoreResult {
   }
 }
 
+/** Sessions keep results, so the wording of a refusal is replicated state. Changing it needs a new feature level. */
 export const invalid = (name: string, value: string | number, allowed: string): Refused =>
-  new Refused({ code: RefusalCode.INVALID, name, value: String(shownValue(name, value)), allowed });
+  new Refused({
+    code: RefusalCode.INVALID,
+    name,
+    value: [...String(value)].slice(0, SHOWN_CHARACTERS_MAX).join(""),
+    allowed,
+  });
 
 export const leaseExpired = (): Refused => new Refused({ code: RefusalCode.LEASE_EXPIRED });
 

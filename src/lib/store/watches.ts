@@ -9,10 +9,15 @@ import type { KvMachine } from "../kv/state-machine.ts";
 import type { WatchResult } from "../wire/store-codec.ts";
 import type { History } from "./history.ts";
 
-/** Together with a page of keys, this fits the smallest message size that a node accepts from its NATS server. */
-const CHANGES_BYTES_MAX = 256 * 1024;
-const CHANGES_BESIDE_PAGE_BYTES_MAX = 32 * 1024;
-const CHANGE_OVERHEAD_BYTES = 32;
+/**
+ * A result holds this much, or one step if that is larger. Either fits the smallest message size that a node accepts from its
+ * NATS server.
+ */
+const RESULT_BYTES_MAX = 256 * 1024;
+const ITEM_OVERHEAD_BYTES = 32;
+
+const sizeOf = ({ key, value }: { readonly key: ByteString; readonly value: Uint8Array }): number =>
+  key.length + value.length + ITEM_OVERHEAD_BYTES;
 
 export interface WatchRequest {
   readonly prefix: ByteString;
@@ -28,23 +33,25 @@ export function watchResult(
   { prefix, position, listed }: WatchRequest,
 ): WatchResult {
   if (position === null || !history.covers(position))
-    return { reset: true, cursor: history.cursorAt(history.position), ...page(keys, prefix, "") };
-  const { changes, bytes, end } = changesAfter(history, prefix, position);
+    return { reset: true, cursor: history.cursorAt(history.position), ...page(keys, prefix, "", RESULT_BYTES_MAX) };
+  // The keys that have not been listed yet come with their current values later.
+  const isWatched = (key: ByteString): boolean => key.startsWith(prefix) && (listed === null || key <= listed);
+  const { changes, bytes, end } = changesAfter(history, position, isWatched);
   const result = { changes, cursor: history.cursorAt(end) };
   if (listed === null) return result;
   // Entries show the current state, so they can be sent only together with all changes up to now.
-  const canList = end === history.position && bytes <= CHANGES_BESIDE_PAGE_BYTES_MAX;
-  return canList ? { ...result, ...page(keys, prefix, listed) } : { ...result, moreEntries: true };
+  if (end < history.position) return { ...result, moreEntries: true };
+  return { ...result, ...page(keys, prefix, listed, RESULT_BYTES_MAX - bytes) };
 }
 
-function changesAfter(history: History, prefix: ByteString, position: number) {
+function changesAfter(history: History, position: number, isWatched: (key: ByteString) => boolean) {
   const changes: NonNullable<WatchResult["changes"]> = [];
   let bytes = 0;
   let end = position;
   for (const { revision, changes: all } of history.after(position)) {
-    const matching = all.filter(({ key }) => key.startsWith(prefix));
-    const more = matching.reduce((sum, { key, value }) => sum + key.length + value.length + CHANGE_OVERHEAD_BYTES, 0);
-    if (changes.length > 0 && bytes + more > CHANGES_BYTES_MAX) break;
+    const matching = all.filter(({ key }) => isWatched(key));
+    const more = matching.reduce((sum, change) => sum + sizeOf(change), 0);
+    if (changes.length > 0 && bytes + more > RESULT_BYTES_MAX) break;
     for (const { kind, key, value } of matching) changes.push({ kind, key: textOf(key), revision, value });
     bytes += more;
     end += 1;
@@ -52,7 +59,14 @@ function changesAfter(history: History, prefix: ByteString, position: number) {
   return { changes, bytes, end };
 }
 
-function page(keys: KvMachine, prefix: ByteString, after: ByteString): WatchResult {
+function page(keys: KvMachine, prefix: ByteString, after: ByteString, bytesMax: number): WatchResult {
   const { items, more } = keys.list({ prefix, after, limit: PAGE_KEYS_MAX, withValues: true });
-  return { entries: items.map((item) => ({ ...item, key: textOf(item.key) })), moreEntries: more };
+  const entries: NonNullable<WatchResult["entries"]> = [];
+  let bytes = 0;
+  for (const item of items) {
+    bytes += sizeOf(item);
+    if (bytes > bytesMax) return { entries, moreEntries: true };
+    entries.push({ ...item, key: textOf(item.key) });
+  }
+  return { entries, moreEntries: more };
 }

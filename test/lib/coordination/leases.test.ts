@@ -342,3 +342,43 @@ test(
     await client.kv.put("only lease", "x", { ephemeral: true });
   }),
 );
+
+test(
+  "a host that slept beyond its TTL starts no work on a grant that was waiting for it",
+  simulated(async (sim) => {
+    const first = hold(sim.client(), "job");
+    await sim.until(() => first.grant);
+    const sleeper = sim.client();
+    const second = hold(sleeper, "job");
+    await sim.sleep(100);
+    const third = hold(sim.client(), "job");
+    sleeper.host.suspend();
+    first.release();
+    await sim.until(() => third.grant);
+    sleeper.host.resume();
+    await sim.sleep(TTL_MS);
+    expect(second.grant).toBeNull();
+  }),
+);
+
+test(
+  "an ephemeral key is kept alive after an update that changed nothing, and a refused lease does not flood the log",
+  simulated(async (sim) => {
+    const [client, other] = [sim.client(), sim.client({ ttlMs: 500 })];
+    await Promise.all([..."abc"].map((key) => client.kv.put(key, "first", { ephemeral: true })));
+    await client.kv.compareAndSet("a", { type: "absent" }, "x");
+    const start = sim.stopAll();
+    await expect(client.kv.put("b", "second", { ephemeral: true })).rejects.toMatchObject({ code: "NO_LEADER" });
+    client.host.pause();
+    start();
+    await other.limits.set({ leaseTtlMs: 1000 });
+    await sim.sleep(2 * TTL_MS);
+    const before = sim.committed;
+    client.host.resume();
+    await sim.sleep(10_000);
+    expect(sim.committed - before).toBeLessThan(50);
+    await other.limits.set({ leaseTtlMs: TTL_MS });
+    await sim.sleep(6000);
+    expect((await other.kv.list()).items.map((entry) => entry.string())).toEqual(["first", "first", "first"]);
+  }),
+);

@@ -376,3 +376,41 @@ test(
     expect(await other.locks.query()).toMatchObject([{ waiterCount: 0 }]);
   }),
 );
+
+test(
+  "once: work is not cut short by close, and its completion is recorded through an outage",
+  simulated(async (sim) => {
+    const [closing, patient, other] = [sim.client(), sim.client({ ttlMs: 30_000 }), sim.client()];
+    let wasAborted: boolean | undefined;
+    const first = closing.once("a", async ({ signal }) => {
+      await sim.sleep(1000);
+      wasAborted = signal.aborted;
+    });
+    await sim.sleep(100);
+    await closing.close();
+    expect([await first, wasAborted]).toEqual([{ ran: true }, false]);
+    const second = await patient.once("b", () => void sim.sleep(8000).then(sim.cut(null, patient.name)));
+    expect([second, await other.once("b", () => {})]).toEqual([{ ran: true }, { ran: false }]);
+  }),
+);
+
+test(
+  "neither work that returns at once nor requests that failed in an outage flood the log",
+  simulated(async (sim) => {
+    const client = sim.client({ ttlMs: 60_000 });
+    const stop = new AbortController();
+    let runs = 0;
+    const run = client.election("job").run(() => runs++, { signal: stop.signal });
+    await sim.sleep(1000);
+    stop.abort();
+    await run;
+    expect(runs).toBeLessThanOrEqual(10);
+    const start = sim.stopAll();
+    await sim.sleep(100);
+    await Promise.all(Array.from({ length: 50 }, () => hold(client, "job").outcome));
+    const before = sim.committed;
+    start();
+    await sim.sleep(5000);
+    expect(sim.committed - before).toBeLessThan(5);
+  }),
+);

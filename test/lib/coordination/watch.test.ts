@@ -200,3 +200,29 @@ test(
     for (const { lines } of all) expect(lines).toEqual(["reset", ...numbered(200)]);
   }),
 );
+
+test(
+  "a cursor of another prefix gives a reset",
+  simulated(async (sim) => {
+    const client = sim.client();
+    await client.kv.put("b/k", "x");
+    const first = follow(client, "a/");
+    await sim.until(() => first.cursor);
+    const second = follow(client, "b/", first.cursor);
+    await sim.until(() => second.state.size === 1, 100);
+  }, "cluster of 1"),
+);
+
+test(
+  "a reset ends although a large key that it has listed is rewritten all the time",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    for (let at = 0; at < 10; at++) await kv.put(`a/${at}`, new Uint8Array(60_000));
+    const seen = follow(sim.client(), "a/");
+    for (let writes = 0; seen.state.size === 0; writes++) {
+      expect(writes).toBeLessThan(40);
+      await kv.put("a/0", new Uint8Array(40_000));
+    }
+    expect(seen.state.size).toBe(10);
+  }, "cluster of 1"),
+);

@@ -1,4 +1,5 @@
 /** Many timers on one of Node's: when each fires, and how often Node has to wake up. */
+import { AsyncLocalStorage } from "node:async_hooks";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { SharedTimer } from "../../../src/lib/platform/shared-timer.ts";
 
@@ -83,4 +84,13 @@ test("one that is further away than Node can count fires in its time, and keeps 
   vi.advanceTimersByTime(10);
   expect(fired).toHaveLength(1);
   expect(armed.mock.calls.length).toBeLessThan(5);
+});
+
+test("a callback does not run in the asynchronous context of another caller", async () => {
+  vi.useRealTimers();
+  const storage = new AsyncLocalStorage<string>();
+  const shared = new SharedTimer(() => performance.now());
+  const context = new Promise((resolve) => shared.at(performance.now() + 2, () => resolve(storage.getStore())));
+  storage.run("other", () => shared.at(0, () => {}));
+  expect(await context).toBeUndefined();
 });

@@ -23,6 +23,7 @@ export class StoreClock {
   readonly #sinceMs: number;
   /** The time up to which this leader has logged. */
   #loggedMs: number;
+  #loggedBeforeMs = 0;
 
   constructor(state: StoreState, nowMs: number) {
     this.#state = state;
@@ -43,9 +44,15 @@ export class StoreClock {
     return this.#loggedMs + Math.min(untilExpiryMs, gapMs);
   }
 
+  /** Undoes the last `takeElapsedMs`, whose entry will never be applied. */
+  putBack(): void {
+    this.#loggedMs = this.#loggedBeforeMs;
+  }
+
   /** Returns the time since the last call, for an entry that is appended now. */
   takeElapsedMs(nowMs: number): number {
     const elapsedMs = Math.floor((nowMs - this.#loggedMs) * RATE);
+    this.#loggedBeforeMs = this.#loggedMs;
     this.#loggedMs = nowMs;
     return elapsedMs;
   }

@@ -113,8 +113,9 @@ export class TermDuties {
     });
     return {
       command,
-      respond: ({ type }) => {
-        this.#pausedUntilMs = type === "ok" ? 0 : clock.nowMs() + RETRY_MS;
+      respond: (response) => {
+        if (response.type === "error" && !response.mayHaveExecuted) this.#storeClock.putBack();
+        this.#pausedUntilMs = response.type === "ok" ? 0 : clock.nowMs() + RETRY_MS;
       },
     };
   }

@@ -21,6 +21,9 @@ interface Watcher {
   readonly reply: Reply;
 }
 
+/** The time that a query may wait for the history to begin, besides its own. */
+const HISTORY_WAIT_MS = 1000;
+
 export class Watchers {
   readonly #state: StoreState;
   /** By prefix. */
@@ -73,7 +76,11 @@ export class Watchers {
   /** Answers the watchers that have changes, and those whose time is over. */
   poll(nowMs: number): void {
     const { history } = this.#state;
-    if (history === null) return;
+    if (history === null) {
+      while ((this.#early[0]?.reply.untilMs ?? Number.POSITIVE_INFINITY) + HISTORY_WAIT_MS <= nowMs)
+        this.#early.shift()?.reply.retry();
+      return;
+    }
     for (const { query, reply } of this.#early.splice(0)) this.serve(query, reply, nowMs, () => {});
     if (this.#held.size > 0 && this.#scanned < history.position) this.#answer(history, this.#takeAffected(history));
     this.#scanned = history.position;
