@@ -17,6 +17,12 @@ const labFilesIn = (outputs, entry, importKinds) =>
     .filter((source) => source.startsWith("src/lab/"))
     .map((source) => `${entry} loads the lab file ${source}.`);
 
+/** Only a typed state machine needs Immer. */
+const eagerImmer = (outputs) =>
+  sourcesLoadedBy(outputs, "dist/index.js", ["import-statement"])
+    .filter((source) => source.includes("node_modules/immer/"))
+    .map((source) => `dist/index.js loads ${source} without import().`);
+
 /** Code in src/ finds files relative to `import.meta.url` and assumes that its bundle lies directly in dist/. */
 const misplacedFiles = (outputs) =>
   Object.entries(outputs)
@@ -34,5 +40,6 @@ const misplacedFiles = (outputs) =>
 export const bundleViolations = (outputs) => [
   ...labFilesIn(outputs, "dist/workers/raft-node.cjs", ["import-statement", "dynamic-import"]),
   ...labFilesIn(outputs, "dist/index.js", ["import-statement"]),
+  ...eagerImmer(outputs),
   ...misplacedFiles(outputs),
 ];

@@ -59,6 +59,8 @@ export const moduleOptions = (version, plugins = []) => ({
     __GRAFT_VERSION__: JSON.stringify(version),
     // `nats` only tests whether ReadableStream exists, but reading the global makes Node load its web streams in every thread.
     "globalThis.ReadableStream": "Object",
+    // Immer omits some checks in production. Nodes whose environments differ would then apply one command differently.
+    "process.env.NODE_ENV": '"development"',
   },
   // Some dependencies are CommonJS modules and load Node's modules with require().
   banner: {

@@ -19,7 +19,7 @@ const UNITS = [
   "cli",
   "i18n",
   "lab/{checkers,console,memory,scenario}",
-  "lib/{bootstrap,client,core,driver,kv,storage,wire}",
+  "lib/{bootstrap,client,core,driver,kv,machine,storage,wire}",
   "style",
 ].map((folder) => `test/${folder}/**/*.test.ts`);
 

@@ -107,6 +107,16 @@ export type ErrorCode =
    */
   | "MACHINE_UNUSABLE"
   /**
+   * A typed state machine rejected the call. Nothing was changed. `values.cause` is "threw" (the handler did; `values.reason` holds
+   * its message), "invalidInput", "async", "notJson" or "tooLarge". Correct the input or the handler.
+   */
+  | "MACHINE_REJECTED"
+  /**
+   * `checkDeterminism` got two different outcomes from one log. Remove the clock, the random numbers or the outside variable from the
+   * handler that `values.step` names.
+   */
+  | "NOT_DETERMINISTIC"
+  /**
    * The state machine threw on a committed entry, and the node has stopped rather than diverge. Fix the state machine,
    * then restart.
    */

@@ -1,6 +1,6 @@
 /** Every public function and method, with its parameters. `wrong-arguments.test.ts` fails if one is missing. */
 import { join } from "node:path";
-import { type Cluster, type CommandClient, GraftError, type NatsConnection } from "../../src/index.ts";
+import { type Cluster, type CommandClient, defineMachine, GraftError, type NatsConnection } from "../../src/index.ts";
 import {
   absent,
   anything,
@@ -97,6 +97,15 @@ const raftFields = {
 const FUNCTIONS: Methods = {
   GraftError: [anything("TIMED_OUT"), anything("late"), anything({}), anything()],
   isGraftError: [anything()],
+  defineMachine: [
+    record({
+      initial: callback(() => ({})),
+      schemas: optional(only({})),
+      commands: only({}),
+      queries: optional(only({})),
+    }),
+  ],
+  checkDeterminism: [only(defineMachine({ initial: () => ({}), commands: {} })), only([])],
   KvClient: ({ commands }) => [only(commands)],
   connectKv: clientOptions,
   connectClient: clientOptions,

@@ -1,5 +1,14 @@
 /** The package's declarations, compiled with the strictest settings, once as an ES module and once as CommonJS. */
-import { type Cluster, GraftError, type NatsConnection, runChaos, startNode } from "graft-ts";
+import {
+  type Cluster,
+  defineMachine,
+  GraftError,
+  type InputSchema,
+  type MachineClient,
+  type NatsConnection,
+  runChaos,
+  startNode,
+} from "graft-ts";
 import { startCluster } from "graft-ts/lab";
 
 export async function useBothEntries(connection: NatsConnection): Promise<void> {
@@ -11,3 +20,20 @@ export async function useBothEntries(connection: NatsConnection): Promise<void> 
 }
 
 export const codeOf = (error: unknown): string | null => (error instanceof GraftError ? error.code : null);
+
+const counter = defineMachine({
+  initial: () => ({ sum: 0 }),
+  schemas: { parse: {} as InputSchema<string, number> },
+  commands: { add: (state, n: number) => (state.sum += n), parse: (state, n) => (state.sum = n) },
+  queries: { sum: (state) => state.sum },
+});
+
+export async function useTypedMachine({ commands, queries }: MachineClient<typeof counter>): Promise<number[]> {
+  // @ts-expect-error The input is a number.
+  await commands.add("1");
+  // @ts-expect-error There is no such query.
+  await queries.product();
+  // @ts-expect-error Handlers are synchronous.
+  defineMachine({ initial: () => ({}), commands: { async late() {} } });
+  return [await commands.add(1), await commands.parse("1"), await queries.sum(undefined, { consistency: "stale" })];
+}

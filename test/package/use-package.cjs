@@ -4,6 +4,11 @@ const assert = require("node:assert/strict");
 module.exports = async function usePackage(graft, lab) {
   // An error from the lab is an instance of the class that the main entry exports.
   await assert.rejects(async () => lab.startCluster({ size: -1 }), graft.GraftError);
+  const counter = graft.defineMachine({
+    initial: () => ({ sum: 0 }),
+    commands: { add: (state, n) => (state.sum += n) },
+  });
+  assert.deepEqual((await graft.checkDeterminism(counter, [["add", 2]])).state, { sum: 2 });
   for (const { startCluster } of [graft, lab]) {
     const cluster = await startCluster({ size: 3, logLevel: "error" });
     try {

@@ -20,7 +20,8 @@ const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
   "the driver imports only the core and ports": (from, to) =>
     within(from, ...lib("driver/")) && !within(to, ...lib("driver/", "core/", "ports/", "errors.ts")),
   "a client loads nothing of a node": (from, to) =>
-    within(from, ...lib("client/", "coordination/", "kv/")) && within(to, ...lib("driver/", "storage/", "server/")),
+    within(from, ...lib("client/", "coordination/", "kv/", "machine/")) &&
+    within(to, ...lib("driver/", "storage/", "server/")),
   "only node/ and compat/ assemble a node": (from, to) =>
     within(from, "src/lib/") &&
     !within(from, ...lib("node/", "compat/", "driver/")) &&
@@ -32,6 +33,7 @@ const PACKAGES: Record<string, string[]> = {
   nats: lib("nats/"),
   protobufjs: lib("wire/"),
   long: lib("wire/generated/"),
+  immer: lib("machine/calls.ts"),
   piscina: ["src/lab/simulator/"],
   comlink: [...lib("node/"), "src/lab/cluster/", "workers/"],
   pino: [...lib("node/"), "workers/"],

@@ -1,0 +1,14 @@
+/**
+ * The short form in which a node tells the leader which commands it knows. Every heartbeat acknowledgement carries it.
+ *
+ * Each name becomes the first six characters of its SHA-256 in base64url, and the hashes are joined with commas. A new name is
+ * mistaken for one of n known names with a probability of n in 2^36.
+ */
+import { createHash } from "node:crypto";
+
+const HASH_CHARACTERS = 6;
+
+export const hashOfName = (name: string): string =>
+  createHash("sha256").update(name).digest("base64url").slice(0, HASH_CHARACTERS);
+
+export const announcementOf = (names: readonly string[]): string => names.map(hashOfName).sort().join(",");

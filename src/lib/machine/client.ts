@@ -1,0 +1,113 @@
+/** The client of a typed state machine. It needs only the type of the definition, so a client loads none of the handlers. */
+import { checkedConsistency } from "../client/arguments.ts";
+import type { CommandClient } from "../client/session-client.ts";
+import { GraftError, invalidOption } from "../errors.ts";
+import type { Consistency } from "../ports/client-listener.ts";
+import {
+  type InputSchema,
+  isHandlerName,
+  type MachineDefinition,
+  NAME_CHARACTERS_MAX,
+  RESERVED_NAMES,
+} from "./definition.ts";
+import { type CallKind, decodeResult, encodeCall } from "./format.ts";
+import { JSON_ALLOWED, NotJson } from "./json.ts";
+
+/** The parameters of a handler after the state. */
+export type HandlerInput<Handler> = Handler extends (state: never, ...input: infer Input) => unknown ? Input : never;
+
+export type HandlerOutput<Handler> = Handler extends (...parameters: never) => infer Output ? Output : never;
+
+/** The parameters of a command's method. A command with a schema takes the schema's input. */
+export type CommandInput<Definition extends MachineDefinition, Name extends keyof Definition["commands"]> =
+  Definition["schemas"] extends Readonly<Record<Name, InputSchema<infer Input, unknown>>>
+    ? undefined extends Input
+      ? [input?: Input]
+      : [input: Input]
+    : HandlerInput<Definition["commands"][Name]>;
+
+export interface QueryOptions {
+  /** Default "linearizable". */
+  readonly consistency?: Consistency;
+}
+
+/** The parameters of a query's method. The options come second, also if the query has no input. */
+export type QueryInput<Handler> =
+  HandlerInput<Handler> extends []
+    ? [input?: undefined, options?: QueryOptions]
+    : [...HandlerInput<Handler>, options?: QueryOptions];
+
+/**
+ * One method for each command and query of a definition.
+ * @example
+ * const stock = graft.machine<typeof definition>();
+ * await stock.commands.take({ item: "tea", n: 2 });
+ * const left = await stock.queries.left("tea");
+ */
+export interface MachineClient<Definition extends MachineDefinition> {
+  /**
+   * Each method executes its command exactly once. It rejects with MACHINE_REJECTED if the handler or the schema does, with
+   * FEATURE_NOT_ENABLED if a member lacks the command, and with INVALID_OPTION if the input is not JSON. Only UNCERTAIN means that
+   * the state may have changed.
+   */
+  readonly commands: {
+    readonly [Name in keyof Definition["commands"]]: (
+      ...input: CommandInput<Definition, Name>
+    ) => Promise<HandlerOutput<Definition["commands"][Name]>>;
+  };
+  /** Each method rejects with MACHINE_REJECTED if the handler throws, and with INVALID_REQUEST if the leader lacks the query. */
+  readonly queries: {
+    readonly [Name in keyof Definition["queries"]]: (
+      ...input: QueryInput<Definition["queries"][Name]>
+    ) => Promise<HandlerOutput<Definition["queries"][Name]>>;
+  };
+}
+
+/** Returns typed methods that send their calls through `client`. */
+export function machineClient<Definition extends MachineDefinition>(client: CommandClient): MachineClient<Definition> {
+  const commands = methods(async (name, input) => {
+    const { result } = await client.execute(requestOf("command", name, input));
+    return valueIn("command", name, result);
+  });
+  const queries = methods(async (name, input, options) => {
+    const { result } = await client.query(requestOf("query", name, input), checkedConsistency(options));
+    return valueIn("query", name, result);
+  });
+  return { commands, queries } as MachineClient<Definition>;
+}
+
+/** Returns an object that has a method of every name, because the names of the definition are known only to the compiler. */
+const methods = (call: (name: string, input: unknown, options: unknown) => Promise<unknown>): object =>
+  new Proxy(Object.freeze(Object.create(null)), {
+    get(_, name) {
+      if (name === Symbol.toPrimitive) return () => "[object Object]";
+      if (typeof name === "symbol" || RESERVED_NAMES.includes(name)) return undefined;
+      return (input: unknown, options: unknown) => call(name, input, options);
+    },
+  });
+
+function requestOf(kind: CallKind, name: string, input: unknown): Uint8Array {
+  if (!isHandlerName(name)) throw invalidOption(kind, name, `a name of 1 to ${NAME_CHARACTERS_MAX} characters`);
+  try {
+    return encodeCall(kind, name, input);
+  } catch (error) {
+    throw error instanceof NotJson ? invalidOption(error.path, error.found, JSON_ALLOWED, { handler: name }) : error;
+  }
+}
+
+/**
+ * Returns the value in a handler's encoded result.
+ * @throws GraftError MACHINE_REJECTED
+ */
+export function valueIn(kind: CallKind, handler: string, bytes: Uint8Array): unknown {
+  const result = decodeResult(bytes);
+  if (result === null) {
+    const reason = "the cluster's state machine was not made with defineMachine";
+    // That state machine has executed the command's bytes, with unknown effect.
+    throw new GraftError(kind === "command" ? "UNCERTAIN" : "INVALID_REQUEST", reason, { reason });
+  }
+  if (result.ok) return result.value;
+  const { cause, reason, errorCode } = result;
+  const values = { handler, cause, reason, ...(errorCode === undefined ? {} : { errorCode }) };
+  throw new GraftError("MACHINE_REJECTED", `the ${kind} ${handler} was rejected: ${reason}`, values);
+}

@@ -1,0 +1,25 @@
+/**
+ * What a leader must know about a state machine whose commands have names. A node stops at a committed command whose name it does
+ * not know, so the leader checks each name before it logs the command.
+ */
+import type { StateMachine } from "./state-machine.ts";
+
+export interface CommandNames {
+  /** The names that this node knows, in the short form that its heartbeat acknowledgements carry. */
+  readonly announcement: string;
+  /** The names that this node knows, and that are not in use yet. */
+  readonly unused: readonly string[];
+  /** Returns the name of a client's command, or the reason why the bytes are not a command. */
+  nameOf(command: Uint8Array): { readonly name: string } | { readonly problem: string };
+  /** Returns a function that reports whether an announcement contains `name`. */
+  matcher(name: string): (announcement: string) => boolean;
+  /** Whether the replicated state records that all members once knew `name`. */
+  isInUse(name: string): boolean;
+  /** Returns the command that makes the replicated state record that all members know `names`. */
+  encodeInUse(names: readonly string[]): Uint8Array;
+}
+
+export interface NamedStateMachine extends StateMachine {
+  /** Absent if the commands are only bytes. */
+  readonly commandNames?: CommandNames;
+}
