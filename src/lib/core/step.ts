@@ -302,7 +302,10 @@ function handleHeartbeat(turn: Turn, message: Message, { round, commitIndex, suc
   const ack: HeartbeatAck = { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
   if (preferences === undefined) return sendAfterHardState(turn, message.from.id, ack);
   const { isReplaying } = measureApplyLag(state, commitIndex, turn.nowMs);
-  const { featureLevel, leaseMs } = preferences;
+  const { featureLevel, leaseMs, commands } = preferences;
   const status = { featureLevel, leaseMs, appliedIndex: state.appliedIndex, isReplaying };
-  sendAfterHardState(turn, message.from.id, { ...ack, status });
+  sendAfterHardState(turn, message.from.id, {
+    ...ack,
+    status: commands === undefined ? status : { ...status, commands },
+  });
 }

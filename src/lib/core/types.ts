@@ -60,6 +60,8 @@ export interface Preferences {
   readonly featureLevel: number;
   /** The lease duration that the server would like the cluster to have. */
   readonly leaseMs: number;
+  /** The commands that the server's typed state machine knows. The core only passes this text to the leader. */
+  readonly commands?: string;
 }
 
 /** Returns a configuration that has these voters and no other members. */

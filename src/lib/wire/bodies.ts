@@ -65,6 +65,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         leaseMs: checkedCount(body.status?.leaseMs ?? 0, "leaseMs"),
         appliedIndex: checkedCount(body.status?.appliedIndex ?? 0, "appliedIndex"),
         replaying: body.status?.isReplaying === true,
+        commands: body.status?.commands ?? "",
       };
       return;
     case "timeoutNow":
@@ -160,5 +161,7 @@ function heartbeatAck(wire: Wire<"heartbeatAck">): HeartbeatAck | null {
   const leaseMs = wire?.leaseMs ?? 0;
   const appliedIndex = wire?.appliedIndex ?? 0;
   if (!isCount(featureLevel) || !isCount(leaseMs) || !isCount(appliedIndex)) return null;
-  return { ...ack, status: { featureLevel, leaseMs, appliedIndex, isReplaying: wire?.replaying === true } };
+  const status = { featureLevel, leaseMs, appliedIndex, isReplaying: wire?.replaying === true };
+  const commands = wire?.commands ?? "";
+  return { ...ack, status: commands === "" ? status : { ...status, commands } };
 }

@@ -8,6 +8,8 @@ export const ENTRIES_MAX = 4096;
 export const BATCH_REQUESTS_MAX = 1024;
 export const MEMBERS_MAX = 128;
 export const TEXT_BYTES_MAX = 1024;
+/** The limit of the command names in a heartbeat acknowledgement. */
+export const COMMANDS_BYTES_MAX = 2048;
 
 /** The indexes of the list counters. The member counters restart in each entry. */
 export const ENTRIES = 0;
@@ -90,7 +92,7 @@ export const ENVELOPE: Shape = shapeOf({
   19: PLAIN,
   20: PLAIN,
   21: message(shapeOf({ 3: NAME, 4: text(CONNECTION_BYTES_MAX) })),
-  22: PLAIN,
+  22: message(shapeOf({ 9: text(COMMANDS_BYTES_MAX) })),
   23: PLAIN,
   32: message(shapeOf({ 4: repeated(ENTRY, ENTRIES, ENTRIES_MAX) }), true),
   33: PLAIN,

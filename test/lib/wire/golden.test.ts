@@ -80,6 +80,21 @@ const golden: [string, Frame, string][] = [
     frameOf({ type: "heartbeatAck", round: 1, verifiedIndex: 0, matchIndex: 0, priority: 0, status }, "n2"),
     `${TO_N2}${TERM_300}b2010a08012802302c380b4001`,
   ],
+  [
+    "heartbeatAck with the names of commands",
+    frameOf(
+      {
+        type: "heartbeatAck",
+        round: 1,
+        verifiedIndex: 0,
+        matchIndex: 0,
+        priority: 0,
+        status: { ...status, commands: "ungWv4" },
+      },
+      "n2",
+    ),
+    `${TO_N2}${TERM_300}b2011208012802302c380b40014a06756e67577634`,
+  ],
   ["timeoutNow", frameOf({ type: "timeoutNow" }, "n2"), `${TO_N2}${TERM_300}ba0100`],
   [
     "appendEntries",

@@ -965,6 +965,9 @@ export namespace graft {
                 /** HeartbeatAck replaying. */
                 replaying: boolean;
 
+                /** HeartbeatAck commands. */
+                commands: string;
+
                 /**
                  * Creates a new HeartbeatAck instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1020,6 +1023,9 @@ export namespace graft {
 
                     /** HeartbeatAck replaying */
                     replaying?: (boolean|null);
+
+                    /** HeartbeatAck commands */
+                    commands?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

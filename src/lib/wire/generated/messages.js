@@ -2343,6 +2343,7 @@ export const graft = $root.graft = (() => {
                  * @property {number|null} [leaseMs] HeartbeatAck leaseMs
                  * @property {number|null} [appliedIndex] HeartbeatAck appliedIndex
                  * @property {boolean|null} [replaying] HeartbeatAck replaying
+                 * @property {string|null} [commands] HeartbeatAck commands
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -2439,6 +2440,14 @@ export const graft = $root.graft = (() => {
                 HeartbeatAck.prototype.replaying = false;
 
                 /**
+                 * HeartbeatAck commands.
+                 * @member {string} commands
+                 * @memberof graft.raft.v1.HeartbeatAck
+                 * @instance
+                 */
+                HeartbeatAck.prototype.commands = "";
+
+                /**
                  * Creates a new HeartbeatAck instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.HeartbeatAck
@@ -2486,6 +2495,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 7, wireType 0 =*/56).uint64(message.appliedIndex);
                     if (message.replaying != null && $Object.hasOwnProperty.call(message, "replaying") && message.replaying !== false)
                         writer.uint32(/* id 8, wireType 0 =*/64).bool(message.replaying);
+                    if (message.commands != null && $Object.hasOwnProperty.call(message, "commands") && message.commands !== "")
+                        writer.uint32(/* id 9, wireType 2 =*/74).string(message.commands);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -2600,6 +2611,15 @@ export const graft = $root.graft = (() => {
                                     message.replaying = value;
                                 else
                                     delete message.replaying;
+                                continue;
+                            }
+                        case 9: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.commands = value;
+                                else
+                                    delete message.commands;
                                 continue;
                             }
                         }
