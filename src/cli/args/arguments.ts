@@ -241,3 +241,9 @@ export function timingOf(given: GivenValues): Timing {
       });
   }
 }
+
+/** Returns the option `stateMachine` if its flag is given. */
+export function stateMachineOf(given: GivenValues): { readonly stateMachine?: string } {
+  const stateMachine = optional(given, "state-machine", fileName);
+  return stateMachine === null ? {} : { stateMachine };
+}

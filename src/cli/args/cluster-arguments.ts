@@ -15,6 +15,7 @@ import {
   parseCommandLine,
   parseName,
   required,
+  stateMachineOf,
   timingOf,
   wholeNumber,
 } from "./arguments.ts";
@@ -48,6 +49,8 @@ export interface ClusterCommandSettings extends NatsSource {
   /** The number of log entries between two snapshots. */
   readonly snapshotEvery: number;
   readonly featureLevel: number;
+  /** The module of the user's state machine, if there is one. */
+  readonly stateMachine?: string;
   /** Whether each node records its most recent events. */
   readonly record: boolean;
   /** Null if no faults are injected. */
@@ -82,6 +85,7 @@ function settingsOf(given: GivenValues, env: EnvVars): ClusterCommandSettings {
     timing: timingOf(given),
     snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
     featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
+    ...stateMachineOf(given),
     record: given.has("record"),
     chaos: chaosOf(given),
     dashboardPort: optional(given, "dashboard", wholeNumber(0, PORT_MAX)),

@@ -21,6 +21,7 @@ export type ValueFlag =
   | "heartbeat"
   | "snapshot-every"
   | "feature-level"
+  | "state-machine"
   | "duration"
   | "scenario"
   | "log-level"
@@ -82,6 +83,7 @@ export const FLAGS: readonly Flag[] = [
     default: `${electionTimeoutMinMs}-${electionTimeoutMaxMs}`,
   },
   { name: "heartbeat", value: "TIME", default: String(heartbeatMs) },
+  { name: "state-machine", value: "FILE", default: null },
   { name: "snapshot-every", value: "N", default: "100000" },
   { name: "feature-level", value: "N", default: String(FEATURE_LEVEL_MAX) },
   { name: "record", value: null, default: null },

@@ -14,6 +14,7 @@ import {
   parseName,
   required,
   serversOf,
+  stateMachineOf,
   timingOf,
   wholeNumber,
 } from "./arguments.ts";
@@ -57,6 +58,8 @@ export interface RaftSettings {
   readonly clusterKeyFile: string | null;
   readonly snapshotEvery: number;
   readonly featureLevel: number;
+  /** The module of the user's state machine, if there is one. */
+  readonly stateMachine?: string;
   readonly record: boolean;
   readonly logLevel: LogLevel;
 }
@@ -65,7 +68,10 @@ export type NodeInvocation = Invocation<NodeSettings>;
 
 const JOIN: Flag = { name: "join", value: null, default: null };
 
-const RAFT_FLAGS = [JOIN, ...sharedFlags("cluster-key-file", "snapshot-every", "feature-level", "record", "log-level")];
+const RAFT_FLAGS = [
+  JOIN,
+  ...sharedFlags("cluster-key-file", "state-machine", "snapshot-every", "feature-level", "record", "log-level"),
+];
 
 export const NODE_FLAGS: readonly Flag[] = [
   valueFlag("protocol", "raft|graft", "raft"),
@@ -107,6 +113,7 @@ const raftSettingsOf = (given: GivenValues): RaftSettings => ({
   clusterKeyFile: optional(given, "cluster-key-file", fileName),
   snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
   featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
+  ...stateMachineOf(given),
   record: given.has("record"),
   logLevel: required(given, "log-level", oneOf(LOG_LEVELS)),
 });

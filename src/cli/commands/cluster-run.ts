@@ -168,6 +168,7 @@ export class ClusterRun {
       timing,
       snapshotEvery,
       featureLevel: this.#settings.featureLevel,
+      ...(this.#settings.stateMachine === undefined ? {} : { stateMachine: this.#settings.stateMachine }),
       // A temporary data folder is deleted at exit, so recordings go to the working directory instead.
       ...(record ? { record: dataDir === null ? { folder: "." } : true } : {}),
       logLevel,

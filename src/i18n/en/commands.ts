@@ -35,6 +35,7 @@ export const EN = {
   "allowed.tlscert": "a PEM file",
   "allowed.tlskey": "a PEM file",
   "allowed.cluster-key-file": "a file with one key of 64 hex digits per line",
+  "allowed.state-machine": "a JavaScript or TypeScript module",
   "allowed.broker": "embedded or nats-server",
   "allowed.data": "a folder",
   "allowed.election-timeout": "MIN-MAX, each from 3ms to 1h, as in 500ms-1s, or 500-1000 in milliseconds",
@@ -76,6 +77,7 @@ export const EN = {
   "help.heartbeat":
     "heartbeat interval, such as 50ms, at most a third of the shortest election timeout; a number alone is ms",
   "help.feature-level": "highest feature level to enable; level 1 still allows a downgrade to version 0.1",
+  "help.state-machine": "module that exports your own state machine (see docs/state-machines.md)",
   "help.snapshot-every": "log entries between two snapshots of a node, at least 100",
   "help.record": "record each node's recent events, and write them to a file if an error stops the node",
   "help.dashboard": "serve a dashboard to browsers on this host, on this port (0 selects a free port)",
@@ -298,6 +300,9 @@ export const EN = {
   "error.UNKNOWN_NODE": "there is no node {node} in this cluster.",
   "error.NOT_A_VOTER": "{node} is a learner, which cannot lead: it votes once it has caught up. Nothing was changed.",
   "error.MACHINE_UNUSABLE": "the state machine {file} cannot be used: {reason}.",
+  "error.MACHINE_REJECTED": "the state machine rejected {handler} ({reason}); nothing was changed.",
+  "error.NOT_DETERMINISTIC":
+    "the state machine is not deterministic: two runs of one log differ in {path} after {step}.",
   "error.LEAD_LOST": "{node} has lost its leader lease.",
   "error.NODE_RUNNING": "{node} is running, but this operation needs a node that is down. Nothing was changed.",
   "error.ALREADY_MEMBER": "{node} is a member already; nothing was changed.",

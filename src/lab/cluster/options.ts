@@ -46,7 +46,10 @@ export interface ClusterOptions {
   readonly priorities?: Readonly<Record<string, number>>;
   /** How long a planned hand-over or stop waits for `lead()` work to return, in ms from 0 to 3,600,000. Default 10,000. */
   readonly drainMs?: number;
-  /** The path or file: URL of a module whose `createStateMachine()` returns a `StateMachine`. Default: the key-value store. */
+  /**
+   * The path or file: URL of a module whose default export is the result of `defineMachine`, or whose `createStateMachine()` returns
+   * a `StateMachine`. Default: the key-value store.
+   */
   readonly stateMachine?: string | URL;
   /** The number of entries between two snapshots, at least 100. Large entries cause earlier snapshots. Default 100,000. */
   readonly snapshotEvery?: number;

@@ -14,6 +14,7 @@ import {
   WAIT_MS_MAX,
 } from "../core/types.ts";
 import { invalidOption, isRecord, shownValue } from "../errors.ts";
+import { isMachineDefinition, type MachineDefinition } from "../machine/definition.ts";
 import { hasEcho } from "../nats/clients.ts";
 import type { FormationWait } from "../ports/formation.ts";
 import type { NatsAccess, NatsSecurity } from "../ports/nats.ts";
@@ -23,7 +24,7 @@ import type { RecordingSettings } from "./environment.ts";
 import { DRAIN_MS_DEFAULT } from "./lease-guard.ts";
 import { absolutePaths, checkObjectOption, checkWhole, isFolder, isWhole, must } from "./option-checks.ts";
 import type { RaftNats } from "./raft-node.ts";
-import { machineUrl } from "./state-machine-module.ts";
+import { MODULE_ALLOWED, machineUrl } from "./state-machine-module.ts";
 import { LOG_LEVELS, type LogLevel } from "./worker/protocol.ts";
 
 export type { NatsAccess, NatsSecurity } from "../ports/nats.ts";
@@ -67,8 +68,11 @@ export interface RaftNodeOptions {
    * messages that are signed with any of the keys, and drops the rest. The file is read again when it changes. Default: nothing is signed.
    */
   readonly clusterKeyFile?: string;
-  /** The path or file: URL of a module whose `createStateMachine()` returns a `StateMachine`. Default: the key-value store. */
-  readonly stateMachine?: string | URL;
+  /**
+   * The path or file: URL of a module whose default export is the result of `defineMachine`, or whose `createStateMachine()` returns
+   * a `StateMachine`. With `thread: "same"` it may also be the result of `defineMachine` itself. Default: the key-value store.
+   */
+  readonly stateMachine?: string | URL | MachineDefinition;
   /**
    * Keeps the node's recent events in memory, and writes them to a file when an error stops the node or on `dumpRecording`.
    * `npm run simulate -- --replay FILE` shows what happened. Default: false.
@@ -127,6 +131,8 @@ export interface CheckedNodeOptions extends CheckedSharedOptions {
   readonly id: NodeId;
   readonly folder: string;
   readonly size: number | null;
+  /** The state machine, if it was given as a definition and not as a module. */
+  readonly definition: MachineDefinition | null;
   readonly priority: number;
 }
 
@@ -137,6 +143,9 @@ const RECORD_BYTES_MAX = 256 * 1024 * 1024;
 /** The default lease, as a share of the minimum election timeout. */
 const LEASE_SHARE = 0.6;
 const SNAPSHOT_EVERY_MIN = 100;
+
+const MODULE_FOR_WORKER =
+  'the path or file: URL of the module that exports it, because functions cannot be passed to a worker thread. Only startNode with thread: "same" takes the definition itself';
 
 const OPTION_NAMES: Record<keyof RaftNodeOptions, true> = {
   protocol: true,
@@ -180,7 +189,10 @@ export function checkNodeOptions(options: RaftNodeOptions): CheckedNodeOptions {
   const { size = null } = cluster;
   must(size === null || isWhole(size, 1, CLUSTER_SIZE_MAX), "cluster.size", size, `1 to ${CLUSTER_SIZE_MAX}`);
   checkWhole("priority", priority, 0);
-  return { ...checkSharedOptions(options, access), id, folder, size, priority };
+  const { stateMachine, ...others } = options;
+  const definition = thread === "same" && isMachineDefinition(stateMachine) ? stateMachine : null;
+  const shared = checkSharedOptions(definition === null ? options : others, access);
+  return { ...shared, id, folder, size, priority, definition };
 }
 
 /** @throws GraftError INVALID_OPTION. A mistake that a node can start with causes a warning instead. */
@@ -193,12 +205,8 @@ export function checkSharedOptions(options: SharedOptions, nats: readonly string
   must(isWhole(featureLevel, 1, FEATURE_LEVEL_MAX), "featureLevel", featureLevel, `1 to ${FEATURE_LEVEL_MAX}`);
   must(LOG_LEVELS.includes(logLevel), "logLevel", logLevel, LOG_LEVELS.join(", "));
   if (onLog !== null) checkFunction("onLog", onLog);
-  must(
-    isPath(stateMachine),
-    "stateMachine",
-    stateMachine,
-    "the path or URL of a module that exports createStateMachine",
-  );
+  if (isMachineDefinition(stateMachine)) throw invalidOption("stateMachine", "a definition", MODULE_FOR_WORKER);
+  must(isPath(stateMachine), "stateMachine", stateMachine, MODULE_ALLOWED);
   must(isPath(clusterKeyFile), "clusterKeyFile", clusterKeyFile, "the path of a file");
   const fullTiming = checkTiming(options.timing);
   const { servers, ...security } = checkAccess(nats);

@@ -12,6 +12,7 @@ import type { StateHash } from "../driver/apply/state-hash.ts";
 import type { Driver } from "../driver/driver.ts";
 import type { NodeReport } from "../driver/report.ts";
 import { GraftError } from "../errors.ts";
+import type { MachineDefinition } from "../machine/definition.ts";
 import type { ClientRequest, ClientResponse } from "../ports/client-listener.ts";
 import type { FormationRequest, FormationWait } from "../ports/formation.ts";
 import type { Logger } from "../ports/log.ts";
@@ -21,6 +22,11 @@ import type { LeaseCell } from "./lease-cell.ts";
 import { type OpenNode, openNode } from "./open-node.ts";
 import { loadMachine, openWithMachineCheck } from "./state-machine-module.ts";
 import type { NodeApi, NodeSettings, OpenedNode } from "./worker/protocol.ts";
+
+export interface RuntimeSettings extends Omit<NodeSettings, "stateMachine"> {
+  /** A node in the caller's thread may have a definition in place of a module. */
+  readonly stateMachine: NodeSettings["stateMachine"] | MachineDefinition;
+}
 
 export interface RuntimeObserver extends Pick<NodeObserver, "onAnnounce" | "onObservation" | "onWhy"> {
   onStarted?(): void;
@@ -44,7 +50,7 @@ export interface RuntimeDeps {
 const ANSWER_AFTER_MS = 100;
 
 export class NodeRuntime implements NodeApi {
-  readonly #settings: NodeSettings;
+  readonly #settings: RuntimeSettings;
   readonly #deps: RuntimeDeps;
   #node: OpenNode | null = null;
   #forming: FormationDriver | null = null;
@@ -53,7 +59,7 @@ export class NodeRuntime implements NodeApi {
   #isClosing = false;
   #hasStopped = false;
 
-  constructor(settings: NodeSettings, deps: RuntimeDeps) {
+  constructor(settings: RuntimeSettings, deps: RuntimeDeps) {
     this.#settings = settings;
     this.#deps = deps;
   }

@@ -12,8 +12,8 @@ import { checkedChange, checkFile, checkTarget } from "./arguments.ts";
 import { LeaseCell, newLeaseBuffer } from "./lease-cell.ts";
 import { type LeadOptions, LeaseGuard, type RunOptions, type Work } from "./lease-guard.ts";
 import type { NodeEngine } from "./raft-node.ts";
-import { NodeRuntime, type RuntimeDeps, type RuntimeObserver } from "./runtime.ts";
-import type { NodeSettings, OpenedNode } from "./worker/protocol.ts";
+import { NodeRuntime, type RuntimeDeps, type RuntimeObserver, type RuntimeSettings } from "./runtime.ts";
+import type { OpenedNode } from "./worker/protocol.ts";
 
 /** What `startNode` observes of an engine, in either thread mode. */
 export type EngineHooks = Required<Pick<RuntimeObserver, "onAnnounce" | "onWait" | "onWhy" | "onStopped">>;
@@ -31,7 +31,7 @@ export class SameThreadEngine implements NodeEngine {
   readonly #guard: LeaseGuard;
   readonly #runtime: NodeRuntime;
 
-  constructor(settings: NodeSettings, { environment, log, natsServers, hooks }: SameThreadDeps) {
+  constructor(settings: RuntimeSettings, { environment, log, natsServers, hooks }: SameThreadDeps) {
     const lease = new LeaseCell(newLeaseBuffer());
     const guard = new LeaseGuard(settings.nodeId, lease, settings.drainMs);
     const observer: RuntimeObserver = {

@@ -139,8 +139,9 @@ function sameThreadEngine(request: StartRequest, hooks: EngineHooks): NodeEngine
   const { nats } = request.options;
   const environment =
     "connection" in nats ? { ...realEnvironment, connect: async () => adoptNats(nats.connection) } : realEnvironment;
-  const natsServers = request.checked.nats;
-  return new SameThreadEngine(settingsOf(request), { environment, log: logOf(request), natsServers, hooks });
+  const { nats: natsServers, definition } = request.checked;
+  const settings = { ...settingsOf(request), ...(definition === null ? {} : { stateMachine: definition }) };
+  return new SameThreadEngine(settings, { environment, log: logOf(request), natsServers, hooks });
 }
 
 function logOf({ options, checked }: StartRequest): Logger {

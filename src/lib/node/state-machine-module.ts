@@ -1,6 +1,6 @@
 /**
  * Loads the user's state machine. It is given as a module that each worker imports, because an object with methods
- * cannot be passed between threads.
+ * cannot be passed between threads. The module exports `createStateMachine`, or a typed state machine as its default.
  *
  * If the module fails before the first command, the node does not start and the error names the file. The state machine
  * receives each command and query as a plain Uint8Array of its own, which it may keep or change.
@@ -8,8 +8,13 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { GraftError, invalidOption, reasonOf } from "../errors.ts";
+import { codeOf, GraftError, invalidOption, isRecord, reasonOf } from "../errors.ts";
+import { isMachineDefinition, type MachineDefinition } from "../machine/definition.ts";
 import type { StateMachine, StateMachineFactory } from "../ports/state-machine.ts";
+import { isTypeScript, registerTsx, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
+
+export const MODULE_ALLOWED =
+  "the path or file: URL of a module that exports createStateMachine, or the result of defineMachine as its default";
 
 const METHODS = ["apply", "query", "snapshot", "restore"] as const;
 
@@ -19,25 +24,49 @@ const METHODS = ["apply", "query", "snapshot", "restore"] as const;
  */
 export function machineUrl(module: string | URL): string {
   if (module instanceof URL) return String(module);
-  if (typeof module !== "string")
-    throw invalidOption("stateMachine", module, "the path or file: URL of a module that exports createStateMachine");
+  if (typeof module !== "string") throw invalidOption("stateMachine", module, MODULE_ALLOWED);
   if (module.startsWith("file:")) return module;
   return pathToFileURL(resolve(module)).href;
 }
 
 /**
- * Imports the module and returns a factory for its state machine.
- * @throws GraftError MACHINE_UNUSABLE if the module cannot be loaded or exports no `createStateMachine`. The factory
- * throws the same code if that function returns no state machine.
+ * Returns a factory for the state machine of a definition, or of the module with the given URL.
+ * @throws GraftError MACHINE_UNUSABLE if the module cannot be loaded or exports no state machine. The factory throws the same code
+ * if it cannot create the state machine.
  */
-export async function loadMachine(url: string): Promise<StateMachineFactory> {
-  let create: unknown;
+export async function loadMachine(source: string | MachineDefinition): Promise<StateMachineFactory> {
+  if (typeof source !== "string") return typedFactory("definition", source);
+  const { createStateMachine: create, default: exported } = await importModule(source);
+  if (typeof create === "function") return bytesFactory(source, () => create());
+  // A module that was compiled to CommonJS has its default export one level deeper.
+  const definition = [exported, isRecord(exported) ? exported.default : null].find(isMachineDefinition);
+  if (definition !== undefined) return typedFactory(source, definition);
+  throw unusable(source, "it exports no function createStateMachine, and no result of defineMachine as its default");
+}
+
+async function importModule(url: string): Promise<Readonly<Record<string, unknown>>> {
   try {
-    ({ createStateMachine: create } = await import(url));
+    if (isTypeScript(url)) registerTsx();
+    return await import(url);
   } catch (cause) {
-    throw unusable(url, reasonOf(cause), cause);
+    const isAboutTypes = /^ERR_(UNKNOWN_FILE_EXTENSION|\w*TYPESCRIPT\w*|\w*TYPE_STRIPPING)$/.test(codeOf(cause));
+    const advice = isTypeScript(url) && (isAboutTypes || cause instanceof SyntaxError) ? `. ${TYPESCRIPT_ADVICE}` : "";
+    throw unusable(url, `${reasonOf(cause)}${advice}`, cause);
   }
-  if (typeof create !== "function") throw unusable(url, "it exports no function createStateMachine");
+}
+
+async function typedFactory(file: string, definition: MachineDefinition): Promise<StateMachineFactory> {
+  const { TypedMachine } = await import("../machine/typed-machine.ts");
+  return () => {
+    try {
+      return new TypedMachine(definition);
+    } catch (cause) {
+      throw unusable(file, `initial failed: ${reasonOf(cause)}`, cause);
+    }
+  };
+}
+
+function bytesFactory(url: string, create: () => unknown): StateMachineFactory {
   return () => {
     let machine: unknown;
     try {

@@ -39,3 +39,11 @@ test.each([
   const values = { file: machineUrl(file), reason: expect.stringContaining(reason) };
   expect(create).toThrow(expect.objectContaining({ code: "MACHINE_UNUSABLE", values }));
 });
+
+test("a definition is found in a module that was compiled to CommonJS by another copy of the package", async () => {
+  const file = join(await testFolder(), "machine.cjs");
+  const parts = "initial: () => ({}), commands: { one: () => 1 }, queries: {}, schemas: {}";
+  await writeFile(file, `exports.default = { ${parts}, [Symbol.for("graft-ts.machine")]: true };`);
+  const machine = (await loadMachine(machineUrl(file)))();
+  expect(Buffer.from(machine.apply(Buffer.from('{"command":"one"}'), 1)).toString()).toBe('{"ok":true,"value":1}');
+});
