@@ -37,6 +37,7 @@ function announce(rig: Rig, id: string, names?: readonly string[]): void {
 /** Lets more than an election timeout pass, in which only n2 responds. */
 function silenceOfN3(rig: Rig): void {
   for (let ms = 0; ms <= TIMING.electionTimeoutMaxMs; ms += TIMING.heartbeatMs) {
+    rig.storage.sync();
     rig.clock.pass(TIMING.heartbeatMs);
     announce(rig, "n2", NEW);
   }
