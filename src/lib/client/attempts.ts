@@ -34,6 +34,8 @@ export interface Failure {
   readonly final: boolean;
   /** For FEATURE_NOT_ENABLED: the nodes that lack the feature. */
   readonly nodes?: string;
+  /** For FEATURE_NOT_ENABLED: the named command that those nodes lack. Absent if they lack the feature level. */
+  readonly command?: string;
 }
 
 /** The retry state of one call. */
@@ -171,8 +173,10 @@ function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure 
     case "TOO_LARGE":
     case "INVALID_REQUEST":
       return failing(code, message, mayHaveExecuted, true);
-    case "FEATURE_NOT_ENABLED":
-      return { ...failing(code, message, mayHaveExecuted, true), nodes: response.nodes ?? "" };
+    case "FEATURE_NOT_ENABLED": {
+      const { nodes = "", command } = response;
+      return { ...failing(code, message, mayHaveExecuted, true), nodes, ...(command === undefined ? {} : { command }) };
+    }
     case "OUT_OF_ORDER":
       return OUT_OF_ORDER;
     case "OVERLOADED":
@@ -185,8 +189,11 @@ function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure 
   }
 }
 
-export const errorOf = ({ code, reason, nodes }: Failure, inDoubt: boolean): GraftError =>
-  inDoubt ? uncertain(reason) : new GraftError(code, reason, nodes === undefined ? { reason } : { reason, nodes });
+export function errorOf({ code, reason, nodes, command }: Failure, inDoubt: boolean): GraftError {
+  if (inDoubt) return uncertain(reason);
+  const lacking = { ...(nodes === undefined ? {} : { nodes }), ...(command === undefined ? {} : { command }) };
+  return new GraftError(code, reason, { reason, ...lacking });
+}
 
 export const uncertain = (reason: string): GraftError =>
   new GraftError("UNCERTAIN", `the outcome is not known: ${reason}`, { reason });

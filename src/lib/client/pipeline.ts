@@ -71,6 +71,8 @@ interface Round {
 /** Whether a cluster below feature level 2 understands the command. */
 const hasOldForm = ({ target, proposal }: Call): boolean => target === "machine" || isKvFormat(proposal.command);
 
+const isLevelRefusal = ({ code, command }: Failure): boolean => code === "FEATURE_NOT_ENABLED" && command === undefined;
+
 export class Pipeline {
   readonly #deps: AttemptDeps;
   readonly #fallback: Fallback;
@@ -214,7 +216,7 @@ export class Pipeline {
     call.failure = failure;
     call.inDoubt ||= failure.inDoubt;
     if (failure.code === "SESSION_EXPIRED") round.session.expiry = failure;
-    else if (failure.code === "FEATURE_NOT_ENABLED" && !isOldForm && hasOldForm(call)) {
+    else if (isLevelRefusal(failure) && !isOldForm && hasOldForm(call)) {
       this.#levelRefusal = failure;
       this.#fallback.activate();
     } else if (failure.final) return this.#fail(call, failure);

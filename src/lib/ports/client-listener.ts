@@ -74,6 +74,8 @@ export type ClientResponse =
       readonly leader: string | null;
       /** For FEATURE_NOT_ENABLED: the ids of the nodes that lack the feature, separated by ", ". */
       readonly nodes?: string;
+      /** For FEATURE_NOT_ENABLED: the command of a typed state machine that `nodes` lack. Absent if they lack the feature level. */
+      readonly command?: string;
     };
 
 export type Respond = (response: ClientResponse) => void;

@@ -227,6 +227,7 @@ const wireFailure = (response: Extract<ClientResponse, { type: "error" }>): Wire
     notExecuted: !response.mayHaveExecuted,
     leader: response.leader ?? "",
     nodes: cut(response.nodes ?? ""),
+    command: cut(response.command ?? ""),
   },
 });
 
@@ -257,5 +258,6 @@ function responseFrom({ body, done, failure }: WireResponse): ClientResponse | D
   const code = CODES[(failure?.code ?? 0) - 1] ?? (mayHaveExecuted ? "UNCERTAIN" : "INVALID_REQUEST");
   const leader = isName(failure?.leader) ? failure.leader : null;
   const response = { type: "error", code, message: failure?.message ?? "", mayHaveExecuted, leader } as const;
-  return failure?.nodes ? { ...response, nodes: failure.nodes } : response;
+  if (!failure?.nodes) return response;
+  return { ...response, nodes: failure.nodes, ...(failure.command ? { command: failure.command } : {}) };
 }

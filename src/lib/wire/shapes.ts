@@ -107,7 +107,15 @@ export const CLIENT_REQUEST: Shape = shapeOf({ 1: PLAIN, 2: PLAIN, 3: PLAIN, 5: 
 
 export const CLIENT_RESPONSE: Shape = shapeOf({
   8: PLAIN,
-  9: message(shapeOf({ 1: { kind: "short" }, 2: text(TEXT_BYTES_MAX), 4: NAME, 5: text(TEXT_BYTES_MAX) })),
+  9: message(
+    shapeOf({
+      1: { kind: "short" },
+      2: text(TEXT_BYTES_MAX),
+      4: NAME,
+      5: text(TEXT_BYTES_MAX),
+      6: text(TEXT_BYTES_MAX),
+    }),
+  ),
 });
 
 export const CLIENT_BATCH: Shape = shapeOf({

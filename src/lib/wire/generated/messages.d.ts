@@ -3426,6 +3426,9 @@ export namespace graft {
                 /** Failure nodes. */
                 nodes: string;
 
+                /** Failure command. */
+                command: string;
+
                 /**
                  * Creates a new Failure instance using the specified properties.
                  * @param [properties] Properties to set
@@ -3472,6 +3475,9 @@ export namespace graft {
 
                     /** Failure nodes */
                     nodes?: (string|null);
+
+                    /** Failure command */
+                    command?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -8408,6 +8408,7 @@ export const graft = $root.graft = (() => {
                  * @property {boolean|null} [notExecuted] Failure notExecuted
                  * @property {string|null} [leader] Failure leader
                  * @property {string|null} [nodes] Failure nodes
+                 * @property {string|null} [command] Failure command
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -8480,6 +8481,14 @@ export const graft = $root.graft = (() => {
                 Failure.prototype.nodes = "";
 
                 /**
+                 * Failure command.
+                 * @member {string} command
+                 * @memberof graft.raft.v1.Failure
+                 * @instance
+                 */
+                Failure.prototype.command = "";
+
+                /**
                  * Creates a new Failure instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.Failure
@@ -8521,6 +8530,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 4, wireType 2 =*/34).string(message.leader);
                     if (message.nodes != null && $Object.hasOwnProperty.call(message, "nodes") && message.nodes !== "")
                         writer.uint32(/* id 5, wireType 2 =*/42).string(message.nodes);
+                    if (message.command != null && $Object.hasOwnProperty.call(message, "command") && message.command !== "")
+                        writer.uint32(/* id 6, wireType 2 =*/50).string(message.command);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -8608,6 +8619,15 @@ export const graft = $root.graft = (() => {
                                     message.nodes = value;
                                 else
                                     delete message.nodes;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.command = value;
+                                else
+                                    delete message.command;
                                 continue;
                             }
                         }
