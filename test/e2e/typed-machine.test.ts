@@ -82,12 +82,16 @@ describe("a cluster with a typed state machine", () => {
     expect(await commands.add(3)).toBe(5);
   });
 
-  test("keeps the order of concurrent calls around a refused one", async () => {
+  test("keeps the order of concurrent calls around a refused one, which does not affect the store", async () => {
     const cluster = await started({ size: 3, stateMachine: await counterFile(ADD) });
-    const { commands } = await counterAt(await serversOf(cluster));
+    const graft = await cluster.connect();
+    const { commands } = graft.machine<typeof counter>();
     const calls = [commands.add(1), commands.double(), commands.add(2), commands.double(), commands.add(3)];
-    const outcomes = await Promise.all(calls.map((call) => call.catch((error) => error.code)));
-    expect(outcomes).toEqual([1, "FEATURE_NOT_ENABLED", 3, "FEATURE_NOT_ENABLED", 6]);
+    const put = graft.kv.put("a", "hello");
+    const outcomes = await Promise.all(calls.map((call) => call.catch((error) => error.values.command)));
+    expect(outcomes).toEqual([1, "double", 3, "double", 6]);
+    await put;
+    expect((await graft.kv.get("a"))?.string()).toBe("hello");
   });
 
   test("serves a command that was never called while its first leader is down, and catches that node up by snapshot", async () => {
@@ -113,7 +117,10 @@ describe("a cluster with a typed state machine", () => {
     expect(await commands.add(1)).toBe(1);
     await writeFile(stateMachine, counterModule(ADD, DOUBLE));
     for (const id of ["n1", "n2", "n3"]) {
-      const refusal = { code: "FEATURE_NOT_ENABLED", message: expect.stringMatching(/"double".*n[1-3]/) };
+      const refusal = {
+        code: "FEATURE_NOT_ENABLED",
+        values: { command: "double", nodes: expect.stringMatching(/^n[1-3]/) },
+      };
       await expect(commands.double()).rejects.toMatchObject(refusal);
       await cluster.node(id).stop();
       await cluster.node(id).restart();

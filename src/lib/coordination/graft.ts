@@ -1,6 +1,8 @@
 /** `Graft`, the coordination client that `connect`, `node.client` and `cluster.connect` return. */
 import { type ClientDeps, commandsOver } from "../client/connect.ts";
 import { CALL_TIMEOUT_MS, type ProposalClient, storeClientOf } from "../client/session-client.ts";
+import { type MachineClient, machineClient } from "../machine/client.ts";
+import type { MachineDefinition } from "../machine/definition.ts";
 import { within } from "../platform/deadline.ts";
 import type { Clock } from "../ports/clock.ts";
 import { ClientContext, type LeaseSettings } from "./context.ts";
@@ -81,6 +83,16 @@ export class Graft {
    */
   once(name: string, work: Work<unknown>, options?: OnceOptions): Promise<{ readonly ran: boolean }> {
     return once({ context: this.#context, runner: this.#runner }, name, work, options);
+  }
+
+  /**
+   * Returns the commands and queries of the cluster's typed state machine. Only the type of its definition is needed.
+   * @example
+   * const stock = graft.machine<typeof definition>();
+   * await stock.commands.take({ item: "tea", n: 2 });
+   */
+  machine<Definition extends MachineDefinition>(): MachineClient<Definition> {
+    return machineClient(this.#client);
   }
 
   /**

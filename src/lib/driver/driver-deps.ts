@@ -5,6 +5,7 @@ import type { GraftError } from "../errors.ts";
 import type { AppliedBlock } from "../ports/applied.ts";
 import type { ClientListener } from "../ports/client-listener.ts";
 import type { Clock, WallClock } from "../ports/clock.ts";
+import type { CommandNames } from "../ports/command-names.ts";
 import type { LeaderChangeObserverFactory } from "../ports/leader-change.ts";
 import type { Logger } from "../ports/log.ts";
 import type { StepRecorder } from "../ports/step-recorder.ts";
@@ -47,6 +48,8 @@ export interface DriverDeps {
   readonly stateMachine: Sessions;
   /** Creates the coordinator of the store in `stateMachine`. */
   readonly coordinator: (host: CoordinatorHost) => Coordinator;
+  /** Present if the user's state machine is a typed one. `state.preferences` must then hold its announcement. */
+  readonly commandNames?: CommandNames | undefined;
   /** The number of entries between two snapshots. Large entries trigger a snapshot sooner. */
   readonly snapshotEvery: number;
   /** The maximum size of a snapshot chunk on the wire. The default is SNAPSHOT_CHUNK_BYTES. */

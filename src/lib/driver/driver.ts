@@ -45,6 +45,7 @@ import { Persister } from "./persist.ts";
 import { NodeCounters, type NodeReport } from "./report.ts";
 import { Admission } from "./requests/admission.ts";
 import { ClientIds } from "./requests/client-ids.ts";
+import { CommandGate } from "./requests/command-gate.ts";
 import { PendingProposals, STOPPED } from "./requests/pending-proposals.ts";
 import { SettingsLog } from "./settings-log.ts";
 import { SleepWatch } from "./sleep-watch.ts";
@@ -139,6 +140,7 @@ export class Driver {
       state,
       clock: deps.clock,
       requests: this.#requests,
+      gate: deps.commandNames === undefined ? null : new CommandGate(state, deps.commandNames),
       clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
       host: this.#host,
       coordinator: this.#coordinator,

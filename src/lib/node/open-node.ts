@@ -36,6 +36,7 @@ import { securityFor } from "../nats/credentials.ts";
 import type { TransportLog } from "../nats/log.ts";
 import type { AppliedBlock } from "../ports/applied.ts";
 import type { ClientListener } from "../ports/client-listener.ts";
+import type { CommandNames, NamedStateMachine } from "../ports/command-names.ts";
 import type { FormationRequest, FormationTransport } from "../ports/formation.ts";
 import type { MembersHost } from "../ports/members.ts";
 import type { NatsLink } from "../ports/nats-link.ts";
@@ -73,6 +74,8 @@ interface NodeResources {
   readonly link: NatsLink;
   readonly machine: Sessions;
   readonly store: Store;
+  /** Present if the user's state machine is a typed one. */
+  readonly commandNames: CommandNames | undefined;
   readonly keys: KeySource;
 }
 
@@ -102,6 +105,7 @@ export class OpenNode {
   readonly #link: NatsLink;
   readonly #machine: Sessions;
   readonly #store: Store;
+  readonly #commandNames: CommandNames | undefined;
   readonly #keys: KeySource;
   readonly #warn: TransportLog;
   /** True if independent processes join and leave the cluster. False if one supervisor decides who the members are. */
@@ -116,7 +120,7 @@ export class OpenNode {
   constructor(
     options: NodeOptions,
     environment: NodeEnvironment,
-    { storage, link, machine, store, keys }: NodeResources,
+    { storage, link, machine, store, commandNames, keys }: NodeResources,
   ) {
     this.#options = options;
     this.#environment = environment;
@@ -124,6 +128,7 @@ export class OpenNode {
     this.#link = link;
     this.#machine = machine;
     this.#store = store;
+    this.#commandNames = commandNames;
     this.#keys = keys;
     this.#warn = warningsOf(options);
     this.identity = storage.recovered.identity;
@@ -261,6 +266,7 @@ export class OpenNode {
       }),
       listener: this.#openService(),
       stateMachine: this.#machine,
+      commandNames: this.#commandNames,
       coordinator: (host) =>
         new StoreCoordinator({ host, store: this.#store, link: this.#link, clock: environment.clock, randomHex }),
       snapshotEvery,
@@ -298,7 +304,8 @@ export class OpenNode {
     const configuration = snapshot?.configuration ?? first;
     const seed = this.#environment.randomSeed();
     const recovered = { configuration, hardState, base, snapshot, entries, isNew: this.#isNew };
-    const request = { timing, priority, ...(preferences === undefined ? {} : { preferences }) };
+    const commands = this.#commandNames === undefined ? {} : { commands: this.#commandNames.announcement };
+    const request = { timing, priority, ...(preferences && { preferences: { ...preferences, ...commands } }) };
     const state = initialState({ self: this.#self, seed, ...request, ...recovered, ...coreSizes(sizes) });
     this.#environment.onState?.(state);
     return state;
@@ -480,15 +487,16 @@ export async function openNode(
 async function withMachine(
   options: NodeOptions,
   environment: NodeEnvironment,
-  deps: Omit<NodeResources, "machine" | "store">,
+  deps: Omit<NodeResources, "machine" | "store" | "commandNames">,
 ): Promise<OpenNode> {
   const { link } = deps;
   const storage = environment.watchStorage?.(deps.storage) ?? deps.storage;
   try {
     const store = new Store();
-    const machine = new Sessions(options.createStateMachine?.() ?? null, environment.watchStore?.(store) ?? store);
+    const own: NamedStateMachine | null = options.createStateMachine?.() ?? null;
+    const machine = new Sessions(own, environment.watchStore?.(store) ?? store);
     if (storage.snapshots.latest !== null) await machine.restore(latestChunks(storage.snapshots));
-    return new OpenNode(options, environment, { ...deps, storage, machine, store });
+    return new OpenNode(options, environment, { ...deps, storage, machine, store, commandNames: own?.commandNames });
   } catch (error) {
     await Promise.allSettled([link.close(), storage.close()]);
     throw error;

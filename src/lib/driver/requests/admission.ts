@@ -19,6 +19,7 @@ import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import type { DiskSpace } from "../disk-space.ts";
 import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
+import type { CommandGate } from "./command-gate.ts";
 import { levelRefusal, levelUnsettled } from "./level-refusal.ts";
 import { failure, type PendingProposals, refused, STOPPED, type WriteRequest } from "./pending-proposals.ts";
 import { ReadQueue } from "./read-queue.ts";
@@ -55,6 +56,8 @@ export interface AdmissionDeps {
   readonly clock: Clock;
   readonly requests: PendingProposals;
   readonly clientIds: ClientIds;
+  /** Null unless the user's state machine is a typed one. */
+  readonly gate: CommandGate | null;
   readonly host: StateMachineHost;
   readonly coordinator: Coordinator;
   readonly diskSpace: DiskSpace;
@@ -120,6 +123,8 @@ export class Admission {
     if (requests.joins(request, respond)) return;
     const outcome = host.outcomeOf(request);
     if (outcome !== null) return respond(outcome);
+    const refusal = this.#deps.gate?.refusal(request, clock.nowMs(), leader()) ?? null;
+    if (refusal !== null) return respond(refusal);
     if (diskSpace.full) return respond(diskSpace.refusal(leader()));
     if (this.#isStateMachineSlow && host.isBehind)
       return respond(failure("OVERLOADED", SLOW_STATE_MACHINE, false, leader()));
@@ -159,11 +164,11 @@ export class Admission {
   }
 
   /**
-   * Returns the event that appends the coordinator's commands, or null if none is due. The caller must give it to the core at
+   * Returns the event that appends the commands of the coordinator and the gate, or null if none is due. The caller must give it to the core at
    * once: the commands are valid only in the current term.
    */
   takeLeaderCommands(nowMs: number): Event | null {
-    const { coordinator, requests, diskSpace } = this.#deps;
+    const { coordinator, gate, requests, diskSpace } = this.#deps;
     const proposals: Proposal[] = [];
     for (const { command, respond } of coordinator.poll())
       if (diskSpace.full) respond(diskSpace.refusal(null));
@@ -172,6 +177,8 @@ export class Admission {
           requestId: requests.openCommand(nowMs, respond, null),
           command: encodeLeaderCommand(command),
         });
+    const record = diskSpace.full ? null : (gate?.takeRecord(nowMs) ?? null);
+    if (record !== null) proposals.push({ requestId: requests.openCommand(nowMs, () => {}, null), command: record });
     return proposals.length === 0 ? null : { type: "propose", proposals };
   }
 

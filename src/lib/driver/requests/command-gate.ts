@@ -10,12 +10,10 @@ import type { Progress } from "../../core/progress.ts";
 import type { Leader, ServerState } from "../../core/state.ts";
 import type { ClientResponse } from "../../ports/client-listener.ts";
 import type { CommandNames } from "../../ports/command-names.ts";
-import { failure } from "./pending-proposals.ts";
+import { encodeEnvelope } from "../apply/envelope.ts";
+import { failure, type WriteRequest } from "./pending-proposals.ts";
 
 const NOT_READY = "the leader does not know the members' commands yet, so the command was not executed: try again";
-
-/** The most nodes that a refusal names. A client refuses a message of more than 1,024 bytes. */
-const NAMED_NODES_MAX = 5;
 
 export class CommandGate {
   readonly #state: ServerState;
@@ -28,8 +26,9 @@ export class CommandGate {
   }
 
   /** Returns the response that refuses a client's command, or null if the command may be logged. */
-  refusal(command: Uint8Array, nowMs: number, leaderId: string | null): ClientResponse | null {
-    const call = this.#names.nameOf(command);
+  refusal(request: WriteRequest, nowMs: number, leaderId: string | null): ClientResponse | null {
+    if (request.type !== "propose" || request.pipelining?.target === "store") return null;
+    const call = this.#names.nameOf(request.command);
     if ("problem" in call) return failure("INVALID_REQUEST", call.problem, false, null);
     const { role, self, appliedIndex } = this.#state;
     const isIn = this.#names.matcher(call.name);
@@ -51,7 +50,7 @@ export class CommandGate {
     return notEnabled(call.name, idsOf(unannounced), IS_SILENT);
   }
 
-  /** Returns the command that records the names that all members have newly announced, or null if none is due. */
+  /** Returns the envelope that records the names that all members have newly announced, or null if none is due. */
   takeRecord(nowMs: number): Uint8Array | null {
     const { role, appliedIndex, timing } = this.#state;
     if (this.#names.unused.length === 0 || nowMs < this.#nextRecordMs) return null;
@@ -60,7 +59,7 @@ export class CommandGate {
     if (agreed.length === 0) return null;
     // The record is repeated if it has not been applied by then. A second copy changes nothing.
     this.#nextRecordMs = nowMs + timing.electionTimeoutMaxMs;
-    return this.#names.encodeInUse(agreed);
+    return encodeEnvelope({ type: "propose", clientId: 0, sequence: 0, command: this.#names.encodeInUse(agreed) });
   }
 }
 
@@ -73,9 +72,8 @@ const idsOf = (members: readonly Progress[]): string[] => members.map(({ member 
 const IS_MISSING = "Check the name, or deploy a state machine that has it there";
 const IS_SILENT = "A new command needs every member, so start or remove those that are down";
 
-function notEnabled(name: string, ids: readonly string[], advice: string): ClientResponse {
-  const more = ids.length > NAMED_NODES_MAX ? ` and ${ids.length - NAMED_NODES_MAX} more` : "";
-  const nodes = `${ids.toSorted().slice(0, NAMED_NODES_MAX).join(", ")}${more}`;
-  const message = `the command "${name}" has not been announced by ${nodes}. ${advice}`;
-  return failure("FEATURE_NOT_ENABLED", message, false, null);
+function notEnabled(command: string, ids: readonly string[], advice: string): ClientResponse {
+  const nodes = ids.toSorted().join(", ");
+  const message = `the command "${command}" has not been announced by ${nodes}. ${advice}`;
+  return { type: "error", code: "FEATURE_NOT_ENABLED", message, mayHaveExecuted: false, leader: null, nodes, command };
 }

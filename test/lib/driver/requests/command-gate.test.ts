@@ -63,6 +63,8 @@ function commitAll(rig: Rig): void {
 const notEnabled = (name: string, nodes: string) => ({
   code: "FEATURE_NOT_ENABLED",
   mayHaveExecuted: false,
+  command: name,
+  nodes,
   message: expect.stringContaining(`"${name}" has not been announced by ${nodes}.`),
 });
 
