@@ -181,8 +181,8 @@ async function standInForTsx(): Promise<string> {
   const files = {
     "package.json": JSON.stringify({ name: "tsx", exports }),
     "cjs.cjs": "exports.register = () => {};",
-    "esm.cjs":
-      'exports.register = () => require("node:module").register("./hooks.mjs", require("node:url").pathToFileURL(__filename));',
+    "esm.cjs": "",
+    "esm.mjs": 'import nodeModule from "node:module"; export const register = () => nodeModule.register("./hooks.mjs", import.meta.url);',
     "hooks.mjs": `import { readFileSync } from "node:fs";
       import { createRequire } from "node:module";
       const { transform } = createRequire("${import.meta.url}")("esbuild");
@@ -192,7 +192,7 @@ async function standInForTsx(): Promise<string> {
         return { format: "module", source: code, shortCircuit: true };
       }`,
     "dist/loader.mjs": `import { isMainThread } from "node:worker_threads";
-      import api from "../esm.cjs";
+      import * as api from "../esm.mjs";
       if (isMainThread) api.register();`,
   };
   for (const [name, text] of Object.entries(files)) await written(join(tsx, name), text);

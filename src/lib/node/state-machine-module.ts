@@ -46,7 +46,7 @@ export async function loadMachine(source: string | MachineDefinition): Promise<S
 
 async function importModule(url: string): Promise<Readonly<Record<string, unknown>>> {
   try {
-    if (isTypeScript(url)) registerTsx();
+    if (isTypeScript(url)) await registerTsx();
     return await import(url);
   } catch (cause) {
     const isAboutTypes = /^ERR_(UNKNOWN_FILE_EXTENSION|\w*TYPESCRIPT\w*|\w*TYPE_STRIPPING)$/.test(codeOf(cause));

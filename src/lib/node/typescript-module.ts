@@ -1,6 +1,7 @@
 /** Lets a thread import a state machine that is written in TypeScript, in the way in which the application's main thread can. */
 import { createRequire } from "node:module";
 import { isAbsolute, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { isMainThread } from "node:worker_threads";
 
 export const isTypeScript = (url: string): boolean => /\.[cm]?tsx?([?#].*)?$/.test(url);
@@ -16,7 +17,7 @@ const TSX_IMPORT = /^(?:--import=)?(tsx(?:\/esm)?|.*[\\/]tsx[\\/]dist[\\/](?:loa
  * Registers tsx in this worker if the process was started with it. A worker inherits Node's flags, which is enough for type
  * stripping. But on older versions of Node, such as 20, tsx registers itself in the main thread only.
  */
-export function registerTsx(): void {
+export async function registerTsx(): Promise<void> {
   if (isMainThread) return;
   const flags = [...process.execArgv, ...(process.env.NODE_OPTIONS ?? "").split(/\s+/)];
   const loader = flags.map((flag) => TSX_IMPORT.exec(flag)?.[1]).find((match) => match !== undefined);
@@ -24,5 +25,7 @@ export function registerTsx(): void {
   const isLocated = loader.startsWith("file:") || isAbsolute(loader);
   const load = createRequire(isLocated ? loader : join(process.cwd(), "index.js"));
   load("tsx/cjs/api").register();
-  load("tsx/esm/api").register();
+  // The CommonJS build of this API cannot find its own hooks (tsx 4.23), so the ES module beside it is used.
+  const esmApi = await import(pathToFileURL(load.resolve("tsx/esm/api").replace(/\.cjs$/, ".mjs")).href);
+  esmApi.register();
 }
