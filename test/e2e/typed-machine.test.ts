@@ -182,7 +182,8 @@ async function standInForTsx(): Promise<string> {
     "package.json": JSON.stringify({ name: "tsx", exports }),
     "cjs.cjs": "exports.register = () => {};",
     "esm.cjs": "",
-    "esm.mjs": 'import nodeModule from "node:module"; export const register = () => nodeModule.register("./hooks.mjs", import.meta.url);',
+    "esm.mjs":
+      'import nodeModule from "node:module"; export const register = () => nodeModule.register("./hooks.mjs", import.meta.url);',
     "hooks.mjs": `import { readFileSync } from "node:fs";
       import { createRequire } from "node:module";
       const { transform } = createRequire("${import.meta.url}")("esbuild");

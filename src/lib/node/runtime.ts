@@ -20,7 +20,7 @@ import type { Formation } from "../ports/storage.ts";
 import type { NodeEnvironment, NodeObserver, NodeOptions } from "./environment.ts";
 import type { LeaseCell } from "./lease-cell.ts";
 import { type OpenNode, openNode } from "./open-node.ts";
-import { loadMachine, openWithMachineCheck } from "./state-machine-module.ts";
+import { type LoadedMachine, loadMachine, openWithMachineCheck } from "./state-machine-module.ts";
 import type { NodeApi, NodeSettings, OpenedNode } from "./worker/protocol.ts";
 
 export interface RuntimeSettings extends Omit<NodeSettings, "stateMachine"> {
@@ -66,10 +66,11 @@ export class NodeRuntime implements NodeApi {
 
   async open(natsServers: readonly string[]): Promise<OpenedNode> {
     const { folder, stateMachine } = this.#settings;
-    const options = await this.#nodeOptions(natsServers);
+    const machine = stateMachine === null ? null : await loadMachine(stateMachine);
+    const options = this.#nodeOptions(natsServers, machine);
     if (this.#isClosing) throw this.#notRunning();
     const open = (): Promise<OpenNode> => openNode(options, this.#deps.environment);
-    this.#node = await openWithMachineCheck(folder, stateMachine !== null, open);
+    this.#node = await openWithMachineCheck(folder, machine?.kind ?? "store", open);
     if (this.#isClosing) await this.#node.close();
     const { identity, formation, latest } = this.#opened();
     return { incarnation: identity.incarnation, formation, latest };
@@ -138,12 +139,12 @@ export class NodeRuntime implements NodeApi {
     this.#stopped(null);
   }
 
-  async #nodeOptions(natsServers: readonly string[]): Promise<NodeOptions> {
-    const { stateMachine, clusterKeyFile, drainMs, ...settings } = this.#settings;
+  #nodeOptions(natsServers: readonly string[], machine: LoadedMachine | null): NodeOptions {
+    const { stateMachine: _source, clusterKeyFile, drainMs, ...settings } = this.#settings;
     const { environment, lease: cell, log, observer } = this.#deps;
     return {
       ...settings,
-      ...(stateMachine === null ? {} : { createStateMachine: await loadMachine(stateMachine) }),
+      ...(machine === null ? {} : { createStateMachine: machine }),
       ...(clusterKeyFile === null ? {} : { clusterKeyFile }),
       natsServers,
       log,

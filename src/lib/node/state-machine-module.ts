@@ -16,6 +16,8 @@ import { isTypeScript, registerTsx, TYPESCRIPT_ADVICE } from "./typescript-modul
 export const MODULE_ALLOWED =
   "the path or file: URL of a module that exports createStateMachine, or the result of defineMachine as its default";
 
+export type LoadedMachine = StateMachineFactory & { readonly kind: MachineKind };
+
 const METHODS = ["apply", "query", "snapshot", "restore"] as const;
 
 /**
@@ -34,10 +36,14 @@ export function machineUrl(module: string | URL): string {
  * @throws GraftError MACHINE_UNUSABLE if the module cannot be loaded or exports no state machine. The factory throws the same code
  * if it cannot create the state machine.
  */
-export async function loadMachine(source: string | MachineDefinition): Promise<StateMachineFactory> {
+export async function loadMachine(source: string | MachineDefinition): Promise<LoadedMachine> {
   if (typeof source !== "string") return typedFactory("definition", source);
   const { createStateMachine: create, default: exported } = await importModule(source);
-  if (typeof create === "function") return bytesFactory(source, () => create());
+  if (typeof create === "function")
+    return Object.assign(
+      bytesFactory(source, () => create()),
+      { kind: "bytes" } as const,
+    );
   // A module that was compiled to CommonJS has its default export one level deeper.
   const definition = [exported, isRecord(exported) ? exported.default : null].find(isMachineDefinition);
   if (definition !== undefined) return typedFactory(source, definition);
@@ -55,15 +61,16 @@ async function importModule(url: string): Promise<Readonly<Record<string, unknow
   }
 }
 
-async function typedFactory(file: string, definition: MachineDefinition): Promise<StateMachineFactory> {
+async function typedFactory(file: string, definition: MachineDefinition): Promise<LoadedMachine> {
   const { TypedMachine } = await import("../machine/typed-machine.ts");
-  return () => {
+  const create = (): StateMachine => {
     try {
       return new TypedMachine(definition);
     } catch (cause) {
       throw unusable(file, `initial failed: ${reasonOf(cause)}`, cause);
     }
   };
+  return Object.assign(create, { kind: "typed" } as const);
 }
 
 function bytesFactory(url: string, create: () => unknown): StateMachineFactory {
@@ -84,36 +91,46 @@ function bytesFactory(url: string, create: () => unknown): StateMachineFactory {
   };
 }
 
-/** Marker files that record which kind of state machine wrote a data folder. Folders of older versions have neither. */
-const OWN_MACHINE = "own-machine";
-const KEY_VALUE_STORE = "key-value-store";
+/** The built-in store alone, a state machine of bytes, or a typed one. */
+export type MachineKind = "store" | "bytes" | "typed";
 
 /**
- * Calls `open`, unless the folder was written with the other kind of state machine. The wrong state machine would
+ * Marker files that record which kind of state machine wrote a data folder. Folders of older versions have none. Version 0.1 knows
+ * no typed state machine, so such a folder has the marker of bytes too.
+ */
+const MARKERS = {
+  typed: ["typed-machine", "own-machine"],
+  bytes: ["own-machine"],
+  store: ["key-value-store"],
+} as const;
+
+/**
+ * Calls `open`, unless the folder was written with another kind of state machine. The wrong state machine would
  * misread the commands in the log, and would later replace the state with a snapshot of its own.
  * @throws GraftError INVALID_OPTION, before the folder is changed
  */
 export async function openWithMachineCheck<Node>(
   folder: string,
-  isOwn: boolean,
+  kind: MachineKind,
   open: () => Promise<Node>,
 ): Promise<Node> {
-  const [mark, other] = isOwn ? [OWN_MACHINE, KEY_VALUE_STORE] : [KEY_VALUE_STORE, OWN_MACHINE];
-  if (existsSync(join(folder, other))) throw isOwn ? machineOfAnother(folder) : machineMissing(folder);
+  const found = (["typed", "bytes", "store"] as const).find((each) => existsSync(join(folder, MARKERS[each][0])));
+  if (found !== undefined && found !== kind) throw wrongKind(folder, kind, found);
   const node = await open();
   try {
-    if (!existsSync(join(folder, mark))) writeFileSync(join(folder, mark), "");
+    for (const marker of MARKERS[kind]) if (!existsSync(join(folder, marker))) writeFileSync(join(folder, marker), "");
   } catch {
     // The node works without the marker, and the next start tries again.
   }
   return node;
 }
 
-const machineMissing = (folder: string): GraftError =>
-  invalidOption("stateMachine", "none", `the module with which ${folder} was written`);
-
-const machineOfAnother = (folder: string): GraftError =>
-  invalidOption("stateMachine", "given", `none: ${folder} was written by the key-value store`);
+function wrongKind(folder: string, given: MachineKind, found: MachineKind): GraftError {
+  if (found === "store")
+    return invalidOption("stateMachine", "given", `none: ${folder} was written by the key-value store`);
+  const names = { store: "none", bytes: "a state machine of bytes", typed: "a typed state machine" };
+  return invalidOption("stateMachine", names[given], `the module with which ${folder} was written`);
+}
 
 /**
  * Copies each command and query. Entries that were read from disk are Buffers and others are plain arrays, so

@@ -7,25 +7,25 @@ import { testFolder } from "../../support/live-cluster.ts";
 
 const INVALID = { code: "INVALID_OPTION", values: { option: "stateMachine" } };
 
-test.each([true, false])(
-  "a folder is opened by the kind of machine that wrote it (the user's: %s), not the other",
-  async (isOwn) => {
-    const folder = await testFolder();
-    let opened = 0;
-    const open = async (): Promise<number> => ++opened;
-    expect(await openWithMachineCheck(folder, isOwn, open)).toBe(1);
-    const before = await readdir(folder);
-    await expect(openWithMachineCheck(folder, !isOwn, open)).rejects.toMatchObject(INVALID);
-    expect([opened, await readdir(folder)]).toEqual([1, before]);
-    expect(await openWithMachineCheck(folder, isOwn, open)).toBe(2);
-  },
-);
+const KINDS = ["store", "bytes", "typed"] as const;
+
+test.each(KINDS)("a folder is opened by the kind of machine that wrote it (%s), not by another", async (kind) => {
+  const folder = await testFolder();
+  let opened = 0;
+  const open = async (): Promise<number> => ++opened;
+  expect(await openWithMachineCheck(folder, kind, open)).toBe(1);
+  const before = await readdir(folder);
+  for (const other of KINDS.filter((each) => each !== kind))
+    await expect(openWithMachineCheck(folder, other, open)).rejects.toMatchObject(INVALID);
+  expect([opened, await readdir(folder)]).toEqual([1, before]);
+  expect(await openWithMachineCheck(folder, kind, open)).toBe(2);
+});
 
 test("a folder that was not opened is given no mark", async () => {
   const folder = await testFolder();
-  const fails = openWithMachineCheck(folder, true, () => Promise.reject(new Error("in use")));
+  const fails = openWithMachineCheck(folder, "bytes", () => Promise.reject(new Error("in use")));
   await expect(fails).rejects.toThrow("in use");
-  expect(await openWithMachineCheck(folder, false, async () => "opened")).toBe("opened");
+  expect(await openWithMachineCheck(folder, "store", async () => "opened")).toBe("opened");
 });
 
 test.each([
