@@ -23,6 +23,7 @@ import type { Announcement, DriverObserver, LeaderWork } from "../../../src/lib/
 import type { GraftError } from "../../../src/lib/errors.ts";
 import type { ClientRequest, ClientResponse } from "../../../src/lib/ports/client-listener.ts";
 import type { Clock, WallClock } from "../../../src/lib/ports/clock.ts";
+import type { CommandNames, NamedStateMachine } from "../../../src/lib/ports/command-names.ts";
 import type { Logger } from "../../../src/lib/ports/log.ts";
 import type { Storage } from "../../../src/lib/ports/storage.ts";
 import type { Transport } from "../../../src/lib/ports/transport.ts";
@@ -57,6 +58,8 @@ export interface RigOptions {
   readonly featureLevel?: number;
   /** Default: none, like a node of version 0.1. */
   readonly preferences?: Preferences;
+  /** Default: the journal machine. */
+  readonly typedMachine?: NamedStateMachine;
   /** Default: no application is attached. */
   readonly work?: LeaderWork;
 }
@@ -105,6 +108,7 @@ export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferenc
   readonly storage: Storage;
   readonly listener: FakeDoor;
   readonly stateMachine: Sessions;
+  readonly commandNames?: CommandNames | undefined;
   /** Default: never. */
   readonly snapshotEvery?: number;
   /** Default: no leases. */
@@ -191,7 +195,8 @@ export class Rig {
       seed,
       storage: this.storage,
       listener: this.door,
-      stateMachine: new Sessions(this.machine, new Store()),
+      stateMachine: new Sessions(options.typedMachine ?? this.machine, new Store()),
+      commandNames: options.typedMachine?.commandNames,
       snapshotEvery,
       leaseMs,
       clusterId,
