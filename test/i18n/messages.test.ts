@@ -46,7 +46,7 @@ const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
   UNKNOWN_NODE: { node: "n9" },
   NOT_A_VOTER: { node: "n4" },
   MACHINE_UNUSABLE: { file: "file:///app/machine.js", reason: "it exports no function createStateMachine" },
-  MACHINE_REJECTED: { handler: "take", cause: "threw", reason: "only 1 left" },
+  MACHINE_REJECTED: { handler: "take", reason: "only 1 left" },
   NOT_DETERMINISTIC: { step: "log[1] (take)", path: "state.left" },
   LEAD_LOST: { node: "n1" },
   NODE_RUNNING: { node: "n2" },
