@@ -15,7 +15,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { connect, connectClient, defineMachine, startCluster, startNode } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import type { Cluster, ClusterOptions } from "../../src/lab/cluster/cluster.ts";
-import { QUICK, testFolder } from "../support/live-cluster.ts";
+import { STEADY, testFolder } from "../support/live-cluster.ts";
 
 const run = promisify(execFile);
 const inRepository = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
@@ -45,7 +45,7 @@ const counterFile = async (...commands: string[]): Promise<string> =>
   written(join(await testFolder(), "counter.mjs"), counterModule(...commands));
 
 async function started(options: ClusterOptions): Promise<Cluster> {
-  const cluster = await startCluster({ timing: QUICK, logLevel: "silent", ...options });
+  const cluster = await startCluster({ timing: STEADY, logLevel: "silent", ...options });
   onTestFinished(() => cluster.close());
   return cluster;
 }
@@ -88,7 +88,7 @@ describe("a cluster with a typed state machine", () => {
     const { commands } = graft.machine<typeof counter>();
     const calls = [commands.add(1), commands.double(), commands.add(2), commands.double(), commands.add(3)];
     const put = graft.kv.put("a", "hello");
-    const outcomes = await Promise.all(calls.map((call) => call.catch((error) => error.values.command)));
+    const outcomes = await Promise.all(calls.map((call) => call.catch((error) => error.values.command ?? error)));
     expect(outcomes).toEqual([1, "double", 3, "double", 6]);
     await put;
     expect((await graft.kv.get("a"))?.string()).toBe("hello");

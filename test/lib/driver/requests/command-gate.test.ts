@@ -31,7 +31,10 @@ function options(inUse: readonly string[] = []): RigOptions & { readonly typedMa
 /** Acknowledges the latest heartbeat. Without `names`, the member runs version 0.1. */
 function announce(rig: Rig, id: string, names?: readonly string[]): void {
   const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 1;
-  rig.hear(id, 1, { ...heartbeatAck(round), ...(names && { status: statusOf({ commands: announcementOf(names) }) }) });
+  rig.receive(id, 1, {
+    ...heartbeatAck(round),
+    ...(names && { status: statusOf({ commands: announcementOf(names) }) }),
+  });
 }
 
 /** Lets more than an election timeout pass, in which only n2 responds. */
@@ -150,7 +153,7 @@ describe("a command that the leader does not know", () => {
     const rig = await follower(options());
     const command = Uint8Array.of(3, ...utf8('{"command":"refund"}'));
     const entries = [{ type: "command", index: 1, term: 1, command } as const];
-    rig.hear("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries, commitIndex: 1 });
+    rig.receive("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries, commitIndex: 1 });
     rig.storage.sync();
     rig.clock.settle();
     await rig.driver.close();
