@@ -2343,6 +2343,7 @@ export const graft = $root.graft = (() => {
                  * @property {number|null} [leaseMs] HeartbeatAck leaseMs
                  * @property {number|null} [appliedIndex] HeartbeatAck appliedIndex
                  * @property {boolean|null} [replaying] HeartbeatAck replaying
+                 * @property {string|null} [commands] HeartbeatAck commands
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -2439,6 +2440,14 @@ export const graft = $root.graft = (() => {
                 HeartbeatAck.prototype.replaying = false;
 
                 /**
+                 * HeartbeatAck commands.
+                 * @member {string} commands
+                 * @memberof graft.raft.v1.HeartbeatAck
+                 * @instance
+                 */
+                HeartbeatAck.prototype.commands = "";
+
+                /**
                  * Creates a new HeartbeatAck instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.HeartbeatAck
@@ -2486,6 +2495,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 7, wireType 0 =*/56).uint64(message.appliedIndex);
                     if (message.replaying != null && $Object.hasOwnProperty.call(message, "replaying") && message.replaying !== false)
                         writer.uint32(/* id 8, wireType 0 =*/64).bool(message.replaying);
+                    if (message.commands != null && $Object.hasOwnProperty.call(message, "commands") && message.commands !== "")
+                        writer.uint32(/* id 9, wireType 2 =*/74).string(message.commands);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -2600,6 +2611,15 @@ export const graft = $root.graft = (() => {
                                     message.replaying = value;
                                 else
                                     delete message.replaying;
+                                continue;
+                            }
+                        case 9: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.commands = value;
+                                else
+                                    delete message.commands;
                                 continue;
                             }
                         }
@@ -8388,6 +8408,7 @@ export const graft = $root.graft = (() => {
                  * @property {boolean|null} [notExecuted] Failure notExecuted
                  * @property {string|null} [leader] Failure leader
                  * @property {string|null} [nodes] Failure nodes
+                 * @property {string|null} [command] Failure command
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -8460,6 +8481,14 @@ export const graft = $root.graft = (() => {
                 Failure.prototype.nodes = "";
 
                 /**
+                 * Failure command.
+                 * @member {string} command
+                 * @memberof graft.raft.v1.Failure
+                 * @instance
+                 */
+                Failure.prototype.command = "";
+
+                /**
                  * Creates a new Failure instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.Failure
@@ -8501,6 +8530,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 4, wireType 2 =*/34).string(message.leader);
                     if (message.nodes != null && $Object.hasOwnProperty.call(message, "nodes") && message.nodes !== "")
                         writer.uint32(/* id 5, wireType 2 =*/42).string(message.nodes);
+                    if (message.command != null && $Object.hasOwnProperty.call(message, "command") && message.command !== "")
+                        writer.uint32(/* id 6, wireType 2 =*/50).string(message.command);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -8588,6 +8619,15 @@ export const graft = $root.graft = (() => {
                                     message.nodes = value;
                                 else
                                     delete message.nodes;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.command = value;
+                                else
+                                    delete message.command;
                                 continue;
                             }
                         }
