@@ -1,5 +1,5 @@
 // Produces the package's type declarations and its API reports, both with api-extractor.
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Extractor, ExtractorConfig } from "@microsoft/api-extractor";
 import { PACKAGE_ENTRIES } from "./bundles.mjs";
@@ -18,6 +18,13 @@ const PRELUDE = '/// <reference types="node" />\nimport type { MessagePort } fro
 
 const declarationOf = (source) => source.replace(/\.ts$/, ".d.ts");
 
+/** Users never construct the coordination client's classes, and the parameters would bring its internal types into the API. */
+function hideConstructors(folder) {
+  const constructors = /\/\*\* [^\n]*@internal \*\/\s*constructor\([^;]*\);/g;
+  for (const path of readdirSync(folder).map((name) => join(folder, name)))
+    writeFileSync(path, readFileSync(path, "utf8").replace(constructors, "private constructor();"));
+}
+
 /** Calls `work` with a temporary folder that holds one declaration file for each source file of the package entries. */
 const withDeclarationTree = (work) =>
   withScratchFolder((folder) => {
@@ -29,6 +36,7 @@ const withDeclarationTree = (work) =>
     };
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
     runTool("typescript", "tsc", ["-p", folder]);
+    hideConstructors(join(folder, "src/lib/coordination"));
     return work(folder);
   });
 
