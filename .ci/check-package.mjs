@@ -64,6 +64,12 @@ function runCluster(project) {
   assert.match(output, /"type":"leaderChange"/);
 }
 
+function runCronExample(project) {
+  step("examples/cron.js");
+  copyFileSync(join(project, "node_modules/graft-ts/examples/cron.js"), join(project, "cron.mjs"));
+  node(project, "run-cron.mjs");
+}
+
 const folder = mkdtempSync(join(tmpdir(), "graft-package-"));
 try {
   const tarball = pack(folder);
@@ -74,6 +80,7 @@ try {
   useFromJavaScript(project);
   useFromTypeScript(project);
   runCluster(project);
+  runCronExample(project);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

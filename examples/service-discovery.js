@@ -1,0 +1,26 @@
+/**
+ * Service discovery: each process announces its address in an ephemeral key, and prints the addresses of all. A process
+ * that stops disappears at once, and one that is killed disappears after its TTL. Start a nats-server and
+ * `npx graft-cluster --nats nats://127.0.0.1:4222`, then run this in several terminals:
+ *
+ *     node examples/service-discovery.js 10.0.0.1:8080        then with other addresses
+ */
+import { connect } from "graft-ts";
+
+const address = process.argv[2] ?? "10.0.0.1:8080";
+const graft = await connect({ cluster: "graft", ttlMs: 2000 });
+for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => graft.close());
+
+await graft.kv.put(`services/api/${crypto.randomUUID()}`, address, { ephemeral: true });
+
+let instances = new Map();
+for await (const batch of graft.kv.watch({ prefix: "services/api/" })) {
+  if (batch.type === "reset") instances = new Map(batch.entries.map((entry) => [entry.key, entry.string()]));
+  else if (batch.changes.length === 0) continue;
+  else
+    for (const change of batch.changes) {
+      if (change.type === "put") instances.set(change.key, change.string());
+      else instances.delete(change.key);
+    }
+  console.log(`instances: ${[...instances.values()].sort().join(", ")}`);
+}
