@@ -1,7 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { encodeRegistration, Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
+import { encodeRegistration } from "../../../../src/lib/driver/apply/envelope.ts";
+import { Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
 import { ClientIds } from "../../../../src/lib/driver/requests/client-ids.ts";
 import type { ClientResponse } from "../../../../src/lib/ports/client-listener.ts";
+import { Store } from "../../../../src/lib/store/store.ts";
 import { JournalMachine } from "../journal-machine.ts";
 import { heartbeatAck, type Rig, readyLeader, settledLeader, statusOf, TIMING, utf8 } from "../rig.ts";
 
@@ -56,7 +58,7 @@ describe("a client that outlives a restore from a backup", () => {
     const rig = await readyLeader({ preferences: NEW });
     const refusal = { code: "NOT_LEADER", mayHaveExecuted: false };
     expect(answerTo(rig, { type: "register" })).toMatchObject(refusal);
-    for (const id of ["n2", "n3"]) rig.hear(id, 1, { ...heartbeatAck(1), status: NEW });
+    for (const id of ["n2", "n3"]) rig.receive(id, 1, { ...heartbeatAck(1), status: NEW });
     expect(answerTo(rig, { type: "register" })).toMatchObject(refusal);
     rig.acknowledge("n2", 1, 2);
     const { answers } = rig.ask({ type: "register" });
@@ -68,7 +70,7 @@ describe("a client that outlives a restore from a backup", () => {
 
   test("registers in the way of version 0.1 while a member runs that version", async () => {
     const rig = await readyLeader({ preferences: NEW });
-    rig.hear("n2", 1, heartbeatAck(1));
+    rig.receive("n2", 1, heartbeatAck(1));
     answerTo(rig, { type: "register" });
     expect(rig.state.log.entries.at(-1)).toMatchObject({ command: Uint8Array.of(1) });
   });
@@ -76,7 +78,7 @@ describe("a client that outlives a restore from a backup", () => {
   test("can register after an election timeout while a member stays silent", async () => {
     const rig = await readyLeader({ preferences: NEW });
     for (let round = 1; round <= 11; round++) {
-      rig.hear("n2", 1, { ...heartbeatAck(round), status: NEW });
+      rig.receive("n2", 1, { ...heartbeatAck(round), status: NEW });
       rig.clock.pass(TIMING.heartbeatMs);
     }
     answerTo(rig, { type: "register" });
@@ -97,7 +99,7 @@ describe("a client's id", () => {
   });
 
   test("that is in use is not given out again", () => {
-    const sessions = new Sessions(new JournalMachine());
+    const sessions = new Sessions(new JournalMachine(), new Store());
     expect(sessions.apply(encodeRegistration(2 ** 52), 1)).toMatchObject({ type: "ok", index: 2 ** 52 });
     expect(sessions.apply(encodeRegistration(2 ** 52), 2)).toMatchObject({ code: "OVERLOADED" });
   });
