@@ -205,7 +205,7 @@ export const EN = {
   "kv.notFound": "there is no key {key}.",
   "kv.conflict": "{key} is at revision {found}; nothing was changed.",
   "kv.revision": "revision {revision}",
-  "kv.help.intro": "Reads and writes the key-value store of a running cluster.",
+  "kv.help.intro": "Reads and writes the built-in key-value store of a running cluster.",
   "command.help.usage": "Usage: {program} COMMAND [options]",
   "kv.help.command.put": "write a value",
   "kv.help.command.get": "print a value, byte for byte",

@@ -195,7 +195,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "kv.notFound": "没有键 {key}。",
   "kv.conflict": "{key} 的当前版本是 {found}；未作任何改动。",
   "kv.revision": "版本 {revision}",
-  "kv.help.intro": "读写运行中集群的键值存储。",
+  "kv.help.intro": "读写运行中集群的内置键值存储。",
   "command.help.usage": "用法：{program} 命令 [选项]",
   "kv.help.command.put": "写入一个值",
   "kv.help.command.get": "按原样输出一个值",
