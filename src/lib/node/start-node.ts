@@ -2,7 +2,7 @@
  * The public `startNode`. It only selects the protocol. Each protocol has an overload, so the result type follows from
  * the options.
  */
-import { type GraftNode, type GraftNodeEvents, type GraftNodeOptions, startGraftNode } from "../compat/graft-node.ts";
+import type { GraftNode, GraftNodeEvents, GraftNodeOptions } from "../compat/graft-node.ts";
 import { invalidOption, isRecord } from "../errors.ts";
 import type { Listener } from "../platform/listeners.ts";
 import type { RaftNodeOptions } from "./options.ts";
@@ -58,5 +58,7 @@ export async function startNode(
   }
   const thread: string = options.thread ?? "same";
   if (thread !== "same") throw invalidOption("thread", thread, "same");
+  // This module loads storage, which a process that is only a client does not need.
+  const { startGraftNode } = await import("../compat/graft-node.ts");
   return startGraftNode(options);
 }

@@ -12,13 +12,12 @@ import { callIsolated } from "../platform/isolated-callback.ts";
 import type { FormationWait } from "../ports/formation.ts";
 import type { Logger } from "../ports/log.ts";
 import type { Formation } from "../ports/storage.ts";
-import { realEnvironment } from "./environment.ts";
 import { warnOfIneffectiveOptions } from "./ineffective-options.ts";
 import { jsonLog, toStderr } from "./json-log.ts";
 import { type CheckedNodeOptions, checkNodeOptions, preferencesOf, type RaftNodeOptions } from "./options.ts";
 import { type NodeEngine, RaftNode } from "./raft-node.ts";
 import { untilReplayed, untilVoter } from "./readiness.ts";
-import { type EngineHooks, SameThreadEngine } from "./same-thread.ts";
+import type { EngineHooks } from "./same-thread.ts";
 import { NodeHandle } from "./worker/node-handle.ts";
 import { errorFrom, NodeWorker } from "./worker/node-worker.ts";
 import type { NodeEvent, NodeSettings } from "./worker/protocol.ts";
@@ -44,7 +43,7 @@ export async function startRaftNode(options: RaftNodeOptions, defaultSize: numbe
     onWhy: (update) => node.hearWhy(update),
     onStopped: (error) => node.stopped(error),
   };
-  const engine = options.thread === "same" ? sameThreadEngine(request, hooks) : workerEngine(request, hooks);
+  const engine = options.thread === "same" ? await sameThreadEngine(request, hooks) : workerEngine(request, hooks);
   const { id, security, nats: servers } = request.checked;
   const nats = "connection" in options.nats ? options.nats : { ...security, servers };
   const node = new RaftNode({ id, clusterName: options.cluster.name, nats, engine });
@@ -135,7 +134,11 @@ function workerEngine(request: StartRequest, hooks: EngineHooks): NodeEngine {
   });
 }
 
-function sameThreadEngine(request: StartRequest, hooks: EngineHooks): NodeEngine {
+/** Raft and storage are loaded on demand, because neither a client nor the owner of a worker needs them. */
+async function sameThreadEngine(request: StartRequest, hooks: EngineHooks): Promise<NodeEngine> {
+  const { SameThreadEngine } = await import("./same-thread.ts");
+  const { realEnvironment } = await import("./environment.ts");
+  request.options.signal?.throwIfAborted();
   const { nats } = request.options;
   const environment =
     "connection" in nats ? { ...realEnvironment, connect: async () => adoptNats(nats.connection) } : realEnvironment;
