@@ -33,6 +33,11 @@ export class Program {
     onTestFinished(async () => void (await this.kill("SIGKILL")));
   }
 
+  /** Sends a signal that does not end the process, such as SIGSTOP. */
+  signal(signal: NodeJS.Signals): void {
+    this.#child.kill(signal);
+  }
+
   /** Sends a signal. The result resolves when the process has exited. */
   kill(signal: NodeJS.Signals): Promise<number | string> {
     this.#child.kill(signal);
