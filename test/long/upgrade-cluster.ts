@@ -4,13 +4,21 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, vi } from "vitest";
-import type { KvClient, RaftNode, RaftNodeOptions } from "../../src/index.ts";
+import {
+  type ConnectOptions,
+  connect,
+  type Graft,
+  type KvClient,
+  type RaftNode,
+  type RaftNodeOptions,
+} from "../../src/index.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { libraryUrl, releasedLibrary, type Version } from "./released.ts";
 
 const PROGRAM = fileURLToPath(new URL("upgrade-node.mjs", import.meta.url));
-const CLUSTER = "upgrade";
+/** examples/nats-server.conf allows this name only. */
+export const CLUSTER = "graft";
 /** Nothing takes this long unless it is stuck, even on a busy machine. */
 const PATIENCE_MS = 30_000;
 
@@ -108,10 +116,10 @@ export class MixedCluster {
   readonly #nodes = new Map<string, NodeProcess>();
   readonly #processes: NodeProcess[] = [];
 
-  /** Starts the nats-server, and no node yet. */
-  static async open(): Promise<MixedCluster> {
+  /** Starts the nats-server, and no node yet. Without `configuration`, the server asks for no credentials. */
+  static async open(configuration?: string): Promise<MixedCluster> {
     const folder = await testFolder();
-    const server = await startNatsServer({ port: 0 });
+    const server = await startNatsServer(configuration === undefined ? {} : { configuration });
     const cluster = new MixedCluster(server.url, folder);
     onTestFinished(async () => {
       await Promise.all(cluster.#processes.map((node) => node.kill()));
@@ -191,6 +199,13 @@ export class MixedCluster {
       const { appliedIndex } = await this.node(id).call("report");
       expect(appliedIndex, `the applied index of ${id}`).toBeGreaterThanOrEqual(commitIndex);
     });
+  }
+
+  /** Connects a coordination client of the current version. */
+  async connect(options: Partial<ConnectOptions> = {}): Promise<Graft> {
+    const graft = await connect({ cluster: CLUSTER, servers: this.url, callTimeoutMs: PATIENCE_MS, ...options });
+    onTestFinished(() => graft.close());
+    return graft;
   }
 
   /** Connects a key-value client of the released version. It uses up to `concurrency` sessions. */

@@ -39,9 +39,11 @@ describe.skipIf(releasedMissing)(`feature level 2${releasedSkipNote}`, { timeout
     });
 
     const old = await cluster.start("c", "released", { dataDir: cluster.dataDir("unmarked") });
-    const { lastIndex } = await old.call("report");
+    const { lastIndex, appliedIndex } = await old.call("report");
+    const graft = await cluster.connect();
+    await graft.locks.request("lock", ({ kv }) => kv.put("fenced", VALUE, { ttlMs: 600_000 }));
     await eventually(async () => expect((await old.call("report")).traffic.malformed).toBeGreaterThan(5));
-    expect(await old.call("report")).toMatchObject({ lastIndex, leader: null });
+    expect(await old.call("report")).toMatchObject({ lastIndex, appliedIndex, leader: null });
     expect(lastIndex).toBeLessThan(revision);
 
     const leader = cluster.node(await cluster.leader());

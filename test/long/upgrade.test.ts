@@ -1,17 +1,52 @@
-/** A cluster of the released version is upgraded one node at a time, while released clients write and read. */
-import { beforeAll, describe, expect, test } from "vitest";
+/** A cluster of the released version is upgraded one node at a time, while released and current clients write and read. */
+import { fileURLToPath } from "node:url";
+import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { connectClient, connectKv, type Graft } from "../../src/index.ts";
+import { Program } from "../support/program.ts";
 import { distOf, releasedMissing, releasedSkipNote } from "./released.ts";
-import { eventually, MixedCluster } from "./upgrade-cluster.ts";
+import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
 import { Load } from "./upgrade-load.ts";
 
 const IDS = ["a", "b", "c"];
-/** The rounds that each worker does between two steps. With five workers, every node takes a snapshot in that time. */
+/** The rounds that each worker does between two steps. With seven workers, every node takes a snapshot in that time. */
 const ROUNDS = 50;
+
+/** Each call uses one feature that the released version lacks, and resolves if the feature works. */
+const newFeatures = (graft: Graft): Record<string, () => Promise<unknown>> => ({
+  ttl: () => graft.kv.put("new/ttl", "v", { ttlMs: 600_000 }),
+  ephemeral: () => graft.kv.put("new/ephemeral", "v", { ephemeral: true }),
+  transact: () => graft.kv.transact({ write: [{ put: "new/transact", value: "v" }] }),
+  watch: async () => {
+    for await (const batch of graft.kv.watch({ prefix: "new/" })) return batch;
+  },
+  lock: () => graft.locks.request("lock", () => undefined),
+  once: () => graft.once("once", () => undefined),
+  election: () => {
+    const elected = new AbortController();
+    return graft.election("election").run(() => elected.abort(), { signal: elected.signal });
+  },
+});
+
+/** A released leader does not know the versions of the others, so only its own name can be given. */
+async function expectRefusals(cluster: MixedCluster, graft: Graft): Promise<void> {
+  const released = IDS.filter((id) => cluster.node(id).version === "released");
+  for (const [feature, use] of Object.entries(newFeatures(graft))) {
+    const error = await use().then(
+      () => null,
+      (refusal: unknown) => refusal,
+    );
+    expect(error, feature).toMatchObject({ code: "FEATURE_NOT_ENABLED" });
+    const leader = await cluster.leader();
+    const nodes = released.includes(leader) ? leader : released.join(", ");
+    expect(error, feature).toMatchObject({ message: expect.stringContaining(nodes), values: { nodes } });
+  }
+  expect((await graft.kv.list({ prefix: "new/" })).items).toEqual([]);
+}
 
 describe.skipIf(releasedMissing)(`an upgrade from the released version${releasedSkipNote}`, () => {
   beforeAll(() => distOf("released"), 180_000);
 
-  test("fails no call and loses no write", { timeout: 180_000 }, async () => {
+  test("fails no call, loses no write, and enables new features at its end", { timeout: 180_000 }, async () => {
     const cluster = await MixedCluster.open();
     await Promise.all(IDS.map((id) => cluster.start(id, "released")));
     // This client opens its session now and is idle until the end, so only the released version's snapshots have the session.
@@ -22,7 +57,8 @@ describe.skipIf(releasedMissing)(`an upgrade from the released version${released
       cluster.releasedClient(),
       cluster.releasedClient(3),
     ]);
-    const load = new Load([one, other, pooled, pooled, pooled]);
+    const graft = await cluster.connect();
+    const load = new Load([one, other, pooled, pooled, pooled, graft.kv, graft.kv]);
     await load.progress(ROUNDS);
     for (const id of IDS)
       await eventually(async () => {
@@ -46,6 +82,8 @@ describe.skipIf(releasedMissing)(`an upgrade from the released version${released
     for (const [name, step] of Object.entries(steps)) {
       try {
         await step();
+        if (IDS.some((id) => cluster.node(id).version === "released")) await expectRefusals(cluster, graft);
+        else for (const use of Object.values(newFeatures(graft))) await use();
         await load.progress(ROUNDS);
       } catch (cause) {
         throw new Error(`failed at the step "${name}"; node failures: [${cluster.failures.join("; ")}]`, { cause });
@@ -53,6 +91,8 @@ describe.skipIf(releasedMissing)(`an upgrade from the released version${released
     }
 
     await load.stop();
+    const { items } = await graft.kv.list({ prefix: "new/" });
+    expect(items.map(({ key }) => key)).toEqual(["new/ephemeral", "new/transact", "new/ttl"]);
     const expectation = { type: "revision", revision: firstRevision } as const;
     expect(await idle.compareAndSet("idle", expectation, Buffer.from("after"))).toMatchObject({ done: true });
     await load.verify(await cluster.releasedClient());
@@ -60,6 +100,42 @@ describe.skipIf(releasedMissing)(`an upgrade from the released version${released
       const [first, ...others] = await Promise.all(IDS.map((id) => cluster.node(id).call("stateHash")));
       expect(others).toEqual([first, first]);
     });
+    expect(cluster.failures).toEqual([]);
+  });
+
+  test("never sends a key-value command to the released cluster's own state machine", async () => {
+    const cluster = await MixedCluster.open();
+    const stateMachine = fileURLToPath(new URL("upgrade-machine.mjs", import.meta.url));
+    const options = { cluster: { name: CLUSTER, size: 1 }, stateMachine };
+    const node = await cluster.start("a", "released", options);
+    const access = { servers: cluster.url, cluster: CLUSTER, name: "test", callTimeoutMs: 30_000 };
+    const [kv, pooled, own] = await Promise.all([
+      connectKv(access),
+      connectKv({ ...access, concurrency: 2 }),
+      connectClient(access),
+    ]);
+    for (const { close } of [kv, pooled, own]) onTestFinished(close);
+    const clients = [kv.client, pooled.client, (await cluster.connect()).kv];
+    const execute = async (): Promise<string> =>
+      Buffer.from((await own.client.execute(Buffer.from("{}"))).result).toString();
+    expect(await execute()).toBe("1");
+
+    const refusal = { code: "FEATURE_NOT_ENABLED" };
+    for (const client of clients) {
+      await expect(client.put("key", "value")).rejects.toMatchObject(refusal);
+      await expect(client.delete("key")).rejects.toMatchObject(refusal);
+      await expect(client.get("key")).rejects.toMatchObject(refusal);
+    }
+    const command = new Program("dist/kv.js", ["put", "key", "value", "--nats", cluster.url, "--json"]);
+    expect(await command.exited).toBe(1);
+    expect(JSON.parse(command.lines.join())).toMatchObject(refusal);
+    expect(await execute()).toBe("2");
+
+    await node.stop();
+    await cluster.start("a", "current", options);
+    await eventually(async () => expect((await cluster.node("a").call("report")).featureLevel).toBe(2));
+    for (const client of clients) await client.put("key", "value");
+    expect(await execute()).toBe("3");
     expect(cluster.failures).toEqual([]);
   });
 });
