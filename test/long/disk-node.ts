@@ -1,9 +1,10 @@
 /**
- * A cluster of one node in a process of its own, on the real file system, worked by lines on stdin. Law: what it prints as
+ * A cluster of one node in a process of its own, on the real file system, worked by lines on stdin. Invariant: what it prints as
  * `acknowledged` the node has told a client.
  *
  *   node disk-node.mjs FOLDER       propose COUNT BYTES | report | journal | close
  */
+
 import { randomBytes } from "node:crypto";
 import { createInterface } from "node:readline";
 import { initialState } from "../../src/lib/core/state.ts";
@@ -16,10 +17,12 @@ import type { Logger } from "../../src/lib/ports/log.ts";
 import type { Transport } from "../../src/lib/ports/transport.ts";
 import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { openStorage } from "../../src/lib/storage/open-storage.ts";
+import { Store } from "../../src/lib/store/store.ts";
 import { noTraffic } from "../lib/driver/fake-transport.ts";
+import { idleCoordinator } from "../lib/driver/idle-coordinator.ts";
 import { JournalMachine } from "../lib/driver/journal-machine.ts";
 
-const say = (line: object): void => void process.stdout.write(`${JSON.stringify(line)}\n`);
+const print = (line: object): void => void process.stdout.write(`${JSON.stringify(line)}\n`);
 const quiet: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const nobody: Transport = {
   start: async (_, { onConnected }) => onConnected(""),
@@ -29,7 +32,7 @@ const nobody: Transport = {
   counters: noTraffic(),
   close: async () => undefined,
 };
-const door: ClientListener = { open: () => undefined, close: () => undefined };
+const listener: ClientListener = { open: () => undefined, close: () => undefined };
 
 const folder = process.argv[2] ?? "";
 const storage = await openStorage({
@@ -55,18 +58,19 @@ const driver = new Driver({
   }),
   identity: { clusterName: "c", clusterId: "c-id", nodeId: "n1", incarnation: self.incarnation },
   storage,
-  listener: door,
-  stateMachine: new Sessions(machine),
+  listener,
+  stateMachine: new Sessions(machine, new Store()),
   randomHex: () => randomBytes(16).toString("hex"),
+  coordinator: idleCoordinator,
   snapshotEvery: Number.POSITIVE_INFINITY,
   transport: nobody,
   clock: realClock,
   log: quiet,
   observer: {
     onLease: () => undefined,
-    onAnnounce: ({ to }) => say({ type: "role", role: to.role }),
+    onAnnounce: ({ to }) => print({ type: "role", role: to.role }),
     onStopped: (error) => {
-      say({ type: "stopped", code: error?.code ?? null });
+      print({ type: "stopped", code: error?.code ?? null });
       process.exit(0);
     },
   },
@@ -82,11 +86,11 @@ function propose(count: number, bytes: number): void {
     const text = `${run}-${i}`.padEnd(bytes, ".");
     const command = new TextEncoder().encode(text);
     driver.request({ type: "propose", clientId: 0, sequence: 0, command }, (response) => {
-      if (response.type === "ok") say({ type: "acknowledged", text: text.replaceAll(".", "") });
+      if (response.type === "ok") print({ type: "acknowledged", text: text.replaceAll(".", "") });
       else if (response.type === "error")
-        say({ type: "refused", code: response.code, mayHaveExecuted: response.mayHaveExecuted });
+        print({ type: "refused", code: response.code, mayHaveExecuted: response.mayHaveExecuted });
       left -= 1;
-      if (left === 0) say({ type: "answered" });
+      if (left === 0) print({ type: "answered" });
     });
   }
 }
@@ -94,9 +98,9 @@ function propose(count: number, bytes: number): void {
 createInterface({ input: process.stdin }).on("line", (line) => {
   const [verb, count, bytes] = line.split(" ");
   if (verb === "propose") propose(Number(count), Number(bytes));
-  if (verb === "report") say({ type: "report", ...driver.report() });
-  if (verb === "journal") say({ type: "journal", texts: machine.journal.map((text) => text.replaceAll(".", "")) });
+  if (verb === "report") print({ type: "report", ...driver.report() });
+  if (verb === "journal") print({ type: "journal", texts: machine.journal.map((text) => text.replaceAll(".", "")) });
   if (verb === "close") void driver.close();
 });
 await driver.start();
-say({ type: "ready", pid: process.pid });
+print({ type: "ready", pid: process.pid });
