@@ -19,7 +19,7 @@ const UNITS = [
   "cli",
   "i18n",
   "lab/{checkers,console,memory,scenario}",
-  "lib/{bootstrap,client,core,driver,kv,storage,store,wire}",
+  "lib/{bootstrap,client,core,driver,kv,machine,storage,store,wire}",
   "style",
 ].map((folder) => `test/${folder}/**/*.test.ts`);
 

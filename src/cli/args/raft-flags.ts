@@ -8,6 +8,8 @@ import { LOG_LEVELS, SNAPSHOT_EVERY_MAX, SNAPSHOT_EVERY_MIN } from "./flags.ts";
 export interface SharedRaftSettings {
   /** Null if frames are not signed. */
   readonly clusterKeyFile: string | null;
+  /** The module of the user's state machine, if there is one. */
+  readonly stateMachine?: string;
   /** The number of log entries between two snapshots. */
   readonly snapshotEvery: number;
   readonly featureLevel: number;
@@ -18,6 +20,7 @@ export interface SharedRaftSettings {
 
 export const sharedRaftSettingsOf = (given: GivenValues): SharedRaftSettings => ({
   clusterKeyFile: optional(given, "cluster-key-file", fileName),
+  ...(given.has("state-machine") ? { stateMachine: required(given, "state-machine", fileName) } : {}),
   snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
   featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
   record: given.has("record"),
