@@ -30,6 +30,7 @@ export interface Environment {
 type Methods = Readonly<Record<string, readonly Parameter[] | ((environment: Environment) => readonly Parameter[])>>;
 
 const bytes = only(Uint8Array.of(1));
+const value = only(Uint8Array.of(1), "string");
 const key = text("key");
 const consistency = absent(only("stale"));
 const nodeId = text("n1");
@@ -77,6 +78,20 @@ const clientOptions = ({ servers, cluster }: Environment): Parameter[] => [
   }),
 ];
 
+const coordinationFields = {
+  name: absent(text()),
+  ttlMs: absent(number()),
+  releaseOnDisconnect: absent(flag()),
+  callTimeoutMs: absent(number()),
+  signal,
+};
+
+/** The coordination client refuses fields that it does not know. */
+const strict = (fields: Record<string, Parameter>): Parameter => {
+  const { valid, variants } = record(fields);
+  return { valid, variants: [...variants, { label: "an unknown field", value: { unknown: 1 }, mustFail: true }] };
+};
+
 /** Version 0.1 starts with these values in place of an object, so they cause a warning instead of an error. */
 const warnedOf = (parameter: Parameter): Parameter =>
   tolerating(parameter, "boolean", "number", "NaN", "string", "array", "function", "symbol");
@@ -110,6 +125,14 @@ const FUNCTIONS: Methods = {
   connectKv: clientOptions,
   connectClient: clientOptions,
   connectMembers: clientOptions,
+  connect: ({ servers, cluster }) => [
+    record({
+      ...natsFields(servers),
+      servers: optional(text(servers)),
+      cluster: text(cluster.name),
+      ...coordinationFields,
+    }),
+  ],
   "startNode (graft)": ({ servers, folder }) => [
     record({
       protocol: skipping(only("graft"), "undefined"),
@@ -176,6 +199,26 @@ const FUNCTIONS: Methods = {
   ],
 };
 
+const KV_CLIENT: Methods = {
+  put: [key, value],
+  delete: [key],
+  compareAndSet: [key, expectation, value],
+  compareAndDelete: [key, expectation],
+  get: [key, consistency],
+  list,
+  listKeys: list,
+  "list (with a prefix)": [{ valid: "prefix", variants: [] }, absent(record(listOptions))],
+};
+
+const KV: Methods = {
+  ...KV_CLIENT,
+  put: [key, value, absent(strict({ ttlMs: absent(number()), ephemeral: absent(flag()) }))],
+  transact: [
+    strict({ expect: optional(only([{ key: "a", absent: true }])), write: optional(only([{ delete: "a" }])) }),
+  ],
+  watch: [absent(strict({ prefix: absent(text()), after: absent(only(undefined)), signal }))],
+};
+
 const COMMAND_CLIENT: Methods = { execute: [bytes], query: [bytes, consistency] };
 
 const ABORTED = AbortSignal.abort(new GraftError("TIMED_OUT", "the test has aborted the call"));
@@ -197,15 +240,34 @@ const RAFT_NODE: Methods = { ...NODE, propose: [bytes], read: [bytes, consistenc
 /** The rows run in this order, so those that stop something come last. */
 export const PUBLIC_API = {
   exports: FUNCTIONS,
-  KvClient: {
-    put: [key, bytes],
-    delete: [key],
-    compareAndSet: [key, expectation, bytes],
-    compareAndDelete: [key, expectation],
-    get: [key, consistency],
-    list,
-    listKeys: list,
-    "list (with a prefix)": [{ valid: "prefix", variants: [] }, absent(record(listOptions))],
+  KvClient: KV_CLIENT,
+  Kv: KV,
+  Locks: {
+    request: [
+      key,
+      skipping(optional(strict({ signal, ifAvailable: absent(flag()), limit: absent(number()) })), "function"),
+      work,
+    ],
+    "request (without options)": [key, work],
+    query: [absent(strict({ prefix: absent(text()) }))],
+  },
+  Election: {
+    run: [
+      work,
+      skipping(
+        strict({ signal: only(ABORTED, "undefined", "null"), value: absent(text()), drainMs: absent(number()) }),
+        "undefined",
+        "null",
+      ),
+    ],
+    observe: [absent(strict({ signal }))],
+  },
+  Limits: { get: [], set: [optional(strict({ watchers: absent(number()) }))] },
+  Graft: {
+    election: [key],
+    once: [key, work, absent(strict({ keepMs: absent(number()), signal }))],
+    machine: [],
+    close: [],
   },
   CommandClient: COMMAND_CLIENT,
   "CommandClient (concurrent)": COMMAND_CLIENT,
@@ -250,6 +312,7 @@ export const PUBLIC_API = {
     why: [],
     waitForLeader: [tolerating(absent(record({ timeoutMs: absent(number()) })), "number")],
     access: [],
+    connect: [absent(record(coordinationFields))],
     observe: [work],
     remove: [nodeId],
     replace: [nodeId],
@@ -279,5 +342,5 @@ export const PUBLIC_API = {
 
 /** Methods that are not for applications, and whose doc comment does not say `@internal`. */
 export const NOT_PUBLIC: Readonly<Record<string, readonly string[]>> = {
-  CommandClient: ["submit"],
+  CommandClient: ["submit", "queryStore"],
 };

@@ -61,9 +61,15 @@ beforeEach(async () => {
   });
   const commands = (await kept(graft.connectClient(access))).client;
   environment = { cluster, commands, servers, folder, connection: await kept(connect({ servers })) };
+  const client = await cluster.connect();
   targets = {
     exports: graft,
     KvClient: (await kept(graft.connectKv(access))).client,
+    Kv: client.kv,
+    Locks: client.locks,
+    Election: client.election("test"),
+    Limits: client.limits,
+    Graft: client,
     CommandClient: commands,
     "CommandClient (concurrent)": (await kept(graft.connectClient({ ...access, concurrency: 2 }))).client,
     MembersClient: (await kept(graft.connectMembers(access))).client,
@@ -114,7 +120,10 @@ async function perform(owner: Owner, name: string, args: readonly unknown[]): Pr
     : method.apply(target, args));
   // `link` and `links` only select links. Their arguments are checked when a fault is injected.
   if (owner === "Cluster" && name.startsWith("link")) await answer?.drop?.(0);
-  if (owner === "exports") await answer?.close?.();
+  // An iterator checks its arguments when it is first read.
+  if (["watch", "observe"].includes(name) && owner !== "Cluster")
+    for await (const _ of answer as AsyncIterable<unknown>) break;
+  if (owner === "exports" || name === "connect") await answer?.close?.();
 }
 
 /** Returns what is wrong with the outcome of a call, or null. */
