@@ -9,6 +9,7 @@ import { basename, dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
+import { repeats } from "../support/repeats.ts";
 
 const docs = fileURLToPath(new URL("../../docs/scenarios.md", import.meta.url));
 const folder = fileURLToPath(new URL("../scenarios", import.meta.url));
@@ -18,6 +19,8 @@ const SCENARIOS_MIN = 25;
 /** This scenario takes minutes of real time. */
 const TOO_LONG = ["20-leader-flap.scenario"];
 const AT_ONCE = 4;
+/** With nats-server only every third scenario is played, or all of them with GRAFT_FULL=1. */
+const NATS_SERVER_STRIDE = repeats(3, 1);
 
 interface Result {
   readonly path: string;
@@ -49,7 +52,8 @@ function play(path: string, broker: string): Promise<Result> {
 }
 
 async function playAll(broker: string): Promise<Result[]> {
-  const waiting = [fromDocs, ...supported];
+  const stride = broker === "embedded" ? 1 : NATS_SERVER_STRIDE;
+  const waiting = [fromDocs, ...supported.filter((_, at) => at % stride === 0)];
   const results: Result[] = [];
   const work = async (): Promise<void> => {
     for (let path = waiting.shift(); path !== undefined; path = waiting.shift()) results.push(await play(path, broker));
@@ -61,5 +65,5 @@ async function playAll(broker: string): Promise<Result[]> {
 test.each(BROKERS)("the scenarios pass on worker threads, with %s", { timeout: 1_200_000 }, async (broker) => {
   const results = await playAll(broker);
   expect(results.filter(({ code }) => code !== 0).map(({ path, output }) => `${path}\n${output}`)).toEqual([]);
-  expect(results.length).toBeGreaterThanOrEqual(SCENARIOS_MIN);
+  expect(supported.length).toBeGreaterThanOrEqual(SCENARIOS_MIN);
 });

@@ -6,17 +6,18 @@ import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 import { simulateScenario } from "../../src/lab/simulator/script.ts";
+import { repeats } from "../support/repeats.ts";
 
 const runner = fileURLToPath(new URL("../mutants/run.mjs", import.meta.url));
 
-test("each scenario passes whatever messages and disks take: with two other seeds", {
+test("each scenario passes whatever messages and disks take: with other seeds", {
   timeout: 1_200_000,
 }, async () => {
   const folder = fileURLToPath(new URL("../scenarios", import.meta.url));
   const failures: unknown[] = [];
   for (const file of readdirSync(folder).filter((name) => name.endsWith(".scenario"))) {
     const scenario = parseScenario(readFileSync(`${folder}/${file}`, "utf8"));
-    for (let seed = 2; seed < 4; seed++) {
+    for (let seed = 2; seed < repeats(3, 6); seed++) {
       const { failure } = await simulateScenario(scenario, { seed });
       if (failure !== null) failures.push({ file, seed, failure });
     }

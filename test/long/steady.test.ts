@@ -1,11 +1,13 @@
 import { spawn } from "node:child_process";
 import { expect, test } from "vitest";
 import { Running } from "../e2e/run-cluster.ts";
+import { repeats } from "../support/repeats.ts";
 
-const BURN = "const end = Date.now() + 62_000; while (Date.now() < end);";
+const SECONDS = repeats(20, 60);
+const BURN = `const end = Date.now() + ${SECONDS + 2} * 1000; while (Date.now() < end);`;
 
-test("a steady cluster of 3 keeps its leader for 60 s while both cores are busy", async () => {
-  const running = new Running(["--size", "3", "--duration", "60s", "--json"]);
+test(`a steady cluster of 3 keeps its leader for ${SECONDS} s while both cores are busy`, async () => {
+  const running = new Running(["--size", "3", "--duration", `${SECONDS}s`, "--json"]);
   await running.line(({ type }) => type === "leaderChange");
   const burners = [1, 2].map(() => spawn(process.execPath, ["-e", BURN], { stdio: "ignore" }));
   const { code, lines } = await running.finished();
