@@ -1,6 +1,6 @@
 /**
  * Loads the user's state machine. It is given as a module that each worker imports, because an object with methods
- * cannot be passed between threads.
+ * cannot be passed between threads. The module exports `createStateMachine`, or a typed state machine as its default.
  *
  * If the module fails before the first command, the node does not start and the error names the file. The state machine
  * receives each command and query as a plain Uint8Array of its own, which it may keep or change.
@@ -8,8 +8,15 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { GraftError, invalidOption, reasonOf } from "../errors.ts";
+import { codeOf, GraftError, invalidOption, isRecord, reasonOf } from "../errors.ts";
+import { isMachineDefinition, type MachineDefinition } from "../machine/definition.ts";
 import type { StateMachine, StateMachineFactory } from "../ports/state-machine.ts";
+import { isTypeScript, registerTsx, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
+
+export const MODULE_ALLOWED =
+  "the path or file: URL of a module that exports createStateMachine, or the result of defineMachine as its default";
+
+export type LoadedMachine = StateMachineFactory & { readonly kind: MachineKind };
 
 const METHODS = ["apply", "query", "snapshot", "restore"] as const;
 
@@ -19,25 +26,54 @@ const METHODS = ["apply", "query", "snapshot", "restore"] as const;
  */
 export function machineUrl(module: string | URL): string {
   if (module instanceof URL) return String(module);
-  if (typeof module !== "string")
-    throw invalidOption("stateMachine", module, "the path or file: URL of a module that exports createStateMachine");
+  if (typeof module !== "string") throw invalidOption("stateMachine", module, MODULE_ALLOWED);
   if (module.startsWith("file:")) return module;
   return pathToFileURL(resolve(module)).href;
 }
 
 /**
- * Imports the module and returns a factory for its state machine.
- * @throws GraftError MACHINE_UNUSABLE if the module cannot be loaded or exports no `createStateMachine`. The factory
- * throws the same code if that function returns no state machine.
+ * Returns a factory for the state machine of a definition, or of the module with the given URL.
+ * @throws GraftError MACHINE_UNUSABLE if the module cannot be loaded or exports no state machine. The factory throws the same code
+ * if it cannot create the state machine.
  */
-export async function loadMachine(url: string): Promise<StateMachineFactory> {
-  let create: unknown;
+export async function loadMachine(source: string | MachineDefinition): Promise<LoadedMachine> {
+  if (typeof source !== "string") return typedFactory("definition", source);
+  const { createStateMachine: create, default: exported } = await importModule(source);
+  if (typeof create === "function")
+    return Object.assign(
+      bytesFactory(source, () => create()),
+      { kind: "bytes" } as const,
+    );
+  // A module that was compiled to CommonJS has its default export one level deeper.
+  const definition = [exported, isRecord(exported) ? exported.default : null].find(isMachineDefinition);
+  if (definition !== undefined) return typedFactory(source, definition);
+  throw unusable(source, "it exports no function createStateMachine, and no result of defineMachine as its default");
+}
+
+async function importModule(url: string): Promise<Readonly<Record<string, unknown>>> {
   try {
-    ({ createStateMachine: create } = await import(url));
+    if (isTypeScript(url)) await registerTsx();
+    return await import(url);
   } catch (cause) {
-    throw unusable(url, reasonOf(cause), cause);
+    const isAboutTypes = /^ERR_(UNKNOWN_FILE_EXTENSION|\w*TYPESCRIPT\w*|\w*TYPE_STRIPPING)$/.test(codeOf(cause));
+    const advice = isTypeScript(url) && (isAboutTypes || cause instanceof SyntaxError) ? `. ${TYPESCRIPT_ADVICE}` : "";
+    throw unusable(url, `${reasonOf(cause)}${advice}`, cause);
   }
-  if (typeof create !== "function") throw unusable(url, "it exports no function createStateMachine");
+}
+
+async function typedFactory(file: string, definition: MachineDefinition): Promise<LoadedMachine> {
+  const { TypedMachine } = await import("../machine/typed-machine.ts");
+  const create = (): StateMachine => {
+    try {
+      return new TypedMachine(definition);
+    } catch (cause) {
+      throw unusable(file, `initial failed: ${reasonOf(cause)}`, cause);
+    }
+  };
+  return Object.assign(create, { kind: "typed" } as const);
+}
+
+function bytesFactory(url: string, create: () => unknown): StateMachineFactory {
   return () => {
     let machine: unknown;
     try {
@@ -55,36 +91,46 @@ export async function loadMachine(url: string): Promise<StateMachineFactory> {
   };
 }
 
-/** Marker files that record which kind of state machine wrote a data folder. Folders of older versions have neither. */
-const OWN_MACHINE = "own-machine";
-const KEY_VALUE_STORE = "key-value-store";
+/** The built-in store alone, a state machine of bytes, or a typed one. */
+export type MachineKind = "store" | "bytes" | "typed";
 
 /**
- * Calls `open`, unless the folder was written with the other kind of state machine. The wrong state machine would
+ * Marker files that record which kind of state machine wrote a data folder. Folders of older versions have none. Version 0.1 knows
+ * no typed state machine, so such a folder has the marker of bytes too.
+ */
+const MARKERS = {
+  typed: ["typed-machine", "own-machine"],
+  bytes: ["own-machine"],
+  store: ["key-value-store"],
+} as const;
+
+/**
+ * Calls `open`, unless the folder was written with another kind of state machine. The wrong state machine would
  * misread the commands in the log, and would later replace the state with a snapshot of its own.
  * @throws GraftError INVALID_OPTION, before the folder is changed
  */
 export async function openWithMachineCheck<Node>(
   folder: string,
-  isOwn: boolean,
+  kind: MachineKind,
   open: () => Promise<Node>,
 ): Promise<Node> {
-  const [mark, other] = isOwn ? [OWN_MACHINE, KEY_VALUE_STORE] : [KEY_VALUE_STORE, OWN_MACHINE];
-  if (existsSync(join(folder, other))) throw isOwn ? machineOfAnother(folder) : machineMissing(folder);
+  const found = (["typed", "bytes", "store"] as const).find((each) => existsSync(join(folder, MARKERS[each][0])));
+  if (found !== undefined && found !== kind) throw wrongKind(folder, kind, found);
   const node = await open();
   try {
-    if (!existsSync(join(folder, mark))) writeFileSync(join(folder, mark), "");
+    for (const marker of MARKERS[kind]) if (!existsSync(join(folder, marker))) writeFileSync(join(folder, marker), "");
   } catch {
     // The node works without the marker, and the next start tries again.
   }
   return node;
 }
 
-const machineMissing = (folder: string): GraftError =>
-  invalidOption("stateMachine", "none", `the module with which ${folder} was written`);
-
-const machineOfAnother = (folder: string): GraftError =>
-  invalidOption("stateMachine", "given", `none: ${folder} was written by the key-value store`);
+function wrongKind(folder: string, given: MachineKind, found: MachineKind): GraftError {
+  if (found === "store")
+    return invalidOption("stateMachine", "given", `none: ${folder} was written by the key-value store`);
+  const names = { store: "none", bytes: "a state machine of bytes", typed: "a typed state machine" };
+  return invalidOption("stateMachine", names[given], `the module with which ${folder} was written`);
+}
 
 /**
  * Copies each command and query. Entries that were read from disk are Buffers and others are plain arrays, so

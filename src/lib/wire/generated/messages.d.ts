@@ -965,6 +965,9 @@ export namespace graft {
                 /** HeartbeatAck replaying. */
                 replaying: boolean;
 
+                /** HeartbeatAck commands. */
+                commands: string;
+
                 /**
                  * Creates a new HeartbeatAck instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1020,6 +1023,9 @@ export namespace graft {
 
                     /** HeartbeatAck replaying */
                     replaying?: (boolean|null);
+
+                    /** HeartbeatAck commands */
+                    commands?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -3420,6 +3426,9 @@ export namespace graft {
                 /** Failure nodes. */
                 nodes: string;
 
+                /** Failure command. */
+                command: string;
+
                 /**
                  * Creates a new Failure instance using the specified properties.
                  * @param [properties] Properties to set
@@ -3466,6 +3475,9 @@ export namespace graft {
 
                     /** Failure nodes */
                     nodes?: (string|null);
+
+                    /** Failure command */
+                    command?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
