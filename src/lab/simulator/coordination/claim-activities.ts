@@ -30,12 +30,15 @@ async function work(deps: ActivityDeps, claim: string, grant: Grant): Promise<vo
   record({ type: "granted", atMs: nowMs(), claim, token: grant.fencingToken });
   grant.lost.addEventListener("abort", ended);
   const heedsSignal = rng.chance(0.7);
-  for (let steps = calm.aborted ? 0 : rng.below(4); steps > 0 && !calm.aborted; steps--) {
+  process.working += 1;
+  const isBusy = (): boolean => nowMs() < process.busyUntilMs && !grant.signal.aborted;
+  for (let steps = rng.below(4); (steps > 0 || isBusy()) && !calm.aborted; steps--) {
     const written = fencedPut(deps, claim, grant);
     if (rng.chance(0.7)) await written;
-    const ttls = rng.chance(0.1) ? rng.between(0.5, 2) : rng.scaled(0.002, 0.2);
+    const ttls = steps <= 0 || rng.chance(0.1) ? rng.between(0.2, 1.5) : rng.scaled(0.002, 0.2);
     await process.sleep(ttlMs * ttls, heedsSignal ? grant.signal : calm);
   }
+  process.working -= 1;
   // This write may still be in transit when the claim is released.
   if (rng.chance(0.3)) void fencedPut(deps, claim, grant);
   grant.lost.removeEventListener("abort", ended);

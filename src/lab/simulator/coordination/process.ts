@@ -35,6 +35,10 @@ export class ClientProcess {
   #stops = 0;
   /** True once the process has begun to close its client. */
   isClosing = false;
+  /** The number of work functions that are running. */
+  working = 0;
+  /** Work does not return by itself before this true time, so that a fault meets a holder for as long as it lasts. */
+  busyUntilMs = 0;
 
   constructor(hostName: string, number: number, rng: Rng, deps: ProcessDeps) {
     const { loop, broker, clusterName: cluster, ttlMs, callTimeoutMs } = deps;

@@ -236,3 +236,24 @@ describe("call order", () => {
     expect(broken([written(put("a", 1), { ...put("a", 1), revision: 2 })])).toEqual(["call order"]);
   });
 });
+
+describe("a rollback from 10 to 20 ms", () => {
+  const rollback: CoordinationEvent = { type: "rolled-back", fromMs: 10, atMs: 20 };
+
+  it("voids the claims that overlap it, and no others", () => {
+    const [before, after] = [hold("a", 5, 1, 2), hold("c", 7, 22, 25, { atMs: 21 })];
+    const lost = hold("b", 9, 12, 30, { atMs: 11 });
+    expect(broken([before, lost, after, rollback])).toEqual([]);
+    expect(broken([before, lost, after])).toEqual(["one holder", "tokens grow"]);
+    expect(broken([before, hold("c", 4, 22, 25, { atMs: 21 }), rollback])).toEqual(["tokens grow"]);
+  });
+
+  it("allows a watcher lost changes only if a reset follows", () => {
+    const at = (atMs: number, event: CoordinationEvent): CoordinationEvent => ({ ...event, atMs });
+    const [kept, lost] = [put("a", 3), put("ab", 2)];
+    const start = [written(kept), rollback, reset(0), at(21, batch(lost))];
+    const options = { areAllWritesReported: true };
+    expect(broken([start, at(22, reset(3, kept))], options)).toEqual([]);
+    expect(broken([start, at(22, batch(kept))], options)).toEqual(["watch"]);
+  });
+});

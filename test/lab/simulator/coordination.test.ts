@@ -1,0 +1,32 @@
+/** The coordination workload really does what the checkers judge, and is as repeatable as the rest of a run. */
+import { expect, test } from "vitest";
+import { simulate } from "../../../src/lab/simulator/run.ts";
+
+test("a run with the coordination workload has the same trace each time", async () => {
+  const options = { seed: 4, nodes: 3, profile: "coordination", faultMs: 2_000 };
+  const lines: string[] = [];
+  const first = await simulate({ ...options, onLine: (line) => lines.push(line) });
+  expect(first.violations).toEqual([]);
+  expect(lines).toContainEqual(expect.stringMatching(/ p1#\d+ starts/));
+  expect(await simulate(options)).toEqual(first);
+});
+
+test("twenty seeds use every feature and strike the clients in every way", {
+  tags: ["long"],
+  timeout: 240_000,
+}, async () => {
+  const lines: string[] = [];
+  for (let seed = 1; seed <= 20; seed++) {
+    const onLine = (line: string) => void (line.includes(" > ") || lines.push(line));
+    expect((await simulate({ seed, nodes: 3, profile: "coordination", onLine })).violations).toEqual([]);
+  }
+  const trace = lines.join("\n");
+  const expected = [
+    ...["lock", "semaphore", "election", "once0"].map((name) => `"written","changes":[{"key":"fenced/${name}"`),
+    ...["bank/", "burst/", "member/", "ttl/"].map((prefix) => `"changes":[{"key":"${prefix}`),
+    ...['"isExpired":true', '"ran":true', '"ran":false', '"type":"reset"', '"type":"changes"', '"rolled-back"'],
+    ...["kill", "close", "pause", "cut", "delay", "disconnect", "clog"].map((fault) => `fault ${fault}Client`),
+    "with releaseOnDisconnect",
+  ];
+  expect(expected.filter((text) => !trace.includes(text))).toEqual([]);
+});
