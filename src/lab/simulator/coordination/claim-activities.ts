@@ -23,7 +23,8 @@ function requested({ process, nowMs, record }: ActivityDeps, lock: string, limit
   return claim;
 }
 
-async function work(deps: ActivityDeps, claim: string, grant: Grant): Promise<void> {
+/** `longChance` is the probability that a step of the work lasts for a good part of a TTL. */
+async function work(deps: ActivityDeps, claim: string, grant: Grant, longChance = 0.1): Promise<void> {
   const { process, ttlMs, calm, nowMs, record } = deps;
   const { rng } = process;
   const ended = (): void => record({ type: "ended", atMs: nowMs(), claim });
@@ -35,7 +36,7 @@ async function work(deps: ActivityDeps, claim: string, grant: Grant): Promise<vo
   for (let steps = rng.below(4); (steps > 0 || isBusy()) && !calm.aborted; steps--) {
     const written = fencedPut(deps, claim, grant);
     if (rng.chance(0.7)) await written;
-    const ttls = steps <= 0 || rng.chance(0.1) ? rng.between(0.2, 1.5) : rng.scaled(0.002, 0.2);
+    const ttls = steps <= 0 || rng.chance(longChance) ? rng.between(0.2, 1.5) : rng.scaled(0.002, 0.2);
     await process.sleep(ttlMs * ttls, heedsSignal ? grant.signal : calm);
   }
   process.working -= 1;
@@ -71,7 +72,8 @@ const locking =
       const claim = requested(deps, name, limit);
       const options = { limit, signal: patience(deps, 0.3), ifAvailable: !deps.calm.aborted && rng.chance(0.15) };
       return graft.locks.request(name, options, async (grant) => {
-        if (grant !== null) await work(deps, claim, grant);
+        // A semaphore would seldom be full with short work.
+        if (grant !== null) await work(deps, claim, grant, limit > 1 ? 0.7 : 0.1);
         return grant !== null;
       });
     },

@@ -22,17 +22,11 @@ export interface WorkloadDeps extends Pick<ProcessDeps, "loop" | "broker" | "clu
   readonly checkers: Checkers;
 }
 
-/** A run has one or two groups of activities, so that the clients meet often in each. */
-const GROUPS: readonly (readonly CreateActivity[])[] = [
-  [lock],
-  [lock, member, watcher],
-  [semaphore],
-  [election, observer],
-  [once],
-  [expiring, member, watcher],
-  [burst, watcher],
-  [transfer, watcher],
-];
+type Group = readonly CreateActivity[];
+
+/** A run has one group of each list, so that the clients meet often in each activity. */
+const CLAIM_GROUPS: readonly Group[] = [[lock], [semaphore], [election, observer], [once]];
+const KEY_GROUPS: readonly Group[] = [[member], [expiring, member, watcher], [burst, watcher], [transfer, watcher]];
 
 const TEND_MS = 100;
 /** A shorter lease would often run out on a healthy cluster with slow disks. */
@@ -63,9 +57,8 @@ export class CoordinationWorkload {
     const { rng, timing, loop, trace, checkers } = deps;
     this.#deps = deps;
     this.evidence = new Evidence(loop, trace, checkers);
-    this.ttlMs = Math.ceil(Math.max(TTL_MS_MIN, timing.electionTimeoutMaxMs * rng.scaled(0.7, 3)));
-    const groups = rng.shuffled(GROUPS).slice(0, 1 + rng.below(2));
-    this.#activities = [...new Set(groups.flat())];
+    this.ttlMs = Math.ceil(Math.max(TTL_MS_MIN, timing.electionTimeoutMaxMs * rng.scaled(0.5, 2)));
+    this.#activities = [...rng.pick(CLAIM_GROUPS), ...rng.pick(KEY_GROUPS)];
     this.#hostNames = Array.from({ length: 3 + rng.below(2) }, (_, at) => `p${at + 1}`);
   }
 

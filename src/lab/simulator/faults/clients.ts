@@ -12,8 +12,8 @@ export function clientFaults(tools: FaultTools, workload: CoordinationWorkload):
     const { processes, ttlMs } = workload;
     if (processes.length === 0) return null;
     const holders = processes.filter(({ working }) => working > 0);
-    const victim = rng.pick(holders.length > 0 && rng.chance(0.6) ? holders : processes);
-    const forMs = ttlMs * rng.between(0.3, 3);
+    const victim = rng.pick(holders.length > 0 && rng.chance(0.7) ? holders : processes);
+    const forMs = ttlMs * rng.between(0.5, 3);
     victim.busyUntilMs = loop.nowMs + forMs;
     return strike(victim, forMs) === false ? null : `${victim.name} for ${Math.round(forMs)} ms`;
   };

@@ -92,7 +92,7 @@ export function drawWeights(
     const isMain = main.includes(kind);
     const isFrequent = frequent.includes(kind);
     if (rng.chance(isMain || isFrequent ? 0.8 : main.length > 0 ? mood / 2 : mood))
-      weights.set(kind, rng.scaled(0.3, 3) * (isMain ? 4 : isFrequent ? 2 : 1));
+      weights.set(kind, rng.scaled(0.3, 3) * (isMain ? 4 : isFrequent ? 3 : 1));
   }
   return weights.size > 0 ? weights : new Map(kinds.map((kind) => [kind, 1]));
 }
