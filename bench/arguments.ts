@@ -83,8 +83,8 @@ type FlagName = keyof typeof FLAGS;
 
 /** The benchmarks that accept each option. An option that is not listed applies to all. */
 export const OWNERS: Readonly<Partial<Record<FlagName, readonly string[]>>> = {
-  trials: ["election", "failover", "transfer", "heartbeat", "commit", "figure16", "scale"],
-  broker: ["election", "failover", "transfer", "heartbeat", "commit"],
+  trials: ["election", "failover", "transfer", "heartbeat", "commit", "coordination", "figure16", "scale"],
+  broker: ["election", "failover", "transfer", "heartbeat", "commit", "coordination"],
   outstanding: ["commit"],
   connections: ["commit"],
   "value-bytes": ["commit"],

@@ -27,6 +27,7 @@ export const RUNS = {
   commit: "commit --case put,linearizable,stale --outstanding 1,16,128,1024 --connections 1 --trials 1000",
   values: "commit --value-bytes 16,4096,65536 --case put --outstanding 1,128 --connections 1 --trials 1000",
   sizes: "commit --nodes 1,3,5,7,9 --case put --outstanding 1,1024 --connections 1 --trials 1000",
+  coordination: "coordination --trials 10 --broker nats-server",
   scale: "scale --nodes 3,9,25,51 --trials 3",
 };
 
@@ -139,6 +140,31 @@ export const TABLES = {
       spread(["heartbeat gap, all cores busy, ms", "心跳间隔，核心全忙（毫秒）"], "heartbeat", "cores busy"),
       spread(["idle CPU after a minute, % of a core", "一分钟后的空闲 CPU（单核 %）"], "heartbeat", "a minute later"),
     ],
+  },
+  succession: {
+    head: ["until the successor starts, ms | n | p50 | p99", "到继任者开始工作的时间（毫秒） | n | p50 | p99"],
+    rows: [
+      spread(["from `kill -9`, TTL 5000", "从 `kill -9` 算起，TTL 为 5000"], "coordination", "start, TTL"),
+      spread(
+        ["from `kill -9`, `releaseOnDisconnect`", "从 `kill -9` 算起，`releaseOnDisconnect`"],
+        "coordination",
+        "releaseOnDisconnect",
+      ),
+      spread(["from the end of the drained work, SIGTERM", "从工作收尾完毕算起，SIGTERM"], "coordination", "SIGTERM"),
+    ],
+  },
+  calls: {
+    head: [
+      "call | n | one at a time, per second | 256 at once, per second | speed-up",
+      "调用 | n | 逐个调用，每秒 | 256 个并发，每秒 | 加速倍数",
+    ],
+    rows: ["kv.put", "node.propose"].map((call) =>
+      row(`\`${call}\``, "coordination", [
+        ...fields(`${call}, one at a time`, "n", "p50"),
+        [`${call}, 256 at once`, "p50"],
+        [`${call}, speed-up`, "p50"],
+      ]),
+    ),
   },
   figure16: {
     head: [

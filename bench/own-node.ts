@@ -1,8 +1,10 @@
 /**
- * Runs one node in its own process, for the benchmark that kills it. The node reports when it leads and when it holds
- * its lease, with times from a clock that all processes share. It exits when its parent disconnects.
+ * Runs one node in its own process, for the benchmarks that need real processes. The node reports when it leads and when it
+ * holds its lease, with times from a clock that all processes share. It exits when its parent disconnects.
  */
+import { encodeCommand } from "../src/lib/kv/format.ts";
 import { startNode } from "../src/lib/node/start-node.ts";
+import { type CallRates, measureCalls, VALUE } from "./coordination-calls.ts";
 import { CLUSTER } from "./harness.ts";
 
 export interface OwnNodeOptions {
@@ -25,6 +27,7 @@ export interface OwnNodeReport {
 export type OwnNodeMessage =
   | { readonly type: "started" }
   | { readonly type: "leads" | "leased"; readonly term: number; readonly sharedMs: number }
+  | { readonly type: "rates"; readonly rates: CallRates }
   | { readonly type: "report"; readonly report: OwnNodeReport };
 
 /** Reads the host's monotonic clock. */
@@ -41,7 +44,9 @@ export async function runOwnNode({ id, dataDir, servers, nodes }: OwnNodeOptions
     if (to === "leader") leads(term);
   });
   node.on("error", () => process.exit(1));
-  process.on("message", async () => {
+  const propose = (key: string) => node.propose(encodeCommand({ type: "put", key, value: VALUE }));
+  process.on("message", async (request: "report" | "measure") => {
+    if (request === "measure") return send({ type: "rates", rates: await measureCalls(propose) });
     const { role, term, leader, connected, lastIndex, appliedIndex } = await node.report();
     const holdsLease = node.isLeader();
     send({ type: "report", report: { role, term, leader, connected, lastIndex, appliedIndex, holdsLease } });

@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type BrokerHandle, openBroker } from "../src/lab/cluster/broker-handle.ts";
 import { DEFAULT_TIMING } from "../src/lib/core/types.ts";
+import type { CallRates } from "./coordination-calls.ts";
 import { type KnownLeader, type Moment, type NextLeader, pause, type TrialCluster } from "./harness.ts";
 import { type OwnNodeMessage, type OwnNodeOptions, type OwnNodeReport, sharedMs } from "./own-node.ts";
 import { BENCH_PROGRAM } from "./program.ts";
@@ -94,6 +95,19 @@ export class ProcessCluster implements TrialCluster {
         leased.close();
       },
     };
+  }
+
+  /** Lets a node measure its own `propose`. */
+  measureProposals(id: string): Promise<CallRates> {
+    return new Promise((resolve, reject) => {
+      const listener = ({ message }: NodeMessage): void => {
+        if (message.type !== "rates") return;
+        this.#listeners.delete(listener);
+        resolve(message.rates);
+      };
+      this.#listeners.add(listener);
+      this.#children.get(id)?.send("measure", (error) => error !== null && reject(error));
+    });
   }
 
   async close(): Promise<void> {

@@ -1,6 +1,8 @@
 /** Lists the benchmarks by name. Add a new benchmark here and to the help text in `src/i18n`. */
 import type { Bench } from "./bench.ts";
 import { commit } from "./commit.ts";
+import { coordination } from "./coordination.ts";
+import { REPLICA, runReplica } from "./coordination-replica.ts";
 import { election } from "./election.ts";
 import { endurance } from "./endurance.ts";
 import { serve } from "./endurance-cluster.ts";
@@ -19,6 +21,7 @@ export const BENCHES: Readonly<Record<string, Bench>> = {
   transfer,
   heartbeat,
   commit,
+  coordination,
   figure16,
   scale,
   endurance,
@@ -29,5 +32,6 @@ export const BENCH_PROCESSES: Readonly<Record<string, (args: readonly string[]) 
   "own-node": ([json = "{}"]) => runOwnNode(JSON.parse(json)),
   "endurance-cluster": ([json = "{}"]) => serve(JSON.parse(json)),
   [SCALE_CLUSTER]: ([json = "{}"]) => serveScale(JSON.parse(json)),
+  [REPLICA]: ([json = "{}"]) => runReplica(JSON.parse(json)),
   [MODEL_NODE]: runModelNode,
 };

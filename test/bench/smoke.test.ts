@@ -54,6 +54,12 @@ describe("npm run bench", () => {
     expect(cases.map(({ n }) => n)).toEqual([1, 1, 1, 1]);
   });
 
+  test("-- coordination: the start of a successor, and concurrent calls", { timeout: 100_000 }, async () => {
+    const { cases } = await bench("coordination", "--nodes", "1", "--case", "drain,propose", "--trials", "1");
+    expect(cases.map(({ n }) => n)).toEqual([1, 1, 1, 1]);
+    for (const { p50 } of cases) expect(p50).toBeGreaterThan(0);
+  });
+
   test("-- heartbeat: gaps at the followers, and CPU", { timeout: 100_000 }, async () => {
     const { cases } = await bench("heartbeat", "--trials", "1", "--case", "idle,cpu");
     expect(cases[0]?.n).toBeGreaterThan(5);

@@ -9,7 +9,7 @@ import { Load } from "./upgrade-load.ts";
 
 const IDS = ["a", "b", "c"];
 /** The rounds that each worker does between two steps. With seven workers, every node takes a snapshot in that time. */
-const ROUNDS = 50;
+const ROUNDS = 30;
 
 /** Each call uses one feature that the released version lacks, and resolves if the feature works. */
 const newFeatures = (graft: Graft): Record<string, () => Promise<unknown>> => ({

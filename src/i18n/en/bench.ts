@@ -2,14 +2,15 @@
 export const BENCH_EN = {
   help: `npm run bench -- NAME [options]
 
-  election    time from the start of the process to the first leader
-  failover    time from a fault to the next leader, its lease, and the first acknowledged write
-  transfer    duration of a leadership transfer, and the gap in a client's writes
-  heartbeat   heartbeat jitter, and CPU use of an idle cluster
-  commit      latency and throughput of commits and reads
-  scale       cost of many nodes and of long logs
-  figure16    the ten curves of the Raft paper's Figure 16
-  endurance   memory and disk use over millions of commits
+  election      time from the start of the process to the first leader
+  failover      time from a fault to the next leader, its lease, and the first acknowledged write
+  transfer      duration of a leadership transfer, and the gap in a client's writes
+  heartbeat     heartbeat jitter, and CPU use of an idle cluster
+  commit        latency and throughput of commits and reads
+  coordination  hand-over of a job between replicas, and concurrent calls of one client
+  scale         cost of many nodes and of long logs
+  figure16      the ten curves of the Raft paper's Figure 16
+  endurance     memory and disk use over millions of commits
 
 Common options:
   --trials N          trials per case (the defaults take one to six minutes; endurance uses --commits)
@@ -23,7 +24,7 @@ Common options:
   --help
 
 Options of some benchmarks:
-  --broker embedded|nats-server      election, failover, transfer, heartbeat, commit (embedded)
+  --broker embedded|nats-server      election, failover, transfer, heartbeat, commit, coordination (embedded)
   --peers graft,etcd,jetstream       failover (graft), commit: measure these systems too, in turns
   --outstanding N,N                  commit: concurrent requests (1,16,128,256,1024)
   --connections N,N                  commit: client connections (1,8)
