@@ -59,6 +59,9 @@ export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./li
 export { type CasOutcome, KvClient, type KvKey, type ListOptions, type Page } from "./lib/kv/client.ts";
 export type { KvEntry } from "./lib/kv/entry.ts";
 export type { Expectation } from "./lib/kv/format.ts";
+export { checkDeterminism, type DeterminismReport, type LoggedCommand } from "./lib/machine/check-determinism.ts";
+export type { MachineClient, QueryOptions } from "./lib/machine/client.ts";
+export { defineMachine, type InputSchema, type MachineDefinition } from "./lib/machine/definition.ts";
 export type { Nats2Connection as NatsConnection } from "./lib/node/environment.ts";
 export type { Lead, LeadOptions, RunOptions } from "./lib/node/lease-guard.ts";
 export type { RaftNodeOptions, RecordOptions } from "./lib/node/options.ts";

@@ -51,7 +51,10 @@ export type NodeInvocation = Invocation<NodeSettings>;
 
 const JOIN: Flag = { name: "join", value: null, default: null };
 
-const RAFT_FLAGS = [JOIN, ...sharedFlags("cluster-key-file", "snapshot-every", "feature-level", "record", "log-level")];
+const RAFT_FLAGS = [
+  JOIN,
+  ...sharedFlags("cluster-key-file", "state-machine", "snapshot-every", "feature-level", "record", "log-level"),
+];
 
 export const NODE_FLAGS: readonly Flag[] = [
   valueFlag("protocol", "raft|graft", "raft"),

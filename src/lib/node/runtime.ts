@@ -12,6 +12,7 @@ import type { StateHash } from "../driver/apply/state-hash.ts";
 import type { Driver } from "../driver/driver.ts";
 import type { NodeReport } from "../driver/report.ts";
 import { GraftError } from "../errors.ts";
+import type { MachineDefinition } from "../machine/definition.ts";
 import type { ClientRequest, ClientResponse } from "../ports/client-listener.ts";
 import type { FormationRequest, FormationWait } from "../ports/formation.ts";
 import type { Logger } from "../ports/log.ts";
@@ -19,8 +20,13 @@ import type { Formation } from "../ports/storage.ts";
 import type { NodeEnvironment, NodeObserver, NodeOptions } from "./environment.ts";
 import type { LeaseCell } from "./lease-cell.ts";
 import { type OpenNode, openNode } from "./open-node.ts";
-import { loadMachine, openWithMachineCheck } from "./state-machine-module.ts";
+import { type LoadedMachine, loadMachine, openWithMachineCheck } from "./state-machine-module.ts";
 import type { NodeApi, NodeSettings, OpenedNode } from "./worker/protocol.ts";
+
+export interface RuntimeSettings extends Omit<NodeSettings, "stateMachine"> {
+  /** A node in the caller's thread may have a definition in place of a module. */
+  readonly stateMachine: NodeSettings["stateMachine"] | MachineDefinition;
+}
 
 export interface RuntimeObserver extends Pick<NodeObserver, "onAnnounce" | "onObservation" | "onWhy"> {
   onStarted?(): void;
@@ -44,7 +50,7 @@ export interface RuntimeDeps {
 const ANSWER_AFTER_MS = 100;
 
 export class NodeRuntime implements NodeApi {
-  readonly #settings: NodeSettings;
+  readonly #settings: RuntimeSettings;
   readonly #deps: RuntimeDeps;
   #node: OpenNode | null = null;
   #forming: FormationDriver | null = null;
@@ -53,17 +59,18 @@ export class NodeRuntime implements NodeApi {
   #isClosing = false;
   #hasStopped = false;
 
-  constructor(settings: NodeSettings, deps: RuntimeDeps) {
+  constructor(settings: RuntimeSettings, deps: RuntimeDeps) {
     this.#settings = settings;
     this.#deps = deps;
   }
 
   async open(natsServers: readonly string[]): Promise<OpenedNode> {
     const { folder, stateMachine } = this.#settings;
-    const options = await this.#nodeOptions(natsServers);
+    const machine = stateMachine === null ? null : await loadMachine(stateMachine);
+    const options = this.#nodeOptions(natsServers, machine);
     if (this.#isClosing) throw this.#notRunning();
     const open = (): Promise<OpenNode> => openNode(options, this.#deps.environment);
-    this.#node = await openWithMachineCheck(folder, stateMachine !== null, open);
+    this.#node = await openWithMachineCheck(folder, machine?.kind ?? "store", open);
     if (this.#isClosing) await this.#node.close();
     const { identity, formation, latest } = this.#opened();
     return { incarnation: identity.incarnation, formation, latest };
@@ -132,12 +139,12 @@ export class NodeRuntime implements NodeApi {
     this.#stopped(null);
   }
 
-  async #nodeOptions(natsServers: readonly string[]): Promise<NodeOptions> {
-    const { stateMachine, clusterKeyFile, drainMs, ...settings } = this.#settings;
+  #nodeOptions(natsServers: readonly string[], machine: LoadedMachine | null): NodeOptions {
+    const { stateMachine: _source, clusterKeyFile, drainMs, ...settings } = this.#settings;
     const { environment, lease: cell, log, observer } = this.#deps;
     return {
       ...settings,
-      ...(stateMachine === null ? {} : { createStateMachine: await loadMachine(stateMachine) }),
+      ...(machine === null ? {} : { createStateMachine: machine }),
       ...(clusterKeyFile === null ? {} : { clusterKeyFile }),
       natsServers,
       log,
