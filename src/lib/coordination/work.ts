@@ -88,11 +88,12 @@ export class WorkRunner {
     const outer = (callers.getStore() ?? []).filter((each) => this.#running.has(each));
     const result = callers.run([...outer, grant], async () => work(grant));
     result.then(giveUp, giveUp);
+    // Work that outlasts its drain must still learn that it loses its claim.
+    result.then(unlink, unlink);
     void drained.then(() => {
       this.#running.delete(grant);
       timer?.cancel();
       cancel();
-      unlink();
     });
     return { signal, result, drained };
   }

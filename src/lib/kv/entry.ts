@@ -25,6 +25,8 @@ export interface KvEntry extends ValueText {
 export function withValueText<Data extends { readonly value: Uint8Array }>(data: Data): Data & ValueText {
   const { buffer, byteOffset, length } = data.value;
   const string = (): string => Buffer.from(buffer, byteOffset, length).toString();
+  // A Uint8Array would otherwise appear in a template string as "104,105".
+  Object.defineProperty(data.value, "toString", { value: string });
   const methods = { string: { value: string }, json: { value: () => JSON.parse(string()) } };
   return Object.defineProperties(data, methods) as Data & ValueText;
 }

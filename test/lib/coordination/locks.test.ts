@@ -414,3 +414,20 @@ test(
     expect(sim.committed - before).toBeLessThan(5);
   }),
 );
+
+test(
+  "once: work that outlasts the drain is aborted before the next caller runs it",
+  simulated(async (sim) => {
+    const client = sim.client();
+    let first: AbortSignal | undefined;
+    const outcome = client.once("report", ({ signal }) => {
+      first = signal;
+      return aborted(signal);
+    });
+    const code = outcome.catch((error) => error.code);
+    await sim.until(() => first);
+    void client.close();
+    expect(await sim.client().once("report", () => expect(first?.aborted).toBe(true))).toEqual({ ran: true });
+    expect(await code).toBe("LOCK_LOST");
+  }, "cluster of 1"),
+);

@@ -216,6 +216,7 @@ test(
         await kv.put(name, name, { ephemeral: true });
         expect((await client.locks.query({ prefix: name })).map((lock) => lock.name)).toEqual([name]);
       });
+      expect(`${(await client.kv.get(name))?.value}`).toBe(name);
       const { value: batch } = await client.kv.watch({ prefix: name }).next();
       expect(batch?.type === "reset" && batch.entries.map((entry) => [entry.key, entry.string()])).toEqual([
         [name, name],
