@@ -9,10 +9,8 @@ import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import { connect } from "../../src/lib/coordination/connect.ts";
 import type { Graft } from "../../src/lib/coordination/graft.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
-import { nobodysAddress, QUICK, STEADY, testFolder } from "../support/live-cluster.ts";
+import { nobodysAddress, STEADY, testFolder } from "../support/live-cluster.ts";
 import { Program } from "../support/program.ts";
-
-const PATIENTLY = { timeout: 30_000 };
 
 /** Returns the source files that were bundled into the given scripts of dist/. */
 const sourcesOf = (scripts: readonly string[]): string[] =>
@@ -23,7 +21,7 @@ const sourcesOf = (scripts: readonly string[]): string[] =>
 /** Starts a cluster of one node, named "graft". */
 async function soleNode(servers: string, thread: "same" | "worker" = "same") {
   const options = { cluster: { name: "graft", size: 1 }, nats: { servers }, dataDir: await testFolder(), id: "n1" };
-  const node = await startNode({ ...options, thread, timing: QUICK, logLevel: "silent" });
+  const node = await startNode({ ...options, thread, timing: STEADY, logLevel: "silent" });
   onTestFinished(() => node.close());
   return node;
 }
@@ -136,13 +134,16 @@ describe.each(["same", "worker"] as const)("node.client, thread: %s", (thread) =
     const broker = await startBroker();
     onTestFinished(() => broker.close());
     const node = await soleNode(broker.url, thread);
-    const leading = node.lead(async ({ signal }) => {
-      await node.client.kv.put("state", "working");
-      await once(signal, "abort");
-      await node.client.kv.put("state", "saved");
-      return (await node.client.kv.get("state"))?.string();
+    await node.client.kv.put("state", "working");
+    let leading: Promise<unknown> = Promise.resolve();
+    await new Promise<void>((leads) => {
+      leading = node.lead(async ({ signal }) => {
+        leads();
+        await once(signal, "abort");
+        await node.client.kv.put("state", "saved");
+        return (await node.client.kv.get("state"))?.string();
+      });
     });
-    await expect.poll(async () => (await node.client.kv.get("state"))?.string(), PATIENTLY).toBe("working");
     await node.close();
     expect(await leading).toBe("saved");
     await expect(node.client.kv.get("state")).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
