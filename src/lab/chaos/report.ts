@@ -9,8 +9,8 @@ import type { ChaosLevel } from "./plan.ts";
 export interface ChaosViolation {
   /**
    * The checker's name: a sentinel invariant, "linearizability", "acknowledged", "lease", "recovery", "machines",
-   * "node" or "client"; or a checker of coordination: "one holder", "grant order", "tokens grow", "fencing", "watch" or
-   * "early expiry".
+   * "node" or "client"; or a checker of coordination: "one holder", "grant order", "tokens grow", "fencing", "watch",
+   * "call order" or "early expiry".
    */
   readonly checker: string;
   readonly what: string;

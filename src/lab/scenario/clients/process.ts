@@ -12,7 +12,7 @@ export interface ClientProcess {
   input(callback: () => void): void;
   /** Stops all callbacks until `resume`. The clock goes on, and the connection stays open. */
   pause(): void;
-  /** Like `pause`, but the clock stops too. Only a simulated process has this. */
+  /** Like `pause`, but the monotonic clock stops too. Only a simulated process has this. */
   suspend?(): void;
   resume(): void;
   /** Ends the process at once, without any clean-up. Resolves when nothing is left of it. */

@@ -148,7 +148,7 @@ export class RecordedClient {
     this.#resumeTimer = forMs === null ? null : clock.at(clock.nowMs() + forMs, () => this.resume());
   }
 
-  /** A client whose clock has stood still cannot know when its lease ends. From now on, only fencing is expected of it. */
+  /** After a sleep, a client notices only at its next renewal that its lease is over. From now on, only fencing is expected of it. */
   suspend(forMs: number | null): void {
     this.pause(forMs);
     this.#wasSuspended = true;

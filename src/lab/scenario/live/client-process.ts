@@ -5,7 +5,7 @@
  */
 import { connectNats, type NatsOptions } from "../../../lib/nats/connection.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
-import type { Clock, Timer } from "../../../lib/ports/clock.ts";
+import type { Clock, Timer, WallClock } from "../../../lib/ports/clock.ts";
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../../lib/ports/nats-link.ts";
 import { FaultyLink } from "../../faults/faulty-link.ts";
 import type { ClientProcess } from "../clients/process.ts";
@@ -45,8 +45,9 @@ export class LiveClientProcess implements ClientProcess {
     return new LiveClientProcess(options, new FaultyLink(deps, await connect()));
   }
 
-  readonly clock: Clock = {
+  readonly clock: Clock & WallClock = {
     nowMs: realClock.nowMs,
+    wallMs: realClock.wallMs,
     at: (atMs, callback) => this.#timer(atMs, callback),
     afterInput: (callback) => realClock.afterInput(() => this.input(callback)),
   };
