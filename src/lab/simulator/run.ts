@@ -6,14 +6,16 @@
  * The seed and the options determine everything, so two runs have the same trace on any host.
  */
 import { DEFAULT_TIMING, DRIFT_MAX, FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
+import type { StateHash } from "../../lib/driver/apply/state-hash.ts";
 import { History } from "../checkers/history.ts";
 import { Rng } from "../scenario/rng.ts";
 import { SimulatedBroker } from "./broker.ts";
 import { Checkers, type Violation } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
+import { CoordinationWorkload } from "./coordination/workload.ts";
 import { forbidNondeterminism } from "./determinism-guard.ts";
 import { EventLoop } from "./event-loop.ts";
-import { drawProfile, profileNamed } from "./faults/profiles.ts";
+import { drawProfile, drawsCoordination, profileNamed } from "./faults/profiles.ts";
 import { Faults, type RecordedFault } from "./faults.ts";
 import { LATENCIES, LinkConditions } from "./link-conditions.ts";
 import { LocalReader } from "./reader.ts";
@@ -129,6 +131,7 @@ class SeedRun {
   readonly #cluster: SimulatedCluster;
   readonly #faults: Faults;
   readonly #clients: readonly SimulatedClient[];
+  readonly #coordination: CoordinationWorkload | null;
   readonly #reader: LocalReader;
   readonly voters: number;
   readonly #leaseMs: number;
@@ -183,10 +186,18 @@ class SeedRun {
     );
     const keys = Array.from({ length: 1 + scale.below(4) }, (_, at) => `k${at}`);
     const thinkMs = timing.electionTimeoutMaxMs * scale.scaled(0.15, 3);
-    const callTimeoutMs = scale.pick([1_000, 3_000, 8_000]);
+    const hasCoordination = drawsCoordination(rng.fork("workload"), about);
+    // That workload keeps the disks busy, so a commit can take several syncs. A shorter call would never succeed.
+    const callTimeoutMinMs = hasCoordination ? Math.ceil(4 * (this.#cluster.nodes[0]?.disk.syncMs[1] ?? 0)) : 0;
+    const callTimeoutMs = Math.max(callTimeoutMinMs, scale.pick([1_000, 3_000, 8_000]));
     const shared = { loop, broker, trace, history: this.#history, clusterName, nodes: this.#cluster.nodes, keys };
     const onBug = (error: unknown): void => checkers.report("client", `a client threw ${String(error)}`);
-    this.#clients = Array.from({ length: 2 + scale.below(5) }, (_, at) => {
+    this.#coordination = hasCoordination
+      ? new CoordinationWorkload({ ...shared, rng: rng.fork("coordination"), timing, checkers, callTimeoutMs })
+      : null;
+    // The coordination workload replaces most of the plain clients, so that a run costs about the same with it.
+    const clients = 2 + scale.below(5);
+    this.#clients = Array.from({ length: hasCoordination ? 1 : clients }, (_, at) => {
       const name = `c${at + 1}`;
       return new SimulatedClient({ ...shared, name, rng: rng.fork(name), thinkMs, callTimeoutMs, onBug });
     });
@@ -196,6 +207,7 @@ class SeedRun {
       conditions,
       clients: this.#clients,
       history: this.#history,
+      coordination: this.#coordination,
     };
     this.#faults = new Faults({ rng: rng.fork("faults"), loop, timing, trace, ...targets }, about, plan);
     const pauseMs = timing.electionTimeoutMinMs * scale.scaled(0.1, 5);
@@ -217,12 +229,15 @@ class SeedRun {
     await this.#form();
     this.#tend(false);
     for (const client of this.#clients) client.start();
+    this.#coordination?.start();
     this.#reader.start();
     this.#faults.start();
     await this.#pass(this.#faultMs, () => false);
     await this.#recover();
+    await this.#compareStates();
     for (const node of this.#cluster.nodes) node.reportLease();
     this.checkers.finish(this.#history.operations());
+    this.#coordination?.evidence.finish();
   }
 
   async #form(): Promise<void> {
@@ -249,6 +264,7 @@ class SeedRun {
     this.#faults.calm();
     this.#reader.end();
     for (const client of this.#clients) client.end();
+    this.#coordination?.end();
     this.#tend(true);
     await this.#pass(CALM_MS_MAX, () => this.#clients.every(({ isDone }) => isDone) && this.#missing() === null);
     this.#recoveryMs = loop.nowMs - calmAtMs;
@@ -260,6 +276,20 @@ class SeedRun {
     if (missing !== null) this.checkers.report("liveness", `${missing} after ${CALM_MS_MAX} ms of calm`);
   }
 
+  /** Snapshots, restarts and replays must have given all voters the same sessions, keys, leases and queues. */
+  async #compareStates(): Promise<void> {
+    if (this.checkers.violations.length > 0) return;
+    const voters = this.#cluster.voters();
+    const states: (StateHash & { readonly id: string })[] = [];
+    for (const { id, driver } of voters) void driver?.stateHash().then((state) => states.push({ id, ...state }));
+    await this.#pass(1_000, () => states.length === voters.length);
+    for (const { id, appliedIndex, hash } of states) {
+      const other = states.find((one) => one.appliedIndex === appliedIndex && one.hash !== hash);
+      if (other !== undefined)
+        return this.checkers.report("same machines", `${id} and ${other.id} have different states at ${appliedIndex}`);
+    }
+  }
+
   /** Describes what has not recovered yet, or returns null. */
   #missing(): string | null {
     const { leader } = this.#cluster;
@@ -269,7 +299,7 @@ class SeedRun {
     const behind = this.#cluster.voters().find(({ state }) => state === null || state.appliedIndex < lastIndex);
     if (behind !== undefined) return `${behind.id} has not caught up`;
     if (this.#cluster.voters().length < voters.length) return "a voter has not been replaced";
-    return this.#history.underWay > 0 ? "a client waits" : null;
+    return this.#history.underWay > 0 ? "a client waits" : (this.#coordination?.missing ?? null);
   }
 
   /** A violation ends the run, because later ones could merely result from it. */

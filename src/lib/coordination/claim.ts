@@ -120,15 +120,11 @@ export class Claim {
    * lasts. The caller waits for the first try, unless the claim was lost, which may mean that the cluster cannot be reached.
    */
   async release(): Promise<void> {
-    const { store, closed } = this.#context;
     const wasLost = this.lost.aborted;
     this.lose();
-    const release = async (): Promise<void> => {
+    const firstTry = this.#context.releases.run(async () => {
       if ((await this.#mayExist) && !this.#lease.hasEnded)
         await this.#lease.execute((lease) => ({ release: { lease, claim: this.#id } }));
-    };
-    const firstTry = release().catch((error: unknown) => {
-      if (isTemporary(error)) store.persist(release, closed).catch(() => undefined);
     });
     if (!wasLost) await firstTry;
   }

@@ -22,12 +22,15 @@ interface Intent {
 
 const RESTORE_PAUSE_MS_MIN = 100;
 const RESTORE_PAUSE_MS_MAX = 5000;
+/** How many ended leases are remembered, in case a restore from a backup brings one of them back. */
+const ENDED_LEASES_MAX = 16;
 
 export class EphemeralKeys {
   readonly #context: ClientContext;
   readonly #intents = new Map<string, Intent>();
   /** The lease whose end is being watched. */
   #lease: Lease | null = null;
+  #endedLeaseIds: readonly string[] = [];
   #isRestoring = false;
 
   constructor(context: ClientContext) {
@@ -91,22 +94,24 @@ export class EphemeralKeys {
     if (lease === this.#lease) return lease;
     this.#lease = lease;
     lease.onChange(() => {
-      if (!lease.hasEnded || this.#isRestoring) return;
+      if (!lease.hasEnded) return;
+      this.#endedLeaseIds = [...this.#endedLeaseIds, lease.id].slice(-ENDED_LEASES_MAX);
+      if (this.#isRestoring) return;
       this.#isRestoring = true;
-      void this.#restore(lease.id);
+      void this.#restore();
     });
     return lease;
   }
 
   /** Tries, with growing pauses, until all keys are written under a lease that has not ended, or until the client closes. */
-  async #restore(endedLeaseId: string): Promise<void> {
+  async #restore(): Promise<void> {
     const { store, clock, closing } = this.#context;
     for (let pauseMs = RESTORE_PAUSE_MS_MIN; ; pauseMs = Math.min(2 * pauseMs, RESTORE_PAUSE_MS_MAX)) {
       await pause(clock, pauseMs, closing);
       if (closing.aborted || this.#intents.size === 0) break;
       try {
-        // After a rollback the cluster may still have the old lease, whose keys would fail the condition and then vanish.
-        await store.execute({ revokeLease: { id: endedLeaseId } });
+        // After a rollback the cluster may still have an old lease, whose keys would fail the condition and then vanish.
+        await Promise.all(this.#endedLeaseIds.map((id) => store.execute({ revokeLease: { id } })));
         await Promise.all([...this.#intents.keys()].map((key) => this.#writeIfAbsent(key)));
         if (this.#lease?.hasEnded === false) break;
       } catch {
