@@ -59,7 +59,9 @@ export class CoordinationWorkload {
     this.evidence = new Evidence(loop, trace, checkers);
     this.ttlMs = Math.ceil(Math.max(TTL_MS_MIN, timing.electionTimeoutMaxMs * rng.scaled(0.5, 2)));
     this.#activities = [...rng.pick(CLAIM_GROUPS), ...rng.pick(KEY_GROUPS)];
-    this.#hostNames = Array.from({ length: 3 + rng.below(2) }, (_, at) => `p${at + 1}`);
+    // A semaphore needs more clients than a lock before any of them has to wait.
+    const hosts = 3 + rng.below(2) + (this.#activities.includes(semaphore) ? 2 : 0);
+    this.#hostNames = Array.from({ length: hosts }, (_, at) => `p${at + 1}`);
   }
 
   /** The processes that a fault can strike. */
