@@ -56,8 +56,8 @@ export type { Why, WhyCause, WhyEvidence } from "./lib/diagnostics/leader-change
 export type { StateHash } from "./lib/driver/apply/state-hash.ts";
 export type { NodeReport } from "./lib/driver/report.ts";
 export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
-export { type CasOutcome, KvClient, type KvKey, type ListOptions, type Page } from "./lib/kv/client.ts";
-export type { KvEntry } from "./lib/kv/entry.ts";
+export { type CasOutcome, KvClient, type KvKey, type ListOptions, type ListPage, type Page } from "./lib/kv/client.ts";
+export type { KvEntry, StoredEntry } from "./lib/kv/entry.ts";
 export type { Expectation } from "./lib/kv/format.ts";
 export { checkDeterminism, type DeterminismReport, type LoggedCommand } from "./lib/machine/check-determinism.ts";
 export type { MachineClient, QueryOptions } from "./lib/machine/client.ts";

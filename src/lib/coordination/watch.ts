@@ -8,7 +8,7 @@ import { crc32 } from "node:zlib";
 import { invalidOption } from "../errors.ts";
 import { checkedText } from "../kv/arguments.ts";
 import { byteStringOf } from "../kv/bytes.ts";
-import { entryOf, type KvEntry, type ValueText, withValueText } from "../kv/entry.ts";
+import { entryOf, type StoredEntry, type ValueText, withValueText } from "../kv/entry.ts";
 import { ChangeKind, type Cursor, type Decoded, type Watch, type WatchResult } from "../wire/store-codec.ts";
 import { checkedOptions, checkedSignal } from "./arguments.ts";
 import type { ClientContext } from "./context.ts";
@@ -35,7 +35,7 @@ export type KvChange =
 
 export type WatchBatch =
   /** All entries of the prefix, ordered by key. They replace whatever the consumer knew. */
-  | { readonly type: "reset"; readonly entries: readonly KvEntry[]; readonly cursor: string }
+  | { readonly type: "reset"; readonly entries: readonly StoredEntry[]; readonly cursor: string }
   /** `changes` is empty if only other keys have changed. Such a batch keeps the cursor fresh. */
   | { readonly type: "changes"; readonly changes: readonly KvChange[]; readonly cursor: string };
 
@@ -79,7 +79,7 @@ export async function* watch(
 
 /** Collects the pages of a reset. Each page also brings the earlier ones up to date, so the result is the state at one moment. */
 async function readState(first: Page, ask: (query: Watch) => Promise<Page>) {
-  const state = new Map<string, KvEntry>();
+  const state = new Map<string, StoredEntry>();
   let listed = "";
   for (let page = first; ; page = await ask({ after: page.cursor, listing: true, listed })) {
     if (page.reset) {
@@ -97,7 +97,7 @@ async function readState(first: Page, ask: (query: Watch) => Promise<Page>) {
   }
 }
 
-const byKeyBytes = (entries: KvEntry[]): KvEntry[] =>
+const byKeyBytes = (entries: StoredEntry[]): StoredEntry[] =>
   entries
     .map((entry) => ({ entry, bytes: byteStringOf(entry.key) }))
     .sort((a, b) => (a.bytes < b.bytes ? -1 : 1))

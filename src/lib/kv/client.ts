@@ -6,7 +6,7 @@ import { GraftError, invalidOption, isRecord, limitExceeded } from "../errors.ts
 import type { Consistency } from "../ports/client-listener.ts";
 import { checkedExpectation, checkedKey, checkedText, checkedValue, type Value } from "./arguments.ts";
 import { textOf } from "./bytes.ts";
-import { entryOf, type KvEntry } from "./entry.ts";
+import { entryOf, type StoredEntry } from "./entry.ts";
 import {
   decodeResult,
   type Expectation,
@@ -41,6 +41,9 @@ export interface Page<Item> {
   readonly items: readonly Item[];
   /** The `after` option for the next page, or null if this is the last page. */
   readonly next: string | null;
+}
+
+export interface ListPage<Item> extends Page<Item> {
   /** The revision at which the page was read. It shows every change up to that revision, and no later one. */
   readonly revision: number;
 }
@@ -111,7 +114,7 @@ export class KvClient {
   }
 
   /** Returns the entry, or null if the key is absent. */
-  async get(key: string, consistency: Consistency = "linearizable"): Promise<KvEntry | null> {
+  async get(key: string, consistency: Consistency = "linearizable"): Promise<StoredEntry | null> {
     const { result } = await this.#query({ type: "get", key: checkedKey(key) }, consistency);
     if (result.type === "absent") return null;
     if (result.type !== "found") return unexpected(result, refused);
@@ -126,17 +129,23 @@ export class KvClient {
    * const { items, next } = await kv.list("config/", { limit: 100 });
    * if (next !== null) await kv.list({ prefix: "config/", limit: 100, after: next });
    */
-  async list(prefixOrOptions?: string | ListOptions, options?: Omit<ListOptions, "prefix">): Promise<Page<KvEntry>> {
+  async list(
+    prefixOrOptions?: string | ListOptions,
+    options?: Omit<ListOptions, "prefix">,
+  ): Promise<ListPage<StoredEntry>> {
     return this.#page(listOptions(prefixOrOptions, options), true);
   }
 
   /** Works like `list`, but leaves out the values. */
-  async listKeys(prefixOrOptions?: string | ListOptions, options?: Omit<ListOptions, "prefix">): Promise<Page<KvKey>> {
+  async listKeys(
+    prefixOrOptions?: string | ListOptions,
+    options?: Omit<ListOptions, "prefix">,
+  ): Promise<ListPage<KvKey>> {
     const page = await this.#page(listOptions(prefixOrOptions, options), false);
     return { ...page, items: page.items.map(({ key, revision }) => ({ key, revision })) };
   }
 
-  async #page(options: ListOptions, withValues: boolean): Promise<Page<KvEntry>> {
+  async #page(options: ListOptions, withValues: boolean): Promise<ListPage<StoredEntry>> {
     const { prefix = "", after = "", limit = PAGE_KEYS_MAX, consistency = "linearizable" } = options;
     if (!Number.isInteger(limit) || limit < 1 || limit > PAGE_KEYS_MAX)
       throw invalidOption("limit", limit, `1 to ${PAGE_KEYS_MAX}`);

@@ -11,16 +11,19 @@ export interface ValueText {
   json<Parsed = unknown>(): Parsed;
 }
 
-/**
- * A key with its value.
- * @example
- * const limit = (await graft.kv.get("config/limit"))?.json<number>() ?? 10;
- */
-export interface KvEntry extends ValueText {
+/** A key with its value, as plain data. */
+export interface KvEntry {
   readonly key: string;
   readonly revision: number;
   readonly value: Uint8Array;
 }
+
+/**
+ * An entry that was read from the store.
+ * @example
+ * const limit = (await graft.kv.get("config/limit"))?.json<number>() ?? 10;
+ */
+export interface StoredEntry extends KvEntry, ValueText {}
 
 export function withValueText<Data extends { readonly value: Uint8Array }>(data: Data): Data & ValueText {
   const { buffer, byteOffset, length } = data.value;
@@ -31,5 +34,5 @@ export function withValueText<Data extends { readonly value: Uint8Array }>(data:
   return Object.defineProperties(data, methods) as Data & ValueText;
 }
 
-export const entryOf = (key: string, revision: number, value: Uint8Array): KvEntry =>
+export const entryOf = (key: string, revision: number, value: Uint8Array): StoredEntry =>
   withValueText({ key, revision, value });
