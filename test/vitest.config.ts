@@ -12,6 +12,8 @@ export const settings = {
   // Live clusters mostly wait for their timers, so two cores can serve three workers.
   maxWorkers: Math.max(3, availableParallelism() - 1),
   tags: TAGS,
+  // The generated code is large plain JavaScript, which Node loads faster by itself.
+  server: { deps: { external: [/wire\/generated\/messages\.js$/] } },
 } as const;
 
 /** These tests start no cluster. They share their worker's modules, because loading takes longer than the tests do. */
