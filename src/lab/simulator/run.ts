@@ -195,7 +195,7 @@ class SeedRun {
     this.#coordination = hasCoordination
       ? new CoordinationWorkload({ ...shared, rng: rng.fork("coordination"), timing, checkers, callTimeoutMs })
       : null;
-    // The coordination workload replaces most of the plain clients, so that a run costs about the same with it.
+    // The coordination workload replaces most of the plain clients, which limits the cost of a run.
     const clients = 2 + scale.below(5);
     this.#clients = Array.from({ length: hasCoordination ? 1 : clients }, (_, at) => {
       const name = `c${at + 1}`;

@@ -70,7 +70,7 @@ export const profileNamed = (name: string): Profile => PROFILES[name] ?? about()
 export const drawProfile = (rng: Rng): string => (rng.chance(0.2) ? "any" : rng.pick(Object.keys(PROFILES)));
 
 /** The share of runs with the coordination workload, apart from those of its own profile, which all have it. */
-const COORDINATION_SHARE = 0.1;
+const COORDINATION_SHARE = 0.03;
 
 export const drawsCoordination = (rng: Rng, profile: string): boolean =>
   profile === "coordination" || rng.chance(COORDINATION_SHARE);
