@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
-import { TAGS } from "./support/tags.ts";
+import { filesWhere, TAGS } from "./support/tags.ts";
 
 /** The settings that all test runs share. */
 export const settings = {
@@ -36,6 +36,15 @@ const SIMULATOR = "test/{lab/simulator,lib/coordination}/*.test.ts";
 /** These tests replace modules, so they cannot share them. */
 const MOCKING = ["model-check", "recorded-runs"].map((name) => `test/lab/simulator/${name}.test.ts`);
 
+const OTHERS = ["test/long/**", "test/interop/**", ...UNITS, ...SOCKETS, SIMULATOR];
+
+/** The remaining tests share their modules too, except those that change or inspect their whole process. */
+const WHOLE_PROCESS = filesWhere((text) =>
+  /vi\.(mock|useFakeTimers|stub|spyOn)|process\.(on|once|chdir)\(|getActiveResources|memoryUsage|setFlagsFromString/.test(
+    text,
+  ),
+);
+
 /** All tests outside test/long and test/interop. `npm test` filters them by the tags of support/tags.ts. */
 export default defineConfig({
   root: fileURLToPath(new URL("..", import.meta.url)),
@@ -52,9 +61,11 @@ export default defineConfig({
           ...settings,
           name: "live",
           include: ["test/**/*.test.ts"],
-          exclude: ["test/long/**", "test/interop/**", ...UNITS, ...SOCKETS, SIMULATOR],
+          exclude: [...OTHERS, ...WHOLE_PROCESS],
+          isolate: false,
         },
       },
+      { test: { ...settings, name: "isolated", include: WHOLE_PROCESS, exclude: OTHERS } },
     ],
   },
 });

@@ -12,7 +12,7 @@ export const TAGS = [
 const folder = new URL("..", import.meta.url);
 
 /** Returns the test files whose text passes the check, relative to the repository. */
-function filesWhere(check: (text: string) => boolean): string[] {
+export function filesWhere(check: (text: string) => boolean): string[] {
   return readdirSync(folder, { recursive: true, encoding: "utf8" })
     .map((path) => path.replaceAll("\\", "/"))
     .filter((path) => path.endsWith(".test.ts") && check(readFileSync(new URL(path, folder), "utf8")))
