@@ -103,7 +103,9 @@ export class Claim {
     );
     let { claim: status } = await abortable(requested, signal);
     while (status?.state === ClaimState.WAITING && !lease.hasEnded)
-      ({ claim: status } = await this.#context.store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal));
+      ({ claim: status } = lease.noted(
+        await this.#context.store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal),
+      ));
     if (status?.state === ClaimState.BUSY || status?.state === ClaimState.COMPLETE) return "refused";
     if (status?.state !== ClaimState.HELD) return "gone";
     // The grant may be old news, for example after a pause of this process. Only a valid lease proves that it still stands.

@@ -87,9 +87,7 @@ export class Lease {
    */
   async execute(command: (lease: LeaseRef) => StoreCommand, name?: string): Promise<Result> {
     try {
-      const result = await this.#store.execute(command({ id: this.id, version: this.#version }), name);
-      this.#version = Math.max(this.#version, result.leaseVersion);
-      return result;
+      return this.noted(await this.#store.execute(command({ id: this.id, version: this.#version }), name));
     } catch (error) {
       if (hasCode(error, "LEASE_EXPIRED")) this.end();
       throw hasCode(error, "UNCERTAIN")
@@ -99,6 +97,12 @@ export class Lease {
             (cause) => causeOf(error, cause),
           );
     }
+  }
+
+  /** Remembers the version of the lease that `result` shows, and returns `result`. */
+  noted(result: Result): Result {
+    this.#version = Math.max(this.#version, result.leaseVersion);
+    return result;
   }
 
   /** With `presence`, the cluster may end the lease as soon as the connection has ended. */

@@ -76,8 +76,10 @@ export function release(
   if (claim === null) return { leaseVersion: lease.version };
   if (completes) state.complete(claim.lock.name, { ttlMs: keepMs, expiresAtMs: 0 });
   // Those who wait for a `once` that completes are sent away, and learn of the completion when they ask again.
-  state.queues.remove(completes ? [claim, ...claim.lock.waiters] : [claim], revision);
-  lease.version += 1;
+  const removed = completes ? [claim, ...claim.lock.waiters] : [claim];
+  state.queues.remove(removed, revision);
+  // A client forgets a removed claim, so it must notice if a rollback brings the claim back.
+  for (const each of removed) each.lease.version += 1;
   return { leaseVersion: lease.version };
 }
 

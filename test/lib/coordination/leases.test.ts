@@ -5,7 +5,7 @@ import { commandsOver } from "../../../src/lib/client/connect.ts";
 import { storeClientOf } from "../../../src/lib/client/session-client.ts";
 import { storeCommands } from "../../../src/lib/wire/store-codec.ts";
 import { repeats } from "../../support/repeats.ts";
-import { aborted, follow, hold, present, simulated, TTL_MS } from "./simulated.ts";
+import { aborted, deferred, follow, hold, present, simulated, TTL_MS } from "./simulated.ts";
 
 test.each([0.99, 1.01])(
   "a holder that is cut off, with a clock at rate %d, is aborted before the next is granted",
@@ -398,5 +398,26 @@ test(
     await other.limits.set({ leaseTtlMs: TTL_MS });
     await sim.sleep(6000);
     expect((await other.kv.list()).items.map((entry) => entry.string())).toEqual(["first", "first", "first"]);
+  }),
+);
+
+test(
+  "a restore that brings back a waiter whom a completed once had sent away leaves no orphan",
+  simulated(async (sim) => {
+    const [worker, waiter] = [sim.client({ ttlMs: 8000 }), sim.client({ ttlMs: 8000 })];
+    const work = deferred();
+    void worker.once("report", () => work.promise);
+    await sim.sleep(100);
+    const waited = waiter.once("report", () => {});
+    await sim.sleep(100);
+    const restore = sim.backUp();
+    work.resolve();
+    expect(await waited).toEqual({ ran: false });
+    restore();
+    let hasRun = false;
+    void sim.client().once("report", () => {
+      hasRun = true;
+    });
+    await sim.until(() => hasRun, 20_000);
   }),
 );

@@ -35,8 +35,11 @@ export class ClaimWaiters {
   }
 
   awaitClaim(leaseId: string, id: number, reply: Reply): void {
-    const { queues } = this.#state;
-    const result = (): StoreResult => ({ claim: statusOf(queues.claim(leaseId, id)) });
+    const { queues, leases } = this.#state;
+    const result = (): StoreResult => ({
+      claim: statusOf(queues.claim(leaseId, id)),
+      leaseVersion: leases.get(leaseId)?.version ?? 0,
+    });
     if (queues.claim(leaseId, id)?.token !== 0) return reply.send(result());
     // A claim has one client. An earlier query is one that the client has given up, so it takes no place here.
     this.#answer(this.#claims.take(claimTopic(leaseId, id)));
