@@ -24,16 +24,14 @@ const STANDARD_TERMS: Readonly<Record<string, string>> = {
 /** Released types, JSON fields and fault kinds, which must keep their names. */
 const RELEASED = ["ClockTrouble", "DiskTrouble", "LinkWeather", "bornWitnesses", "law", "testimony", "weather"];
 
-/** This file names the terms, and the others have not been renamed. */
-const EXEMPT =
-  /^test\/(style\/vocabulary|lib\/client\/members-client|lib\/driver\/apply\/state-machine-host)\.test\.ts$/;
-const EXEMPT_NAMES = [...RELEASED, "FakeDoor"];
+/** This file names the terms. */
+const EXEMPT = /^test\/style\/vocabulary\.test\.ts$/;
 
 const PRIVATE_TERM = new RegExp(`^(${Object.keys(STANDARD_TERMS).join("|")})(e?s)?$`);
 
 function problemsOf({ path, text }: Source): string[] {
   const code = bareCode(text).replace(/`(?:\\.|[^`\\])*`/g, "");
-  const identifiers = [...new Set(code.match(/\w+/g))].filter((name) => !EXEMPT_NAMES.includes(name));
+  const identifiers = [...new Set(code.match(/\w+/g))].filter((name) => !RELEASED.includes(name));
   return [path, ...identifiers].flatMap((name) =>
     (name.match(/[A-Z]?[a-z]+|[A-Z]+(?![a-z])/g) ?? []).flatMap((word) => {
       const [, term] = PRIVATE_TERM.exec(word.toLowerCase()) ?? [];

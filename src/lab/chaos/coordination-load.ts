@@ -91,14 +91,14 @@ export class CoordinationLoad {
   /** Runs one client at a time until the round is over. A client that is killed gets a successor. */
   async #keepFilled({ prefix, recorder, clients, over }: Round, seat: number): Promise<void> {
     const { rng, report } = this.#options;
-    for (let life = 1; !over.aborted; life++) {
-      const name = `${prefix}client${seat}.${life}`;
+    for (let instance = 1; !over.aborted; instance++) {
+      const name = `${prefix}client${seat}.${instance}`;
       const client = await this.#connect(name, recorder, seat === CLIENTS_MAX, over);
       if (client === null) return;
       clients.push(client);
       const ended = new AbortController();
       new CoordinationClient({
-        ...{ client, prefix, rng: rng.fork(`${this.#rounds} ${seat} ${life}`) },
+        ...{ client, prefix, rng: rng.fork(`${this.#rounds} ${seat} ${instance}`) },
         isWatcher: seat <= WATCHERS,
         peers: () => clients,
         onKilled: () => ended.abort(),

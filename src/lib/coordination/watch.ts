@@ -53,16 +53,16 @@ export async function* watch(
   let hadPlace = false;
   let after = given.after === undefined || given.after === null ? null : parseCursor(scope, given.after);
   const { signal, unlink } = linkSignals(checkedSignal(given.signal), context.closing);
-  const ask = async (query: Watch): Promise<Page> => {
+  const request = async (query: Watch): Promise<Page> => {
     const { watch: page } = await context.store.wait({ watch: { ...query, prefix } }, signal, hadPlace);
-    return page ?? ask(query);
+    return page ?? request(query);
   };
   try {
     for (;;) {
-      const page = await ask({ after });
+      const page = await request({ after });
       hadPlace ||= !page.reset;
       if (page.reset) {
-        const { entries, cursor } = await readState(page, ask);
+        const { entries, cursor } = await readState(page, request);
         after = cursor;
         yield { type: "reset", entries, cursor: formatCursor(scope, after) };
       } else if (page.cursor?.position !== after?.position) {
@@ -78,10 +78,10 @@ export async function* watch(
 }
 
 /** Collects the pages of a reset. Each page also brings the earlier ones up to date, so the result is the state at one moment. */
-async function readState(first: Page, ask: (query: Watch) => Promise<Page>) {
+async function readState(first: Page, request: (query: Watch) => Promise<Page>) {
   const state = new Map<string, StoredEntry>();
   let listed = "";
-  for (let page = first; ; page = await ask({ after: page.cursor, listing: true, listed })) {
+  for (let page = first; ; page = await request({ after: page.cursor, listing: true, listed })) {
     if (page.reset) {
       state.clear();
       listed = "";

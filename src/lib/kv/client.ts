@@ -176,7 +176,7 @@ type ErrorFactory = (reason: string) => GraftError;
 function checkedResult({ result }: { readonly result: Uint8Array }, toError: ErrorFactory): KvResult {
   const decoded = decodeResult(result);
   if (decoded === null) throw toError("the answer is not of the key-value format");
-  if (decoded.type === "invalid") throw refused("the machine does not know this command");
+  if (decoded.type === "invalid") throw refused("the state machine does not know this command");
   if (decoded.type === "full") throw limitExceeded("storeBytes", decoded.bytes, decoded.allowed);
   return decoded;
 }

@@ -15,7 +15,7 @@ import (
 
 var out sync.Mutex
 
-func tell(fields map[string]any) {
+func emit(fields map[string]any) {
 	line, _ := json.Marshal(fields)
 	out.Lock()
 	defer out.Unlock()
@@ -23,7 +23,7 @@ func tell(fields map[string]any) {
 }
 
 func fail(err error) {
-	tell(map[string]any{"type": "failed", "reason": err.Error()})
+	emit(map[string]any{"type": "failed", "reason": err.Error()})
 	os.Exit(1)
 }
 
@@ -47,7 +47,7 @@ func main() {
 	if err != nil {
 		fail(err)
 	}
-	tell(map[string]any{"type": "nodeStarted", "node": node.Id(), "term": node.CurrentTerm(), "votedFor": node.CurrentVote()})
+	emit(map[string]any{"type": "nodeStarted", "node": node.Id(), "term": node.CurrentTerm(), "votedFor": node.CurrentVote()})
 
 	ended := make(chan struct{})
 	go func() {
@@ -57,13 +57,13 @@ func main() {
 	for {
 		select {
 		case change := <-changes:
-			tell(map[string]any{"type": "stateChange", "node": node.Id(), "from": change.From.String(),
+			emit(map[string]any{"type": "stateChange", "node": node.Id(), "from": change.From.String(),
 				"to": change.To.String(), "term": node.CurrentTerm()})
 		case err := <-errs:
-			tell(map[string]any{"type": "error", "node": node.Id(), "reason": err.Error()})
+			emit(map[string]any{"type": "error", "node": node.Id(), "reason": err.Error()})
 		case <-ended:
 			node.Close()
-			tell(map[string]any{"type": "nodeStopped", "node": node.Id()})
+			emit(map[string]any{"type": "nodeStopped", "node": node.Id()})
 			return
 		}
 	}

@@ -114,18 +114,18 @@ function silentCluster() {
 test("a client that is closed answers at once what it was asked, and truly, and keeps no process", async () => {
   const { client, clock, serve, settled, close } = silentCluster();
   const codes: string[] = [];
-  const tell = (call: Promise<unknown>): void => void call.catch(({ code }) => codes.push(code));
-  tell(client.get("a"));
+  const record = (call: Promise<unknown>): void => void call.catch(({ code }) => codes.push(code));
+  record(client.get("a"));
   await settled();
   expect(clock.alarms).toBe(1); // it waits for a leader
   serve();
-  tell(client.put("a", new Uint8Array(1)));
-  tell(client.put("b", new Uint8Array(1)));
+  record(client.put("a", new Uint8Array(1)));
+  record(client.put("b", new Uint8Array(1)));
   await settled();
   await close();
   await settled();
   expect(codes.sort()).toEqual(["CLIENT_CLOSED", "UNCERTAIN", "UNCERTAIN"]);
-  tell(client.get("a"));
+  record(client.get("a"));
   await settled();
   expect([codes.length, clock.alarms]).toEqual([4, 0]);
 });

@@ -8,7 +8,7 @@ import { GraftError } from "../../../src/lib/errors.ts";
 import { connectNats, type NatsLink } from "../../../src/lib/nats/connection.ts";
 import type { MembersHost, MembersReport } from "../../../src/lib/ports/members.ts";
 import { MembersListener } from "../../../src/lib/server/members-listener.ts";
-import { FakeDoor } from "../driver/fake-listener.ts";
+import { FakeListener } from "../driver/fake-listener.ts";
 
 const cleanups: (() => Promise<void>)[] = [];
 let broker: Broker;
@@ -46,7 +46,7 @@ async function node(name: string, host: Partial<MembersHost> = {}) {
     lead: async (id) => void asked.push(`lead ${id}`),
     ...host,
   };
-  const clients = new FakeDoor();
+  const clients = new FakeListener();
   const clientListener = new MembersListener({
     listener: clients,
     link,
@@ -56,7 +56,7 @@ async function node(name: string, host: Partial<MembersHost> = {}) {
   });
   clientListener.open(() => undefined);
   await link.flush();
-  return { link, door: clientListener, clients, asked };
+  return { link, clientListener, clients, asked };
 }
 
 const client = async (timeoutMs = 5000): Promise<MembersClient> =>
@@ -69,7 +69,7 @@ const codeOf = (promise: Promise<unknown>): Promise<unknown> =>
   );
 
 test("is answered while the clients' door is open, and told that nobody leads before and afterwards", async () => {
-  const { door: clientListener, clients, link, asked } = await node("n1");
+  const { clientListener, clients, link, asked } = await node("n1");
   const admin = await client(300);
   expect(await admin.list()).toEqual(REPORT);
   await admin.remove("n3");
@@ -161,7 +161,7 @@ test("a name that is none is refused before anything is sent", async () => {
 test("any tool for NATS will do: JSON is answered in JSON, also what is not understood", async () => {
   const { asked } = await node("n1");
   const link = await linkTo("tool");
-  const ask = (text: string, reply = link.newInbox()): Promise<unknown> =>
+  const request = (text: string, reply = link.newInbox()): Promise<unknown> =>
     new Promise((resolve) => {
       link.subscribe(
         reply,
@@ -170,13 +170,13 @@ test("any tool for NATS will do: JSON is answered in JSON, also what is not unde
       );
       link.publish("graft.zy.members", Buffer.from(text), reply);
     });
-  expect(await ask("")).toEqual({ type: "members", ...REPORT });
-  expect(await ask('{"type":"remove","id":"n3"}')).toEqual({ type: "done" });
+  expect(await request("")).toEqual({ type: "members", ...REPORT });
+  expect(await request('{"type":"remove","id":"n3"}')).toEqual({ type: "done" });
   for (const text of ["remove n3", '{"type":"remove"}', '{"type":"remove","id":"n.3"}', "null", "[]", "7"])
-    expect(await ask(text)).toMatchObject({ type: "error", code: "INVALID_REQUEST" });
+    expect(await request(text)).toMatchObject({ type: "error", code: "INVALID_REQUEST" });
   // Nobody wants to know, or the answer would land among the cluster's own subjects.
   link.publish("graft.zy.members", Buffer.from('{"type":"remove","id":"n1"}'));
   link.publish("graft.zy.members", Buffer.from('{"type":"remove","id":"n1"}'), "graft.zy.from.n1.all");
-  expect(await ask("")).toMatchObject({ type: "members" });
+  expect(await request("")).toMatchObject({ type: "members" });
   expect(asked).toEqual(["remove n3"]);
 });

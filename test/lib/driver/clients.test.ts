@@ -98,7 +98,7 @@ describe("an answer to a command", () => {
   test("that is too large is refused before it comes near the log", async () => {
     const rig = await readyLeader();
     const command = new Uint8Array(300 * 1024);
-    const requested = rig.ask({ type: "propose", clientId: 0, sequence: 0, command });
+    const requested = rig.request({ type: "propose", clientId: 0, sequence: 0, command });
     rig.clock.settle();
     expect(requested.answers).toMatchObject([{ code: "TOO_LARGE", mayHaveExecuted: false }]);
     expect(rig.state.log.entries).toHaveLength(1);
@@ -181,7 +181,7 @@ describe("nothing is applied before it is durable here", () => {
 
 describe("a read", () => {
   const read = (rig: Rig, consistency: "linearizable" | "stale") =>
-    rig.ask({ type: "read", consistency, query: utf8("count") });
+    rig.request({ type: "read", consistency, query: utf8("count") });
 
   test("is answered once a majority has confirmed a round that was sent after it", async () => {
     const rig = await readyLeader();
@@ -239,7 +239,7 @@ describe("a read", () => {
   test("is refused while those that wait hold too many bytes, and taken again once they are answered", async () => {
     const rig = await readyLeader();
     const query = new Uint8Array(256 * 1024);
-    const request = () => rig.ask({ type: "read", consistency: "linearizable", query });
+    const request = () => rig.request({ type: "read", consistency: "linearizable", query });
     const taken = Array.from({ length: 128 }, request);
     expect(request().answers).toMatchObject([{ code: "OVERLOADED", mayHaveExecuted: false, leader: "n1" }]);
     expect(read(rig, "stale").answers).toMatchObject([{ type: "ok" }]);
@@ -267,7 +267,7 @@ describe.each(["linearizable", "stale"] as const)("%s reads that are dear to the
   async function allowed(count: number, eachMs: number) {
     const rig = await readyLeader();
     rig.machine.onQuery = () => rig.clock.freeze(eachMs);
-    const request = () => rig.ask({ type: "read", consistency, query: utf8("count") });
+    const request = () => rig.request({ type: "read", consistency, query: utf8("count") });
     const requested = Array.from({ length: count }, request);
     if (consistency === "linearizable") rig.clock.settle();
     rig.arrive("n2", 1, heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 0, 1));

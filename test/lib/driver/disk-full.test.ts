@@ -57,7 +57,7 @@ describe("a leader whose disk is full", () => {
     rig.storage.full = true;
     lead(rig, 20);
     expect([rig.role, rig.state.term]).toEqual(["leader", 1]);
-    const read = rig.ask({ type: "read", consistency: "stale", query: utf8("count") });
+    const read = rig.request({ type: "read", consistency: "stale", query: utf8("count") });
     expect(read.answers.map(({ type }) => type)).toEqual(["ok"]);
     expect(rig.stopped).toEqual([]);
   });
@@ -110,12 +110,12 @@ describe("a leader whose disk is full", () => {
       sequence: 1,
       command: utf8("a"),
     };
-    const requested = rig.ask(request);
+    const requested = rig.request(request);
     rig.clock.settle();
     rig.storage.refuse();
     rig.clock.settle();
-    const again = rig.ask(request);
-    expect(rig.ask({ ...request, sequence: 2 }).answers).toMatchObject([OVERLOADED]);
+    const again = rig.request(request);
+    expect(rig.request({ ...request, sequence: 2 }).answers).toMatchObject([OVERLOADED]);
     expect([requested.answers, again.answers]).toEqual([[], []]);
     await rig.driver.close();
     expect([requested.answers, again.answers]).toMatchObject([[{ code: "UNCERTAIN" }], [{ code: "UNCERTAIN" }]]);
@@ -124,7 +124,7 @@ describe("a leader whose disk is full", () => {
   test("does not refuse a command that it has executed, and that comes again: its outcome is known", async () => {
     const rig = await readyLeader();
     const sendRequest = (request: ClientRequest): ClientResponse[] => {
-      const { answers } = rig.ask(request);
+      const { answers } = rig.request(request);
       rig.clock.settle();
       rig.sync();
       rig.acknowledge("n2", 1, rig.driver.report().lastIndex);
@@ -136,8 +136,8 @@ describe("a leader whose disk is full", () => {
     const first = sendRequest(request);
     expect(first).toMatchObject([{ type: "ok" }]);
     rig.storage.full = true;
-    expect(rig.ask(request).answers).toEqual(first);
-    expect(rig.ask({ ...request, sequence: 2 }).answers).toMatchObject([OVERLOADED]);
+    expect(rig.request(request).answers).toEqual(first);
+    expect(rig.request({ ...request, sequence: 2 }).answers).toMatchObject([OVERLOADED]);
   });
 
   test("lets what a snapshot has freed be freed, once, although no entry comes", async () => {

@@ -1,7 +1,7 @@
 /** Where clients come in, in the hands of the test. Invariant: a request that comes while it is shut finds nobody. */
 import type { ClientListener, ClientRequest, ClientResponse, Respond } from "../../../src/lib/ports/client-listener.ts";
 
-export class FakeDoor implements ClientListener {
+export class FakeListener implements ClientListener {
   /** What was done to it, in order. */
   readonly journal: string[] = [];
   #onRequest: ((request: ClientRequest, respond: Respond) => void) | null = null;

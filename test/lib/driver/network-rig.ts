@@ -21,7 +21,7 @@ import type { GraftError } from "../../../src/lib/errors.ts";
 import type { Logger } from "../../../src/lib/ports/log.ts";
 import { Store } from "../../../src/lib/store/store.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
-import { FakeDoor } from "./fake-listener.ts";
+import { FakeListener } from "./fake-listener.ts";
 import { type Disk, FakeStorage, newDisk } from "./fake-storage.ts";
 import { JournalMachine } from "./journal-machine.ts";
 import { makeDriver } from "./rig.ts";
@@ -32,7 +32,7 @@ const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () 
 export interface Instance {
   readonly id: NodeId;
   readonly storage: FakeStorage;
-  readonly listener: FakeDoor;
+  readonly listener: FakeListener;
   readonly machine: JournalMachine;
   readonly state: ServerState;
   readonly transport: MemoryTransport;
@@ -75,7 +75,7 @@ export class NetworkRig {
     const { size, snapshotEvery = Infinity, chunkBytes } = this.#options;
     const { hardState } = disk;
     const storage = new FakeStorage(disk, []);
-    const listener = new FakeDoor();
+    const listener = new FakeListener();
     const machine = new JournalMachine(chunkBytes);
     const sessions = new Sessions(machine, new Store());
     if (storage.snapshots.latest !== null) await sessions.restore(latestChunks(storage.snapshots));

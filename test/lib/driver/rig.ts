@@ -28,7 +28,7 @@ import type { Logger } from "../../../src/lib/ports/log.ts";
 import type { Storage } from "../../../src/lib/ports/storage.ts";
 import type { Transport } from "../../../src/lib/ports/transport.ts";
 import { Store } from "../../../src/lib/store/store.ts";
-import { FakeDoor } from "./fake-listener.ts";
+import { FakeListener } from "./fake-listener.ts";
 import { FakeStorage, newDisk } from "./fake-storage.ts";
 import { FakeTransport } from "./fake-transport.ts";
 import { idleCoordinator } from "./idle-coordinator.ts";
@@ -106,7 +106,7 @@ export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferenc
   readonly hardState: HardState;
   readonly seed: number;
   readonly storage: Storage;
-  readonly listener: FakeDoor;
+  readonly listener: FakeListener;
   readonly stateMachine: Sessions;
   readonly commandNames?: CommandNames | undefined;
   /** Default: never. */
@@ -165,7 +165,7 @@ export class Rig {
   readonly journal: string[] = [];
   readonly clock = new VirtualClock();
   readonly storage: FakeStorage;
-  readonly clientListener = new FakeDoor();
+  readonly clientListener = new FakeListener();
   readonly machine = new JournalMachine();
   readonly transport = new FakeTransport(this.journal);
   readonly state: ServerState;
@@ -240,14 +240,14 @@ export class Rig {
   }
 
   /** A client's request; it reaches the core with the next `settle`. */
-  ask(request: ClientRequest): Requested {
+  request(request: ClientRequest): Requested {
     const requested: Requested = { answers: [] };
     this.driver.request(request, (response) => requested.answers.push(response));
     return requested;
   }
 
   propose(text: string): Requested {
-    return this.ask({ type: "propose", clientId: 0, sequence: 0, command: utf8(text) });
+    return this.request({ type: "propose", clientId: 0, sequence: 0, command: utf8(text) });
   }
 
   /** This follower has all up to `matchIndex` on its disk. */

@@ -52,7 +52,7 @@ class Cluster {
     this.leaderAnnouncements += 1;
     const waiting = [...this.awaitLeader];
     this.awaitLeader.clear();
-    for (const told of waiting) told();
+    for (const callback of waiting) callback();
   }
 
   /** With so many sessions at most. */
@@ -63,9 +63,9 @@ class Cluster {
   #deps(timeoutMs: number): SessionClientDeps {
     const send = (frame: Uint8Array, waitMs: number) => this.#send(frame, waitMs);
     const leaderAnnouncements = () => this.leaderAnnouncements;
-    const onLeader = (told: () => void) => {
-      this.awaitLeader.add(told);
-      return () => this.awaitLeader.delete(told);
+    const onLeader = (callback: () => void) => {
+      this.awaitLeader.add(callback);
+      return () => this.awaitLeader.delete(callback);
     };
     return {
       transport: {

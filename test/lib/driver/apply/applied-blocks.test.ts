@@ -1,4 +1,4 @@
-/** Digests of what was applied: equal for equal entries, and told only where a block was applied as a whole. */
+/** Digests of what was applied: equal for equal entries, and reported only where a block was applied as a whole. */
 import { describe, expect, test } from "vitest";
 import type { Entry } from "../../../../src/lib/core/entry.ts";
 import { AppliedBlocks } from "../../../../src/lib/driver/apply/applied-blocks.ts";
@@ -12,16 +12,16 @@ const entry = (index: number, text = "x", term = 1): Entry => ({
 });
 
 function toldOf(entries: readonly Entry[], appliedIndex = 0): AppliedBlock[] {
-  const told: AppliedBlock[] = [];
-  const blocks = new AppliedBlocks(appliedIndex, (block) => told.push(block));
+  const reported: AppliedBlock[] = [];
+  const blocks = new AppliedBlocks(appliedIndex, (block) => reported.push(block));
   for (const one of entries) blocks.applied(one);
-  return told;
+  return reported;
 }
 
 const run = (from: number, to: number): Entry[] => Array.from({ length: to - from + 1 }, (_, at) => entry(from + at));
 
 describe("blocks of applied entries", () => {
-  test("are told when their last entry is applied", () => {
+  test("are reported when their last entry is applied", () => {
     expect(toldOf(run(1, 255))).toEqual([]);
     expect(toldOf(run(1, 600)).map(({ from, to }) => [from, to])).toEqual([
       [1, 256],
@@ -34,7 +34,7 @@ describe("blocks of applied entries", () => {
     expect(toldOf(run(100, 512), 99)).toEqual([second]);
   });
 
-  test("are not told where a snapshot stands for a part of them", () => {
+  test("are not reported where a snapshot stands for a part of them", () => {
     expect(toldOf([...run(1, 100), ...run(200, 512)]).map(({ from }) => from)).toEqual([257]);
   });
 

@@ -5,7 +5,7 @@ import { type Rig, readyLeader } from "../rig.ts";
 /** The one voter has executed these, in a session of its own where a sequence is given. */
 async function after(...commands: readonly string[]): Promise<Rig> {
   const rig = await readyLeader({ size: 1 });
-  rig.ask({ type: "register" });
+  rig.request({ type: "register" });
   for (const command of commands) {
     rig.propose(command);
     rig.clock.settle();
@@ -37,7 +37,7 @@ test("the hash tells states apart, and is that of the index it names", async () 
 
 test("sessions are part of it: the same machine with another client's registration is another state", async () => {
   const [one, other] = await Promise.all([after("a"), after("a")]);
-  other.ask({ type: "register" });
+  other.request({ type: "register" });
   other.clock.settle();
   other.sync();
   expect(other.machine.journal).toEqual(one.machine.journal);

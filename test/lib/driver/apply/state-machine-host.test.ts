@@ -20,20 +20,20 @@ const command = (index: number, text = `c${index}`, term = 1): Entry => ({
 const noOp = (index: number, term = 1): Entry => ({ type: "noOp", index, term });
 
 let machine: JournalMachine;
-let desk: PendingProposals;
+let proposals: PendingProposals;
 let host: StateMachineHost;
 const clock = new VirtualClock();
 
 beforeEach(() => {
   machine = new JournalMachine();
   let lastRequestId = 0;
-  desk = new PendingProposals(0, () => ++lastRequestId);
-  host = new StateMachineHost(new Sessions(machine, new Store()), desk, 0, clock);
+  proposals = new PendingProposals(0, () => ++lastRequestId);
+  host = new StateMachineHost(new Sessions(machine, new Store()), proposals, 0, clock);
 });
 
 /** The bytes of a snapshot after these commands. */
 async function snapshotOf(...texts: string[]): Promise<Uint8Array[]> {
-  const other = new StateMachineHost(new Sessions(new JournalMachine(), new Store()), desk, 0, clock);
+  const other = new StateMachineHost(new Sessions(new JournalMachine(), new Store()), proposals, 0, clock);
   other.apply(texts.map((text, i) => command(i + 1, text)));
   const chunks: Uint8Array[] = [];
   for await (const chunk of other.snapshot()) chunks.push(chunk);
@@ -55,13 +55,13 @@ describe("committed entries", () => {
   test("bring their outcome to who proposed them, and let reads of their index go", () => {
     const answers: ClientResponse[] = [];
     let served = 0;
-    desk.answer(
-      desk.openCommand(0, (answer) => answers.push(answer), { type: "register" }),
+    proposals.answer(
+      proposals.openCommand(0, (answer) => answers.push(answer), { type: "register" }),
       { type: "accepted", index: 2, term: 1 },
       null,
     );
-    desk.answer(
-      desk.openRead(
+    proposals.answer(
+      proposals.openRead(
         0,
         () => undefined,
         () => {
@@ -204,7 +204,7 @@ test("a snapshot is the state of its moment, though it is read while more is app
   const read: Uint8Array[] = [];
   for await (const chunk of chunks) read.push(chunk);
   const other = new JournalMachine();
-  const copy = new StateMachineHost(new Sessions(other, new Store()), desk, 0, clock);
+  const copy = new StateMachineHost(new Sessions(other, new Store()), proposals, 0, clock);
   copy.awaitRestore();
   await copy.restore(2, stream(read));
   expect(other.journal).toEqual(["a", "b"]);

@@ -9,8 +9,8 @@ import { heartbeatAck, type Rig, readyLeader, settledLeader, statusOf, TIMING, u
 
 const clusterOf = (clusterId: string): Promise<Rig> => settledLeader({ size: 1, clusterId });
 
-function answerTo(rig: Rig, request: Parameters<Rig["ask"]>[0]): ClientResponse | undefined {
-  const { answers } = rig.ask(request);
+function answerTo(rig: Rig, request: Parameters<Rig["request"]>[0]): ClientResponse | undefined {
+  const { answers } = rig.request(request);
   rig.clock.settle();
   if (rig.storage.writing) rig.sync();
   return answers[0];
@@ -61,7 +61,7 @@ describe("a client that outlives a restore from a backup", () => {
     for (const id of ["n2", "n3"]) rig.receive(id, 1, { ...heartbeatAck(1), status: NEW });
     expect(answerTo(rig, { type: "register" })).toMatchObject(refusal);
     rig.acknowledge("n2", 1, 2);
-    const { answers } = rig.ask({ type: "register" });
+    const { answers } = rig.request({ type: "register" });
     rig.clock.settle();
     rig.sync();
     rig.acknowledge("n2", 1, 3);

@@ -214,14 +214,14 @@ describe("a linearizable read through a node that was removed", () => {
     }
     rig.receiveHeartbeat("n2", 2);
     rig.sync();
-    const requested = rig.ask(read);
+    const requested = rig.request(read);
     rig.clock.settle();
     expect(requested.answers).toMatchObject([{ type: "error", code: "NOT_LEADER", mayHaveExecuted: false }]);
   });
 
   test("is refused in time where it does not: it gets an index, and never the entries up to there", async () => {
     const rig = await follower();
-    const requested = rig.ask(read);
+    const requested = rig.request(read);
     rig.clock.settle();
     const [question] = rig.sentOf("readIndexRequest");
     rig.receive("n2", 1, { type: "readIndexResponse", requestId: question?.body.requestId ?? 0, index: 7 });
