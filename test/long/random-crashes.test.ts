@@ -51,10 +51,14 @@ async function restarted(cluster: Cluster, id: NodeId): Promise<void> {
 }
 
 /** One crash each period, whoever it hits: also one that is only starting, and also where the rest is no majority. */
-async function crashAtRandom(cluster: Cluster, untilMs: number, chance: () => number): Promise<number> {
+async function crashAtRandom(
+  cluster: Cluster,
+  isOver: (crashes: number) => boolean,
+  chance: () => number,
+): Promise<number> {
   const restarting = new Set<Promise<void>>();
   let crashes = 0;
-  while (performance.now() < untilMs) {
+  while (!isOver(crashes)) {
     await pause(CRASH_EVERY_MS);
     const up = cluster.nodeIds.filter((id) => cluster.node(id).running);
     const victim = up[Math.floor(chance() * up.length)];
@@ -110,10 +114,15 @@ test(`seed ${SEED}: with a random crash every 200 ms for ${SECONDS} s nothing ac
     writers.push(new Writer(connection.client, `w${number}-`));
   }
   const writing = Promise.all(writers.map((writer) => writer.run()));
-  const crashes = await crashAtRandom(cluster, performance.now() + SECONDS * 1000, random(SEED));
+  const countAcknowledged = () => writers.reduce((sum, writer) => sum + writer.acknowledged, 0);
+  const untilMs = performance.now() + SECONDS * 1000;
+  // A busy host needs longer for enough crashes and writes, so it gets up to a minute more.
+  const isEnough = (crashes: number) => crashes > SECONDS * 3 && countAcknowledged() > SECONDS * 10;
+  const isOver = (crashes: number) => performance.now() >= untilMs + (isEnough(crashes) ? 0 : 60_000);
+  const crashes = await crashAtRandom(cluster, isOver, random(SEED));
   for (const writer of writers) writer.stop();
   await writing;
-  const acknowledged = writers.reduce((sum, writer) => sum + writer.acknowledged, 0);
+  const acknowledged = countAcknowledged();
   const uncertain = writers.reduce((sum, writer) => sum + writer.uncertain, 0);
   process.stdout.write(`${crashes} crashes, ${leaders.terms} terms, ${acknowledged} writes, ${uncertain} uncertain\n`);
   const lost = await Promise.all(writers.map((writer) => writer.violations()));
