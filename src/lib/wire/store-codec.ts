@@ -2,7 +2,7 @@
  * Encodes and decodes the messages of the built-in store (proto/store.proto).
  *
  * Decoding never throws, and returns null for bytes that are not such a message. Bytes fields are views of the input. A number
- * above 2^53 - 1 arrives rounded, so whoever uses a number checks its range.
+ * above 2^53 - 1 arrives rounded, so the caller must check the range of each number that it uses.
  */
 import { type graft, storeSchema, tryDecode } from "./schema.ts";
 
