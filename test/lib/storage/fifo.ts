@@ -1,11 +1,12 @@
 /** A FIFO blocks each thread that opens it for reading, until the test ends or lets go. */
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
 
-export const hasFifos = process.platform !== "win32";
+export const hasFifos = process.platform !== "win32" && spawnSync("mkfifo").error === undefined;
+if (!hasFifos) process.stdout.write("skipped: the tests of blocked file system calls need mkfifo\n");
 
 /** `block` opens the FIFO, and resolves once it has closed it again. Returns the function that lets those opens return. */
 export function blockOnFifo(block: (path: string) => Promise<unknown>): () => Promise<void> {
