@@ -1,9 +1,11 @@
 /** A connection that the application lends behaves the same whichever NATS client made it. This file also checks their types. */
+import { once } from "node:events";
 import { connect as connect3 } from "@nats-io/transport-node";
 import { connect as connect2 } from "nats";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
+import { connect as connectGraft } from "../../src/lib/coordination/connect.ts";
 import { encodeCommand } from "../../src/lib/kv/format.ts";
 import { adoptNats } from "../../src/lib/nats/connection.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
@@ -51,6 +53,45 @@ describe.each([
     await connection.close();
     expect(await error).toMatchObject({ code: "NATS_CLOSED" });
     await expect(startOver(connection)).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
+  });
+
+  test("ends a client's election, observer, watch and lock request with NATS_CLOSED when it is closed", async () => {
+    const { url } = await closedLater(startBroker());
+    await startOver(await open(url));
+    const connection = await open(url);
+    const graft = await closedLater(connectGraft({ cluster: "zy", connection, ttlMs: 600_000 }));
+    const holdUntilLost = (onHeld: () => void) => (claim: { signal: AbortSignal }) => {
+      onHeld();
+      return once(claim.signal, "abort");
+    };
+    const calls: Promise<unknown>[] = [];
+    await new Promise<void>((held) => calls.push(graft.election("e").run(holdUntilLost(held))));
+    await new Promise<void>((held) => graft.locks.request("a", holdUntilLost(held)).catch(ignore));
+    calls.push(graft.locks.request("a", ignore));
+    // Commands are answered in order, so the request is queued after this.
+    await graft.kv.put("a", "0");
+    for (const iterator of [graft.kv.watch(), graft.election("e").observe()]) {
+      await iterator.next();
+      calls.push(iterator.next());
+    }
+    const ends = Promise.all(calls.map((call) => call.catch((error: unknown) => error)));
+    await connection.close();
+    expect(await ends).toMatchObject(calls.map(() => ({ code: "NATS_CLOSED" })));
+    await expect(graft.kv.put("a", "1")).rejects.toMatchObject({ code: "NATS_CLOSED" });
+  });
+
+  test("keeps no listener of a link that has been closed", async () => {
+    const connection = await open((await closedLater(startBroker())).url);
+    const internals = connection as unknown as { listeners?: unknown[]; protocol: { listeners: unknown[] } };
+    const { listeners = internals.protocol.listeners } = internals;
+    const closed = connection.closed.bind(connection);
+    let callbacks = 0;
+    connection.closed = () => {
+      callbacks += 1;
+      return closed();
+    };
+    for (let links = 0; links < 3; links += 1) await adoptNats(connection).close();
+    expect([listeners.length, callbacks]).toEqual([0, 1]);
   });
 
   test("carries a node of protocol graft, and stays open after it", async () => {

@@ -48,7 +48,8 @@ export interface Requester {
   /**
    * Sends one encoded ClientRequest, which must not be a batch. `bytes` must not change until the promise settles. The
    * caller may keep the bytes of the reply. Rejects with NATS_REFUSED if the server forbids the subject or the inbox,
-   * and with TOO_LARGE if `bytes` exceed the server's limit. In both cases nothing was sent.
+   * with TOO_LARGE if `bytes` exceed the server's limit, and with NATS_CLOSED if the connection will never return. In
+   * these cases nothing was sent.
    */
   request(subject: string, bytes: Uint8Array, timeoutMs: number): Promise<RequestOutcome>;
   /**
@@ -145,6 +146,8 @@ class LinkRequester implements Requester {
   #timerAtMs = Number.POSITIVE_INFINITY;
   /** Keyed by subject, which may be the inbox pattern. */
   readonly #refusals = new Map<string, Refusal>();
+  /** Set when the connection is closed for good. */
+  #endedBy: GraftError | null = null;
   #isClosed = false;
 
   constructor(link: NatsLink, clusterName: string, clock: Clock) {
@@ -164,6 +167,10 @@ class LinkRequester implements Requester {
         this.#listener = null;
         this.#mayRequestDirectly = true;
         this.#settleAll({ kind: "disconnected", wasSent: true });
+      },
+      onEnded: (error) => {
+        this.#endedBy = error;
+        this.#notifyLeaderWaiters();
       },
       onUp: () => this.#discoverListener(),
       onPublicationRefused: (subject, reason) => this.#onPublicationRefused(subject, reason),
@@ -203,6 +210,7 @@ class LinkRequester implements Requester {
 
   submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle): void {
     if (this.#isClosed) return settle(CLOSED);
+    if (this.#endedBy !== null) throw this.#endedBy;
     if (!this.#link.isUp) return settle(NOT_SENT);
     if (this.#refusals.size > 0) this.#checkRefusals(subject);
     if (bytes.length > this.#link.payloadBytesMax) throw tooLarge(bytes.length, this.#link.payloadBytesMax);

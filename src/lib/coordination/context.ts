@@ -68,6 +68,11 @@ export class ClientContext {
     this.#lease?.disconnected();
   }
 
+  /** The lease can never be renewed again, so the claims that depend on it are lost now. */
+  connectionEnded(): void {
+    this.#lease?.end();
+  }
+
   beginClosing(): void {
     this.#closing.abort(new GraftError("CLIENT_CLOSED", "the client was closed", { reason: "the client was closed" }));
   }

@@ -114,7 +114,8 @@ export class EphemeralKeys {
         await Promise.all(this.#endedLeaseIds.map((id) => store.execute({ revokeLease: { id } })));
         await Promise.all([...this.#intents.keys()].map((key) => this.#writeIfAbsent(key)));
         if (this.#lease?.hasEnded === false) break;
-      } catch {
+      } catch (error) {
+        if (hasCode(error, "NATS_CLOSED")) break;
         // The cluster cannot be reached, or a limit is in the way.
       }
     }

@@ -5,6 +5,7 @@ import { type MachineClient, machineClient } from "../machine/client.ts";
 import type { MachineDefinition } from "../machine/definition.ts";
 import { within } from "../platform/deadline.ts";
 import type { Clock } from "../ports/clock.ts";
+import type { LinkWatcher } from "../ports/nats-link.ts";
 import { ClientContext, type LeaseSettings } from "./context.ts";
 import { Election } from "./election.ts";
 import { EphemeralKeys } from "./ephemeral-keys.ts";
@@ -23,8 +24,7 @@ export interface GraftDeps extends LeaseSettings {
   readonly clock: Clock;
   /** Returns a number in [0, 1). Lease ids are drawn from it. */
   readonly random: () => number;
-  /** Receives the function to call when the connection is lost. */
-  readonly watchConnection?: (onDown: () => void) => void;
+  readonly watchConnection?: (watcher: LinkWatcher) => void;
   readonly closeConnection: () => Promise<void>;
 }
 
@@ -61,7 +61,12 @@ export class Graft {
     this.kv = new Kv(kvDeps, null);
     this.locks = new Locks(context, this.#runner);
     this.limits = new Limits(store);
-    deps.watchConnection?.(() => context.disconnected());
+    deps.watchConnection?.({
+      onDown: () => {
+        if (deps.presence !== "") context.disconnected();
+      },
+      onEnded: () => context.connectionEnded(),
+    });
   }
 
   /**
@@ -169,7 +174,8 @@ export interface GraftOverDeps extends Omit<ClientDeps, "concurrency"> {
 export function graftOver(deps: GraftOverDeps): Graft {
   const { cluster, link, clock, random, ttlMs = LEASE_TTL_MS, name = "", releaseOnDisconnect = false } = deps;
   const { client, close: closeConnection } = commandsOver(deps);
-  const common = { cluster, client, clock, random, ttlMs, name, closeConnection };
+  const watchConnection = (watcher: LinkWatcher): void => link.watch(watcher);
+  const common = { cluster, client, clock, random, ttlMs, name, watchConnection, closeConnection };
   if (!releaseOnDisconnect) return new Graft({ ...common, presence: "" });
   // The subscription is all that the leader's probes look for.
   const presence = link.newInbox();
@@ -178,5 +184,5 @@ export function graftOver(deps: GraftOverDeps): Graft {
     () => {},
     () => {},
   );
-  return new Graft({ ...common, presence, watchConnection: (onDown) => link.watch({ onDown }) });
+  return new Graft({ ...common, presence });
 }

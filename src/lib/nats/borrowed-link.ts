@@ -2,25 +2,33 @@
 import { GraftError } from "../errors.ts";
 import type { NatsClientConnection } from "../ports/nats-connection.ts";
 import { ClientLink } from "./client-link.ts";
-import { inboxPrefixOf } from "./clients.ts";
+import { endStatuses, inboxPrefixOf, onClosed, type Statuses } from "./clients.ts";
 import { isInbox } from "./subjects.ts";
 
 export class BorrowedLink extends ClientLink {
+  readonly #stopListening: () => void;
+
   constructor(client: NatsClientConnection) {
     const prefix = inboxPrefixOf(client);
     // Nodes do not reply to the cluster's own subjects or to system subjects, so such a prefix cannot be used.
     super(client, [client.getServer()], prefix && isInbox(`${prefix}.`) ? prefix : undefined);
-    void this.#followStatus(client);
-    void client.closed().then(() => this.#handleClosed());
+    const statuses = client.status();
+    const cancel = onClosed(client, () => this.#handleClosed());
+    this.#stopListening = () => {
+      cancel();
+      endStatuses(statuses);
+    };
+    void this.#followStatus(statuses);
   }
 
-  /** Unsubscribes, and leaves the connection open. */
+  /** Removes the link's subscriptions and listeners, and leaves the connection open. */
   close(): Promise<void> {
+    this.#stopListening();
     return this.shutDown();
   }
 
-  async #followStatus(client: NatsClientConnection): Promise<void> {
-    for await (const status of client.status()) {
+  async #followStatus(statuses: Statuses): Promise<void> {
+    for await (const status of statuses) {
       if (this.isClosing) return;
       if (status.type === "error") this.handleError(status);
       else if (status.type === "disconnect") this.handleDown(`the connection to ${this.shown} was lost`);

@@ -46,6 +46,32 @@ export function isConnected(connection: Internals): boolean {
   return !isAway && !connection.isClosed() && !connection.isDraining();
 }
 
+export type Statuses = ReturnType<NatsClientConnection["status"]> & { stop?(): void };
+
+/** Removes an iterator of status events from its connection. `return()` would do that only after the next event. */
+export const endStatuses = (statuses: Statuses): void => statuses.stop?.();
+
+const closeListeners = new WeakMap<NatsClientConnection, Set<() => void>>();
+
+/**
+ * Calls `listener` when the connection is closed for good. Returns a function that cancels this. A callback of a promise cannot be
+ * removed, so all listeners of a connection share one.
+ */
+export function onClosed(connection: NatsClientConnection, listener: () => void): () => void {
+  const listeners = closeListeners.get(connection) ?? listenForClose(connection);
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
+
+function listenForClose(connection: NatsClientConnection): Set<() => void> {
+  const listeners = new Set<() => void>();
+  closeListeners.set(connection, listeners);
+  void connection.closed().then(() => {
+    for (const listener of listeners) listener();
+  });
+  return listeners;
+}
+
 export const inboxPrefixOf = (connection: Internals): string | undefined => connection.options?.inboxPrefix;
 
 /**
