@@ -974,6 +974,9 @@ export namespace graft {
                 /** HeartbeatAck commands. */
                 commands: string;
 
+                /** HeartbeatAck memoryPercent. */
+                memoryPercent: number;
+
                 /**
                  * Creates a new HeartbeatAck instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1032,6 +1035,9 @@ export namespace graft {
 
                     /** HeartbeatAck commands */
                     commands?: (string|null);
+
+                    /** HeartbeatAck memoryPercent */
+                    memoryPercent?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -6271,6 +6277,213 @@ export namespace graft {
             }
 
             /**
+             * Properties of a LoggedCommand.
+             * @deprecated Use graft.store.v1.LoggedCommand.$Properties instead.
+             */
+            interface ILoggedCommand extends graft.store.v1.LoggedCommand.$Properties {
+            }
+
+            /** Represents a LoggedCommand. */
+            class LoggedCommand {
+
+                /**
+                 * Constructs a new LoggedCommand.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.LoggedCommand.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LoggedCommand raiseMemoryAlarm. */
+                raiseMemoryAlarm?: (graft.store.v1.MemoryAlarm.$Properties|null);
+
+                /** LoggedCommand endMemoryAlarm. */
+                endMemoryAlarm?: (graft.store.v1.EndMemoryAlarm.$Properties|null);
+
+                /** LoggedCommand body. */
+                body?: ("raiseMemoryAlarm"|"endMemoryAlarm");
+
+                /**
+                 * Creates a new LoggedCommand instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LoggedCommand instance
+                 */
+                static create(properties: graft.store.v1.LoggedCommand.$Shape): graft.store.v1.LoggedCommand & graft.store.v1.LoggedCommand.$Shape;
+                static create(properties?: graft.store.v1.LoggedCommand.$Properties): graft.store.v1.LoggedCommand;
+
+                /**
+                 * Encodes the specified LoggedCommand message. Does not implicitly {@link graft.store.v1.LoggedCommand.verify|verify} messages.
+                 * @param message LoggedCommand message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.LoggedCommand.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LoggedCommand message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.LoggedCommand & graft.store.v1.LoggedCommand.$Shape} LoggedCommand
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.LoggedCommand & graft.store.v1.LoggedCommand.$Shape;
+            }
+
+            namespace LoggedCommand {
+
+                /** Properties of a LoggedCommand. */
+                interface $Properties {
+
+                    /** LoggedCommand raiseMemoryAlarm */
+                    raiseMemoryAlarm?: (graft.store.v1.MemoryAlarm.$Properties|null);
+
+                    /** LoggedCommand endMemoryAlarm */
+                    endMemoryAlarm?: (graft.store.v1.EndMemoryAlarm.$Properties|null);
+
+                    /** LoggedCommand body */
+                    body?: ("raiseMemoryAlarm"|"endMemoryAlarm");
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Narrowed shape of a LoggedCommand. */
+                type $Shape = {
+                  raiseMemoryAlarm?: graft.store.v1.MemoryAlarm.$Shape|null;
+                  endMemoryAlarm?: graft.store.v1.EndMemoryAlarm.$Shape|null;
+                  $unknowns?: Uint8Array[];
+                } & (
+                  ({ body?: undefined; raiseMemoryAlarm?: null; endMemoryAlarm?: null }|{ body?: "raiseMemoryAlarm"; raiseMemoryAlarm: graft.store.v1.MemoryAlarm.$Shape; endMemoryAlarm?: null }|{ body?: "endMemoryAlarm"; raiseMemoryAlarm?: null; endMemoryAlarm: graft.store.v1.EndMemoryAlarm.$Shape })
+                );
+            }
+
+            /**
+             * Properties of a MemoryAlarm.
+             * @deprecated Use graft.store.v1.MemoryAlarm.$Properties instead.
+             */
+            interface IMemoryAlarm extends graft.store.v1.MemoryAlarm.$Properties {
+            }
+
+            /** Represents a MemoryAlarm. */
+            class MemoryAlarm {
+
+                /**
+                 * Constructs a new MemoryAlarm.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.MemoryAlarm.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** MemoryAlarm node. */
+                node: string;
+
+                /**
+                 * Creates a new MemoryAlarm instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns MemoryAlarm instance
+                 */
+                static create(properties: graft.store.v1.MemoryAlarm.$Shape): graft.store.v1.MemoryAlarm & graft.store.v1.MemoryAlarm.$Shape;
+                static create(properties?: graft.store.v1.MemoryAlarm.$Properties): graft.store.v1.MemoryAlarm;
+
+                /**
+                 * Encodes the specified MemoryAlarm message. Does not implicitly {@link graft.store.v1.MemoryAlarm.verify|verify} messages.
+                 * @param message MemoryAlarm message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.MemoryAlarm.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a MemoryAlarm message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.MemoryAlarm & graft.store.v1.MemoryAlarm.$Shape} MemoryAlarm
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.MemoryAlarm & graft.store.v1.MemoryAlarm.$Shape;
+            }
+
+            namespace MemoryAlarm {
+
+                /** Properties of a MemoryAlarm. */
+                interface $Properties {
+
+                    /** MemoryAlarm node */
+                    node?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a MemoryAlarm. */
+                type $Shape = graft.store.v1.MemoryAlarm.$Properties;
+            }
+
+            /**
+             * Properties of an EndMemoryAlarm.
+             * @deprecated Use graft.store.v1.EndMemoryAlarm.$Properties instead.
+             */
+            interface IEndMemoryAlarm extends graft.store.v1.EndMemoryAlarm.$Properties {
+            }
+
+            /** Represents an EndMemoryAlarm. */
+            class EndMemoryAlarm {
+
+                /**
+                 * Constructs a new EndMemoryAlarm.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.EndMemoryAlarm.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new EndMemoryAlarm instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns EndMemoryAlarm instance
+                 */
+                static create(properties: graft.store.v1.EndMemoryAlarm.$Shape): graft.store.v1.EndMemoryAlarm & graft.store.v1.EndMemoryAlarm.$Shape;
+                static create(properties?: graft.store.v1.EndMemoryAlarm.$Properties): graft.store.v1.EndMemoryAlarm;
+
+                /**
+                 * Encodes the specified EndMemoryAlarm message. Does not implicitly {@link graft.store.v1.EndMemoryAlarm.verify|verify} messages.
+                 * @param message EndMemoryAlarm message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.EndMemoryAlarm.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an EndMemoryAlarm message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.EndMemoryAlarm & graft.store.v1.EndMemoryAlarm.$Shape} EndMemoryAlarm
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.EndMemoryAlarm & graft.store.v1.EndMemoryAlarm.$Shape;
+            }
+
+            namespace EndMemoryAlarm {
+
+                /** Properties of an EndMemoryAlarm. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an EndMemoryAlarm. */
+                type $Shape = graft.store.v1.EndMemoryAlarm.$Properties;
+            }
+
+            /**
              * Properties of a StoreRecord.
              * @deprecated Use graft.store.v1.StoreRecord.$Properties instead.
              */
@@ -6310,8 +6523,11 @@ export namespace graft {
                 /** StoreRecord pause. */
                 pause?: (graft.store.v1.PauseRecord.$Properties|null);
 
+                /** StoreRecord memoryAlarm. */
+                memoryAlarm?: (graft.store.v1.MemoryAlarm.$Properties|null);
+
                 /** StoreRecord body. */
-                body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause");
+                body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm");
 
                 /**
                  * Creates a new StoreRecord instance using the specified properties.
@@ -6366,8 +6582,11 @@ export namespace graft {
                     /** StoreRecord pause */
                     pause?: (graft.store.v1.PauseRecord.$Properties|null);
 
+                    /** StoreRecord memoryAlarm */
+                    memoryAlarm?: (graft.store.v1.MemoryAlarm.$Properties|null);
+
                     /** StoreRecord body */
-                    body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause");
+                    body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -6382,9 +6601,10 @@ export namespace graft {
                   keyExpiry?: graft.store.v1.ExpiryRecord.$Shape|null;
                   completion?: graft.store.v1.ExpiryRecord.$Shape|null;
                   pause?: graft.store.v1.PauseRecord.$Shape|null;
+                  memoryAlarm?: graft.store.v1.MemoryAlarm.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null; pause?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null; pause?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape; pause?: null }|{ body?: "pause"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause: graft.store.v1.PauseRecord.$Shape })
+                  ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape; pause?: null; memoryAlarm?: null }|{ body?: "pause"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause: graft.store.v1.PauseRecord.$Shape; memoryAlarm?: null }|{ body?: "memoryAlarm"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm: graft.store.v1.MemoryAlarm.$Shape })
                 );
             }
 

@@ -2364,6 +2364,7 @@ export const graft = $root.graft = (() => {
                  * @property {number|null} [appliedIndex] HeartbeatAck appliedIndex
                  * @property {boolean|null} [replaying] HeartbeatAck replaying
                  * @property {string|null} [commands] HeartbeatAck commands
+                 * @property {number|null} [memoryPercent] HeartbeatAck memoryPercent
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -2468,6 +2469,14 @@ export const graft = $root.graft = (() => {
                 HeartbeatAck.prototype.commands = "";
 
                 /**
+                 * HeartbeatAck memoryPercent.
+                 * @member {number} memoryPercent
+                 * @memberof graft.raft.v1.HeartbeatAck
+                 * @instance
+                 */
+                HeartbeatAck.prototype.memoryPercent = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
                  * Creates a new HeartbeatAck instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.HeartbeatAck
@@ -2517,6 +2526,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 8, wireType 0 =*/64).bool(message.replaying);
                     if (message.commands != null && $Object.hasOwnProperty.call(message, "commands") && message.commands !== "")
                         writer.uint32(/* id 9, wireType 2 =*/74).string(message.commands);
+                    if (message.memoryPercent != null && $Object.hasOwnProperty.call(message, "memoryPercent") && (typeof message.memoryPercent === "object" ? message.memoryPercent.low || message.memoryPercent.high : message.memoryPercent !== 0))
+                        writer.uint32(/* id 10, wireType 0 =*/80).uint64(message.memoryPercent);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -2640,6 +2651,15 @@ export const graft = $root.graft = (() => {
                                     message.commands = value;
                                 else
                                     delete message.commands;
+                                continue;
+                            }
+                        case 10: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.memoryPercent = value;
+                                else
+                                    delete message.memoryPercent;
                                 continue;
                             }
                         }
@@ -15405,6 +15425,476 @@ export const graft = $root.graft = (() => {
                 return LeaderCommand;
             })();
 
+            v1.LoggedCommand = (function() {
+
+                /**
+                 * Properties of a LoggedCommand.
+                 * @typedef {Object} graft.store.v1.LoggedCommand.$Properties
+                 * @property {graft.store.v1.MemoryAlarm.$Properties|null} [raiseMemoryAlarm] LoggedCommand raiseMemoryAlarm
+                 * @property {graft.store.v1.EndMemoryAlarm.$Properties|null} [endMemoryAlarm] LoggedCommand endMemoryAlarm
+                 * @property {"raiseMemoryAlarm"|"endMemoryAlarm"} [body] LoggedCommand body
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a LoggedCommand.
+                 * @memberof graft.store.v1
+                 * @interface ILoggedCommand
+                 * @augments graft.store.v1.LoggedCommand.$Properties
+                 * @deprecated Use graft.store.v1.LoggedCommand.$Properties instead.
+                 */
+
+                /**
+                 * Narrowed shape of a LoggedCommand.
+                 * @typedef {{
+                 *   raiseMemoryAlarm?: graft.store.v1.MemoryAlarm.$Shape|null;
+                 *   endMemoryAlarm?: graft.store.v1.EndMemoryAlarm.$Shape|null;
+                 *   $unknowns?: Array.<Uint8Array>;
+                 * } & (
+                 *   ({ body?: undefined; raiseMemoryAlarm?: null; endMemoryAlarm?: null }|{ body?: "raiseMemoryAlarm"; raiseMemoryAlarm: graft.store.v1.MemoryAlarm.$Shape; endMemoryAlarm?: null }|{ body?: "endMemoryAlarm"; raiseMemoryAlarm?: null; endMemoryAlarm: graft.store.v1.EndMemoryAlarm.$Shape })
+                 * )} graft.store.v1.LoggedCommand.$Shape
+                 */
+
+                /**
+                 * Constructs a new LoggedCommand.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a LoggedCommand.
+                 * @constructor
+                 * @param {graft.store.v1.LoggedCommand.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const LoggedCommand = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * LoggedCommand raiseMemoryAlarm.
+                 * @member {graft.store.v1.MemoryAlarm.$Properties|null|undefined} raiseMemoryAlarm
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @instance
+                 */
+                LoggedCommand.prototype.raiseMemoryAlarm = null;
+
+                /**
+                 * LoggedCommand endMemoryAlarm.
+                 * @member {graft.store.v1.EndMemoryAlarm.$Properties|null|undefined} endMemoryAlarm
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @instance
+                 */
+                LoggedCommand.prototype.endMemoryAlarm = null;
+
+                // OneOf field names bound to virtual getters and setters
+                let $oneOfFields;
+
+                /**
+                 * LoggedCommand body.
+                 * @member {"raiseMemoryAlarm"|"endMemoryAlarm"|undefined} body
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @instance
+                 */
+                $Object.defineProperty(LoggedCommand.prototype, "body", {
+                    get: $util.oneOfGetter($oneOfFields = ["raiseMemoryAlarm", "endMemoryAlarm"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
+
+                /**
+                 * Creates a new LoggedCommand instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @static
+                 * @param {graft.store.v1.LoggedCommand.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.LoggedCommand} LoggedCommand instance
+                 * @type {{
+                 *   (properties: graft.store.v1.LoggedCommand.$Shape): graft.store.v1.LoggedCommand & graft.store.v1.LoggedCommand.$Shape;
+                 *   (properties?: graft.store.v1.LoggedCommand.$Properties): graft.store.v1.LoggedCommand;
+                 * }}
+                 */
+                LoggedCommand.create = function(properties) {
+                    return new LoggedCommand(properties);
+                };
+
+                /**
+                 * Encodes the specified LoggedCommand message. Does not implicitly {@link graft.store.v1.LoggedCommand.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @static
+                 * @param {graft.store.v1.LoggedCommand.$Properties} message LoggedCommand message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                LoggedCommand.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.raiseMemoryAlarm != null && $Object.hasOwnProperty.call(message, "raiseMemoryAlarm"))
+                        $root.graft.store.v1.MemoryAlarm.encode(message.raiseMemoryAlarm, writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.endMemoryAlarm != null && $Object.hasOwnProperty.call(message, "endMemoryAlarm"))
+                        $root.graft.store.v1.EndMemoryAlarm.encode(message.endMemoryAlarm, writer.uint32(/* id 2, wireType 2 =*/18).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a LoggedCommand message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.LoggedCommand & graft.store.v1.LoggedCommand.$Shape} LoggedCommand
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                LoggedCommand.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.LoggedCommand();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                message.raiseMemoryAlarm = $root.graft.store.v1.MemoryAlarm.decode(reader, reader.size(), $undefined, _depth + 1, message.raiseMemoryAlarm);
+                                message.body = "raiseMemoryAlarm";
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                message.endMemoryAlarm = $root.graft.store.v1.EndMemoryAlarm.decode(reader, reader.size(), $undefined, _depth + 1, message.endMemoryAlarm);
+                                message.body = "endMemoryAlarm";
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return LoggedCommand;
+            })();
+
+            v1.MemoryAlarm = (function() {
+
+                /**
+                 * Properties of a MemoryAlarm.
+                 * @typedef {Object} graft.store.v1.MemoryAlarm.$Properties
+                 * @property {string|null} [node] MemoryAlarm node
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a MemoryAlarm.
+                 * @memberof graft.store.v1
+                 * @interface IMemoryAlarm
+                 * @augments graft.store.v1.MemoryAlarm.$Properties
+                 * @deprecated Use graft.store.v1.MemoryAlarm.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a MemoryAlarm.
+                 * @typedef {graft.store.v1.MemoryAlarm.$Properties} graft.store.v1.MemoryAlarm.$Shape
+                 */
+
+                /**
+                 * Constructs a new MemoryAlarm.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a MemoryAlarm.
+                 * @constructor
+                 * @param {graft.store.v1.MemoryAlarm.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const MemoryAlarm = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * MemoryAlarm node.
+                 * @member {string} node
+                 * @memberof graft.store.v1.MemoryAlarm
+                 * @instance
+                 */
+                MemoryAlarm.prototype.node = "";
+
+                /**
+                 * Creates a new MemoryAlarm instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.MemoryAlarm
+                 * @static
+                 * @param {graft.store.v1.MemoryAlarm.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.MemoryAlarm} MemoryAlarm instance
+                 * @type {{
+                 *   (properties: graft.store.v1.MemoryAlarm.$Shape): graft.store.v1.MemoryAlarm & graft.store.v1.MemoryAlarm.$Shape;
+                 *   (properties?: graft.store.v1.MemoryAlarm.$Properties): graft.store.v1.MemoryAlarm;
+                 * }}
+                 */
+                MemoryAlarm.create = function(properties) {
+                    return new MemoryAlarm(properties);
+                };
+
+                /**
+                 * Encodes the specified MemoryAlarm message. Does not implicitly {@link graft.store.v1.MemoryAlarm.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.MemoryAlarm
+                 * @static
+                 * @param {graft.store.v1.MemoryAlarm.$Properties} message MemoryAlarm message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                MemoryAlarm.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.node != null && $Object.hasOwnProperty.call(message, "node") && message.node !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.node);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a MemoryAlarm message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.MemoryAlarm
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.MemoryAlarm & graft.store.v1.MemoryAlarm.$Shape} MemoryAlarm
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                MemoryAlarm.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.MemoryAlarm();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.node = value;
+                                else
+                                    delete message.node;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return MemoryAlarm;
+            })();
+
+            v1.EndMemoryAlarm = (function() {
+
+                /**
+                 * Properties of an EndMemoryAlarm.
+                 * @typedef {Object} graft.store.v1.EndMemoryAlarm.$Properties
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of an EndMemoryAlarm.
+                 * @memberof graft.store.v1
+                 * @interface IEndMemoryAlarm
+                 * @augments graft.store.v1.EndMemoryAlarm.$Properties
+                 * @deprecated Use graft.store.v1.EndMemoryAlarm.$Properties instead.
+                 */
+
+                /**
+                 * Shape of an EndMemoryAlarm.
+                 * @typedef {graft.store.v1.EndMemoryAlarm.$Properties} graft.store.v1.EndMemoryAlarm.$Shape
+                 */
+
+                /**
+                 * Constructs a new EndMemoryAlarm.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents an EndMemoryAlarm.
+                 * @constructor
+                 * @param {graft.store.v1.EndMemoryAlarm.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const EndMemoryAlarm = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Creates a new EndMemoryAlarm instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.EndMemoryAlarm
+                 * @static
+                 * @param {graft.store.v1.EndMemoryAlarm.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.EndMemoryAlarm} EndMemoryAlarm instance
+                 * @type {{
+                 *   (properties: graft.store.v1.EndMemoryAlarm.$Shape): graft.store.v1.EndMemoryAlarm & graft.store.v1.EndMemoryAlarm.$Shape;
+                 *   (properties?: graft.store.v1.EndMemoryAlarm.$Properties): graft.store.v1.EndMemoryAlarm;
+                 * }}
+                 */
+                EndMemoryAlarm.create = function(properties) {
+                    return new EndMemoryAlarm(properties);
+                };
+
+                /**
+                 * Encodes the specified EndMemoryAlarm message. Does not implicitly {@link graft.store.v1.EndMemoryAlarm.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.EndMemoryAlarm
+                 * @static
+                 * @param {graft.store.v1.EndMemoryAlarm.$Properties} message EndMemoryAlarm message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                EndMemoryAlarm.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes an EndMemoryAlarm message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.EndMemoryAlarm
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.EndMemoryAlarm & graft.store.v1.EndMemoryAlarm.$Shape} EndMemoryAlarm
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                EndMemoryAlarm.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.EndMemoryAlarm();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        reader.skipType(tag & 7, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return EndMemoryAlarm;
+            })();
+
             v1.StoreRecord = (function() {
 
                 /**
@@ -15417,7 +15907,8 @@ export const graft = $root.graft = (() => {
                  * @property {graft.store.v1.ExpiryRecord.$Properties|null} [keyExpiry] StoreRecord keyExpiry
                  * @property {graft.store.v1.ExpiryRecord.$Properties|null} [completion] StoreRecord completion
                  * @property {graft.store.v1.PauseRecord.$Properties|null} [pause] StoreRecord pause
-                 * @property {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"} [body] StoreRecord body
+                 * @property {graft.store.v1.MemoryAlarm.$Properties|null} [memoryAlarm] StoreRecord memoryAlarm
+                 * @property {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"} [body] StoreRecord body
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -15439,9 +15930,10 @@ export const graft = $root.graft = (() => {
                  *   keyExpiry?: graft.store.v1.ExpiryRecord.$Shape|null;
                  *   completion?: graft.store.v1.ExpiryRecord.$Shape|null;
                  *   pause?: graft.store.v1.PauseRecord.$Shape|null;
+                 *   memoryAlarm?: graft.store.v1.MemoryAlarm.$Shape|null;
                  *   $unknowns?: Array.<Uint8Array>;
                  * } & (
-                 *   ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null; pause?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null; pause?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape; pause?: null }|{ body?: "pause"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause: graft.store.v1.PauseRecord.$Shape })
+                 *   ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape; pause?: null; memoryAlarm?: null }|{ body?: "pause"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause: graft.store.v1.PauseRecord.$Shape; memoryAlarm?: null }|{ body?: "memoryAlarm"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm: graft.store.v1.MemoryAlarm.$Shape })
                  * )} graft.store.v1.StoreRecord.$Shape
                  */
 
@@ -15516,17 +16008,25 @@ export const graft = $root.graft = (() => {
                  */
                 StoreRecord.prototype.pause = null;
 
+                /**
+                 * StoreRecord memoryAlarm.
+                 * @member {graft.store.v1.MemoryAlarm.$Properties|null|undefined} memoryAlarm
+                 * @memberof graft.store.v1.StoreRecord
+                 * @instance
+                 */
+                StoreRecord.prototype.memoryAlarm = null;
+
                 // OneOf field names bound to virtual getters and setters
                 let $oneOfFields;
 
                 /**
                  * StoreRecord body.
-                 * @member {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|undefined} body
+                 * @member {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|undefined} body
                  * @memberof graft.store.v1.StoreRecord
                  * @instance
                  */
                 $Object.defineProperty(StoreRecord.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["settings", "lease", "claim", "ephemeral", "keyExpiry", "completion", "pause"]),
+                    get: $util.oneOfGetter($oneOfFields = ["settings", "lease", "claim", "ephemeral", "keyExpiry", "completion", "pause", "memoryAlarm"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -15576,6 +16076,8 @@ export const graft = $root.graft = (() => {
                         $root.graft.store.v1.ExpiryRecord.encode(message.completion, writer.uint32(/* id 6, wireType 2 =*/50).fork(), _depth + 1).ldelim();
                     if (message.pause != null && $Object.hasOwnProperty.call(message, "pause"))
                         $root.graft.store.v1.PauseRecord.encode(message.pause, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
+                    if (message.memoryAlarm != null && $Object.hasOwnProperty.call(message, "memoryAlarm"))
+                        $root.graft.store.v1.MemoryAlarm.encode(message.memoryAlarm, writer.uint32(/* id 8, wireType 2 =*/66).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -15667,6 +16169,13 @@ export const graft = $root.graft = (() => {
                                     break;
                                 message.pause = $root.graft.store.v1.PauseRecord.decode(reader, reader.size(), $undefined, _depth + 1, message.pause);
                                 message.body = "pause";
+                                continue;
+                            }
+                        case 8: {
+                                if (wireType !== 2)
+                                    break;
+                                message.memoryAlarm = $root.graft.store.v1.MemoryAlarm.decode(reader, reader.size(), $undefined, _depth + 1, message.memoryAlarm);
+                                message.body = "memoryAlarm";
                                 continue;
                             }
                         }
