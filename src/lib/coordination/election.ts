@@ -6,6 +6,7 @@ import { LockKind } from "../wire/store-codec.ts";
 import { checkedName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "./arguments.ts";
 import { acquire, type Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
+import { interruptible } from "./interruptible.ts";
 import { linkSignals, pause } from "./signals.ts";
 import { isTemporary } from "./store-access.ts";
 import { DRAIN_MS, type Work, type WorkOptions, type WorkRunner } from "./work.ts";
@@ -90,9 +91,16 @@ export class Election {
    * @example
    * for await (const leader of graft.election("mailer").observe({ signal })) route(leader?.value);
    */
-  async *observe(options?: { readonly signal?: AbortSignal | undefined }): AsyncGenerator<ElectionLeader | null, void> {
+  observe(options?: { readonly signal?: AbortSignal | undefined }): AsyncGenerator<ElectionLeader | null, void> {
+    return interruptible((left) => this.#observe(options, left));
+  }
+
+  async *#observe(
+    options: { readonly signal?: AbortSignal | undefined } | undefined,
+    left: AbortSignal,
+  ): AsyncGenerator<ElectionLeader | null, void> {
     const given = checkedOptions("options", options, ["signal"]);
-    const { signal, unlink } = linkSignals(checkedSignal(given.signal), this.#context.closing);
+    const { signal, unlink } = linkSignals(checkedSignal(given.signal), this.#context.closing, left);
     try {
       // No leader has this token, so the first answer comes at once.
       for (let knownToken = Number.MAX_SAFE_INTEGER, answers = 0; ; ) {

@@ -1,13 +1,15 @@
 /** The key-value store of the coordination client. It adds TTLs, ephemeral keys, transactions, fencing and watches to `KvClient`. */
 import type { CommandClient } from "../client/session-client.ts";
-import { invalidOption } from "../errors.ts";
+import { invalidOption, optionalOptions } from "../errors.ts";
 import { checkedExpectation, type Value } from "../kv/arguments.ts";
 import { type CasOutcome, KvClient } from "../kv/client.ts";
 import type { Expectation } from "../kv/format.ts";
-import { checkedOptions } from "./arguments.ts";
+import { checkedOptions, checkedSignal } from "./arguments.ts";
 import type { Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import type { EphemeralKeys } from "./ephemeral-keys.ts";
+import { interruptible } from "./interruptible.ts";
+import { linkSignals } from "./signals.ts";
 import { hasCode, type Result } from "./store-access.ts";
 import {
   type CheckedTransaction,
@@ -116,7 +118,18 @@ export class Kv extends KvClient {
    * }
    */
   watch(options?: WatchOptions): AsyncGenerator<WatchBatch, void> {
-    return watch(this.#deps.context, this.#deps.cluster, options);
+    return interruptible((left) => this.#watch(options, left));
+  }
+
+  async *#watch(options: WatchOptions | undefined, left: AbortSignal): AsyncGenerator<WatchBatch, void> {
+    const given = optionalOptions("options", options, "an object with prefix, after, signal");
+    const { signal, unlink } = linkSignals(checkedSignal(given.signal), left);
+    try {
+      const { prefix = "", after } = given;
+      yield* watch(this.#deps.context, this.#deps.cluster, { ...given, prefix, after, signal });
+    } finally {
+      unlink();
+    }
   }
 
   #compare(key: string, expectation: Expectation<Value>, write: KvWrite): Promise<Result> {

@@ -84,7 +84,8 @@ export class WorkRunner {
     claims.set(grant, claim);
     let giveUp = (): void => {};
     const drained = new Promise<void>((resolve) => {
-      giveUp = resolve;
+      // No value is passed on: `resolve` would wait for a thenable that the work has thrown.
+      giveUp = () => resolve();
     });
     this.#running.set(grant, { drained, giveUp });
     let timer: Timer | undefined;
