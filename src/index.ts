@@ -176,6 +176,6 @@ export async function restore(file: string, options: RestoreOptions): Promise<Re
  * await rescue("data/n1", { confirm: true });
  */
 export async function rescue(dataDir: string, options?: RescueOptions): Promise<RescueOutcome> {
-  const { rescueFolder } = await import("./lib/node/restore/rescue.ts");
-  return rescueFolder(dataDir, options);
+  const { runRescue } = await import("./lib/node/restore/rescue-thread.ts");
+  return runRescue(dataDir, options);
 }

@@ -5,7 +5,8 @@
 import { createInterface } from "node:readline";
 import { columns, printable } from "../../i18n/text-width.ts";
 import { toHalfWidth } from "../../lib/input/full-width.ts";
-import { type RescuePlan, rescueFolder } from "../../lib/node/restore/rescue.ts";
+import type { RescuePlan } from "../../lib/node/restore/rescue.ts";
+import { runRescue } from "../../lib/node/restore/rescue-thread.ts";
 import { fileName, optional } from "../args/arguments.ts";
 import { switchFlag, valueFlag } from "../args/flags.ts";
 import type { Command } from "../command.ts";
@@ -61,7 +62,7 @@ export const RESCUE_COMMAND: Command<RescueSettings, RescueEnvironment> = define
       showPlan(run, plan, settings.stateMachine !== undefined);
       return settings.yes || (canAsk && (await ask(run, stdin)));
     };
-    const { rescued } = await rescueFolder(settings.dataDir, {
+    const { rescued } = await runRescue(settings.dataDir, {
       ...settings,
       confirm,
       onProgress: ({ bytes, totalBytes }) => bar.show(label(run.language), bytes, totalBytes),

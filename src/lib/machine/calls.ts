@@ -1,13 +1,16 @@
 /**
  * Runs the handlers of a typed state machine. A command runs on an Immer draft of the state.
  *
- * Invariant: whatever a handler or a validator throws or returns, the outcome is a result, and a rejected call leaves the state as
- * it was.
+ * Invariants:
+ * - Whatever a handler or a validator throws or returns, the outcome is a result, and a rejected call leaves the state as it was.
+ * - The exception is a command's error that depends on the host (`host-error.ts`). Another node may have executed that command, so
+ *   the error is thrown, and stops the node.
  */
 import { Immer } from "immer";
 import { reasonOf } from "../errors.ts";
 import type { InputSchema, SchemaIssue } from "./definition.ts";
 import { encodeResult, RESULT_BYTES_MAX, type Rejection, type RejectionCause } from "./format.ts";
+import { hostErrorIn } from "./host-error.ts";
 import { canonical, canonicalOrAbsent, type Json, NotJson } from "./json.ts";
 
 export type Handler = (state: unknown, input: unknown) => unknown;
@@ -27,7 +30,10 @@ class Rejected extends Error {
   }
 }
 
-/** Returns the next state and the encoded result. */
+/**
+ * Returns the next state and the encoded result.
+ * @throws Error if the command fails for a reason that depends on the host
+ */
 export function runCommand(
   handler: Handler,
   schema: InputSchema | undefined,
@@ -43,6 +49,9 @@ export function runCommand(
     });
     return { state: canonical("state", changed, state), result: accepted(returned) };
   } catch (error) {
+    const cause = hostErrorIn(error);
+    if (cause !== null)
+      throw new Error(`the command failed for a reason that depends on the host: ${cause.message}`, { cause });
     return { state, result: encodeResult(rejectionOf(error)) };
   }
 }

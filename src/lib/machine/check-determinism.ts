@@ -1,9 +1,10 @@
 /** `checkDeterminism`, a helper for an application's tests. It needs no cluster. */
-import { GraftError, invalidOption, isRecord } from "../errors.ts";
+import { GraftError, invalidOption, isRecord, reasonOf } from "../errors.ts";
 import { type CommandInput, valueIn } from "./client.ts";
 import { isMachineDefinition, type MachineDefinition } from "./definition.ts";
 import { decodeResult, encodeCall } from "./format.ts";
 import { JSON_ALLOWED, NotJson } from "./json.ts";
+import type { TypedMachine as Machine } from "./typed-machine.ts";
 
 /** One command of a log: its name, followed by its input if it has one. */
 export type LoggedCommand<Definition extends MachineDefinition> = {
@@ -42,9 +43,9 @@ export async function checkDeterminism<Definition extends MachineDefinition>(
 
   const replayed = new TypedMachine(definition);
   const initial = replayed.state;
-  const steps = commands.map((command) => ({
+  const steps = commands.map((command, index) => ({
     ...command,
-    result: replayed.apply(command.bytes),
+    result: applied(replayed, command.bytes, index),
     state: replayed.state,
   }));
   await new Promise((resolve) => setTimeout(resolve, CLOCK_STEP_MS));
@@ -53,11 +54,21 @@ export async function checkDeterminism<Definition extends MachineDefinition>(
   compare("initial", "state", initial, restored.state);
   for (const [index, { name, bytes, result, state }] of steps.entries()) {
     await restored.restore(restored.snapshot());
-    const secondResult = restored.apply(bytes);
+    const secondResult = applied(restored, bytes, index);
     compare(`log[${index}] (${name})`, "state", state, restored.state);
     compare(`log[${index}] (${name})`, "result", comparable(result), comparable(secondResult));
   }
   return { state: structuredClone(replayed.state) as never, results: steps.map(outcomeOf) };
+}
+
+/** Fails with the code with which a node would stop. */
+function applied(machine: Machine, command: Uint8Array, index: number): Uint8Array {
+  try {
+    return machine.apply(command);
+  } catch (cause) {
+    const reason = reasonOf(cause);
+    throw new GraftError("APPLY_FAILED", `log[${index}]: ${reason}`, { index, reason }, { cause });
+  }
 }
 
 function outcomeOf({ name, result }: { readonly name: string; readonly result: Uint8Array }): unknown {

@@ -1,8 +1,8 @@
 /**
  * Adapts a definition to the `StateMachine` of bytes. This file loads Immer, so other files import it with `import()`.
  *
- * Invariant: `apply` throws, and so stops the node, only for a well-formed command whose name this node does not know. Other nodes
- * execute that command, so skipping it would make the states differ.
+ * Invariant: `apply` throws, and so stops the node, only for a well-formed command whose name this node does not know, or which
+ * fails for a reason that depends on the host. Other nodes may execute that command, so skipping it would make the states differ.
  */
 import { invalidOption } from "../errors.ts";
 import type { CommandNames, NamedStateMachine } from "../ports/command-names.ts";

@@ -67,17 +67,28 @@ export interface RescueOutcome {
 
 const COPY_BYTES = 4 * 1024 * 1024;
 
+/** @throws GraftError INVALID_OPTION */
+export function checkedRescueOptions(dataDir: string, given: RescueOptions | undefined): RescueOptions {
+  checkPath("dataDir", dataDir, "the path of a data folder");
+  const options = optionalOptions("options", given, "an object such as { confirm: true }");
+  const { confirm = false } = options;
+  must(typeof confirm === "boolean" || typeof confirm === "function", "confirm", confirm, "true, false or a function");
+  checkMaxTtl(options);
+  checkProgressOptions(progressOf(options));
+  return { ...options, confirm };
+}
+
+export const isConfirmed = async ({ confirm }: RescueOptions, plan: RescuePlan): Promise<boolean> =>
+  (typeof confirm === "function" ? await confirm(plan) : confirm) === true;
+
+/** Runs the rescue in the calling thread. `rescue-thread.ts` chooses that thread. */
 export async function rescueFolder(
   dataDir: string,
   given?: RescueOptions,
   environment: RestoreEnvironment = REAL_RESTORE_ENVIRONMENT,
 ): Promise<RescueOutcome> {
-  checkPath("dataDir", dataDir, "the path of a data folder");
-  const options = optionalOptions("options", given, "an object such as { confirm: true }");
-  const { stateMachine: source, confirm = false } = options;
-  must(typeof confirm === "boolean" || typeof confirm === "function", "confirm", confirm, "true, false or a function");
-  checkMaxTtl(options);
-  checkProgressOptions(progressOf(options));
+  const options = checkedRescueOptions(dataDir, given);
+  const source = options.stateMachine;
   const machine =
     source === undefined ? null : await loadMachine(isMachineDefinition(source) ? source : machineUrl(source));
   const folder = resolve(dataDir);
@@ -87,7 +98,7 @@ export async function rescueFolder(
   });
   const lock = await takeLock(environment.fileSystem, folder);
   try {
-    return await rescueLocked(environment, folder, machine, { ...options, confirm });
+    return await rescueLocked(environment, folder, machine, options);
   } finally {
     await lock.release();
   }
@@ -99,7 +110,7 @@ async function rescueLocked(
   machine: LoadedMachine | null,
   options: RescueOptions,
 ): Promise<RescueOutcome> {
-  const { confirm, maxTtlMs, onProgress } = options;
+  const { maxTtlMs, onProgress } = options;
   const { fileSystem } = environment;
   const names = await onDisk(fileSystem.list(folder));
   refuseUnfinished(folder, names, "rescue");
@@ -125,7 +136,7 @@ async function rescueLocked(
   const keptIn = join(folder, keptFolderName(marker));
   const { type: _, ...info } = folderInfo(folder, contents);
   const plan = { ...info, keys: store.state.keys.size, ...leaseSummary(store, maxTtlMs), keptIn, isResumed };
-  if ((typeof confirm === "function" ? await confirm(plan) : confirm) !== true) return { plan, rescued: null };
+  if (!(await isConfirmed(options, plan))) return { plan, rescued: null };
 
   const onCopied = (bytes: number): void =>
     onProgress?.({ bytes: Math.min(bytes, info.bytes), totalBytes: info.bytes });

@@ -1,0 +1,91 @@
+/**
+ * Chooses the thread in which a rescue runs. A node's worker has about four times the stack of the main thread, so a state machine
+ * module is run in a worker with a node's limits. The rescue can then apply every command that the node could.
+ */
+import { Worker } from "node:worker_threads";
+import { proxy, wrap } from "comlink";
+import nodeEndpoint from "comlink/dist/esm/node-adapter.mjs";
+import type { BackupProgress } from "../../backup/arguments.ts";
+import { GraftError, reasonOf } from "../../errors.ts";
+import { isMachineDefinition } from "../../machine/definition.ts";
+import { machineUrl } from "../state-machine-module.ts";
+import { installErrorTransfer } from "../worker/error-transfer.ts";
+import { WORKER_LIMITS, workerFile } from "../worker/worker-file.ts";
+import {
+  checkedRescueOptions,
+  isConfirmed,
+  type RescueOptions,
+  type RescueOutcome,
+  type RescuePlan,
+  rescueFolder,
+} from "./rescue.ts";
+
+interface RescueJob {
+  readonly dataDir: string;
+  readonly stateMachine: string;
+  readonly maxTtlMs: number | undefined;
+}
+
+/** The callbacks of the caller, as the worker sees them. */
+interface Caller {
+  confirm(plan: RescuePlan): Promise<boolean>;
+  onProgress(progress: BackupProgress): Promise<void>;
+}
+
+export async function runRescue(dataDir: string, given?: RescueOptions): Promise<RescueOutcome> {
+  const options = checkedRescueOptions(dataDir, given);
+  const { stateMachine, maxTtlMs } = options;
+  if (stateMachine === undefined || isMachineDefinition(stateMachine)) return rescueFolder(dataDir, options);
+  return rescueInWorker({ dataDir, stateMachine: machineUrl(stateMachine), maxTtlMs }, options);
+}
+
+/** A callback that throws ends the worker wherever it is. That is safe, because a rescue may be cut off at any time. */
+async function rescueInWorker(job: RescueJob, options: RescueOptions): Promise<RescueOutcome> {
+  installErrorTransfer();
+  const worker = new Worker(workerFile("rescue.js"), { name: "rescue", resourceLimits: WORKER_LIMITS });
+  try {
+    return await new Promise<RescueOutcome>((resolve, reject) => {
+      worker.on("error", (error) => reject(workerDied(job, error)));
+      worker.on("exit", (code) => reject(workerDied(job, `its thread exited with code ${code}`)));
+      let hasFailed = false;
+      const fail = (error: unknown): false => {
+        hasFailed = true;
+        reject(error);
+        return false;
+      };
+      const caller: Caller = {
+        confirm: async (plan) => !hasFailed && isConfirmed(options, plan).catch(fail),
+        async onProgress(progress) {
+          try {
+            if (!hasFailed) options.onProgress?.(progress);
+          } catch (error) {
+            fail(error);
+          }
+        },
+      };
+      wrap<typeof performRescue>(nodeEndpoint(worker))(job, proxy(caller)).then(resolve, reject);
+    });
+  } finally {
+    await worker.terminate();
+  }
+}
+
+/** The worker ran out of memory, or the module ended it. */
+function workerDied({ stateMachine: file }: RescueJob, cause: unknown): GraftError {
+  const reason = reasonOf(cause);
+  return new GraftError("MACHINE_UNUSABLE", `the rescue with ${file} stopped: ${reason}`, { file, reason }, { cause });
+}
+
+/** Runs in the worker. It returns after the caller has seen the last progress. */
+export async function performRescue({ dataDir, ...options }: RescueJob, caller: Caller): Promise<RescueOutcome> {
+  let reported = Promise.resolve();
+  const outcome = await rescueFolder(dataDir, {
+    ...options,
+    confirm: (plan) => caller.confirm(plan),
+    onProgress: (progress) => {
+      reported = caller.onProgress(progress);
+    },
+  });
+  await reported;
+  return outcome;
+}

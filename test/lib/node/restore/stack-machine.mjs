@@ -1,0 +1,12 @@
+/** A typed state machine whose command needs stack in proportion to its input: eight bytes for each argument of a call. */
+import { defineMachine } from "../../../../dist/index.js";
+
+export default defineMachine({
+  initial: () => ({ done: 0 }),
+  commands: {
+    spread(state, count) {
+      state.done += Math.max(...Array(count).fill(1));
+    },
+  },
+  queries: { done: (state) => state.done },
+});
