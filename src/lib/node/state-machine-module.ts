@@ -12,6 +12,7 @@ import { codeOf, GraftError, invalidOption, isRecord, reasonOf } from "../errors
 import { isMachineDefinition, type MachineDefinition } from "../machine/definition.ts";
 import { MARKERS, type MachineKind, markedKind } from "../machine/folder-marker.ts";
 import type { StateMachine, StateMachineFactory } from "../ports/state-machine.ts";
+import { PRIVATE_FILE } from "../storage/permissions.ts";
 import { isTypeScript, registerTsx, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
 
 export const MODULE_ALLOWED =
@@ -106,7 +107,8 @@ export async function openWithMachineCheck<Node>(
   if (found !== null && found !== kind) throw wrongKind(folder, kind, found);
   const node = await open();
   try {
-    for (const marker of MARKERS[kind]) if (!existsSync(join(folder, marker))) writeFileSync(join(folder, marker), "");
+    for (const marker of MARKERS[kind])
+      if (!existsSync(join(folder, marker))) writeFileSync(join(folder, marker), "", { mode: PRIVATE_FILE });
   } catch {
     // The node works without the marker, and the next start tries again.
   }

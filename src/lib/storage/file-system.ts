@@ -19,6 +19,7 @@ import { lockFolder } from "./folder-lock.ts";
 import { type ExpectedFile, FolderWatch } from "./folder-watch.ts";
 import { io } from "./io.ts";
 import type { Io } from "./io-calls.ts";
+import { PRIVATE_FILE, PRIVATE_FOLDER } from "./permissions.ts";
 
 /** A write of this size reaches the page cache in about 50 us. A larger one could delay a heartbeat. */
 const WRITTEN_AT_ONCE_BYTES_MAX = 256 * 1024;
@@ -129,7 +130,7 @@ export class DiskFileSystem implements FileSystem {
 
   async open(path: string, mode: OpenMode): Promise<File> {
     const watch = await this.#refuseIfLost(resolve(path));
-    const descriptor = await this.#io("open", path, OPEN_FLAGS[mode]);
+    const descriptor = await this.#io("open", path, OPEN_FLAGS[mode], PRIVATE_FILE);
     try {
       const { dev, ino, size } = await this.#io("fstat", descriptor);
       const expected = { dev, ino, sizeMin: Number(size) };
@@ -216,14 +217,14 @@ export class DiskFileSystem implements FileSystem {
   async #makeMissing(folder: string): Promise<string | null> {
     const parent = dirname(folder);
     try {
-      await this.#io("mkdir", folder);
+      await this.#io("mkdir", folder, PRIVATE_FOLDER);
       return folder;
     } catch (error) {
       if (codeOf(error) !== "ENOENT" || parent === folder) return this.#mustExist(folder, error);
     }
     const topmost = await this.#makeMissing(parent);
     // Another node may have created the folder in the meantime.
-    await this.#io("mkdir", folder).catch((error: unknown) => this.#mustExist(folder, error));
+    await this.#io("mkdir", folder, PRIVATE_FOLDER).catch((error: unknown) => this.#mustExist(folder, error));
     return topmost ?? folder;
   }
 

@@ -15,12 +15,13 @@
  * may be refused. If the volume cannot hold sockets, the two nodes are detected later as duplicates (DUPLICATE_ID).
  */
 import { createHash, randomBytes } from "node:crypto";
-import { closeSync, openSync } from "node:fs";
+import { chmodSync, closeSync, openSync } from "node:fs";
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { FileLock } from "../ports/file-system.ts";
 import { io } from "./io.ts";
+import { PRIVATE_FILE } from "./permissions.ts";
 
 const TAKEOVERS_MAX = 3;
 const NAME_IN_FOLDER = /^in-use-[0-9a-f]+\.sock$/;
@@ -71,6 +72,11 @@ export async function lockFromWithin(folder: string): Promise<FileLock | null> {
   const shortPath = `/proc/self/fd/${descriptor}`;
   const own = `in-use-${randomBytes(8).toString("hex")}.sock`;
   const server = await listen(join(shortPath, own)).catch(() => null);
+  try {
+    chmodSync(join(shortPath, own), PRIVATE_FILE);
+  } catch {
+    // The volume holds no sockets or no modes, or a contender has removed the socket, which is detected below.
+  }
   const release = async (): Promise<void> => {
     if (server !== null) await closeServer(server);
     closeSync(descriptor);

@@ -15,7 +15,7 @@ export interface FileStatus {
 
 /** Each call is the function of `node:fs` with that name, unless its comment says otherwise. */
 export interface IoCalls {
-  open(path: string, flags: string): number;
+  open(path: string, flags: string, mode?: number): number;
   close(descriptor: number): void;
   /** Returns up to `length` bytes. */
   read(descriptor: number, length: number, position: number): Uint8Array;
@@ -26,7 +26,7 @@ export interface IoCalls {
   lstat(path: string): FileStatus;
   /** Returns the status of each path, or the code of the error that `stat` gave for it. */
   statAll(paths: readonly string[]): (FileStatus | string)[];
-  mkdir(path: string): void;
+  mkdir(path: string, mode?: number): void;
   readdir(path: string): string[];
   rename(from: string, to: string): void;
   unlink(path: string): void;

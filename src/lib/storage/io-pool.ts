@@ -41,7 +41,7 @@ const calls: AsyncIoCalls = {
     for (const path of paths) statuses.push(await calls.stat(path).catch((error: unknown) => String(codeOf(error))));
     return statuses;
   },
-  mkdir: (path) => fs.promises.mkdir(path),
+  mkdir: (path, mode) => fs.promises.mkdir(path, mode),
   readdir: (path) => fs.promises.readdir(path),
   rename: fs.promises.rename,
   unlink: fs.promises.unlink,
