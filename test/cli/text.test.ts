@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { objectLine } from "../../src/cli/terminal/json-lines.ts";
 import { formatMoment, formatSpan, formatTime } from "../../src/i18n/format.ts";
 import { editDistance } from "../../src/i18n/suggest.ts";
 import { clipText, padEndTo, padStartTo, printable, textWidth } from "../../src/i18n/text-width.ts";
@@ -73,6 +74,19 @@ describe("a line of spans", () => {
 
 test("what a person typed is printed without control characters", () => {
   expect(printable("a\tb\x1b[0m\u009b")).toBe("a\\x09b\\x1b[0m\\x9b");
+});
+
+test("bidirectional controls are escaped, and right-to-left letters and joined emoji are not", () => {
+  const controls = "\u061c\u200e\u200f\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069\u2028";
+  expect(printable(`a${controls}`)).toMatch(/^a\\u061c(\\u20[0-9a-f]{2}){12}$/);
+  expect(printable("שלום 👩\u200d💻")).toBe("שלום 👩\u200d💻");
+});
+
+test("a JSON line holds no raw control character, and parses to the same text", () => {
+  const key = "a\u202eb\u009b\x7f\n\\";
+  const line = objectLine(0, "item", { key });
+  expect(line).toBe(`${String.raw`{"at":0,"type":"item","key":"a\u202eb\u009b\u007f\n\\"}`}\n`);
+  expect(JSON.parse(line).key).toBe(key);
 });
 
 test.each([

@@ -9,7 +9,7 @@
 import { writeFile } from "node:fs/promises";
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
 import type { Translate } from "../../i18n/messages.ts";
-import { clipText, printable } from "../../i18n/text-width.ts";
+import { clipText, printable, printableJson } from "../../i18n/text-width.ts";
 import { SEED_MAX } from "../../lab/console/prompt-command.ts";
 import { failureText, parseProblemText } from "../../lab/console/scenario-text.ts";
 import { ParseError } from "../../lab/scenario/language/cursor.ts";
@@ -125,7 +125,7 @@ function settingsOf(given: GivenValues, env: EnvVars, every: (option: string) =>
   return { ...natsSourceOf(given, env), files, seed, trace };
 }
 
-const errorJson = (code: ErrorCode, message: string): string => `${JSON.stringify({ error: { code, message } })}\n`;
+const errorJson = (code: ErrorCode, message: string): string => `${printableJson({ error: { code, message } })}\n`;
 
 function printError({ json, stdout, stderr }: Run, code: ErrorCode, message: string): void {
   if (json) stdout.write(errorJson(code, message));
@@ -183,7 +183,7 @@ async function playAll(
   const { json, settings } = run;
   let failures = 0;
   for (const scenarioFile of scenarioFiles) if (!(await playOne(environment, run, scenarioFile))) failures += 1;
-  if (json) run.stdout.write(`${JSON.stringify({ scenarios: scenarioFiles.length, failures, seed: settings.seed })}\n`);
+  if (json) run.stdout.write(`${printableJson({ scenarios: scenarioFiles.length, failures, seed: settings.seed })}\n`);
   return failures === 0 ? 0 : 1;
 }
 
@@ -215,7 +215,7 @@ async function playOne(
     });
   const { failure, seed: _, ...measured } = verdict;
   const statements = scenario.statements.length;
-  if (json) stdout.write(`${JSON.stringify({ scenario: file, seed, failure, statements, ...measured })}\n`);
+  if (json) stdout.write(`${printableJson({ scenario: file, seed, failure, statements, ...measured })}\n`);
   else if (failure === null) stdout.write(`${passedText(translate, file, statements, verdict)}\n`);
   const replay = trace === null && backend === "simulator" ? replayText(run, seed, file) : "";
   if (failure !== null) stderr.write(`${failureText(translate, file, failure)}\n${replay}`);

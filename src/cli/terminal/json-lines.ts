@@ -5,6 +5,7 @@
 
 import { failureMessage } from "../../i18n/error-message.ts";
 import { translatorFor } from "../../i18n/messages.ts";
+import { printableJson } from "../../i18n/text-width.ts";
 import { isGraftError } from "../../lib/errors.ts";
 import { type CommandSyntax, type UsageProblem, usageMessage } from "../args/usage.ts";
 
@@ -12,7 +13,7 @@ import { type CommandSyntax, type UsageProblem, usageMessage } from "../args/usa
 export const roundMs = (ms: number): number => Math.round(ms * 1000) / 1000;
 
 export const objectLine = (atMs: number, type: string, fields: object): string =>
-  `${JSON.stringify({ at: roundMs(atMs), type, ...fields })}\n`;
+  `${printableJson({ at: roundMs(atMs), type, ...fields })}\n`;
 
 export const failureJson = (error: unknown, atMs: number): string => objectLine(atMs, "error", failureFields(error));
 

@@ -85,15 +85,19 @@ function reasonLines(translate: Translate, failure: Failure): string[] {
     case "value": {
       const expected = failure.expected.map((value) => valueText(translate, value)).join(translate("scenario.or"));
       return [
-        translate("scenario.failed.value", { key: failure.key, expected, value: valueText(translate, failure.value) }),
+        translate("scenario.failed.value", {
+          key: shown(failure.key),
+          expected,
+          value: valueText(translate, failure.value),
+        }),
       ];
     }
     case "found":
       return [translate("scenario.failed.found", { checker: failure.checker, what: shown(failure.what) })];
     case "nobody":
-      return [translate("scenario.failed.noSuchNode", { node: failure.node })];
+      return [translate("scenario.failed.noSuchNode", { node: shown(failure.node) })];
     case "refused":
-      return [translate("scenario.failed.refused", { reason: failure.reason })];
+      return [translate("scenario.failed.refused", { reason: printable(failure.reason) })];
     case "onlySimulated":
       return [translate("scenario.failed.onlySimulated")];
   }
@@ -107,7 +111,7 @@ function answerLine(translate: Translate, { answer, withinMs }: Extract<Failure,
 function noFailureLine(translate: Translate, { answer, code }: Extract<Failure, { type: "noFailure" }>): string {
   const there = answerText(translate, answer);
   if (code === null) return translate("scenario.failed.noFailure", { answer: there });
-  return translate("scenario.failed.otherFailure", { code, answer: there });
+  return translate("scenario.failed.otherFailure", { code: shown(code), answer: there });
 }
 
 function answerText(translate: Translate, answer: ScenarioAnswer): string {
