@@ -30,6 +30,17 @@ export const SCENARIO_EN = {
   "scenario.expected.heartbeat": "a heartbeat of at most a third of the shortest election timeout",
   "scenario.expected.lease": "a lease shorter than the shortest election timeout",
   "scenario.expected.size": "a number of nodes from 1 to 9",
+  "scenario.expected.safeNumber": "a whole number below 2^53",
+  "scenario.expected.duration": "a time of at most 500h",
+  "scenario.expected.heartbeatInterval":
+    "a heartbeat of at least 1ms, and at most a third of the shortest election timeout",
+  "scenario.expected.clockJump": "a jump of at most 876000h (100 years)",
+  "scenario.expected.clockDrift": "a drift from -100% to +900%",
+  "scenario.expected.clientCount": "at most 1000 clients",
+  "scenario.expected.segmentBytes": "a size from 512 to 1073741824 bytes",
+  "scenario.expected.valueBytes": "a size of at most 16777216 bytes",
+  "scenario.expected.totalKeys": "at most 100000 keys in the whole scenario",
+  "scenario.expected.totalBytes": "keys whose values have at most 256 MiB in the whole scenario",
 
   "scenario.passed": "{file}: passed; {statements} statements, {seconds} s of virtual time",
   "scenario.passedLive": "{file}: passed; {statements} statements, {seconds} s",

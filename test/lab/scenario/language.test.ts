@@ -291,6 +291,29 @@ describe("what is not understood is told by line, column and what was expected t
   });
 });
 
+describe("a number that is out of range is refused at its place, and the message states the limit", () => {
+  test.each([
+    ["\nwrite 999999999 keys", "story:2:7: expected at most 100000 keys"],
+    ["\nwrite 60000 keys\nwrite 40001 keys", "story:3:7: expected at most 100000 keys"],
+    ["\nwrite 1 keys of 999999999 bytes", "story:2:17: expected a size of at most 16777216 bytes"],
+    ["\nwrite 2000 keys of 200000 bytes", "story:2:7: expected keys whose values have at most 256 MiB"],
+    ["\nclients 1001", "story:2:9: expected at most 1000 clients"],
+    ["\nwait 501h", "story:2:6: expected a time of at most 500h"],
+    ["\nlink n1 > n2 delay 1s..501h", "story:2:20: expected a time of at most 500h"],
+    ["\nclock n1 drift -101%", "story:2:16: expected a drift from -100% to +900%"],
+    ["\nclock n1 jump -876001h", "story:2:15: expected a jump of at most 876000h"],
+    ["\nexpect term = 9007199254740993", "story:2:15: expected a whole number below 2^53"],
+    [", heartbeat 0.0001ms", "story:1:25: expected a heartbeat of at least 1ms"],
+    [", segments of 511 bytes", "story:1:27: expected a size from 512 to 1073741824 bytes"],
+  ])("%j", (rest, message) => {
+    expect(errorText(`cluster of 3${rest}`)).toContain(message);
+  });
+
+  test("the limit itself is accepted", () => {
+    expect(action("write 100000 keys")).toMatchObject({ operation: { count: 100_000 } });
+  });
+});
+
 describe("words", () => {
   test("every message of the core has one name", () => {
     const types = Object.values(MESSAGE_KINDS).flat();

@@ -2,6 +2,7 @@
  * A position in a line of tokens. The cursor records every alternative that the parser tried at the current position.
  * Those alternatives become the "expected" list of a parse error, so no grammar rule needs its own error message.
  */
+import { RANGES, type RangeName } from "./limits.ts";
 import { type Token, type TokenType, tokensOf } from "./tokens.ts";
 
 /** A literal keyword or symbol, or a category of token. */
@@ -33,7 +34,7 @@ export type ExpectedKind =
   | "timeouts"
   | "heartbeat"
   | "lease"
-  | "size";
+  | RangeName;
 
 /** Describes a syntax error in a scenario. */
 export interface SyntaxProblem {
@@ -131,6 +132,12 @@ export class Cursor {
 
   needOneOf<Keyword extends string>(keywords: readonly Keyword[]): Keyword {
     return this.takeOneOf(keywords) ?? this.fail();
+  }
+
+  /** Returns `value`, which is that of the token by default, or fails at the token if it is out of range. */
+  within(range: RangeName, token: Token, value: number = token.value): number {
+    const [min, max] = RANGES[range];
+    return value >= min && value <= max ? value : this.fail(range, token);
   }
 
   /** Fails unless the line ends here. */

@@ -5,6 +5,7 @@
 import { parseDurationRange } from "../../../lib/input/duration.ts";
 import type { Cursor } from "./cursor.ts";
 import { MESSAGE_KINDS } from "./kinds.ts";
+import type { RangeName } from "./limits.ts";
 import type { FaultLink, Filter, NodeName } from "./syntax.ts";
 
 export const NODE_ID = /^n[1-9]\d?$/;
@@ -21,6 +22,8 @@ export class Names {
   readonly #claims = new Map<string, ClaimKind>();
   /** The highest node number seen so far. */
   highest = 0;
+  /** What `write N keys` has written so far. */
+  readonly bulk = { keys: 0, bytes: 0 };
 
   give(name: string, what: "node" | "term"): void {
     (what === "node" ? this.#nodes : this.#terms).add(name);
@@ -95,9 +98,9 @@ export function needNodes(cursor: Cursor, names: Names): NodeName[] {
 const takeNodeOrGroup = (cursor: Cursor, names: Names): NodeName | null =>
   cursor.takeOneOf(["all", "followers"]) ?? takeNode(cursor, names);
 
-export function needTime(cursor: Cursor): number {
+export function needTime(cursor: Cursor, range: RangeName = "duration"): number {
   const time = cursor.needType("time", "time");
-  return time.value < 0 ? cursor.fail("time", time) : time.value;
+  return time.value < 0 ? cursor.fail("time", time) : cursor.within(range, time);
 }
 
 export const takeTimeAfter = (cursor: Cursor, keyword: string): number | null =>
@@ -121,7 +124,7 @@ export function needTimes(cursor: Cursor): [min: number, max: number] {
   const token = cursor.takeType("time", "range");
   if (token !== null) {
     const { minMs, maxMs } = parseDurationRange(token.text) ?? cursor.fail("time", token);
-    return [minMs, maxMs];
+    return [cursor.within("duration", token, minMs), cursor.within("duration", token, maxMs)];
   }
   const min = needTime(cursor);
   return [min, cursor.take("..") ? needTime(cursor) : min];
@@ -132,7 +135,8 @@ export function needChance(cursor: Cursor): number {
   return percent.value >= 0 && percent.value <= 1 ? percent.value : cursor.fail("percent", percent);
 }
 
-export const needNumber = (cursor: Cursor): number => cursor.needType("number", "number").value;
+export const needNumber = (cursor: Cursor, range: RangeName = "safeNumber"): number =>
+  cursor.within(range, cursor.needType("number", "number"));
 
 /** Parses a bare name, a number or a quoted text. Keys, values and claims stay exactly as they were written. */
 export function needText(cursor: Cursor, kind: "key" | "value" | "claim" | "name" | "code"): string {

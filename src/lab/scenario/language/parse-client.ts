@@ -13,7 +13,7 @@ import {
   type KeyValue,
 } from "./client-syntax.ts";
 import type { Cursor } from "./cursor.ts";
-import { type ClaimKind, type Names, needNewValue, needText, needTime, takeLifetime } from "./keywords.ts";
+import { type ClaimKind, type Names, needNewValue, needNumber, needText, needTime, takeLifetime } from "./keywords.ts";
 
 /** A client with one of these names could not be told from a condition or a group of nodes. */
 const RESERVED = ["no", "one", "all", "term", "held", "followers", "nothing"];
@@ -74,7 +74,7 @@ function needLock(cursor: Cursor, names: Names): string {
 /** `locks vendor limit 4 if available` */
 function locks(cursor: Cursor, names: Names, client: string): ClientCall {
   const claim = needNewClaim(cursor, names, client, "lock");
-  const limit = cursor.take("limit") ? cursor.needType("number", "number").value : 1;
+  const limit = cursor.take("limit") ? needNumber(cursor) : 1;
   return { type: "lock", claim, limit, ifAvailable: cursor.takeAll("if", "available") };
 }
 

@@ -6,9 +6,9 @@
 import { DEFAULT_TIMING, timingProblem } from "../../../lib/core/types.ts";
 import type { Cursor } from "./cursor.ts";
 import { type Names, needNode, needNumber, needTime, needTimes } from "./keywords.ts";
+import type { RangeName } from "./limits.ts";
 import { NETWORKS, type ScenarioCluster } from "./syntax.ts";
 
-const SIZE_MAX = 9;
 /** The default lease duration, as a fraction of the minimum election timeout. */
 const LEASE_SHARE = 0.9;
 
@@ -31,10 +31,7 @@ const draftOf = (size: number): Draft => ({
 });
 
 export function needClusterOptions(cursor: Cursor, names: Names): ScenarioCluster {
-  const { next } = cursor;
-  const size = needNumber(cursor);
-  if (size < 1 || size > SIZE_MAX) cursor.fail("size", next);
-  const draft = draftOf(size);
+  const draft = draftOf(needNumber(cursor, "size"));
   while (cursor.take(",")) needOption(cursor, names, draft);
   const { leaseGiven, ...options } = draft;
   const [minMs] = options.electionTimeoutMs;
@@ -44,7 +41,7 @@ export function needClusterOptions(cursor: Cursor, names: Names): ScenarioCluste
 function needOption(cursor: Cursor, names: Names, draft: Draft): void {
   const { next } = cursor;
   if (cursor.takeAll("election", "timeout")) draft.electionTimeoutMs = needTimes(cursor);
-  else if (cursor.take("heartbeat")) draft.heartbeatMs = needTime(cursor);
+  else if (cursor.take("heartbeat")) draft.heartbeatMs = needTime(cursor, "heartbeatInterval");
   else if (cursor.take("lease")) needLease(cursor, draft);
   else if (cursor.take("network")) draft.network = cursor.needOneOf(NETWORKS);
   else if (cursor.takeAll("formed", "by", "themselves")) draft.isSelfFormed = true;
@@ -63,18 +60,18 @@ function needSize(cursor: Cursor, draft: Draft): void {
   if (cursor.takeAll("snapshot", "every")) draft.snapshotEvery = needCount(cursor, "entries");
   else if (cursor.take("keep")) draft.keepEntries = needCount(cursor, "entries");
   else if (cursor.take("batches")) draft.batchEntries = needCountOf(cursor, "entries");
-  else if (cursor.take("segments")) draft.segmentBytes = needCountOf(cursor, "bytes");
+  else if (cursor.take("segments")) draft.segmentBytes = needCountOf(cursor, "bytes", "segmentBytes");
   else if (cursor.take("pieces")) draft.chunkBytes = needCountOf(cursor, "bytes");
   else cursor.fail();
 }
 
-function needCountOf(cursor: Cursor, unit: string): number {
+function needCountOf(cursor: Cursor, unit: string, range?: RangeName): number {
   cursor.need("of");
-  return Math.max(1, needCount(cursor, unit));
+  return Math.max(1, needCount(cursor, unit, range));
 }
 
-function needCount(cursor: Cursor, unit: string): number {
-  const count = needNumber(cursor);
+function needCount(cursor: Cursor, unit: string, range?: RangeName): number {
+  const count = needNumber(cursor, range);
   cursor.need(unit);
   return count;
 }

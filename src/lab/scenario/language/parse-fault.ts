@@ -43,9 +43,10 @@ function needLinkCondition(cursor: Cursor, type: LinkCondition["type"]): LinkCon
 /** `clock n2 drift +1%`, `clock n3 jump 5m` */
 function clock(cursor: Cursor, names: Names): Fault<NodeName> {
   const node = needNode(cursor, names);
-  if (cursor.take("drift")) return { type: "drift", node, rate: 1 + cursor.needType("drift", "percent").value };
+  if (cursor.take("drift"))
+    return { type: "drift", node, rate: 1 + cursor.within("clockDrift", cursor.needType("drift", "percent")) };
   cursor.need("jump");
-  return { type: "jump", node, ms: cursor.needType("time", "time").value };
+  return { type: "jump", node, ms: cursor.within("clockJump", cursor.needType("time", "time")) };
 }
 
 function disk(cursor: Cursor, names: Names): Fault<NodeName> {
@@ -109,7 +110,7 @@ function rival(cursor: Cursor, names: Names): Fault<NodeName> {
 
 /** `clients 5`, `clients stop` */
 function clients(cursor: Cursor): Fault<NodeName> {
-  return { type: "clients", count: cursor.take("stop") ? 0 : needNumber(cursor) };
+  return { type: "clients", count: cursor.take("stop") ? 0 : needNumber(cursor, "clientCount") };
 }
 
 const onNodes =

@@ -20,6 +20,9 @@ function write(cursor: Cursor, names: Names): ScenarioOperation {
   const key = needText(cursor, "key");
   if (next.type === "number" && cursor.take("keys")) {
     const bytes = cursor.take("of") ? needBytes(cursor) : VALUE_BYTES;
+    const { bulk } = names;
+    bulk.keys = cursor.within("totalKeys", next, bulk.keys + next.value);
+    bulk.bytes = cursor.within("totalBytes", next, bulk.bytes + next.value * bytes);
     const on = onNode(cursor, names);
     return { type: "writeMany", count: next.value, bytes, on, oneByOne: cursor.takeAll("one", "by", "one") };
   }
@@ -28,7 +31,7 @@ function write(cursor: Cursor, names: Names): ScenarioOperation {
 }
 
 function needBytes(cursor: Cursor): number {
-  const bytes = needNumber(cursor);
+  const bytes = needNumber(cursor, "valueBytes");
   cursor.need("bytes");
   return bytes;
 }
