@@ -2,8 +2,11 @@
 groups:
   - name: graft
     rules:
+      # A node that is down has no metrics, and a pod that is gone has no target. So every job of the last day needs a leader that answers.
       - alert: GraftNoLeader
-        expr: max by (job) (graft_is_leader) == 0
+        expr: |
+          group by (job) (last_over_time(up{job=~"graft.*"}[1d]))
+          unless on (job) (graft_is_leader == 1 and on (job, instance) up == 1)
         for: 30s
         labels: { severity: critical }
         annotations:
@@ -28,8 +31,17 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is down or hangs."
 
+      # GraftNodeDown cannot see a node that has no target, such as a pod that finds no host.
+      - alert: GraftMemberMissing
+        expr: max by (job) (graft_voters) - count by (job) (up) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Prometheus has no target for {{ $value }} of the voters of {{ $labels.job }}."
+
+      # The ranges bridge the failed scrapes of a node that keeps restarting.
       - alert: GraftNodeNotReady
-        expr: graft_ready == 0 and graft_live == 1
+        expr: last_over_time(graft_ready[1m]) == 0 and max_over_time(graft_live[1m]) == 1
         for: 5m
         labels: { severity: warning }
         annotations:

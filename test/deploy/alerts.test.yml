@@ -7,7 +7,9 @@ tests:
     interval: 30s
     input_series:
       - { series: 'up{job="graft",instance="a"}', values: 1x10 0 1x30 }
+      - { series: 'up{job="graft",instance="b"}', values: 1x41 }
       - { series: 'up{job="other",instance="z"}', values: 0x41 }
+      - { series: 'graft_voters{job="graft",instance="b"}', values: 2x41 }
       - { series: 'graft_live{job="graft",instance="a"}', values: 1x41 }
       - { series: 'graft_ready{job="graft",instance="a"}', values: 1x10 0 0 1x29 }
       - { series: 'graft_is_leader{job="graft",instance="a"}', values: 1x10 0x30 }
@@ -25,6 +27,7 @@ tests:
     interval: 30s
     input_series:
       - { series: 'up{job="graft",instance="c"}', values: 0x40 }
+      - { series: 'graft_voters{job="graft",instance="a"}', values: 3x40 }
       - { series: 'graft_live{job="graft",instance="a"}', values: 1x40 }
       - { series: 'graft_live{job="graft",instance="b"}', values: 0x40 }
       - { series: 'graft_ready{job="graft",instance="a"}', values: 0x40 }
@@ -49,6 +52,7 @@ tests:
           - { value: 1, labels: '{alertname="GraftDiskFull",member="n1"}' }
           - { value: 1, labels: '{alertname="GraftNodeDown",instance="b"}' }
           - { value: 1, labels: '{alertname="GraftNodeDown",instance="c"}' }
+          - { value: 1, labels: '{alertname="GraftMemberMissing"}' }
           - { value: 1, labels: '{alertname="GraftNodeNotReady",instance="a"}' }
           - { value: 1, labels: '{alertname="GraftFrequentLeaderChanges"}' }
           - { value: 1, labels: '{alertname="GraftStoreNearQuota"}' }
@@ -65,3 +69,89 @@ tests:
         exp_alerts:
           - exp_labels: { job: graft, severity: warning }
             exp_annotations: { summary: The store of graft uses 90% of its limit storeBytes. }
+
+  # A failed scrape sets `up` to 0 and marks the other series as stale. A target that disappears has a stale `up` too.
+  - name: a cluster has no leader when its nodes are all down or all gone, whatever other clusters do
+    interval: 30s
+    input_series:
+      - { series: 'up{job="graft-down",instance="a"}', values: 1x3 0x300 }
+      - { series: 'graft_is_leader{job="graft-down",instance="a"}', values: 1x3 stale }
+      - { series: 'up{job="graft-gone",instance="a"}', values: 1x3 stale }
+      - { series: 'graft_is_leader{job="graft-gone",instance="a"}', values: 1x3 stale }
+      - { series: 'up{job="graft-never-up",instance="a"}', values: 0x300 }
+      # Prometheus marks nothing as stale if the node fails while Prometheus restarts.
+      - { series: 'up{job="graft-unmarked",instance="a"}', values: 1x3 0x300 }
+      - { series: 'graft_is_leader{job="graft-unmarked",instance="a"}', values: 1x3 }
+      - { series: 'up{job="graft-healthy",instance="a"}', values: 1x300 }
+      - { series: 'graft_is_leader{job="graft-healthy",instance="a"}', values: 1x300 }
+    promql_expr_test:
+      - expr: &no-leader count by (job) (ALERTS{alertname="GraftNoLeader",alertstate="firing"})
+        eval_time: 2m30s
+        exp_samples: &leaderless
+          - { value: 1, labels: '{job="graft-down"}' }
+          - { value: 1, labels: '{job="graft-gone"}' }
+          - { value: 1, labels: '{job="graft-never-up"}' }
+          - { value: 1, labels: '{job="graft-unmarked"}' }
+      - { expr: *no-leader, eval_time: 2h, exp_samples: *leaderless }
+
+  - name: a follower whose target disappears is reported as missing until the target returns
+    interval: 30s
+    input_series:
+      - { series: 'up{job="graft",instance="a"}', values: 1x40 }
+      - { series: 'up{job="graft",instance="b"}', values: 1x40 }
+      - { series: 'up{job="graft",instance="c"}', values: 1x3 stale _x20 1x15 }
+      - { series: 'graft_is_leader{job="graft",instance="a"}', values: 1x40 }
+      - { series: 'graft_voters{job="graft",instance="a"}', values: 3x40 }
+    alert_rule_test:
+      - { alertname: GraftMemberMissing, eval_time: 6m, exp_alerts: [] }
+      - alertname: GraftMemberMissing
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { job: graft, severity: warning }
+            exp_annotations: { summary: Prometheus has no target for 1 of the voters of graft. }
+      - { alertname: GraftMemberMissing, eval_time: 13m, exp_alerts: [] }
+
+  - name: a node that keeps restarting, and answers every other scrape, is reported as not ready
+    interval: 30s
+    input_series:
+      - { series: 'up{job="graft",instance="a"}', values: 1 0 1 0 1 0 1 0 1 0 1 0 1 }
+      - { series: 'graft_live{job="graft",instance="a"}', values: 1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1 }
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 0 stale 0 stale 0 stale 0 stale 0 stale 0 stale 0 }
+    alert_rule_test:
+      - alertname: GraftNodeNotReady
+        eval_time: 5m30s
+        exp_alerts:
+          - exp_labels: { job: graft, instance: a, severity: warning }
+            exp_annotations: { summary: a runs but is not ready. Its /readyz gives the reason. }
+
+  - name: when a node with every fault goes down, its series turn stale and only GraftNodeDown remains
+    interval: 30s
+    input_series:
+      - { series: 'up{job="graft",instance="b"}', values: 1x80 }
+      - { series: 'graft_is_leader{job="graft",instance="b"}', values: 1x80 }
+      - { series: 'graft_voters{job="graft",instance="b"}', values: 2x80 }
+      - { series: 'up{job="graft",instance="a"}', values: 1x30 0x50 }
+      - { series: 'graft_live{job="graft",instance="a"}', values: 1x30 stale }
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 0x30 stale }
+      - { series: 'graft_leader_changes_seen_total{job="graft",instance="a"}', values: 0+1x30 stale }
+      - { series: 'graft_diverged_index{job="graft",instance="a",member="n3"}', values: 7x30 stale }
+      - { series: 'graft_alarm{job="graft",instance="a",type="diskFull",member="n1"}', values: 1x30 stale }
+      - { series: 'graft_store_bytes{job="graft",instance="a"}', values: 900x30 stale }
+      - { series: 'graft_store_quota_bytes{job="graft",instance="a"}', values: 1000x30 stale }
+      - { series: 'graft_wal_fsync_duration_seconds_bucket{job="graft",instance="a",le="0.5"}', values: 0+100x30 stale }
+      - { series: 'graft_wal_fsync_duration_seconds_bucket{job="graft",instance="a",le="+Inf"}', values: 0+100x30 stale }
+      - { series: 'graft_event_loop_delay_seconds_bucket{job="graft",instance="a",le="0.5"}', values: 0+100x30 stale }
+      - { series: 'graft_event_loop_delay_seconds_bucket{job="graft",instance="a",le="+Inf"}', values: 0+100x30 stale }
+    promql_expr_test:
+      - { expr: 'count(ALERTS{alertstate="firing"})', eval_time: 15m, exp_samples: [{ value: 7, labels: "{}" }] }
+      - expr: count by (alertname, instance) (ALERTS)
+        eval_time: 35m
+        exp_samples:
+          - { value: 1, labels: '{alertname="GraftNodeDown",instance="a"}' }
+
+  - name: a restart that resets the counter of leader changes raises nothing
+    interval: 30s
+    input_series:
+      - { series: 'graft_leader_changes_seen_total{job="graft",instance="a"}', values: 90x10 stale 0 1x20 }
+    promql_expr_test:
+      - { expr: "count_over_time(ALERTS[15m])", eval_time: 15m, exp_samples: [] }

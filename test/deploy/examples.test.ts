@@ -18,6 +18,15 @@ test.each(["graft.service", "graft.env", "Dockerfile", "compose.yaml", "kubernet
   },
 );
 
+test("every alert rule has a case in which it fires, and a row in the manual", () => {
+  const alerts = readFileSync(example("alerts.yml"), "utf8").match(/(?<=- alert: )\w+/g) ?? [];
+  expect(alerts).toContain("GraftNoLeader");
+  for (const alert of alerts) {
+    expect(readFileSync(join(import.meta.dirname, "alerts.test.yml"), "utf8")).toContain(`{alertname="${alert}"`);
+    expect(readFileSync(example("../../docs/deployment.md"), "utf8")).toContain(`| \`${alert}\` |`);
+  }
+});
+
 for (const [what, tool, ...args] of [
   ["the configuration and the rules", "promtool", "check", "config", example("prometheus.yml")],
   ["the cases of the rules", "promtool", "test", "rules", join(import.meta.dirname, "alerts.test.yml")],
