@@ -32,8 +32,12 @@ metadata:
 spec:
   serviceName: graft
   replicas: 3
-  # No pod is ready before the cluster has formed, so the pods must start together. Updates still go one pod at a time.
+  # No pod is ready before the cluster has formed, so the pods must start together.
   podManagementPolicy: Parallel
+  # With Parallel, a RollingUpdate stops a healthy pod even while another one is down, which costs the majority.
+  # Run kubernetes-rollout.sh after each change of the template instead.
+  updateStrategy:
+    type: OnDelete
   selector:
     matchLabels:
       app.kubernetes.io/name: graft
@@ -93,12 +97,9 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
+          # A node writes only here. An emptyDir would make `kubectl drain` refuse the pod.
           volumeMounts:
             - { name: data, mountPath: /data }
-            - { name: tmp, mountPath: /tmp }
-      volumes:
-        - name: tmp
-          emptyDir: {}
   volumeClaimTemplates:
     - metadata:
         name: data
