@@ -8,7 +8,7 @@
  *   are executed in order, and an abandoned one never after a later one.
  */
 import { GraftError, reasonOf } from "../errors.ts";
-import { type Acquire, ClaimState, type Fence } from "../wire/store-codec.ts";
+import { type Acquire, ClaimState, type Fence, LockKind } from "../wire/store-codec.ts";
 import type { ClientContext } from "./context.ts";
 import type { Lease } from "./lease.ts";
 import { abortable, sharedController } from "./signals.ts";
@@ -106,12 +106,16 @@ export class Claim {
       () => true,
       (error: unknown) => hasCode(error, "UNCERTAIN"),
     );
-    let { claim: status } = await abortable(requested, signal);
-    while (status?.state === ClaimState.WAITING && !lease.hasEnded)
-      ({ claim: status } = lease.noted(
-        await this.#context.store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal),
-      ));
+    const queued = await abortable(requested, signal);
+    let latest = queued;
+    while (latest.claim?.state === ClaimState.WAITING && !lease.hasEnded)
+      latest = lease.noted(await this.#context.store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal));
+    const { claim: status } = latest;
     if (status?.state === ClaimState.BUSY || status?.state === ClaimState.COMPLETE) return "refused";
+    // Only a completion removes a waiter and leaves its lease, whose version it raises. To ask again could run the work again,
+    // because `keepMs` may be over by now. An ended lease has version 0, and a rollback lowers the version.
+    const wasSentAway = status?.state === ClaimState.GONE && latest.leaseVersion > queued.leaseVersion;
+    if (request.kind === LockKind.ONCE && wasSentAway && !lease.hasEnded) return "refused";
     if (status?.state !== ClaimState.HELD) return "gone";
     // The grant may be old news, for example after a pause of this process. Only a valid lease proves that it still stands.
     while (!lease.isValid && !lease.hasEnded) await this.#leaseChange(signal);

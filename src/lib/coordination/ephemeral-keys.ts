@@ -31,6 +31,8 @@ export class EphemeralKeys {
   /** The lease whose end is being watched. */
   #lease: Lease | null = null;
   #endedLeaseIds: readonly string[] = [];
+  /** The keys that the end of the last lease has deleted, and that are not written again yet. Each end makes a new set. */
+  #lostKeys = new Set<string>();
   #isRestoring = false;
 
   constructor(context: ClientContext) {
@@ -96,6 +98,7 @@ export class EphemeralKeys {
     lease.onChange(() => {
       if (!lease.hasEnded) return;
       this.#endedLeaseIds = [...this.#endedLeaseIds, lease.id].slice(-ENDED_LEASES_MAX);
+      this.#lostKeys = new Set(this.#intents.keys());
       if (this.#isRestoring) return;
       this.#isRestoring = true;
       void this.#restore();
@@ -103,17 +106,19 @@ export class EphemeralKeys {
     return lease;
   }
 
-  /** Tries, with growing pauses, until all keys are written under a lease that has not ended, or until the client closes. */
+  /** Tries, with growing pauses, until all lost keys are written again, or until the client closes. */
   async #restore(): Promise<void> {
     const { store, clock, closing } = this.#context;
     for (let pauseMs = RESTORE_PAUSE_MS_MIN; ; pauseMs = Math.min(2 * pauseMs, RESTORE_PAUSE_MS_MAX)) {
       await pause(clock, pauseMs, closing);
       if (closing.aborted || this.#intents.size === 0) break;
+      // If another lease ends meanwhile, a write that succeeds may be gone again. It then counts only in this outdated set.
+      const lostKeys = this.#lostKeys;
       try {
         // After a rollback the cluster may still have an old lease, whose keys would fail the condition and then vanish.
         await Promise.all(this.#endedLeaseIds.map((id) => store.execute({ revokeLease: { id } })));
-        await Promise.all([...this.#intents.keys()].map((key) => this.#writeIfAbsent(key)));
-        if (this.#lease?.hasEnded === false) break;
+        await Promise.all([...lostKeys].map((key) => this.#writeIfAbsent(key, lostKeys)));
+        if (this.#lostKeys.size === 0) break;
       } catch (error) {
         if (hasCode(error, "NATS_CLOSED")) break;
         // The cluster cannot be reached, or a limit is in the way.
@@ -122,8 +127,12 @@ export class EphemeralKeys {
     this.#isRestoring = false;
   }
 
-  async #writeIfAbsent(key: string): Promise<void> {
-    const write = this.#kept(key);
-    if (write !== null) await this.transact({ conditions: [{ key, kind: ConditionKind.ABSENT }], writes: [write] });
+  async #writeIfAbsent(key: string, lostKeys: Set<string>): Promise<void> {
+    const write = this.#intents.get(key)?.write;
+    // Another write of the key is in flight. If that changes nothing, the key is still to be kept alive.
+    if (write === null) return;
+    if (write !== undefined)
+      await this.transact({ conditions: [{ key, kind: ConditionKind.ABSENT }], writes: [write] });
+    lostKeys.delete(key);
   }
 }

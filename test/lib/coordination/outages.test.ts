@@ -1,0 +1,84 @@
+/** What a client makes of the things that happened to its `once` and its ephemeral keys while it was cut off. */
+import { expect, test } from "vitest";
+import { deferred, simulated, TTL_MS } from "./simulated.ts";
+
+test(
+  "a waiter that is cut off for longer than keepMs learns that the once was completed, and does not run it",
+  simulated(async (sim) => {
+    const [runner, waiter] = [sim.client(), sim.client({ ttlMs: 20_000 })];
+    const finish = deferred();
+    const first = runner.once("job", () => finish.promise, { keepMs: 500 });
+    await sim.sleep(100);
+    const second = waiter.once("job", () => {}, { keepMs: 500 });
+    await sim.sleep(100);
+    const heal = sim.isolate(waiter.name);
+    finish.resolve();
+    await sim.sleep(3000);
+    heal();
+    expect([await first, await second]).toEqual([{ ran: true }, { ran: false }]);
+  }, "cluster of 1"),
+);
+
+test.each(["its lease has ended", "a rollback has undone its claim"])(
+  "a waiter of a once that nobody completed runs it, although %s",
+  (cause) =>
+    simulated(async (sim) => {
+      const [runner, waiter] = [sim.client(), sim.client({ ttlMs: cause.includes("lease") ? TTL_MS : 60_000 })];
+      await waiter.kv.put("has a lease", "x", { ephemeral: true });
+      const restore = cause.includes("rollback") ? sim.backUp() : null;
+      void runner.once("job", () => deferred().promise);
+      await sim.sleep(3000);
+      const second = waiter.once("job", () => {});
+      await sim.sleep(100);
+      runner.kill();
+      if (restore === null) void sim.sleep(2 * TTL_MS).then(sim.cut(waiter.name, null));
+      else restore();
+      expect(await second).toEqual({ ran: true });
+    })(),
+);
+
+test(
+  "an ephemeral key comes back although the lease under which it was written again ends before that write is answered",
+  simulated(async (sim) => {
+    const [client, other] = [sim.client({ callTimeoutMs: 30_000 }), sim.client()];
+    await client.kv.put("workers/a", "x", { ephemeral: true });
+    void sim.sleep(2 * TTL_MS).then(sim.isolate(client.name));
+    // The second outage begins when the key is on its way to the cluster again.
+    const secondOutage = deferred();
+    const { publish } = client.link;
+    client.link.publish = (...message) => {
+      if (Buffer.from(message[1]).includes("workers/a")) secondOutage.resolve();
+      return publish.apply(client.link, message);
+    };
+    await secondOutage.promise;
+    const heal = sim.cut(null, client.name);
+    await sim.sleep(100);
+    expect(await other.kv.get("workers/a")).not.toBeNull();
+    await sim.sleep(2 * TTL_MS).then(sim.cut(client.name, null));
+    expect(await other.kv.get("workers/a")).toBeNull();
+    heal();
+    // This write finds the lease ended, and takes the next one.
+    await client.kv.put("status/a", "fine", { ephemeral: true });
+    await sim.sleep(2 * TTL_MS);
+    expect((await other.kv.get("workers/a"))?.string()).toBe("x");
+  }, "cluster of 1"),
+);
+
+test(
+  "an ephemeral key comes back although a conditional write of it, which then fails, is in flight at that moment",
+  simulated(async (sim) => {
+    const client = sim.client();
+    await client.kv.put("workers/a", "x", { ephemeral: true });
+    await client.kv.put("workers/b", "x", { ephemeral: true });
+    await sim.sleep(2 * TTL_MS).then(sim.isolate(client.name));
+    let isUpdating = true;
+    const updates = (async () => {
+      while (isUpdating) await client.kv.compareAndSet("workers/a", { type: "value", value: "other" }, "y");
+    })();
+    while ((await client.kv.get("workers/b")) === null) await sim.sleep(20);
+    isUpdating = false;
+    await updates;
+    await sim.sleep(2 * TTL_MS);
+    expect((await client.kv.get("workers/a"))?.string()).toBe("x");
+  }, "cluster of 1"),
+);
