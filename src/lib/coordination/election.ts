@@ -1,15 +1,14 @@
 /** Elections among clients. An election is a lock that its candidates request again and again, and that others can observe. */
-import { WAIT_MS_MAX } from "../core/types.ts";
 import { checkedValue } from "../kv/arguments.ts";
 import { CLAIM_VALUE_BYTES_MAX } from "../store/limits.ts";
 import { LockKind } from "../wire/store-codec.ts";
-import { checkedName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "./arguments.ts";
+import { checkedName, checkedOptions, checkedSignal, checkFunction } from "./arguments.ts";
 import { acquire, type Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import { interruptible } from "./interruptible.ts";
 import { linkSignals, pause } from "./signals.ts";
 import { isTemporary } from "./store-access.ts";
-import { DRAIN_MS, type Work, type WorkOptions, type WorkRunner } from "./work.ts";
+import { checkedDrainMs, type Work, type WorkOptions, type WorkRunner } from "./work.ts";
 
 /** The options of `Election.run`. */
 export interface ElectionOptions {
@@ -63,7 +62,7 @@ export class Election {
     checkFunction("work", work);
     const given = checkedOptions("options", options, ["signal", "value", "drainMs"]);
     const value = new Uint8Array(checkedValue(given.value ?? "", CLAIM_VALUE_BYTES_MAX));
-    const drainMs = checkedWhole("drainMs", given.drainMs ?? DRAIN_MS, 0, WAIT_MS_MAX);
+    const drainMs = checkedDrainMs(given.drainMs);
     const request = { kind: LockKind.ELECTION, name: this.name, value };
     const { store, clock, closing } = this.#context;
     closing.throwIfAborted();

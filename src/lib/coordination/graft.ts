@@ -1,6 +1,7 @@
 /** `Graft`, the coordination client that `connect`, `node.client` and `cluster.connect` return. */
 import { type ClientDeps, commandsOver } from "../client/connect.ts";
 import { CALL_TIMEOUT_MS, type ProposalClient, storeClientOf } from "../client/session-client.ts";
+import { isRecord } from "../errors.ts";
 import { type MachineClient, machineClient } from "../machine/client.ts";
 import type { MachineDefinition } from "../machine/definition.ts";
 import { within } from "../platform/deadline.ts";
@@ -14,7 +15,7 @@ import { Limits } from "./limits.ts";
 import { Locks } from "./locks.ts";
 import { type OnceOptions, once } from "./once.ts";
 import { hasCode, StoreAccess } from "./store-access.ts";
-import { type Work, WorkRunner } from "./work.ts";
+import { checkedDrainMs, type Work, WorkRunner } from "./work.ts";
 
 export const LEASE_TTL_MS = 5000;
 
@@ -26,6 +27,12 @@ export interface GraftDeps extends LeaseSettings {
   readonly random: () => number;
   readonly watchConnection?: (watcher: LinkWatcher) => void;
   readonly closeConnection: () => Promise<void>;
+}
+
+/** The options of `Graft.close`. */
+export interface ClientCloseOptions {
+  /** How long to wait from now for all running work, in ms from 0 to 3,600,000. It replaces the `drainMs` of each call. */
+  readonly drainMs?: number;
 }
 
 /**
@@ -101,15 +108,20 @@ export class Graft {
   }
 
   /**
-   * Ends all waiting, aborts the running work and waits for it (at most 10 s, or an election's `drainMs`), releases all claims and ephemeral keys
+   * Ends all waiting, aborts the running work and waits for it (at most `drainMs`, by default 10 s), releases all claims and ephemeral keys
    * at once, and closes the connection. Work that calls this is not waited for. May be called more than once.
+   * @throws GraftError INVALID_OPTION, and the client stays open
    * @example
    * process.once("SIGTERM", () => graft.close());
    */
-  close(): Promise<void> {
+  async close(options?: ClientCloseOptions): Promise<void> {
+    // `close` is also used as a listener, which receives the name of a signal or an event.
+    const given: ClientCloseOptions = isRecord(options) ? options : {};
+    const drainMs = given.drainMs === undefined ? null : checkedDrainMs(given.drainMs);
     this.#closing ??= Promise.resolve().then(() => this.#close());
     this.beginDrain();
-    return this.#closing;
+    if (drainMs !== null) this.#runner.limitDrain(drainMs);
+    await this.#closing;
   }
 
   /** The first step of `close`. Reads and writes still work afterwards. @internal */
@@ -136,7 +148,7 @@ export class Graft {
   async #close(): Promise<void> {
     const { clock, closeConnection } = this.#deps;
     await this.#runner.drained();
-    // What follows the drained work, such as the completion of a `once`, is submitted in this turn.
+    // What follows the drained work, such as the release of its claim, is submitted in this turn.
     await new Promise<void>((resolve) => clock.afterInput(resolve));
     const revoked = this.#context.revokeLease();
     this.#isClosed = true;

@@ -7,7 +7,7 @@ import { checkedFlag, checkedName, checkedOptions, checkedSignal, checkedWhole, 
 import { acquire } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import { linkSignals } from "./signals.ts";
-import { DRAIN_MS, type Grant, type WorkRunner } from "./work.ts";
+import { checkedDrainMs, type Grant, type WorkRunner } from "./work.ts";
 
 /** The options of `Locks.request`. */
 export interface LockOptions {
@@ -17,6 +17,8 @@ export interface LockOptions {
   readonly ifAvailable?: boolean;
   /** How many callers may hold the lock at once, from 1 to 10,000. The default is 1. All callers must give the same number. */
   readonly limit?: number;
+  /** How long a shutdown waits for the work to return, in ms from 0 to 3,600,000. The default is 10,000. */
+  readonly drainMs?: number;
 }
 
 /** A lock that is in use. At most 100 holders and 100 waiters are listed, in the order of the queue. */
@@ -68,7 +70,8 @@ export class Locks {
     const [given, callback] = typeof second === "function" ? [undefined, second] : [second, third];
     if (typeof second === "function" && third !== undefined)
       throw invalidOption("options", third, "the options before the callback");
-    const options = checkedOptions("options", given, ["signal", "ifAvailable", "limit"]);
+    const options = checkedOptions("options", given, ["signal", "ifAvailable", "limit", "drainMs"]);
+    const drainMs = checkedDrainMs(options.drainMs);
     const request = {
       kind: LockKind.LOCK,
       name: checkedName(name),
@@ -82,7 +85,7 @@ export class Locks {
     const claim = await acquire(this.#context, request, waiting.signal).finally(waiting.unlink);
     if (claim === null) return work(null);
     try {
-      const result = await this.#runner.start(claim, work, { stop: closing, drainMs: DRAIN_MS }).result;
+      const result = await this.#runner.start(claim, work, { stop: closing, drainMs }).result;
       claim.fence();
       return result;
     } finally {

@@ -5,7 +5,7 @@ import { checkedName, checkedOptions, checkedSignal, checkedWhole, checkFunction
 import { acquire } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import { linkSignals } from "./signals.ts";
-import { DRAIN_MS, type Work, type WorkRunner } from "./work.ts";
+import { checkedDrainMs, type Work, type WorkRunner } from "./work.ts";
 
 /** The options of `Graft.once`. */
 export interface OnceOptions {
@@ -13,6 +13,8 @@ export interface OnceOptions {
   readonly keepMs?: number;
   /** Ends the waiting. It has no effect once the work runs. */
   readonly signal?: AbortSignal | undefined;
+  /** How long a shutdown waits for the work to return, in ms from 0 to 3,600,000. The default is 10,000. */
+  readonly drainMs?: number;
 }
 
 const KEEP_MS = 86_400_000;
@@ -25,15 +27,16 @@ export async function once(
 ): Promise<{ readonly ran: boolean }> {
   const request = { kind: LockKind.ONCE, name: checkedName(name) };
   checkFunction("work", work);
-  const given = checkedOptions("options", options, ["keepMs", "signal"]);
+  const given = checkedOptions("options", options, ["keepMs", "signal", "drainMs"]);
+  const drainMs = checkedDrainMs(given.drainMs);
   const keepMs = checkedWhole("keepMs", given.keepMs ?? KEEP_MS, 1, KEY_TTL_MS_MAX);
   const waiting = linkSignals(checkedSignal(given.signal), context.closing);
   const claim = await acquire(context, request, waiting.signal).finally(waiting.unlink);
   if (claim === null) return { ran: false };
   try {
+    const complete = (): Promise<void> => claim.complete(keepMs);
     // Work that returned early because of a drain would be taken for complete.
-    await runner.start(claim, work, { stop: context.closing, drainMs: DRAIN_MS, letFinish: true }).result;
-    await claim.complete(keepMs);
+    await runner.start(claim, work, { stop: context.closing, drainMs, letFinish: true, complete }).result;
     return { ran: true };
   } catch (error) {
     await claim.release();

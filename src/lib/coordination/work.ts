@@ -2,8 +2,10 @@
  * Runs the application's work under a claim, and drains it: the work is asked to stop, and keeps its claim until it returns or until
  * its time for that is over.
  */
-import { AsyncLocalStorage } from "node:async_hooks";
+import { WAIT_MS_MAX } from "../core/types.ts";
+import { callersAmong, callInFrame, type FrameName, newFrameName } from "../platform/call-chain.ts";
 import type { Timer } from "../ports/clock.ts";
+import { checkedWhole } from "./arguments.ts";
 import type { Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import type { Kv } from "./kv.ts";
@@ -43,6 +45,8 @@ export interface WorkOptions {
   readonly drainMs: number;
   /** A drain does not abort the work's signal, but only waits for the work. */
   readonly letFinish?: boolean;
+  /** Called when the work has returned without an error. A drain waits for it as for the work. */
+  readonly complete?: () => Promise<void>;
 }
 
 export interface RunningWork<T> {
@@ -54,21 +58,29 @@ export interface RunningWork<T> {
   readonly drained: Promise<void>;
 }
 
-export const DRAIN_MS = 10_000;
+const DRAIN_MS = 10_000;
 
-/** The work that the current asynchronous call chain belongs to. There are several if one work takes another lock. */
-const callers = new AsyncLocalStorage<readonly object[]>();
+export const checkedDrainMs = (drainMs: number | undefined): number =>
+  checkedWhole("drainMs", drainMs ?? DRAIN_MS, 0, WAIT_MS_MAX);
 
 const claims = new WeakMap<Grant, Claim>();
 
 /** Returns for how long the claim of a grant surely holds, even if this process stops now. */
 export const remainingMsOf = (grant: Grant): number => claims.get(grant)?.remainingMs ?? 0;
 
+/** Work that is not drained yet. */
+interface Job {
+  readonly frame: FrameName;
+  readonly drained: Promise<void>;
+  /** Stops waiting for the work after `drainMs` from now, instead of any earlier limit. */
+  readonly limitDrain: (drainMs: number) => void;
+  readonly giveUp: () => void;
+}
+
 export class WorkRunner {
   readonly #context: ClientContext;
   readonly #fencedKv: (claim: Claim) => Kv;
-  /** Maps each work that is not drained to the function that stops waiting for it. */
-  readonly #running = new Map<object, { readonly drained: Promise<void>; readonly giveUp: () => void }>();
+  readonly #jobs = new Set<Job>();
 
   constructor(context: ClientContext, fencedKv: (claim: Claim) => Kv) {
     this.#context = context;
@@ -76,42 +88,59 @@ export class WorkRunner {
   }
 
   /** The caller releases the claim. */
-  start<T>(claim: Claim, work: Work<T>, { stop, drainMs, letFinish = false }: WorkOptions): RunningWork<T> {
-    const { clock } = this.#context;
+  start<T>(claim: Claim, work: Work<T>, options: WorkOptions): RunningWork<T> {
     const { name, lost, token: fencingToken } = claim;
-    const { signal, unlink } = linkSignals(lost, letFinish ? undefined : stop);
+    const { signal, unlink } = linkSignals(lost, options.letFinish ? undefined : options.stop);
     const grant: Grant = { name, signal, lost, fencingToken, kv: this.#fencedKv(claim) };
     claims.set(grant, claim);
-    let giveUp = (): void => {};
-    const drained = new Promise<void>((resolve) => {
-      // No value is passed on: `resolve` would wait for a thenable that the work has thrown.
-      giveUp = () => resolve();
-    });
-    this.#running.set(grant, { drained, giveUp });
-    let timer: Timer | undefined;
-    const cancel = onAbort(stop, () => {
-      timer = clock.at(clock.nowMs() + drainMs, giveUp);
-    });
-    const outer = (callers.getStore() ?? []).filter((each) => this.#running.has(each));
-    const result = callers.run([...outer, grant], async () => work(grant));
-    result.then(giveUp, giveUp);
-    // Work that outlasts its drain must still learn that it loses its claim.
-    result.then(unlink, unlink);
-    void drained.then(() => {
-      this.#running.delete(grant);
-      timer?.cancel();
-      cancel();
-    });
-    return { signal, result, drained };
+    const { frame, drained, giveUp } = this.#register(options);
+    const run = async (): Promise<T> => {
+      try {
+        // Work that outlasts its drain must still learn that it loses its claim, so the signals stay linked until it returns.
+        const value = await callInFrame(frame, () => work(grant)).finally(unlink);
+        await options.complete?.();
+        return value;
+      } finally {
+        giveUp();
+      }
+    };
+    return { signal, result: run(), drained };
   }
 
   /** Stops waiting for the work that the caller is part of, which would otherwise wait for itself. */
   exemptCaller(): void {
-    for (const grant of callers.getStore() ?? []) this.#running.get(grant)?.giveUp();
+    for (const { giveUp } of callersAmong(this.#jobs)) giveUp();
+  }
+
+  /** Gives all running work `drainMs` from now, instead of its own limit. */
+  limitDrain(drainMs: number): void {
+    for (const { limitDrain } of this.#jobs) limitDrain(drainMs);
   }
 
   /** Resolves when all work is drained. */
   async drained(): Promise<void> {
-    await Promise.all([...this.#running.values()].map(({ drained }) => drained));
+    await Promise.all([...this.#jobs].map(({ drained }) => drained));
+  }
+
+  #register({ stop, drainMs }: WorkOptions): Job {
+    const { clock } = this.#context;
+    let giveUp = (): void => {};
+    const drained = new Promise<void>((resolve) => {
+      giveUp = resolve;
+    });
+    let timer: Timer | undefined;
+    const limitDrain = (ms: number): void => {
+      timer?.cancel();
+      timer = clock.at(clock.nowMs() + ms, giveUp);
+    };
+    const job = { frame: newFrameName(), drained, limitDrain, giveUp };
+    this.#jobs.add(job);
+    const cancel = onAbort(stop, () => limitDrain(drainMs));
+    void drained.then(() => {
+      this.#jobs.delete(job);
+      timer?.cancel();
+      cancel();
+    });
+    return job;
   }
 }

@@ -5,9 +5,9 @@
  * aborted when the lease expires even if the Raft thread hangs. No signal reaches a suspended machine, so external writes must
  * carry the fencing token. Each call yields to the event loop once; otherwise short work in a loop would starve this thread.
  */
-import { AsyncLocalStorage } from "node:async_hooks";
 import type { MemberChange } from "../core/event.ts";
 import { GraftError } from "../errors.ts";
+import { callersAmong, callInFrame, type FrameName, newFrameName } from "../platform/call-chain.ts";
 import { within } from "../platform/deadline.ts";
 import { checkFunction, signalOf } from "./arguments.ts";
 import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
@@ -51,16 +51,13 @@ interface Waiter {
 
 /** One call of the work, until it returns. */
 interface Job {
+  readonly frame: FrameName;
   readonly term: number;
   readonly stop: AbortController;
   readonly lost: AbortController;
   /** A drain waits for the job only while this is 0. Each hand-over that the job itself is waiting for adds 1. */
   exemptions: number;
-  hasReturned: boolean;
 }
-
-/** The jobs that the current asynchronous call chain belongs to. There are several if one job calls `lead()` again. */
-const callers = new AsyncLocalStorage<readonly Job[]>();
 
 const nextTurn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
@@ -123,11 +120,10 @@ export class LeaseGuard {
 
   /** Calls `handOver`. If running work is the caller, no drain waits for that work until `handOver` has settled. */
   async exemptingCaller<T>(handOver: () => Promise<T>): Promise<T> {
-    const jobs = callers.getStore() ?? [];
+    const jobs = callersAmong(this.#jobs);
     for (const job of jobs) this.#exempt(job, 1);
     try {
-      // Timers and listeners that the node creates for this call must not count as part of the work.
-      return await (jobs.length === 0 ? handOver() : callers.run([], handOver));
+      return await handOver();
     } finally {
       for (const job of jobs) this.#exempt(job, -1);
       // The worker's answer may overtake its notification that the lease has ended.
@@ -147,7 +143,7 @@ export class LeaseGuard {
    */
   drain(): Promise<void> {
     // Work that is overdue must not delay a later step of the stop by another drain.
-    for (const job of this.#isOverdue ? this.#jobs : (callers.getStore() ?? [])) this.#exempt(job, 1);
+    for (const job of this.#isOverdue ? this.#jobs : callersAmong(this.#jobs)) this.#exempt(job, 1);
     this.#drained ??= this.#untilReturned();
     this.#endWork();
     return this.#drained;
@@ -202,8 +198,7 @@ export class LeaseGuard {
     }
     this.poll();
     try {
-      const outer = (callers.getStore() ?? []).filter(({ hasReturned }) => !hasReturned);
-      return await callers.run([...outer, job], work, job);
+      return await callInFrame(job.frame, work.bind(undefined, job));
     } finally {
       this.#unregister(job);
       this.poll();
@@ -212,7 +207,13 @@ export class LeaseGuard {
 
   /** The job is counted before the checks. So either this thread sees the drain, or the Raft thread sees the job. */
   #register(term: number): Job | null {
-    const job = { term, stop: new AbortController(), lost: new AbortController(), exemptions: 0, hasReturned: false };
+    const job = {
+      frame: newFrameName(),
+      term,
+      stop: new AbortController(),
+      lost: new AbortController(),
+      exemptions: 0,
+    };
     this.#jobs.add(job);
     this.#publishCounts();
     if (!this.#isEnding && !this.#cell.work.isDraining() && this.#held()?.term === term) return job;
@@ -221,7 +222,6 @@ export class LeaseGuard {
   }
 
   #unregister(job: Job): void {
-    job.hasReturned = true;
     this.#jobs.delete(job);
     this.#publishCounts();
   }

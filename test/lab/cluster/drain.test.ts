@@ -1,4 +1,5 @@
 /** The application's side of a drain, and the `run()` loop. Time is virtual. */
+import { AsyncResource } from "node:async_hooks";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { LeaseCell, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
@@ -104,6 +105,23 @@ describe("the drain before a stop", () => {
     const closing = watch(guard.lead(() => guard.drain()));
     await settle();
     expect([closing.outcome, calls[0]?.signal.aborted]).toEqual(["pending", true]);
+    calls[0]?.finish();
+    await settle();
+    expect(closing.outcome).toBe("resolved");
+  });
+
+  test("waits for work although it is begun by a listener that this work has created", async () => {
+    const { guard, calls, work } = leader();
+    let onSignal = (): Promise<void> => Promise.reject(new Error("the work has not started"));
+    void guard.lead((lead) => {
+      // Node.js runs all listeners of a signal in the asynchronous context in which the first one was added.
+      onSignal = AsyncResource.bind(() => guard.drain());
+      return work(lead);
+    });
+    await settle();
+    const closing = watch(onSignal());
+    await settle();
+    expect(closing.outcome).toBe("pending");
     calls[0]?.finish();
     await settle();
     expect(closing.outcome).toBe("resolved");

@@ -1,0 +1,72 @@
+/** Finding the work that waits for the current code. */
+import { execFileSync } from "node:child_process";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+import { expect, test } from "vitest";
+import { callersAmong, callInFrame, newFrameName } from "../../../src/lib/platform/call-chain.ts";
+
+type Shape = (probe: () => void) => unknown;
+
+/** Runs `shape` as one of two pieces of work, and returns the work that its probe finds. */
+async function found(shape: Shape): Promise<string[]> {
+  const [own, other] = [newFrameName(), newFrameName()];
+  let names: string[] = ["the probe was not called"];
+  const probe = (): void => {
+    names = callersAmong([{ frame: own }, { frame: other }]).map(({ frame }) => (frame === own ? "own" : "other"));
+  };
+  await Promise.all([callInFrame(other, () => nextTurn().then(nextTurn)), callInFrame(own, () => shape(probe))]);
+  return names;
+}
+
+async function nested(depth: number, probe: () => void): Promise<void> {
+  if (depth > 0) return await nested(depth - 1, probe);
+  await nextTurn();
+  probe();
+}
+
+test.each<[string, Shape]>([
+  ["at once", (probe) => probe()],
+  ["under 100 awaits", (probe) => nested(100, probe)],
+  ["in a chain of then and finally", (probe) => nextTurn().then(probe).finally(nextTurn)],
+  ["under Promise.all", (probe) => Promise.all([nested(1, probe), nextTurn()])],
+  ["under Promise.race", (probe) => Promise.race([nested(1, probe), new Promise(() => {})])],
+])("code that work runs %s finds that work, and no other", async (_, shape) => {
+  expect(await found(shape)).toEqual(["own"]);
+});
+
+test.each<[string, Shape]>([
+  ["a timer", (probe) => new Promise((resolve) => setImmediate(() => resolve(probe())))],
+  ["a task that it does not await", (probe) => nextTurn(void nested(1, probe))],
+])("code that work has left to %s does not find that work", async (_, shape) => {
+  expect(await found(shape)).toEqual([]);
+});
+
+test("the application's settings for stack traces neither hide the work nor are changed", async () => {
+  const { stackTraceLimit, prepareStackTrace } = Error;
+  const settings = { stackTraceLimit: 0, prepareStackTrace: () => "hidden" };
+  Object.assign(Error, settings);
+  try {
+    expect(await found((probe) => nested(1, probe))).toEqual(["own"]);
+    expect([Error.stackTraceLimit, Error.prepareStackTrace]).toEqual([0, settings.prepareStackTrace]);
+  } finally {
+    Object.assign(Error, { stackTraceLimit, prepareStackTrace });
+  }
+});
+
+test("work under a lock and under a node's lease does not turn on promise hooks, which slow down every await", () => {
+  // A promise's continuation has an asynchronous id only while hooks are on.
+  const program = `import(${JSON.stringify(pathToFileURL("dist/index.js"))}).then(async ({ startCluster }) => {
+    const { executionAsyncId } = require("node:async_hooks");
+    const cluster = await startCluster({ size: 1 });
+    const leader = cluster.node(await cluster.waitForLeader());
+    const graft = await cluster.connect();
+    const isHooked = async () => {
+      const ids = [await null, executionAsyncId(), await null, executionAsyncId()];
+      return ids[1] !== ids[3];
+    };
+    console.log(await graft.locks.request("job", isHooked), await leader.lead(isHooked));
+    await cluster.close();
+  })`;
+  const output = execFileSync(process.execPath, ["-e", program], { encoding: "utf8" });
+  expect(output.trim()).toBe("false false");
+});
