@@ -9,7 +9,7 @@
  */
 import { readFileSync } from "node:fs";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
-import { PROFILES } from "../../src/lab/simulator/faults/profiles.ts";
+import { PROFILE_NAMES } from "../../src/lab/simulator/faults/profiles.ts";
 import { simulate } from "../../src/lab/simulator/run.ts";
 import { simulateScenario } from "../../src/lab/simulator/script.ts";
 
@@ -37,7 +37,7 @@ async function runScenario(file: string, seed: number): Promise<object> {
 }
 
 const [task, ...args] = process.argv.slice(2);
-if (task === "profiles") finish({ profiles: Object.keys(PROFILES) });
+if (task === "profiles") finish({ profiles: PROFILE_NAMES });
 else {
   for (const event of ["uncaughtException", "unhandledRejection"])
     process.on(event, (error) => finish({ checker: "exception", problem: String(error) }));

@@ -14,6 +14,7 @@ import type { LinkFrame } from "../../lib/ports/nats-link.ts";
 import type { Rng } from "../scenario/rng.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { Host } from "./host.ts";
+import { type Line, wireBytesOf } from "./line.ts";
 import { type LinkServer, SimulatedLink, type SimulatedSubscription } from "./link.ts";
 import type { LinkConditions } from "./link-conditions.ts";
 import { Subscriptions } from "./subscriptions.ts";
@@ -29,6 +30,8 @@ export interface SimulatedBrokerOptions {
    * intercepted.
    */
   readonly intercept?: (transit: InTransit) => boolean;
+  /** The lines of the hosts, by the name of their connections. The bandwidth of any other host has no limit. */
+  readonly lines?: ReadonlyMap<string, Line>;
 }
 
 /** A frame in transit between two named connections. */
@@ -70,7 +73,7 @@ export class SimulatedBroker implements LinkServer {
 
   /** Returns an established connection for the process on `host`. */
   connect(name: string, host: Host): SimulatedLink {
-    const link = new SimulatedLink(this, name, host);
+    const link = new SimulatedLink(this, name, host, this.options.lines?.get(name) ?? null);
     this.#links.add(link);
     return link;
   }
@@ -157,11 +160,12 @@ export class SimulatedBroker implements LinkServer {
 
   #route(from: SimulatedLink, { link, onFrame }: SimulatedSubscription, frame: LinkFrame): void {
     if (this.options.intercept?.({ from: from.name, to: link.name, frame }) === true) return;
+    const receive = (): void => {
+      this.options.onDelivery(from.name, link.name, frame.bytes);
+      onFrame(frame);
+    };
     for (const { extraMs } of this.options.conditions.copies(from.name, link.name, frame.bytes.length))
-      link.deliver(extraMs, () => {
-        this.options.onDelivery(from.name, link.name, frame.bytes);
-        onFrame(frame);
-      });
+      link.deliver(extraMs, receive, wireBytesOf(frame.subject, frame.reply, frame.bytes));
   }
 
   /** Delivers an intercepted frame to the connections that now have the receiver's name and a matching subscription. */

@@ -10,6 +10,7 @@ import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../l
 import type { Rng } from "../scenario/rng.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { Host } from "./host.ts";
+import { type Line, wireBytesOf } from "./line.ts";
 import type { LinkConditions } from "./link-conditions.ts";
 
 export interface SimulatedSubscription {
@@ -41,6 +42,8 @@ export class SimulatedLink implements NatsLink {
   readonly name: string;
   readonly #broker: LinkServer;
   readonly #host: Host;
+  /** Null if the bandwidth has no limit. */
+  readonly #line: Line | null;
   readonly #watchers: LinkWatcher[] = [];
   readonly #subscriptions = new Set<SimulatedSubscription>();
   connection: string;
@@ -54,10 +57,11 @@ export class SimulatedLink implements NatsLink {
   #lastToBrokerMs = 0;
   #lastToClientMs = 0;
 
-  constructor(broker: LinkServer, name: string, host: Host) {
+  constructor(broker: LinkServer, name: string, host: Host, line: Line | null) {
     this.#broker = broker;
     this.name = name;
     this.#host = host;
+    this.#line = line;
     this.connection = broker.newConnection();
   }
 
@@ -71,7 +75,7 @@ export class SimulatedLink implements NatsLink {
     const { loop } = this.#broker.options;
     const era = this.#era;
     // The bytes are not copied. A publisher must not modify them afterwards, and the simulation exposes one that does.
-    loop.hop(this.#arrivalMs(), () => {
+    loop.hop(this.#arrivalMs(wireBytesOf(subject, reply, bytes)), () => {
       if (this.#era === era) this.#broker.publish(this, subject, bytes, reply);
     });
     return true;
@@ -125,8 +129,11 @@ export class SimulatedLink implements NatsLink {
     this.#broker.options.loop.after(noticedMs, () => this.#broker.remove(this));
   }
 
-  /** Delivers something from the broker to the client. With `extraMs`, it arrives that much later and out of order. */
-  deliver(extraMs: number | null, receive: () => void): void {
+  /**
+   * Delivers something from the broker to the client, which takes `wireBytes` of the line. With `extraMs`, it arrives that much later and
+   * out of order.
+   */
+  deliver(extraMs: number | null, receive: () => void, wireBytes = 0): void {
     if (this.#isLost) return;
     const { loop, conditions } = this.#broker.options;
     const era = this.#era;
@@ -134,7 +141,8 @@ export class SimulatedLink implements NatsLink {
       if (this.#era === era) receive();
     };
     const arrived = (): void => this.#host.input(onArrival);
-    const earliestMs = Math.max(loop.nowMs, this.#cloggedUntilMs) + conditions.hopMs();
+    const readyMs = Math.max(loop.nowMs, this.#cloggedUntilMs);
+    const earliestMs = (this.#line?.toClient.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs();
     if (extraMs !== null) return void loop.at(earliestMs + extraMs, arrived);
     this.#lastToClientMs = Math.max(this.#lastToClientMs, earliestMs);
     loop.at(this.#lastToClientMs, arrived);
@@ -181,9 +189,10 @@ export class SimulatedLink implements NatsLink {
   }
 
   /** Returns the time at which something sent now reaches the broker. */
-  #arrivalMs(): number {
+  #arrivalMs(wireBytes = 0): number {
     const { loop, conditions } = this.#broker.options;
-    const earliestMs = Math.max(loop.nowMs, this.#cloggedUntilMs) + conditions.hopMs();
+    const readyMs = Math.max(loop.nowMs, this.#cloggedUntilMs);
+    const earliestMs = (this.#line?.toBroker.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs();
     this.#lastToBrokerMs = Math.max(this.#lastToBrokerMs, earliestMs);
     return this.#lastToBrokerMs;
   }

@@ -6,49 +6,25 @@
  * The seed and the options determine everything, so two runs have the same trace on any host.
  */
 import { DEFAULT_TIMING, DRIFT_MAX, FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
-import type { StateHash } from "../../lib/driver/apply/state-hash.ts";
 import { History } from "../checkers/history.ts";
 import { Rng } from "../scenario/rng.ts";
 import { SimulatedBroker } from "./broker.ts";
-import { Checkers, type Violation } from "./checkers.ts";
+import { Checkers } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
 import { CoordinationWorkload } from "./coordination/workload.ts";
 import { forbidNondeterminism } from "./determinism-guard.ts";
 import { EventLoop } from "./event-loop.ts";
-import { drawProfile, drawsCoordination, profileNamed } from "./faults/profiles.ts";
+import { drawProfile, drawsCoordination, GREEDY_PROFILE, profileNamed } from "./faults/profiles.ts";
 import { Faults, type RecordedFault } from "./faults.ts";
+import { GreedyRun } from "./greedy-run.ts";
 import { LATENCIES, LinkConditions } from "./link-conditions.ts";
+import { Phases } from "./phases.ts";
 import { LocalReader } from "./reader.ts";
 import { Trace } from "./trace.ts";
+import type { SimulationOptions, Verdict } from "./verdict.ts";
 import { SimulatedClient } from "./workload.ts";
 
-export interface SimulationOptions {
-  readonly seed: number;
-  /** The initial number of voters, or null to let the seed decide. */
-  readonly nodes: number | null;
-  /** The fault profile (see `faults/profiles.ts`). Default: null, which lets the seed decide. */
-  readonly profile?: string | null;
-  /** The faults to replay. Default: null, which draws them from the seed. */
-  readonly plan?: readonly RecordedFault[] | null;
-  /** The duration of the fault phase. Default: null, which lets the seed decide. */
-  readonly faultMs?: number | null;
-  /** Called at the end with the faults that occurred and the initial number of voters. */
-  readonly onPlan?: (plan: readonly RecordedFault[], voters: number) => void;
-  /** Receives every line of the trace. */
-  readonly onLine?: (line: string) => void;
-}
-
-export interface Verdict {
-  readonly seed: number;
-  readonly violations: readonly Violation[];
-  readonly simulatedMs: number;
-  readonly events: number;
-  readonly operations: number;
-  /** The time from the end of the faults until the cluster had recovered. */
-  readonly recoveryMs: number;
-  readonly faults: Readonly<Record<string, number>>;
-  readonly traceHash: string;
-}
+export type { SimulationOptions, Verdict };
 
 const TIMINGS: readonly { readonly timing: Timing; readonly networks: readonly string[] }[] = [
   { timing: DEFAULT_TIMING, networks: ["machine", "lan", "cloud"] },
@@ -112,7 +88,7 @@ const TEND_MS = 100;
 export async function simulate(options: SimulationOptions): Promise<Verdict> {
   const guard = forbidNondeterminism();
   try {
-    const seedRun = new SeedRun(options);
+    const seedRun = options.profile === GREEDY_PROFILE ? new GreedyRun(options) : new SeedRun(options);
     await seedRun.run();
     options.onPlan?.(seedRun.drawn, seedRun.voters);
     for (const name of new Set(guard.caught)) seedRun.checkers.report("real world", `${name} was called`);
@@ -129,6 +105,7 @@ class SeedRun {
   readonly #trace: Trace;
   readonly #history = new History();
   readonly #cluster: SimulatedCluster;
+  readonly #phases: Phases;
   readonly #faults: Faults;
   readonly #clients: readonly SimulatedClient[];
   readonly #coordination: CoordinationWorkload | null;
@@ -218,6 +195,7 @@ class SeedRun {
     const drawnMs = Math.max(3_000, timing.electionTimeoutMaxMs * scale.between(6, 20));
     this.#featureLevel = rng.fork("feature level").pick([1, FEATURE_LEVEL_MAX]);
     this.#faultMs = faultMs ?? drawnMs;
+    this.#phases = new Phases(loop, checkers, this.#cluster);
     loop.afterEvent = () => this.#cluster.check();
   }
 
@@ -226,35 +204,18 @@ class SeedRun {
   }
 
   async run(): Promise<void> {
-    await this.#form();
+    await this.#phases.form(this.voters, this.#leaseMs, this.#featureLevel);
     this.#tend(false);
     for (const client of this.#clients) client.start();
     this.#coordination?.start();
     this.#reader.start();
     this.#faults.start();
-    await this.#pass(this.#faultMs, () => false);
+    await this.#phases.pass(this.#faultMs, () => false);
     await this.#recover();
-    await this.#compareStates();
+    await this.#phases.compareStates();
     for (const node of this.#cluster.nodes) node.reportLease();
     this.checkers.finish(this.#history.operations());
     this.#coordination?.evidence.finish();
-  }
-
-  async #form(): Promise<void> {
-    let problem: unknown = null;
-    let isDone = false;
-    this.#cluster.form(this.voters, this.#leaseMs, this.#featureLevel).then(
-      () => {
-        isDone = true;
-      },
-      (error: unknown) => {
-        problem = error;
-        isDone = true;
-      },
-    );
-    await this.#pass(10_000, () => isDone);
-    if (!isDone || problem !== null)
-      this.checkers.report("formation", `the cluster was not formed: ${String(problem)}`);
   }
 
   async #recover(): Promise<void> {
@@ -266,7 +227,7 @@ class SeedRun {
     for (const client of this.#clients) client.end();
     this.#coordination?.end();
     this.#tend(true);
-    await this.#pass(CALM_MS_MAX, () => this.#clients.every(({ isDone }) => isDone) && this.#missing() === null);
+    await this.#phases.pass(CALM_MS_MAX, () => this.#clients.every(({ isDone }) => isDone) && this.#missing() === null);
     this.#recoveryMs = loop.nowMs - calmAtMs;
     if (this.checkers.violations.length > 0) return;
     const unanswered = this.#clients.filter(({ isDone }) => !isDone).length;
@@ -274,20 +235,6 @@ class SeedRun {
       this.checkers.report("liveness", `${unanswered} clients have no answer in ${CALM_MS_MAX} ms of calm`);
     const missing = this.#missing();
     if (missing !== null) this.checkers.report("liveness", `${missing} after ${CALM_MS_MAX} ms of calm`);
-  }
-
-  /** Snapshots, restarts and replays must have given all voters the same sessions, keys, leases and queues. */
-  async #compareStates(): Promise<void> {
-    if (this.checkers.violations.length > 0) return;
-    const voters = this.#cluster.voters();
-    const states: (StateHash & { readonly id: string })[] = [];
-    for (const { id, driver } of voters) void driver?.stateHash().then((state) => states.push({ id, ...state }));
-    await this.#pass(1_000, () => states.length === voters.length);
-    for (const { id, appliedIndex, hash } of states) {
-      const other = states.find((one) => one.appliedIndex === appliedIndex && one.hash !== hash);
-      if (other !== undefined)
-        return this.checkers.report("same machines", `${id} and ${other.id} have different states at ${appliedIndex}`);
-    }
   }
 
   /** Describes what has not recovered yet, or returns null. */
@@ -300,16 +247,6 @@ class SeedRun {
     if (behind !== undefined) return `${behind.id} has not caught up`;
     if (this.#cluster.voters().length < voters.length) return "a voter has not been replaced";
     return this.#history.underWay > 0 ? "a client waits" : (this.#coordination?.missing ?? null);
-  }
-
-  /** A violation ends the run, because later ones could merely result from it. */
-  async #pass(forMs: number, isOver: () => boolean): Promise<void> {
-    const { loop, checkers } = this;
-    try {
-      await loop.run(loop.nowMs + forMs, () => checkers.violations.length > 0 || isOver());
-    } catch (error) {
-      checkers.report("exception", error instanceof Error ? (error.stack ?? error.message) : String(error));
-    }
   }
 
   #tend(soon: boolean): void {

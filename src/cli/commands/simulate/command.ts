@@ -9,7 +9,7 @@ import { writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { type Translate, translatorFor } from "../../../i18n/messages.ts";
 import { runCampaign, type SeedsTask } from "../../../lab/simulator/campaign.ts";
-import { PROFILES } from "../../../lab/simulator/faults/profiles.ts";
+import { PROFILE_NAMES } from "../../../lab/simulator/faults/profiles.ts";
 import { simulate, type Verdict } from "../../../lab/simulator/run.ts";
 import { parseRanges, type Recipe, replayCommand, runRecipe } from "../../../lab/simulator/shrink.ts";
 import {
@@ -74,14 +74,14 @@ const OPTIONS = {
   "no-shrink": { type: "boolean" },
 } as const;
 
-const PROFILE_NAMES = Object.keys(PROFILES).join(", ");
+const PROFILE_LIST = PROFILE_NAMES.join(", ");
 
 export const CAMPAIGN_COMMAND: Command<CampaignSettings, CampaignCommandEnvironment> = {
   name: SIMULATE_PROGRAM,
   summary: "summary.simulate",
   parse: simulatorParser({ options: OPTIONS }, settingsOf),
   flags: SIMULATE_FLAGS,
-  help: (translate, program) => translate("simulate.help", { program, profiles: PROFILE_NAMES }),
+  help: (translate, program) => translate("simulate.help", { program, profiles: PROFILE_LIST }),
   describeMisuse: describeSimulatorMisuse,
   run: (request, environment) =>
     request.settings.trace === null
@@ -122,9 +122,9 @@ function settingsOf(values: OptionValues<typeof OPTIONS>): CampaignSettings {
 }
 
 function profileOf(name: string): string {
-  if (Object.hasOwn(PROFILES, name)) return name;
+  if (PROFILE_NAMES.includes(name)) return name;
   throw optionError((translate) =>
-    translate("simulate.notOneOf", { option: "faults", value: name, allowed: PROFILE_NAMES }),
+    translate("simulate.notOneOf", { option: "faults", value: name, allowed: PROFILE_LIST }),
   );
 }
 

@@ -65,6 +65,12 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
   coordination: about("kill", "pause", "isolatedLeader", "transfer", "storm", "slowDisk", "brokerRestart", "rollback"),
 };
 
+/** Greedy clients take the place of all faults (`greedy-run.ts`). No seed draws this profile. */
+export const GREEDY_PROFILE = "greedy";
+
+/** The profiles that can be requested. */
+export const PROFILE_NAMES: readonly string[] = [...Object.keys(PROFILES), GREEDY_PROFILE];
+
 export const profileNamed = (name: string): Profile => PROFILES[name] ?? about();
 
 export const drawProfile = (rng: Rng): string => (rng.chance(0.2) ? "any" : rng.pick(Object.keys(PROFILES)));
