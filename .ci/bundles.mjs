@@ -1,6 +1,6 @@
 // The esbuild configuration. The build uses it, and so does the mutant runner, which adds a plugin that changes the sources.
 import { readdirSync } from "node:fs";
-import { basename } from "node:path";
+import { basename, join } from "node:path";
 import { build } from "esbuild";
 import { ROOT } from "./project.mjs";
 
@@ -13,6 +13,8 @@ const NODE_WORKER = "workers/raft-node.ts";
 
 const PAGE = "src/lab/dashboard/page";
 
+const PLATFORM = join(ROOT, "src/lib/platform");
+
 const workerEntries = () =>
   readdirSync(`${ROOT}/workers`)
     .filter((file) => file.endsWith(".ts") && `workers/${file}` !== NODE_WORKER)
@@ -23,6 +25,15 @@ const withoutJetStream = {
   name: "without-jetstream",
   setup: (bundler) =>
     bundler.onLoad({ filter: /[\\/]nats[\\/]lib[\\/]jetstream[\\/]\w+\.js$/ }, () => ({ contents: "" })),
+};
+
+/** Keeps the package on real time under a test's fake timers, together with the option `inject` below. */
+const realTimerPromises = {
+  name: "real-timer-promises",
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^(node:)?timers\/promises$/ }, ({ importer }) =>
+      importer === join(PLATFORM, "host-time.ts") ? undefined : { path: join(PLATFORM, "bundled-timer-promises.ts") },
+    ),
 };
 
 /**
@@ -68,7 +79,8 @@ export const moduleOptions = (version, plugins = []) => ({
   banner: {
     js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);',
   },
-  plugins: [...plugins, withoutJetStream],
+  inject: [join(PLATFORM, "bundled-globals.ts")],
+  plugins: [...plugins, withoutJetStream, realTimerPromises],
   logLevel: "warning",
 });
 

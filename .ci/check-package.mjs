@@ -1,7 +1,7 @@
 // Packs the built package and uses the tarball the way a user would: from ES modules, CommonJS, strict TypeScript and the shell.
 // Run `npm run build` first. Installing the tarball needs the npm registry or npm's cache.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,6 +9,8 @@ import { ROOT, readJson, runTool } from "./project.mjs";
 
 const PACKED_BYTES_MAX = 2_500_000;
 const TIMEOUT_MS = 180_000;
+/** Only this check needs Jest, so it is installed into the project that uses the package. */
+const JEST = "jest@30.5.2";
 
 const step = (text) => process.stdout.write(`== ${text}\n`);
 
@@ -39,7 +41,7 @@ function installInto(project, tarball) {
   cpSync(join(ROOT, "test/package"), project, { recursive: true });
   writeFileSync(join(project, "package.json"), JSON.stringify({ private: true }));
   const nodeTypes = `@types/node@${readJson(join(ROOT, "node_modules/@types/node/package.json")).version}`;
-  npm(project, "install", "--prefer-offline", "--no-audit", "--no-fund", tarball, nodeTypes);
+  npm(project, "install", "--prefer-offline", "--no-audit", "--no-fund", tarball, nodeTypes, JEST);
 }
 
 function useFromJavaScript(project) {
@@ -48,6 +50,17 @@ function useFromJavaScript(project) {
   step("CommonJS");
   // Node 20.15 cannot require an ES module, so newer versions must not do it either.
   node(project, ...(process.features.require_module ? ["--no-experimental-require-module"] : []), "require.cjs");
+}
+
+function useUnderFakeTimers(project) {
+  step("fake timers of Vitest");
+  runTool("vitest", "vitest", ["run", "--globals", "--testTimeout=60000", "vitest.spec.mjs"], project);
+  step("fake timers of Jest");
+  const jest = ["node_modules/jest/bin/jest.js", "--detectOpenHandles", "--testTimeout=60000", "jest.spec.cjs"];
+  const { status, stderr } = spawnSync(process.execPath, jest, { cwd: project, encoding: "utf8", timeout: TIMEOUT_MS });
+  process.stdout.write(stderr);
+  assert.equal(status, 0);
+  assert.doesNotMatch(stderr, /open handle|did not exit/);
 }
 
 function useFromTypeScript(project) {
@@ -85,6 +98,7 @@ try {
   const project = join(folder, "project");
   installInto(project, tarball);
   useFromJavaScript(project);
+  useUnderFakeTimers(project);
   useFromTypeScript(project);
   runCluster(project);
   runGraft(project);

@@ -10,6 +10,9 @@ const isEntry = (path: string): boolean =>
 /** In-memory implementations of ports, which only tests may import. */
 const STAND_INS = ["src/lab/memory/memory-file-system.ts", "src/lab/memory/memory-transport.ts"];
 
+/** The build puts these into the bundles. */
+const INJECTED = ["src/lib/platform/bundled-globals.ts", "src/lib/platform/bundled-timer-promises.ts"];
+
 /** The compiler reads declaration files without an import. */
 const isDeclaration = (path: string): boolean => path.endsWith(".d.ts");
 
@@ -32,7 +35,7 @@ describe("dead files", () => {
   test("there are none: every file is reached from a command, a package entry, or a worker", () => {
     const entries = sources.map(({ path }) => path).filter(isEntry);
     expect(entries.length).toBeGreaterThan(2);
-    expect(unreached(sources, [...entries, ...STAND_INS])).toEqual([]);
+    expect(unreached(sources, [...entries, ...STAND_INS, ...INJECTED])).toEqual([]);
   });
 
   test("every import names a file that is there", () => {

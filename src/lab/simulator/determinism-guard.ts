@@ -5,6 +5,7 @@
 import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
 import { performance } from "node:perf_hooks";
+import { hostTime } from "../../lib/platform/host-time.ts";
 
 type Owner = object;
 
@@ -20,6 +21,11 @@ const FORBIDDEN: readonly Forbidden[] = [
   { owner: performance, name: "now" },
   ...["randomBytes", "randomInt", "randomUUID", "randomFillSync"].map((name) => ({ owner: crypto, name })),
   { owner: process, name: "hrtime" },
+  // The bundles reach timers and clocks through this object.
+  ...["setTimeout", "setInterval", "setImmediate", "nowMs", "wallMs", "monotonicNs"].map((name) => ({
+    owner: hostTime,
+    name,
+  })),
 ];
 
 export interface DeterminismGuard {

@@ -6,6 +6,8 @@
  * batches, because one round of Node's event loop costs more than most simulated events. An event that touches no
  * promise (`hop`) needs no immediate of its own, and the next event follows directly.
  */
+import { hostTime } from "../../lib/platform/host-time.ts";
+
 export interface Scheduled {
   readonly atMs: number;
   readonly order: number;
@@ -15,7 +17,7 @@ export interface Scheduled {
 }
 
 const BATCH = 512;
-const macrotask = setImmediate;
+const macrotask = hostTime.setImmediate;
 
 export class EventLoop {
   #nowMs = 0;

@@ -4,11 +4,11 @@
  * `afterInput` runs in the event loop's check phase, which follows the phase that reads sockets. A timer that fires
  * late after a pause can therefore wait until the frames that arrived during the pause have been read.
  */
-import { performance } from "node:perf_hooks";
 import type { Clock, WallClock } from "../ports/clock.ts";
+import { hostTime } from "./host-time.ts";
 import { SharedTimer } from "./shared-timer.ts";
 
-const nowMs = (): number => performance.now();
+const nowMs = (): number => hostTime.nowMs();
 const timer = new SharedTimer(nowMs);
 
 export const realClock: Clock & WallClock = {

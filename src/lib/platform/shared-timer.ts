@@ -20,9 +20,16 @@ interface Waiting extends Timer {
   readonly callback: () => void;
 }
 
+/** Jest's `--detectOpenHandles` reports every resource as open unless its `hasRef` says otherwise. */
+class TimerScope extends AsyncResource {
+  hasRef(): boolean {
+    return false;
+  }
+}
+
 export class SharedTimer {
   /** Callbacks must not run in the asynchronous context of whichever caller happened to arm the timer last. */
-  readonly #scope = new AsyncResource("graft-ts timer");
+  readonly #scope = new TimerScope("graft-ts timer");
   readonly #waiting = new Set<Waiting>();
   #handle: NodeJS.Timeout | null = null;
   /** The deadline for which the Node.js timer is armed, or Infinity. */

@@ -1,0 +1,91 @@
+/**
+ * The host's real timers and clocks, even while a test replaces them with fakes.
+ *
+ * Leases are a contract with other threads and processes, whose time goes on. A client on a fake clock would stop renewing its lease
+ * and still believe that it holds its locks. The build therefore routes every timer and clock of the package, and of its bundled
+ * dependencies, through `hostTime` (see `bundled-globals.ts`).
+ *
+ * The functions are captured when this module loads. If they are already faked then, the real ones are recovered.
+ */
+import { Socket } from "node:net";
+import { performance } from "node:perf_hooks";
+import timers from "node:timers";
+import timerPromises from "node:timers/promises";
+import { runInNewContext } from "node:vm";
+
+type StartTimer = (callback: (...args: unknown[]) => void, ms?: number, ...args: unknown[]) => NodeJS.Timeout;
+
+export interface HostTime {
+  setTimeout: StartTimer;
+  setInterval: StartTimer;
+  setImmediate(callback: (...args: unknown[]) => void, ...args: unknown[]): unknown;
+  queueMicrotask(callback: () => void): void;
+  /** `performance.now` */
+  nowMs(): number;
+  /** `Date.now` */
+  wallMs(): number;
+  /** `process.hrtime.bigint` */
+  monotonicNs(): bigint;
+}
+
+/** Node's internal class of timers. An instance starts when it is refreshed. */
+type TimeoutClass = new (
+  callback: unknown,
+  ms: number | undefined,
+  args: unknown[],
+  repeats: boolean,
+  isRefed: boolean,
+) => NodeJS.Timeout;
+
+const ignore = (): void => {};
+
+/** The fakes of Vitest, Jest and Sinon come from `@sinonjs/fake-timers`. Each points to its clock, which keeps the original. */
+function original<Owner, Name extends keyof Owner & string>(owner: Owner, name: Name): Owner[Name] {
+  let current = owner[name];
+  while (Object(current).clock?.[`_${name}`] !== undefined) current = Object(current).clock[`_${name}`];
+  return current;
+}
+
+/** `node:test` keeps the original out of reach. The idle timer of a socket is a real one, and reveals the class of real timers. */
+function realTimer(name: "setTimeout" | "setInterval"): StartTimer {
+  const start: StartTimer = original(timers, name);
+  const sample = start(ignore, 1);
+  original(timers, name === "setTimeout" ? "clearTimeout" : "clearInterval")(sample);
+  if (isRealTimeout(sample)) return start;
+  const socket = new Socket().setTimeout(1);
+  const idleTimer = Reflect.ownKeys(socket)
+    .map((key): unknown => Reflect.get(socket, key))
+    .find(isRealTimeout);
+  if (idleTimer === undefined) return start;
+  const Timeout = idleTimer.close().constructor as TimeoutClass;
+  return (callback, ms, ...args) => new Timeout(callback, ms, args, name === "setInterval", true).refresh();
+}
+
+const isRealTimeout = (value: unknown): value is NodeJS.Timeout => "_onTimeout" in Object(value);
+
+/** No fake replaces `scheduler.yield`, which waits for a real immediate. */
+function realImmediate(): HostTime["setImmediate"] {
+  const start = original(timers, "setImmediate");
+  const sample = start(ignore);
+  original(timers, "clearImmediate")(sample);
+  if ("_onImmediate" in Object(sample)) return start;
+  return (callback, ...args) => timerPromises.scheduler.yield().then(() => callback(...args));
+}
+
+/** A new context has a `Date` of its own. */
+const realWallClock = (): (() => number) =>
+  /^function now\(\) \{\s*\[native code]/.test(String(globalThis.Date.now))
+    ? globalThis.Date.now
+    : runInNewContext("Date.now");
+
+/** The simulator replaces these functions with traps while it runs. */
+export const hostTime: HostTime = {
+  setTimeout: realTimer("setTimeout"),
+  setInterval: realTimer("setInterval"),
+  setImmediate: realImmediate(),
+  queueMicrotask: original(globalThis, "queueMicrotask").bind(globalThis),
+  // A spy is a property of the object itself, so the prototype still has the real method.
+  nowMs: (Object.getPrototypeOf(performance).now ?? performance.now).bind(performance),
+  wallMs: realWallClock(),
+  monotonicNs: original(process, "hrtime").bigint,
+};

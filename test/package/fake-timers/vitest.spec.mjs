@@ -1,0 +1,8 @@
+// Vitest fakes the globals and Node's own modules of timers. It loads a package once for each test file.
+import useUnderFakeTimers from "./scenario.cjs";
+
+test("the package runs on real time when it is loaded under fake timers", async () => {
+  vi.useFakeTimers();
+  const [graft, lab] = [await import("graft-ts"), await import("graft-ts/lab")];
+  await useUnderFakeTimers({ graft, lab, advance: vi.advanceTimersByTime, restore: vi.useRealTimers });
+});
