@@ -90,6 +90,7 @@ export { clusterStatus } from "./lib/operator/status.ts";
 export type { Consistency } from "./lib/ports/client-listener.ts";
 export type { FormationWait } from "./lib/ports/formation.ts";
 export type { MemberReport, MembersReport } from "./lib/ports/members.ts";
+export type { MemoryReading, MemoryUsage } from "./lib/ports/memory.ts";
 export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/ports/nats.ts";
 export type { NatsClientConnection } from "./lib/ports/nats-connection.ts";
 export type { StateMachine, StateMachineFactory } from "./lib/ports/state-machine.ts";

@@ -85,7 +85,8 @@ const BY_REASON = new Map<string, MessageKey>([
 ]);
 
 /** NODE_STOPPED has a `reason` when it reports a crashed worker, and none when it rejects a call. */
-function keyOf(code: ErrorCode, { reason }: ErrorValues): MessageKey {
+function keyOf(code: ErrorCode, { reason, limit }: ErrorValues): MessageKey {
+  if (code === "LIMIT_EXCEEDED" && limit === "memory") return "error.memoryAlarm";
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";
   return BY_REASON.get(`${code} ${reason}`) ?? `error.${code}`;
 }

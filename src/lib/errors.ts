@@ -177,7 +177,7 @@ export type ErrorCode =
   | "LEASE_EXPIRED"
   /**
    * The request would exceed the limit `values.limit` of the built-in store. Nothing was changed. Use less, or raise the limit
-   * with `limits.set`.
+   * with `limits.set`. The limit `memory` means that the memory alarm is raised: delete keys, or give the nodes more memory.
    */
   | "LIMIT_EXCEEDED"
   /** The nodes in `values.nodes` do not support the request yet. Nothing was executed. Upgrade those nodes. */
@@ -305,12 +305,13 @@ export function invalidOption(option: string, given: unknown, allowed: string, d
   return new GraftError("INVALID_OPTION", message, { option, value, allowed, ...details });
 }
 
-export const limitExceeded = (limit: string, value: number, allowed: number): GraftError =>
-  new GraftError("LIMIT_EXCEEDED", `The limit ${limit} allows ${allowed}, and the request needs ${value}.`, {
-    limit,
-    value,
-    allowed,
-  });
+export function limitExceeded(limit: string, value: number, allowed: number): GraftError {
+  const message =
+    limit === "memory"
+      ? `A node is short of memory, so the store cannot grow by ${value} bytes. Delete keys, or give the nodes more memory.`
+      : `The limit ${limit} allows ${allowed}, and the request needs ${value}.`;
+  return new GraftError("LIMIT_EXCEEDED", message, { limit, value, allowed });
+}
 
 /** An error message shows at most this many characters of a value. */
 const SHOWN_CHARACTERS_MAX = 400;

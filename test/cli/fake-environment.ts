@@ -64,7 +64,7 @@ export const reportOf = (id: string, changes: Partial<NodeReport> = {}): NodeRep
   voters: [],
   outgoing: [],
   learners: [],
-  featureLevel: 2,
+  featureLevel: 3,
   leaseMs: 300,
   role: "follower",
   term: 1,

@@ -36,7 +36,7 @@ test("the lease follows the timeouts up and down in rolling restarts", { timeout
       nodes[at] = await start(id, options);
     }
     await eventually(async () => {
-      for (const node of nodes) expect(await node.report()).toMatchObject({ leaseMs, featureLevel: 2 });
+      for (const node of nodes) expect(await node.report()).toMatchObject({ leaseMs, featureLevel: 3 });
     });
   };
   await roll({ timing: { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 1500, heartbeatMs: 150 } }, 600);
@@ -47,7 +47,7 @@ test("the lease follows the timeouts up and down in rolling restarts", { timeout
 test("an option that the cluster overrides is warned of, and the node starts", { tags: ["sample"] }, async () => {
   const { start, warnings } = await setUp();
   const [first] = await Promise.all(IDS.map((id) => start(id)));
-  await eventually(async () => expect((await first?.report())?.featureLevel).toBe(2));
+  await eventually(async () => expect((await first?.report())?.featureLevel).toBe(3));
   await first?.close();
   const again = await start("n1", { cluster: { name: "zy", size: 5 }, leaseMs: 400 });
   expect(warnings()).toEqual([

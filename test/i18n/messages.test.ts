@@ -143,7 +143,7 @@ describe("the catalogues", () => {
     for (const key of named) expect(keys).toContain(key);
     const unknown = keys.filter((key) => /^(cause|role|error)\./.test(key) && !named.includes(key));
     expect(unknown).toEqual([
-      ...["error.owner", "error.nodeCrashed"],
+      ...["error.memoryAlarm", "error.owner", "error.nodeCrashed"],
       ...[
         "error.noSuccessor",
         "error.notTakenOver",

@@ -14,7 +14,7 @@ import { type CommandRun, defineCommand } from "../define-command.ts";
 import type { StoppableEnvironment, WallClockSource } from "../environment.ts";
 import { failureFields } from "../terminal/json-lines.ts";
 import { Screen, terminalSize } from "../terminal/screen.ts";
-import { statusLines, statusTranslator } from "../terminal/status-lines.ts";
+import { isShortOfMemory, statusLines, statusTranslator } from "../terminal/status-lines.ts";
 import { StopSignals } from "../terminal/stop-signals.ts";
 import { thisProcess } from "../this-process.ts";
 
@@ -126,6 +126,7 @@ async function nextRound({ language }: CommandRun, source: StatusSource): Promis
       state,
       term,
       roles,
+      nodes.map(isShortOfMemory),
       alarms.map(({ type, node }) => [type, node]),
       lastLeaderChange?.cause,
     ]);

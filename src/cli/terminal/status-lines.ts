@@ -8,6 +8,7 @@ import { whySentence } from "../../i18n/why-sentence.ts";
 import { STATUS_ZH } from "../../i18n/zh/status.ts";
 import type { ClusterStatus, MemberStatus } from "../../lib/operator/cluster-status.ts";
 import type { Alarm } from "../../lib/operator/node-status.ts";
+import { MEMORY_ALARM_LEVEL, MEMORY_WARNING_PERCENT } from "../../lib/ports/memory.ts";
 
 export const statusTranslator = createTranslator({ en: STATUS_EN, zh: STATUS_ZH });
 
@@ -59,13 +60,36 @@ function notesOf({ nodes, alarms, lastLeaderChange: why }: ClusterStatus, langua
     );
   const limited = nodes.filter(({ detail, problem }) => detail === null && problem !== "down");
   if (limited.length > 0) notes.push(translate("limited", { nodes: limited.map(({ id }) => id).join(", ") }));
+  notes.push(...nodes.flatMap((node) => memoryWarning(node, language) ?? []));
   return [...notes, ...alarms.map((alarm) => translate("alarm", { text: alarmText(alarm, language) }))];
+}
+
+/** Whether the node is near the memory alarm, or beyond it. */
+export const isShortOfMemory = ({ detail }: MemberStatus): boolean =>
+  (detail?.memory?.budgetPercent ?? 0) >= MEMORY_WARNING_PERCENT;
+
+function memoryWarning(member: MemberStatus, language: Language): string | null {
+  const { memory, report } = member.detail ?? {};
+  if (memory === undefined || !isShortOfMemory(member)) return null;
+  const size = (bytes: number): string => `${formatBytes(bytes)}B`;
+  const translate = statusTranslator(language);
+  const isGuarded = (report?.featureLevel ?? 1) >= MEMORY_ALARM_LEVEL;
+  return translate("memory.warning", {
+    node: member.id,
+    percent: memory.budgetPercent,
+    heap: size(memory.heapBytes),
+    heapLimit: size(memory.heapLimitBytes),
+    resident: size(memory.residentBytes),
+    residentLimit: size(memory.residentLimitBytes),
+    outlook: isGuarded ? translate("memory.guarded") : translate("memory.unguarded", { level: MEMORY_ALARM_LEVEL }),
+  });
 }
 
 function alarmText({ type, node, values, message }: Alarm, language: Language): string {
   const translate = statusTranslator(language);
   if (type === "diskFull") return translate("alarm.diskFull", { node: node ?? "" });
   if (type === "quota") return translate("alarm.quota");
+  if (type === "memory") return translate("alarm.memory", { node: node ?? "" });
   if (type === "diverged")
     return translate("alarm.diverged", {
       node: node ?? "",

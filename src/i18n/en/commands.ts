@@ -47,7 +47,7 @@ export const EN = {
   "allowed.dashboard": "a port from 0 to 65535; 0 selects a free port",
   "allowed.duration": "a time from 1ms to 500h, as in 500ms, 10s, 1m30s or 1h",
   "allowed.log-level": "trace, debug, info, warn, error, fatal or silent",
-  "allowed.feature-level": "1 or 2",
+  "allowed.feature-level": "1, 2 or 3",
   "allowed.snapshot-every": "a whole number from 100 to 1000000000",
   "allowed.lang": "en or zh, or a tag such as en-US or zh-CN",
   "allowed.consistency": "linearizable or stale",
@@ -78,7 +78,8 @@ export const EN = {
   "help.election-timeout": "range of election timeouts, such as 500ms-1s; numbers alone are ms",
   "help.heartbeat":
     "heartbeat interval, such as 50ms, at most a third of the shortest election timeout; a number alone is ms",
-  "help.feature-level": "highest feature level to enable; level 1 still allows a downgrade to version 0.1",
+  "help.feature-level":
+    "highest feature level to enable; level 2 still allows a downgrade to version 0.2, and level 1 to version 0.1",
   "help.state-machine": "module that exports your own state machine (see docs/state-machines.md)",
   "help.snapshot-every": "log entries between two snapshots of a node, at least 100",
   "help.record": "record each node's recent events, and write them to a file if an error stops the node",
@@ -346,6 +347,8 @@ export const EN = {
   "error.SESSION_EXPIRED": "the session of this client has expired; the command was not executed. Try again.",
   "error.LOCK_LOST": "The claim on {name} is over, and another client may hold it.",
   "error.LEASE_EXPIRED": "The client's lease had ended, so nothing was changed. Try again.",
+  "error.memoryAlarm":
+    "A node is short of memory, so the store cannot grow by {value} bytes. Nothing was changed. Delete keys, or give the nodes more memory; graft status names the node.",
   "error.LIMIT_EXCEEDED": "The limit {limit} allows {allowed}, and the request needs {value}. Nothing was changed.",
   "error.FEATURE_NOT_ENABLED": "These nodes do not support the request yet: {nodes}. Upgrade them. ({reason})",
   "error.UNCERTAIN":

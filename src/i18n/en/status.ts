@@ -47,8 +47,14 @@ export const STATUS_EN = {
   store: "Store: size {size} of {quota}, keys {keys}, leases {leases}, locks held {holders}",
   storeWithoutQuota: "Store: size {size}, keys {keys}, leases {leases}, locks held {holders}",
   lastChange: "Last leader change: {time}, {why}",
+  "memory.warning":
+    "WARNING: {node} uses {percent}% of its memory budget (heap {heap} of {heapLimit}, resident {resident} of {residentLimit}). {outlook}",
+  "memory.guarded": "At 100% the store refuses to grow.",
+  "memory.unguarded": "Below feature level {level} nothing keeps the node from running out of memory.",
   alarm: "ALARM: {text}",
   "alarm.diskFull": "the disk of {node} is full. Free some space there.",
   "alarm.quota": "the store has nearly reached its quota. Delete keys, or raise the limit storeBytes.",
+  "alarm.memory":
+    "{node} is short of memory, so the store refuses to grow. Delete keys, or give the nodes more memory.",
   "alarm.diverged": "the replica of {node} differs from that of {others}, first seen at entry {index}.",
 } as const;

@@ -43,8 +43,13 @@ export const STATUS_ZH = {
   store: "存储：大小 {size}，配额 {quota}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",
   storeWithoutQuota: "存储：大小 {size}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",
   lastChange: "最近一次领导者变更：{time}，{why}",
+  "memory.warning":
+    "注意：{node} 已用掉内存预算的 {percent}%（堆 {heap}，上限 {heapLimit}；常驻内存 {resident}，上限 {residentLimit}）。{outlook}",
+  "memory.guarded": "达到 100% 时，存储将拒绝增长。",
+  "memory.unguarded": "特性级别低于 {level} 时，没有机制能防止该节点耗尽内存。",
   alarm: "告警：{text}",
   "alarm.diskFull": "{node} 的磁盘已满。请释放该节点的磁盘空间。",
   "alarm.quota": "存储即将达到配额。请删除一些键，或调高 storeBytes 限额。",
+  "alarm.memory": "{node} 内存不足，存储已拒绝增长。请删除一些键，或给节点更多内存。",
   "alarm.diverged": "{node} 的副本与 {others} 不一致，最早发现于第 {index} 条日志。",
 } as const;

@@ -44,7 +44,7 @@ export class Checkers {
   readonly ledger = new Ledger();
   readonly durable = new DurableState();
   /** Called for each command that any node executes. */
-  onExecuted: (index: Index, command: Uint8Array, isLeaderCommand: boolean) => void = () => undefined;
+  onExecuted: (index: Index, command: Uint8Array, kind: "client" | "leader" | "logged") => void = () => undefined;
   readonly #lastChecked = new LastChecked();
   readonly #nowMs: () => number;
   readonly #quorumContact: QuorumContact;
@@ -130,13 +130,13 @@ export class Checkers {
 
   executes(instance: string, index: number, command: Uint8Array, result: Uint8Array): void {
     this.#machines.executes(instance, index, command, result);
-    this.onExecuted(index, command, false);
+    this.onExecuted(index, command, "client");
   }
 
   /** A leader's own command for the store has no result. */
-  executesLeaderCommand(instance: string, index: number, command: Uint8Array): void {
+  executesLeaderCommand(instance: string, index: number, command: Uint8Array, kind: "leader" | "logged"): void {
     this.#machines.executes(instance, index, command, new Uint8Array());
-    this.onExecuted(index, command, true);
+    this.onExecuted(index, command, kind);
   }
 
   restored(instance: string): void {

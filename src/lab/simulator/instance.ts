@@ -81,7 +81,11 @@ export interface SimulatedMachine {
   readonly name: string;
   readonly files: MemoryFileSystem;
   readonly disk: DiskState;
+  /** The share of the host's memory that the process takes. */
+  readonly memoryShare: number;
 }
+
+const HOST_MEMORY_BYTES = 2 ** 40;
 
 /**
  * Builds the simulated environment for the production code. `onSend` is called for every message that the instance
@@ -106,6 +110,15 @@ export function environmentOf(
         onSend(message);
       }),
     watchStore: (store) => observedStore(store, name, checkers),
+    openMemoryMeter: () => ({
+      read: () => ({
+        heapBytes: 0,
+        heapLimitBytes: HOST_MEMORY_BYTES,
+        residentBytes: machine.memoryShare * HOST_MEMORY_BYTES,
+        residentLimitBytes: HOST_MEMORY_BYTES,
+      }),
+      close: () => undefined,
+    }),
     randomHex: () => rng.hex(),
     randomSeed: () => rng.bits(),
     watchStorage: (storage) => observedStorage(storage, name, checkers),

@@ -53,6 +53,8 @@ export class SimulatedNode {
   /** The number of entries between two snapshots, which may differ between nodes. */
   readonly #snapshotEvery: number;
   files = new MemoryFileSystem();
+  /** The share of its host's memory that the node takes. From 0.8 on it causes the memory alarm. */
+  memoryShare = 0;
   readonly #rng: Rng;
   #surroundings: NodeSurroundings;
   /** What `runOnCopy` has set aside. */

@@ -77,7 +77,11 @@ export const observedStore = (store: ReplicatedStore, instance: string, checkers
   kv: observedStateMachine(store.kv, instance, checkers),
   applyLeaderCommand: (command, index) => {
     store.applyLeaderCommand(command, index);
-    checkers.executesLeaderCommand(instance, index, command);
+    checkers.executesLeaderCommand(instance, index, command, "leader");
+  },
+  applyLoggedCommand: (command, index) => {
+    store.applyLoggedCommand(command, index);
+    checkers.executesLeaderCommand(instance, index, command, "logged");
   },
   clear: () => store.clear(),
 });

@@ -90,6 +90,8 @@ export interface MemberStatus extends Preferences {
   readonly appliedIndex: Index;
   /** The follower's state machine is so far behind that it could not serve clients soon (`apply-lag.ts`). */
   readonly isReplaying: boolean;
+  /** How much of its memory budget the follower uses. The driver adds it, and the core only keeps it. */
+  readonly memoryPercent?: number;
 }
 
 /** The AppendEntries RPC of Figure 2. `entries` follow `prev` without a gap. */

@@ -45,9 +45,10 @@ export interface Configuration {
 /**
  * The highest feature level that this code understands.
  *
- * Level 1 is the behaviour of version 0.1. Level 2 adds random client ids and changes of the lease duration.
+ * Level 1 is the behaviour of version 0.1. Level 2 adds random client ids and changes of the lease duration. Level 3 adds the
+ * memory alarm.
  */
-export const FEATURE_LEVEL_MAX = 2;
+export const FEATURE_LEVEL_MAX = 3;
 
 /** The feature level from which the lease duration can be changed. */
 export const LEASE_CHANGE_LEVEL = 2;

@@ -15,6 +15,7 @@ import type { Coordinator, CoordinatorHost } from "../ports/store.ts";
 import type { StepTracer } from "../ports/trace.ts";
 import type { Transport, TransportIdentity } from "../ports/transport.ts";
 import type { Sessions } from "./apply/sessions.ts";
+import type { MemoryGuardPorts } from "./memory/memory-guard.ts";
 
 /** The effect with which the core reports a change of role, term or leader. */
 export type Announcement = Extract<Effect, { type: "announce" }>;
@@ -68,6 +69,8 @@ export interface DriverDeps {
   readonly onBlock?: ((block: AppliedBlock) => void) | undefined;
   /** Sees the result of each applied entry. If absent, the node does not compare its replica with the others. */
   readonly applyObserver?: ApplyObserver | undefined;
+  /** If absent, the node neither measures its memory nor raises the memory alarm. */
+  readonly memory?: MemoryGuardPorts | undefined;
   /** Records each step of the core. If absent, nothing is recorded. */
   readonly recorder?: StepRecorder | undefined;
   /** Observes steps and messages for the dashboard. */

@@ -28,6 +28,7 @@ import type { ClientRequest, Respond } from "../ports/client-listener.ts";
 import type { DepartureHost } from "../ports/departure-host.ts";
 import type { LeaderChangeObserver, TransferBy } from "../ports/leader-change.ts";
 import type { MembersReport } from "../ports/members.ts";
+import type { MemoryUsage } from "../ports/memory.ts";
 import type { SnapshotSupplier } from "../ports/snapshots.ts";
 import type { Formation, Storage } from "../ports/storage.ts";
 import type { Coordinator } from "../ports/store.ts";
@@ -42,6 +43,7 @@ import { Handovers } from "./handovers.ts";
 import { type Drained, Inbox } from "./inbox.ts";
 import { LeadershipOffers } from "./leadership-offers.ts";
 import { reportOfMembers } from "./members-report.ts";
+import { MemoryGuard } from "./memory/memory-guard.ts";
 import { Persister } from "./persist.ts";
 import { NodeCounters, type NodeReport } from "./report.ts";
 import { Admission } from "./requests/admission.ts";
@@ -78,6 +80,7 @@ export class Driver {
   readonly #coordinator: Coordinator;
   readonly #snapshots: SnapshotManager;
   readonly #diskSpace: DiskSpace;
+  readonly #memory: MemoryGuard | null;
   readonly #inbox: Inbox<Event>;
   readonly #leaderChanges: LeaderChangeObserver | null;
   readonly #sleep: SleepWatch;
@@ -140,6 +143,9 @@ export class Driver {
       this.transferLeadership(to, "diskFull").catch((err: unknown) => deps.log.info({ err, to }, LEADERSHIP_NOT_TAKEN));
     });
     this.#diskSpace = new DiskSpace(deps, this.#persister, this.#snapshots, offers);
+    const onCollection = (): void => undefined;
+    const guarded = { state, snapshots: this.#snapshots, log: deps.log, onCollection };
+    this.#memory = deps.memory === undefined ? null : new MemoryGuard({ ...deps.memory, ...guarded });
     this.#coordinator = deps.coordinator({
       leadingTerm: () => this.#leadingTerm(),
       appliedIndex: () => this.#host.appliedIndex,
@@ -154,6 +160,7 @@ export class Driver {
       host: this.#host,
       coordinator: this.#coordinator,
       diskSpace: this.#diskSpace,
+      memory: this.#memory,
       snapshots: this.#snapshots,
       leader: () => this.#announced.leader,
       onWaiting: () => this.#inbox.requestDrain(),
@@ -198,6 +205,11 @@ export class Driver {
       detector: transport.detector,
       nowMs: clock.nowMs(),
     });
+  }
+
+  /** Null if the node does not measure its memory. */
+  get memory(): MemoryUsage | null {
+    return this.#memory?.usage ?? null;
   }
 
   /**
@@ -470,7 +482,8 @@ export class Driver {
     if (message.body.type === "timeoutNow") this.#updateListener();
     if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
     this.#deps.tracer?.sent(message);
-    this.#deps.transport.send(this.#handovers.withSafeWaiver(withFeatureLevel(this.#deps.state, message)));
+    const marked = withFeatureLevel(this.#deps.state, message);
+    this.#deps.transport.send(this.#handovers.withSafeWaiver(this.#memory?.withReport(marked) ?? marked));
   }
 
   #fail(error: GraftError): void {
@@ -506,6 +519,7 @@ export class Driver {
     this.#leaderChanges?.close();
     this.#deps.applyObserver?.close();
     this.#diskSpace.stop();
+    this.#memory?.close();
     this.#handovers.close();
     this.#requests.close();
     this.#admission.close();

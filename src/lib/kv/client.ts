@@ -182,7 +182,8 @@ function checkedResult({ result }: { readonly result: Uint8Array }, toError: Err
   const decoded = decodeResult(result);
   if (decoded === null) throw toError("the answer is not of the key-value format");
   if (decoded.type === "invalid") throw refused("the state machine does not know this command");
-  if (decoded.type === "full") throw limitExceeded("storeBytes", decoded.bytes, decoded.allowed);
+  if (decoded.type === "full")
+    throw limitExceeded(decoded.allowed === 0 ? "memory" : "storeBytes", decoded.bytes, decoded.allowed);
   return decoded;
 }
 

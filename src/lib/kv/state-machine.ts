@@ -41,6 +41,9 @@ const NOTHING = new Uint8Array();
 /** What a key is taken to cost in memory, besides its bytes and those of its value. */
 const KEY_OVERHEAD_BYTES = 256;
 
+/** The part of that cost which lies in the heap. */
+const KEY_HEAP_BYTES = 112;
+
 /** The size of a key with its value, as the store's quota counts it. */
 export const storedBytes = (key: ByteString, value: { readonly length: number } | null | undefined): number =>
   value === null || value === undefined ? 0 : key.length + value.length + KEY_OVERHEAD_BYTES;
@@ -57,6 +60,7 @@ export class KvMachine implements StateMachine {
   readonly #owner: KvOwner | undefined;
   #tree = new Tree<StoredValue>();
   #bytes = 0;
+  #keyBytes = 0;
   #snapshots = 0;
 
   constructor(owner?: KvOwner) {
@@ -66,6 +70,11 @@ export class KvMachine implements StateMachine {
   /** The sum of `storedBytes` over all keys. */
   get bytes(): number {
     return this.#bytes;
+  }
+
+  /** An estimate of the heap that the keys take. The values lie outside the heap. */
+  get heapBytes(): number {
+    return this.#keyBytes + this.size * KEY_HEAP_BYTES;
   }
 
   /** The number of keys. */
@@ -100,12 +109,15 @@ export class KvMachine implements StateMachine {
     const tree = new Tree<StoredValue>();
     const snapshots = this.#snapshots;
     let bytes = 0;
+    let keyBytes = 0;
     await readItems(reader, ({ key, revision, value }) => {
       tree.set(key, new StoredValue(value, revision, snapshots));
       bytes += storedBytes(key, value);
+      keyBytes += key.length;
     });
     this.#tree = tree;
     this.#bytes = bytes;
+    this.#keyBytes = keyBytes;
   }
 
   /** Returns the SHA-256 of the state in hex. The hash depends only on the keys, values and revisions. */
@@ -131,6 +143,7 @@ export class KvMachine implements StateMachine {
     if (value !== null && stored?.snapshots === this.#snapshots && stored.length === value.length)
       return stored.overwrite(value, revision);
     stored?.discard();
+    this.#keyBytes += (value === null ? 0 : key.length) - (stored === null ? 0 : key.length);
     if (value === null) this.#tree.delete(key);
     else this.#tree.set(key, new StoredValue(value, revision, this.#snapshots));
   }

@@ -105,6 +105,7 @@ export function assembleDriver(
       node.inspector.coordinator = coordinator;
       return coordinator;
     },
+    memory: environment.openMemoryMeter && { openMeter: environment.openMemoryMeter, store: node.store },
     tracer: tracing,
     snapshotEvery,
     ...(sizes.chunkBytes === undefined ? {} : { chunkBytesMax: sizes.chunkBytes }),
@@ -118,7 +119,7 @@ export function assembleDriver(
     onBlock: appliedPublisher(node, clusterId),
     applyObserver: divergenceMonitor(node, clusterId, state, bus),
   });
-  node.inspector.running = { state, report: () => driver.report() };
+  node.inspector.running = { state, report: () => driver.report(), memory: () => driver.memory };
   return { driver, tracing };
 }
 

@@ -13,12 +13,14 @@ import type { Tracing } from "../diagnostics/trace/tracing.ts";
 import type { DriverObserver } from "../driver/driver-deps.ts";
 import { connectNats } from "../nats/connection.ts";
 import type { NatsOptions } from "../nats/options.ts";
+import { openMemoryMeter } from "../platform/memory-meter.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { openThreadMeter } from "../platform/thread-meter.ts";
 import type { Clock, WallClock } from "../ports/clock.ts";
 import type { Codec } from "../ports/codec.ts";
 import type { FileSystem } from "../ports/file-system.ts";
 import type { Logger } from "../ports/log.ts";
+import type { OpenMemoryMeter } from "../ports/memory.ts";
 import type { NatsSecurity } from "../ports/nats.ts";
 import type { NatsLink } from "../ports/nats-link.ts";
 import type { StateMachineFactory } from "../ports/state-machine.ts";
@@ -48,6 +50,8 @@ export interface NodeEnvironment {
   readonly serviceVersion?: string;
   /** Starts measuring the node's thread. Without this method, the node does not explain leader changes. */
   openThreadMeter?(): ThreadMeter;
+  /** Starts measuring the node's memory. Without it, the node has no memory guard. */
+  readonly openMemoryMeter?: OpenMemoryMeter;
   /**
    * Whether a restarting node checks for another process on the same data before it repairs its log. Default: false,
    * and a duplicate node is detected only after the start.
@@ -75,6 +79,7 @@ export const realEnvironment: NodeEnvironment = {
   randomHex: () => randomBytes(16).toString("hex"),
   randomSeed: () => randomInt(2 ** 32),
   openThreadMeter,
+  openMemoryMeter,
   checksForDuplicate: true,
   publishesApplied: true,
   serviceVersion: typeof __GRAFT_VERSION__ === "string" ? __GRAFT_VERSION__ : "0.0.0-unbuilt",

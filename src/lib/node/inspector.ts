@@ -13,6 +13,7 @@ import type { NodeReport } from "../driver/report.ts";
 import type { Alarm, NodeStatus, NotReadyReason, StoreUsage } from "../operator/node-status.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { FormationWait } from "../ports/formation.ts";
+import type { MemoryUsage } from "../ports/memory.ts";
 import type { NatsLink } from "../ports/nats-link.ts";
 import type { NodeSample } from "../probes/sample.ts";
 import type { Store } from "../store/store.ts";
@@ -29,6 +30,7 @@ export interface InspectorDeps {
 export interface RunningParts {
   readonly state: ServerState;
   report(): NodeReport;
+  memory(): MemoryUsage | null;
 }
 
 /** The store refuses a write that would exceed its quota, so its size seldom reaches the quota itself. */
@@ -74,8 +76,11 @@ export class NodeInspector {
       return { ...known, notReady, report: null, waitingFor: this.waitingFor, alarms: [] };
     }
     const report = running.report();
-    const alarms = [...ownAlarms(report, store), ...this.#alarmSources.flatMap((source) => source())];
-    return { ...known, notReady: whyNotReady(running.state, report), report, waitingFor: null, alarms };
+    const own = ownAlarms(report, store, this.#deps.store.memoryAlarm);
+    const alarms = [...own, ...this.#alarmSources.flatMap((source) => source())];
+    const memory = running.memory();
+    const notReady = whyNotReady(running.state, report);
+    return { ...known, notReady, report, waitingFor: null, alarms, ...(memory && { memory }) };
   }
 }
 
@@ -113,12 +118,20 @@ function usageOf({ state }: Store): StoreUsage {
   };
 }
 
-function ownAlarms({ id, diskFull }: NodeReport, { bytes, quotaBytes }: StoreUsage): Alarm[] {
+function ownAlarms(
+  { id, diskFull }: NodeReport,
+  { bytes, quotaBytes }: StoreUsage,
+  memoryAlarm: NodeId | null,
+): Alarm[] {
   const alarms: Alarm[] = [];
   if (diskFull) alarms.push({ type: "diskFull", node: id, message: `the disk of ${id} is full`, values: {} });
   if (quotaBytes > 0 && bytes >= QUOTA_ALARM_SHARE * quotaBytes) {
     const message = `the store holds ${bytes} bytes, and its limit storeBytes is ${quotaBytes}`;
     alarms.push({ type: "quota", node: null, message, values: { bytes, quotaBytes } });
+  }
+  if (memoryAlarm !== null) {
+    const message = `${memoryAlarm} is short of memory, so the store refuses to grow: delete keys, or give the nodes more memory`;
+    alarms.push({ type: "memory", node: memoryAlarm, message, values: {} });
   }
   return alarms;
 }

@@ -4,17 +4,19 @@ import type { Why } from "../diagnostics/leader-change/explain.ts";
 import type { NodeReport } from "../driver/report.ts";
 import { type ErrorValues, isRecord } from "../errors.ts";
 import type { FormationWait } from "../ports/formation.ts";
+import type { MemoryUsage } from "../ports/memory.ts";
 import { objectIn } from "../wire/json.ts";
 import { isName } from "../wire/names.ts";
 
 /** All types of alarms. */
-export const ALARM_TYPES = ["diskFull", "quota", "diverged"] as const;
+export const ALARM_TYPES = ["diskFull", "quota", "diverged", "memory"] as const;
 
 /** A condition that needs an operator. Any alarm makes the cluster unhealthy. */
 export interface Alarm {
   /**
    * `diskFull`: the disk of `node` is full. `quota`: the built-in store has reached 95% of its limit `storeBytes`. `diverged`: the
-   * replica of `node` differs from those of other members, and `values.index` is the first index at which that was seen.
+   * replica of `node` differs from those of other members, and `values.index` is the first index at which that was seen. `memory`:
+   * `node` has used up its memory budget, so the built-in store refuses to grow.
    */
   readonly type: (typeof ALARM_TYPES)[number];
   /** The node that the alarm is about, which need not be the node that raised it. Null if it is about the whole cluster. */
@@ -66,6 +68,8 @@ export interface NodeStatus {
   /** What the node waits for, until it belongs to a cluster. */
   readonly waitingFor: FormationWait | null;
   readonly store: StoreUsage;
+  /** Absent until the node belongs to a cluster, and if it runs version 0.2. */
+  readonly memory?: MemoryUsage;
   readonly alarms: readonly Alarm[];
   /** The latest leader change that the node has seen since its start. */
   readonly lastLeaderChange: Why | null;

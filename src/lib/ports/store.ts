@@ -19,6 +19,8 @@ export interface ReplicatedStore extends StateMachine {
   readonly kv: StateMachine;
   /** Applies a command that the coordinator of a leader has issued. */
   applyLeaderCommand(command: Uint8Array, index: number): void;
+  /** Applies a LoggedCommand, the content of the envelope of feature level 3. */
+  applyLoggedCommand(command: Uint8Array, index: number): void;
   /** Empties the store. */
   clear(): void;
 }

@@ -8,6 +8,7 @@ import Registry from "prom-client/lib/registry.js";
 import { BUCKET_BOUNDS_MS, type HistogramCounts } from "../diagnostics/metrics/histogram.ts";
 import type { NodeReport } from "../driver/report.ts";
 import { ALARM_TYPES, type Alarm, distinctAlarms, type StoreUsage } from "../operator/node-status.ts";
+import type { MemoryUsage } from "../ports/memory.ts";
 import type { Health, NodeSample } from "./sample.ts";
 
 interface Series {
@@ -31,6 +32,7 @@ export function formatMetrics(health: Health, sample: NodeSample | null): Promis
     ...(sample === null || report === null
       ? []
       : [...raftMetrics(report, sample), ...storeMetrics(sample.status.store, sample)]),
+    ...(sample?.status.memory === undefined ? [] : memoryMetrics(sample.status.memory)),
   ];
   const registry = new Registry();
   for (const metric of metrics) registry.registerMetric({ name: metric.name, get: () => metric });
@@ -107,6 +109,24 @@ function storeMetrics(store: StoreUsage, { watchers }: NodeSample): Metric[] {
     gauge("locks_held", "Claims that hold a lock, an election or a once.", store.holders),
     gauge("lock_waiters", "Claims that wait for a lock, an election or a once.", store.waiters),
     gauge("watchers", "Watches and election observers that wait on this node.", watchers),
+  ];
+}
+
+function memoryMetrics(memory: MemoryUsage): Metric[] {
+  return [
+    gauge("memory_heap_bytes", "The JavaScript heap of the Raft thread, with uncollected garbage.", memory.heapBytes),
+    gauge("memory_heap_limit_bytes", "The size of the heap at which V8 ends the Raft thread.", memory.heapLimitBytes),
+    gauge("memory_resident_bytes", "The resident size of the process.", memory.residentBytes),
+    gauge(
+      "memory_resident_limit_bytes",
+      "The memory limit of the container, or else the memory of the host.",
+      memory.residentLimitBytes,
+    ),
+    gauge(
+      "memory_budget_ratio",
+      "The share of its memory budget that the node uses. The memory alarm is raised at 1.",
+      memory.budgetPercent / 100,
+    ),
   ];
 }
 

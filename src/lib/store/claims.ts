@@ -43,7 +43,7 @@ export function acquire(state: StoreState, command: Decoded<Acquire>, revision: 
   else checkLimit(limits, "holders", queues.holderCount + 1);
   // The record of a completion is checked now, because it cannot be refused once the work has run.
   const growth = kind === LockKind.ONCE ? storedBytes(name, new Uint8Array()) : 0;
-  if (!state.hasSpaceFor(growth)) checkLimit(limits, "storeBytes", state.bytes + growth);
+  state.checkGrowth(growth);
   lease.version += 1;
   return { claim: statusOf(queues.add(request, revision)), leaseVersion: lease.version };
 }

@@ -40,9 +40,11 @@ export const leaseExpired = (): Refused => new Refused({ code: RefusalCode.LEASE
 
 export const lockLost = (): Refused => new Refused({ code: RefusalCode.LOCK_LOST });
 
+export const limitExceeded = (name: LimitName | "memory", value: number, allowed: number): Refused =>
+  new Refused({ code: RefusalCode.LIMIT_EXCEEDED, name, value: String(value), allowed: String(allowed) });
+
 export function checkLimit(limits: StoreLimits, name: LimitName, value: number): void {
-  if (value > limits[name])
-    throw new Refused({ code: RefusalCode.LIMIT_EXCEEDED, name, value: String(value), allowed: String(limits[name]) });
+  if (value > limits[name]) throw limitExceeded(name, value, limits[name]);
 }
 
 export function checkRange(name: string, value: number, min: number, max: number): void {

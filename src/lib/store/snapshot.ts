@@ -18,7 +18,7 @@ const CHUNK_BYTES = 64 * 1024;
 
 /** Captures the state now, and encodes it as the result is read. */
 export function encodeStoreSnapshot(state: StoreState): Iterable<Uint8Array> {
-  const { chosenLimits, clockMs, history } = state;
+  const { chosenLimits, clockMs, history, memoryAlarm } = state;
   const { pausedUntilMs } = state.queues;
   const cursor = history?.cursorAt(history.position) ?? null;
   const leases = [...state.leases.all()].map((lease) => ({ lease, version: lease.version, keys: [...lease.keys] }));
@@ -29,6 +29,7 @@ export function encodeStoreSnapshot(state: StoreState): Iterable<Uint8Array> {
   function* all(): Generator<StoreRecord> {
     yield { settings: { limits: limitList(chosenLimits ?? {}), clockMs, cursor } };
     if (pausedUntilMs !== null) yield { pause: { untilMs: pausedUntilMs } };
+    if (memoryAlarm !== null) yield { memoryAlarm: { node: memoryAlarm } };
     for (const { lease, version, keys } of leases) {
       yield { lease: { grant: lease, version } };
       for (const key of keys.sort()) yield { ephemeral: { key: textOf(key), leaseId: lease.id } };
@@ -76,13 +77,14 @@ export async function decodeStoreSnapshot(chunks: AsyncIterable<Uint8Array>): Pr
 
 function load(
   state: StoreState,
-  { settings, pause, lease, ephemeral, claim, keyExpiry, completion }: Decoded<StoreRecord>,
+  { settings, pause, memoryAlarm, lease, ephemeral, claim, keyExpiry, completion }: Decoded<StoreRecord>,
 ): void {
   if (settings !== null) {
     state.chosenLimits = settings.limits.length === 0 ? null : withLimits(DEFAULT_LIMITS, settings.limits);
     state.clockMs = settings.clockMs;
     state.history = settings.cursor && new History(settings.cursor);
   } else if (pause !== null) state.queues.pause(pause.untilMs);
+  else if (memoryAlarm !== null) state.memoryAlarm = memoryAlarm.node;
   else if (lease?.grant) state.leases.add(lease.grant, lease.version);
   else if (ephemeral !== null) state.leases.attach(byteStringOf(ephemeral.key), leaseOf(state, ephemeral.leaseId));
   else if (claim?.acquire?.lease) {

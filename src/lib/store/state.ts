@@ -2,6 +2,7 @@
  * The replicated state of the built-in store, and the changes that involve several of its parts. It reads no clock: time passes and
  * leases end only through the leader's commands.
  */
+import type { NodeId } from "../core/types.ts";
 import type { ByteString } from "../kv/bytes.ts";
 import { KvMachine, storedBytes } from "../kv/state-machine.ts";
 import { ChangeKind, type Decoded, type LeaderCommand } from "../wire/store-codec.ts";
@@ -10,6 +11,7 @@ import { type Change, History } from "./history.ts";
 import { type Lease, Leases } from "./leases.ts";
 import { DEFAULT_LIMITS, type StoreLimits } from "./limits.ts";
 import { type Claim, LockQueues } from "./lock-queues.ts";
+import { limitExceeded } from "./refusal.ts";
 
 /** Lets the leader react to changes. The methods are called in the middle of a command, so they must not read the state. */
 export interface StoreObserver {
@@ -41,6 +43,8 @@ export class StoreState {
   clockMs = 0;
   /** Null until the first watch, so that a cluster without watches keeps no history. */
   history: History | null = null;
+  /** The node that is short of memory, while the memory alarm is raised. */
+  memoryAlarm: NodeId | null = null;
   readonly leases = new Leases();
   readonly queues = new LockQueues((claim) => this.observer?.claimChanged(claim));
   readonly keyExpiries = new Expiries();
@@ -49,8 +53,8 @@ export class StoreState {
   #completionBytes = 0;
   readonly keys = new KvMachine({
     refuseGrowth: (growth) => {
-      const bytes = this.bytes + growth;
-      return this.hasSpaceFor(growth) ? null : { type: "full", bytes, allowed: this.limits.storeBytes };
+      const excess = this.#excessOf(growth);
+      return excess && { type: "full", bytes: excess.bytes, allowed: excess.allowed };
     },
     changed: (key, value, revision) => this.#written([{ key, value, ttlMs: 0, lease: null }], revision),
   });
@@ -69,10 +73,19 @@ export class StoreState {
     return (this.queues.pausedUntilMs ?? this.clockMs) - this.clockMs;
   }
 
+  /** @throws Refused if the store may not grow by `growth` bytes */
+  checkGrowth(growth: number): void {
+    const excess = this.#excessOf(growth);
+    if (excess !== null) throw limitExceeded(excess.limit, excess.bytes, excess.allowed);
+  }
+
   /** A change that does not make the store larger is always allowed. */
-  hasSpaceFor(growth: number): boolean {
+  #excessOf(growth: number): { limit: "storeBytes" | "memory"; bytes: number; allowed: number } | null {
+    if (growth <= 0) return null;
     const quota = this.chosenLimits?.storeBytes ?? 0;
-    return growth <= 0 || quota === 0 || this.bytes + growth <= quota;
+    const bytes = this.bytes + growth;
+    if (quota > 0 && bytes > quota) return { limit: "storeBytes", bytes, allowed: quota };
+    return this.memoryAlarm === null ? null : { limit: "memory", bytes: growth, allowed: 0 };
   }
 
   /** Makes the writes of one transaction. */

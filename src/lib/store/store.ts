@@ -5,14 +5,17 @@
  * A command that is malformed or refused changes nothing and gets a result that says so. It is already in the log, so it must never
  * stop a node.
  */
+import type { NodeId } from "../core/types.ts";
 import { textOf } from "../kv/bytes.ts";
 import { encodeResult, isFullResult } from "../kv/format.ts";
+import type { Footprint, GuardedStore } from "../ports/memory.ts";
 import type { StateMachine } from "../ports/state-machine.ts";
 import { isKvFormat, type ReplicatedStore } from "../ports/store.ts";
 import {
   ChangeKind,
   type Decoded,
   leaderCommands,
+  loggedCommands,
   type StoreCommand,
   type StoreQuery,
   type StoreResult,
@@ -27,7 +30,7 @@ import { decodeStoreSnapshot, encodeStoreSnapshot } from "./snapshot.ts";
 import { StoreState } from "./state.ts";
 import { transact } from "./transactions.ts";
 
-export class Store implements ReplicatedStore {
+export class Store implements ReplicatedStore, GuardedStore {
   /** A restore replaces this object, which never happens on a leader. */
   state = new StoreState();
 
@@ -55,6 +58,24 @@ export class Store implements ReplicatedStore {
   applyLeaderCommand(command: Uint8Array, index: number): void {
     const decoded = leaderCommands.decode(command);
     if (decoded !== null) this.state.applyLeaderCommand(decoded, index);
+  }
+
+  applyLoggedCommand(command: Uint8Array): void {
+    const decoded = loggedCommands.decode(command);
+    if (decoded?.raiseMemoryAlarm) this.state.memoryAlarm = decoded.raiseMemoryAlarm.node;
+    else if (decoded?.endMemoryAlarm) this.state.memoryAlarm = null;
+  }
+
+  get memoryAlarm(): NodeId | null {
+    return this.state.memoryAlarm;
+  }
+
+  memoryAlarmCommand(node: NodeId | null): Uint8Array {
+    return loggedCommands.encode(node === null ? { endMemoryAlarm: {} } : { raiseMemoryAlarm: { node } });
+  }
+
+  footprint(): Footprint {
+    return { bytes: this.state.bytes, heapBytes: this.state.keys.heapBytes };
   }
 
   /** Answers the queries that need nothing but the state. The coordinator answers the others. */

@@ -64,7 +64,7 @@ function checkGrowth(state: StoreState, writes: readonly KeyWrite[], lease: Leas
     (sum, { key, value }) => sum + storedBytes(key, value) - storedBytes(key, keys.get(key)?.value),
     0,
   );
-  if (!state.hasSpaceFor(growth)) checkLimit(limits, "storeBytes", state.bytes + growth);
+  state.checkGrowth(growth);
   const added = writes.filter((write) => write.lease !== null && !write.lease.keys.has(write.key)).length;
   if (lease !== null && added > 0) checkLimit(limits, "ephemeralKeys", lease.keys.size + added);
 }

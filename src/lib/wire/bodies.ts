@@ -66,6 +66,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         appliedIndex: checkedCount(body.status?.appliedIndex ?? 0, "appliedIndex"),
         replaying: body.status?.isReplaying === true,
         commands: body.status?.commands ?? "",
+        memoryPercent: checkedCount(body.status?.memoryPercent ?? 0, "memoryPercent"),
       };
       return;
     case "timeoutNow":
@@ -161,8 +162,12 @@ function heartbeatAck(wire: Wire<"heartbeatAck">): HeartbeatAck | null {
   if (featureLevel === 0) return ack;
   const leaseMs = wire?.leaseMs ?? 0;
   const appliedIndex = wire?.appliedIndex ?? 0;
-  if (!isCount(featureLevel) || !isCount(leaseMs) || !isCount(appliedIndex)) return null;
+  const memoryPercent = wire?.memoryPercent ?? 0;
+  if (!isCount(featureLevel) || !isCount(leaseMs) || !isCount(appliedIndex) || !isCount(memoryPercent)) return null;
   const status = { featureLevel, leaseMs, appliedIndex, isReplaying: wire?.replaying === true };
   const commands = wire?.commands ?? "";
-  return { ...ack, status: commands === "" ? status : { ...status, commands } };
+  return {
+    ...ack,
+    status: { ...status, ...(commands !== "" && { commands }), ...(memoryPercent > 0 && { memoryPercent }) },
+  };
 }

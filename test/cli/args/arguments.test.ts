@@ -39,7 +39,7 @@ describe("what is understood", () => {
         dataDir: null,
         timing: DEFAULT_TIMING,
         snapshotEvery: 100_000,
-        featureLevel: 2,
+        featureLevel: 3,
         record: false,
         chaos: null,
         durationMs: null,
@@ -112,7 +112,7 @@ describe("what is understood", () => {
 });
 
 const badValues: [string, string[]][] = [
-  ["feature-level", ["0", "3", "x"]],
+  ["feature-level", ["0", "4", "x"]],
   ["snapshot-every", ["99", "0", "x", "1e6", "-100", "1000000001", "100.5"]],
   ["size", ["0", "x", "100", "3.5", "-1", "1e1", "0x3", " 3", "三", "99999999999"]],
   ["name", ["a.b", "a b", "集群", "a".repeat(65), "a\n", "*"]],

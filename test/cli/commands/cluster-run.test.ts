@@ -19,7 +19,7 @@ describe("what is asked of the cluster", () => {
     const { fake } = await started();
     expect(fake.startOptions).toMatchObject({
       snapshotEvery: 100_000,
-      featureLevel: 2,
+      featureLevel: 3,
       name: "graft",
       broker: "embedded",
       timing: DEFAULT_TIMING,

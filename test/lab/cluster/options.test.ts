@@ -24,7 +24,7 @@ describe("options that hold together", () => {
   test("get their defaults", () => {
     expect(checkOptions({ size: 3 })).toEqual({
       size: 3,
-      featureLevel: 2,
+      featureLevel: 3,
       name: "graft",
       drainMs: 10_000,
       nats: [],

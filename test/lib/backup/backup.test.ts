@@ -76,7 +76,7 @@ test("a backup comes from a follower, and has the state hash of the nodes", { ta
   const { leader } = await healthy();
   const progress: unknown[] = [];
   const info = await backup(await newFile(), { ...target, onProgress: (step) => progress.push(step) });
-  expect(info).toMatchObject({ keys: 3, voters: ["n1", "n2", "n3"], featureLevel: 2, hasStateMachine: false });
+  expect(info).toMatchObject({ keys: 3, voters: ["n1", "n2", "n3"], featureLevel: 3, hasStateMachine: false });
   expect(info.node).not.toBe(leader);
   expect(await cluster.node(info.node).stateHash()).toEqual({ appliedIndex: info.index, hash: info.stateHash });
   expect(progress.at(-1)).toSatisfy(({ bytes, totalBytes }) => bytes === totalBytes && bytes > 300_000);

@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
 import type { Entry } from "../../../src/lib/core/entry.ts";
+import { FEATURE_LEVEL_MAX } from "../../../src/lib/core/types.ts";
 import {
   append,
   commands,
@@ -104,15 +105,15 @@ describe("a folder of version 2", () => {
   });
 });
 
-describe("a folder at feature level 2", () => {
-  const raised = { ...configuration, featureLevel: 2 };
+describe.each([2, 3])("a folder at feature level %i", (level) => {
+  const raised = { ...configuration, featureLevel: level };
   const changing = { ...raised, nextLeaseMs: 0 };
   const log: Entry[] = [
     { type: "configuration", index: 1, term: 1, configuration: raised },
     { type: "configuration", index: 2, term: 1, configuration: changing },
   ];
   const snapshot = { last: { index: 2, term: 1 }, configuration: changing, bytes: 9 };
-  const file = new URL("./fixtures/feature-level-2.json", import.meta.url);
+  const file = new URL(`./fixtures/feature-level-${level}.json`, import.meta.url);
   const fixture = (): Folder => JSON.parse(readFileSync(file, "utf8"));
 
   async function written(featureLevel: number, holder: "log" | "snapshot" | "both"): Promise<MemoryFileSystem> {
@@ -134,7 +135,7 @@ describe("a folder at feature level 2", () => {
   }
 
   test("is written byte for byte as ever", async () => {
-    expect(await folderOf(await written(2, "both"))).toEqual(fixture());
+    expect(await folderOf(await written(level, "both"))).toEqual(fixture());
   });
 
   test("is read as it was written", async () => {
@@ -143,7 +144,7 @@ describe("a folder at feature level 2", () => {
   });
 
   test.each(["log", "snapshot"] as const)("is refused untouched if its %s is of a higher level", async (holder) => {
-    const disk = await written(3, holder);
+    const disk = await written(FEATURE_LEVEL_MAX + 1, holder);
     const before = await folderOf(disk);
     await expect(open(disk)).rejects.toMatchObject({ code: "DATA_FOLDER_UNREADABLE" });
     expect(await folderOf(disk)).toEqual(before);

@@ -162,19 +162,19 @@ describe("decode", () => {
     }
   });
 
-  test("refuses every version but 1 and 2, and one that only looks like 1 in 32 bits", () => {
+  test("refuses every version but 1 to 3, and one that only looks like 1 in 32 bits", () => {
     const rest = head().slice(2);
     const given = bytesField(FIELD.timeoutNow, []);
     expect(problemOf(frameBytes(...varintField(1, 1n), ...rest, ...given))).toBe("accepted");
     expect(problemOf(frameBytes(...rest, ...given))).toBe("unknownVersion");
-    for (const version of [0n, 3n, 128n, 2n ** 31n, 2n ** 32n + 1n, 2n ** 64n - 1n]) {
+    for (const version of [0n, 4n, 128n, 2n ** 31n, 2n ** 32n + 1n, 2n ** 64n - 1n]) {
       expect(problemOf(frameBytes(...varintField(1, version), ...rest, ...given))).toBe("unknownVersion");
     }
   });
 
   test("says unknownVersion of a newer version, whatever else we make of it", () => {
     const tooLong = textField(FIELD.from, "x".repeat(500));
-    expect(problemOf(frameBytes(...varintField(1, 3n), ...tooLong))).toBe("unknownVersion");
+    expect(problemOf(frameBytes(...varintField(1, 4n), ...tooLong))).toBe("unknownVersion");
   });
 
   test("refuses a body that it does not know, and a frame without any", () => {

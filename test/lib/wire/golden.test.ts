@@ -145,6 +145,14 @@ test("a frame of feature level 2 has version 2, also between frames of version 1
     expect(codec.decode(codec.encode(frame))).toEqual({ ok: true, frame });
 });
 
+test("a heartbeat acknowledgement carries the memory report in field 10", () => {
+  const ack = { type: "heartbeatAck", round: 1, verifiedIndex: 0, matchIndex: 0, priority: 0 } as const;
+  const frame = frameOf({ ...ack, status: { ...status, memoryPercent: 104 } }, "n2");
+  const hex = `${"00".repeat(32)}${HEAD}${TO_N2}${TERM_300}b2010c08012802302c380b40015068`;
+  expect(toHex(codec.encode(frame))).toBe(hex);
+  expect(codec.decode(fromHex(hex))).toEqual({ ok: true, frame });
+});
+
 const clients = createClientCodec();
 const query = fromHex("c0de");
 

@@ -29,7 +29,7 @@ export class Evidence {
     this.#checkers = checkers;
     this.store = new StoreRecord(() => loop.nowMs);
     this.store.onChanges = (changes) => this.#written(changes);
-    checkers.onExecuted = (index, command, isLeaderCommand) => this.store.executes(index, command, isLeaderCommand);
+    checkers.onExecuted = (index, command, kind) => this.store.executes(index, command, kind);
   }
 
   record(event: CoordinationEvent): void {

@@ -62,13 +62,14 @@ export class StoreRecord {
   }
 
   /** Called for each command that any node executes. */
-  executes(index: number, command: Uint8Array, isLeaderCommand: boolean): void {
+  executes(index: number, command: Uint8Array, kind: "client" | "leader" | "logged"): void {
     if (index <= this.#index) return;
     this.#index = index;
     const { position } = this.#history;
-    if (isLeaderCommand) this.#store.applyLeaderCommand(command, index);
+    if (kind === "leader") this.#store.applyLeaderCommand(command, index);
+    else if (kind === "logged") this.#store.applyLoggedCommand(command);
     else this.#store.apply(command, index);
-    const acquire = isLeaderCommand ? null : storeCommands.decode(command)?.acquire;
+    const acquire = kind === "client" ? storeCommands.decode(command)?.acquire : null;
     const added = acquire?.lease && this.#store.state.queues.claim(acquire.lease.id, acquire.claim);
     for (const claim of [...this.#changedClaims.splice(0), ...(added ? [added] : [])]) this.#update(claim);
     const changes = [...this.#history.after(position)].flatMap((step) =>

@@ -91,7 +91,7 @@ type Description = readonly [kind: EntryView["kind"], name?: string];
 function describe(entry: Entry): Description {
   if (entry.type !== "command") return [entry.type === "noOp" ? "noOp" : "members"];
   const envelope = decodeEnvelope(entry.command);
-  if (envelope === null) return ["command"];
+  if (envelope === null || envelope.type === "logged") return ["command"];
   if (envelope.type !== "propose") return [envelope.type === "register" ? "session" : "expiry"];
   const { command, pipelining } = envelope;
   if (!isKvFormat(command)) return pipelining?.target === "store" ? describeStoreCommand(command) : ["command"];

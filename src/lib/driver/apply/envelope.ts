@@ -10,6 +10,15 @@
  *     register    4 | client id u64
  *     pipelined   5 | client id u64 | sequence u64 | floor u64 | is for the store u8 | command      (client id 0: no session)
  *     leader      6 | the leader's own command for the store
+ *
+ * From feature level 3 on:
+ *
+ *     logged      7 | client id u64 | sequence u64 | floor u64 | namespace length u8 | namespace | LoggedCommand of proto/store.proto
+ *
+ * The commands of the leader have no session and no namespace, so their header is zero. No other header is in use.
+ *
+ * Invariant: the meaning of an envelope never changes once it is released. A leader of any version puts a client's bytes into envelope
+ * 2, 3 or 5 without parsing them, so whatever a client must not do needs another envelope.
  */
 import type { ClientRequest, Pipelining } from "../../ports/client-listener.ts";
 import { readU64, writeU64 } from "./big-endian.ts";
@@ -20,15 +29,17 @@ const NO_SESSION = 3;
 const REGISTER_WITH_ID = 4;
 const PIPELINED = 5;
 const LEADER = 6;
+const LOGGED = 7;
 const REGISTER_WITH_ID_BYTES = 9;
 const IN_SESSION_HEADER_BYTES = 17;
 const PIPELINED_HEADER_BYTES = 26;
+const LOGGED_HEADER_BYTES = 26;
 
 export type Envelope =
   /** At feature level 1 a registration holds no id. */
   | { readonly type: "register"; readonly clientId: number | null }
   | Extract<ClientRequest, { type: "propose" }>
-  | { readonly type: "leader"; readonly command: Uint8Array };
+  | { readonly type: "leader" | "logged"; readonly command: Uint8Array };
 
 /**
  * Envelopes are allocated from dedicated pages. Envelopes leave the log in the order of their arrival, so whole pages
@@ -80,6 +91,8 @@ export function encodeRegistration(clientId: number): Uint8Array {
 
 export const encodeLeaderCommand = (command: Uint8Array): Uint8Array => wrapped(LEADER, 1, command);
 
+export const encodeLoggedCommand = (command: Uint8Array): Uint8Array => wrapped(LOGGED, LOGGED_HEADER_BYTES, command);
+
 function wrapped(kind: number, headerBytes: number, command: Uint8Array): Uint8Array {
   const envelope = paged(headerBytes + command.length);
   envelope[0] = kind;
@@ -102,6 +115,8 @@ export function decodeEnvelope(envelope: Uint8Array): Envelope | null {
       return decodePipelined(envelope);
     case LEADER:
       return { type: "leader", command: envelope.subarray(1) };
+    case LOGGED:
+      return decodeLogged(envelope);
     default:
       return null;
   }
@@ -121,4 +136,10 @@ function decodePipelined(envelope: Uint8Array): Envelope | null {
   const sequence = readU64(envelope, 9);
   const pipelining: Pipelining = { floor: readU64(envelope, 17), target: envelope[25] === 1 ? "store" : "machine" };
   return { type: "propose", clientId, sequence, command: envelope.subarray(PIPELINED_HEADER_BYTES), pipelining };
+}
+
+function decodeLogged(envelope: Uint8Array): Envelope | null {
+  if (envelope.length < LOGGED_HEADER_BYTES || envelope.subarray(1, LOGGED_HEADER_BYTES).some((byte) => byte !== 0))
+    return null;
+  return { type: "logged", command: envelope.subarray(LOGGED_HEADER_BYTES) };
 }

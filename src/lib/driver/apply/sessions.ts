@@ -61,10 +61,11 @@ export class Sessions {
     const envelope = decodeEnvelope(bytes);
     if (envelope === null) return NOT_UNDERSTOOD;
     if (envelope.type === "register") return this.#register(envelope.clientId ?? index, index);
-    if (envelope.type === "leader" || envelope.pipelining !== undefined) this.#snapshotVersion = 2;
+    if (envelope.type !== "propose" || envelope.pipelining !== undefined) this.#snapshotVersion = 2;
     if (envelope.type === "propose")
       return envelope.sequence === 0 ? done(index, this.#execute(envelope, index)) : this.#inSession(envelope, index);
-    this.#store.applyLeaderCommand(envelope.command, index);
+    if (envelope.type === "leader") this.#store.applyLeaderCommand(envelope.command, index);
+    else this.#store.applyLoggedCommand(envelope.command, index);
     return done(index, NOTHING);
   }
 
@@ -94,12 +95,15 @@ export class Sessions {
     };
   }
 
-  /** @throws GraftError SNAPSHOT_UNREADABLE, or a GraftError that the state machine throws */
+  /**
+   * The old store is dropped first, because a node may not have the memory for two. It must not be read until this call has ended.
+   * @throws GraftError SNAPSHOT_UNREADABLE, or a GraftError that the state machine throws
+   */
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    this.#store.clear();
     const reader = new SectionReader(chunks);
     const { version, sessions } = await reader.sessions();
     if (version === 2) await this.#store.restore(reader.store());
-    else if (this.#hasOwnMachine) this.#store.clear();
     if (version === 1 || this.#hasOwnMachine) await this.#stateMachine.restore(reader.rest());
     // Reading to the end lets the storage verify its checksum.
     else for await (const _ of reader.rest()) throw machineMissing();

@@ -18,6 +18,7 @@ export interface StateHash {
 
 /** Hashes the current state. Entries that are applied during the computation do not affect the result. */
 export async function hashOf(host: StateMachineHost, clock: Clock): Promise<StateHash> {
+  while (host.restoring !== null) await host.restoring;
   const { appliedIndex } = host;
   const hash = createHash("sha256");
   for await (const chunk of inTimeSlices(host.snapshot(), clock)) hash.update(chunk);

@@ -39,6 +39,8 @@ export class StateMachineHost {
   #appliedBytes = 0;
   /** The number of pending restores. */
   #restores = 0;
+  /** The restore that is replacing the state, or null. */
+  #restoring: Promise<void> | null = null;
   /** Committed entries that wait for a restore or for a later turn. */
   #waiting: Entry[] = [];
   /** The end of this turn's time budget, or null if nothing has been applied in this turn. */
@@ -72,6 +74,11 @@ export class StateMachineHost {
   /** Whether entries are waiting for a later turn. */
   get isBehind(): boolean {
     return this.#restores === 0 && this.#waiting.length > 0;
+  }
+
+  /** While this is not null, the state is incomplete and must not be read. */
+  get restoring(): Promise<void> | null {
+    return this.#restoring;
   }
 
   beginTurn(): void {
@@ -117,7 +124,9 @@ export class StateMachineHost {
 
   /** Replaces the state with a snapshot that ends at `index`, and then applies the entries that arrived meanwhile. */
   async restore(index: Index, chunks: AsyncIterable<Uint8Array>): Promise<void> {
-    await this.#stateMachine.restore(chunks);
+    this.#restoring = this.#stateMachine.restore(chunks);
+    await this.#restoring;
+    this.#restoring = null;
     this.#appliedIndex = index;
     this.#restores -= 1;
     this.apply([]);

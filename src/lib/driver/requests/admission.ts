@@ -13,10 +13,11 @@ import type { ServerState } from "../../core/state.ts";
 import type { ClientRequest, Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
 import { type Coordinator, isKvFormat, STORE_LEVEL, type StoreRead } from "../../ports/store.ts";
-import { encodeEnvelope, encodeLeaderCommand, encodeRegistration } from "../apply/envelope.ts";
+import { encodeEnvelope, encodeLeaderCommand, encodeLoggedCommand, encodeRegistration } from "../apply/envelope.ts";
 import { SESSION_EXPIRED } from "../apply/sessions.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import type { DiskSpace } from "../disk-space.ts";
+import type { MemoryGuard } from "../memory/memory-guard.ts";
 import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
 import type { CommandGate } from "./command-gate.ts";
@@ -42,6 +43,11 @@ const EXECUTED_WITHIN_MS = 1_000;
 
 const SLOW_STATE_MACHINE = "the state machine is behind, so the command was not executed: try again later";
 
+const LOG_TOO_LONG =
+  "the memory alarm is raised and the log waits for a snapshot, so the command was not executed: try again later";
+
+const RESTORING = failure("OVERLOADED", "the node is loading a snapshot: try again later", false, null);
+
 const NOTHING: readonly Event[] = [];
 
 type ReadRequest = Extract<ClientRequest, { type: "read" }>;
@@ -61,6 +67,8 @@ export interface AdmissionDeps {
   readonly host: StateMachineHost;
   readonly coordinator: Coordinator;
   readonly diskSpace: DiskSpace;
+  /** Null if the node does not measure its memory. */
+  readonly memory: MemoryGuard | null;
   readonly snapshots: SnapshotManager;
   /** Returns the leader that was last announced. */
   readonly leader: () => string | null;
@@ -132,6 +140,8 @@ export class Admission {
       snapshots.takeOverdue(clock.nowMs());
       return respond(failure("OVERLOADED", NO_SNAPSHOT, false, leader()));
     }
+    if (request.type === "propose" && this.#deps.memory?.defers(request.command.length) === true)
+      return respond(failure("OVERLOADED", LOG_TOO_LONG, false, leader()));
     const command = encode(request);
     if (command.length > ENVELOPE_BYTES_MAX) {
       const message = `the command has ${command.length} bytes, but the limit is ${ENVELOPE_BYTES_MAX}`;
@@ -174,7 +184,7 @@ export class Admission {
   /** Call this once the applied state is recent enough for the read. */
   #serve({ isUrgent, serve }: StoreRead, respond: Respond): void {
     if (isUrgent) serve();
-    else this.#readQueue.serve(serve, respond);
+    else this.#readQueue.serve(() => (this.#deps.host.restoring === null ? serve() : respond(RESTORING)), respond);
   }
 
   /**
@@ -203,6 +213,7 @@ export class Admission {
   /** Serves the reads that are already confirmed, and returns the events that submit the new requests to the core. */
   take(nowMs: number): readonly Event[] {
     this.#readQueue.serveWaiting();
+    this.#pollMemory(nowMs);
     const { requests, host } = this.#deps;
     this.#isStateMachineSlow = host.isBehind && nowMs - requests.oldestCommandMs > EXECUTED_WITHIN_MS;
     const [proposals, requestIds] = [this.#proposals, this.#reads];
@@ -213,6 +224,16 @@ export class Admission {
     if (proposals.length > 0) events.push({ type: "propose", proposals });
     if (requestIds.length > 0) events.push({ type: "readIndex", requestIds });
     return events;
+  }
+
+  /** The alarm goes before the clients' commands, which would otherwise take all the space for uncommitted entries. */
+  #pollMemory(nowMs: number): void {
+    const { memory, requests, diskSpace } = this.#deps;
+    const due = memory?.poll(nowMs) ?? null;
+    if (due === null) return;
+    if (diskSpace.full) return due.respond(diskSpace.refusal(null));
+    const requestId = requests.openCommand(nowMs, due.respond, null);
+    this.#proposals.unshift({ requestId, command: encodeLoggedCommand(due.command) });
   }
 
   /** Fails the queued reads when the node stops. */

@@ -154,6 +154,15 @@ export class SnapshotManager {
     throw this.#missedBy ?? new GraftError("OVERLOADED", reason, { reason });
   }
 
+  /** The applied entries after the latest snapshot, which the log keeps in memory. */
+  get sinceLatest(): { readonly entries: number; readonly bytes: number } {
+    return this.#pace.sinceTaken(this.#host.applied);
+  }
+
+  get latestBytes(): number {
+    return this.#store.latest?.bytes ?? 0;
+  }
+
   get writtenBytes(): number {
     return this.#writing?.offset ?? 0;
   }
@@ -174,8 +183,8 @@ export class SnapshotManager {
   }
 
   /**
-   * Retries an overdue snapshot. It is called for each refused command, because without new commands nothing is applied
-   * and nothing else would trigger a retry.
+   * Takes a snapshot that cannot wait, at most once in OVERDUE_MS. It is called for each refused command, because without new
+   * commands nothing is applied and nothing else would trigger a retry. The memory guard calls it too.
    */
   takeOverdue(nowMs: number): void {
     if (nowMs < this.#overdueAtMs) return;

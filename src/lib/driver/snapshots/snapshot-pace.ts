@@ -53,6 +53,11 @@ export class SnapshotPace {
     return this.#missed !== null;
   }
 
+  /** Returns how much has been applied since the latest snapshot. */
+  sinceTaken(now: Applied): { readonly entries: number; readonly bytes: number } {
+    return { entries: Math.max(0, now.index - this.#taken.index), bytes: now.bytes - this.#taken.bytes };
+  }
+
   /** Records a snapshot of size `bytes` that was taken at `at`. */
   taken(at: Applied, bytes: number): void {
     this.#taken = at;

@@ -7,6 +7,7 @@
  * - No session survives, so no command is mistaken for one that was already executed.
  * - No lease survives, and no claim is granted before every holder of the old cluster has given up.
  * - The history of changes begins anew, so every watch is reset.
+ * - The memory alarm ends. It was about a node of the old cluster, and the successor begins below the alarm's feature level.
  */
 import type { LogPosition } from "../../core/types.ts";
 import { encodeSessions, encodeStore, SectionReader } from "../../driver/apply/snapshot-sections.ts";
@@ -79,6 +80,7 @@ export function successorData(old: OldState, index: number, lockWaitMs: number):
   const { state } = old.store;
   const leaseIds = [...state.leases.all()].map(({ id }) => id);
   state.history = null;
+  state.memoryAlarm = null;
   state.endLeases(leaseIds, ChangeKind.EXPIRED, index);
   state.queues.pause(state.clockMs + lockWaitMs);
   state.queues.resumeIfDue(state.clockMs, index);

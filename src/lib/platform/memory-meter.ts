@@ -1,0 +1,60 @@
+/** Measures the heap of the calling thread and the resident size of the process, and finds the limit of each. */
+import { totalmem } from "node:os";
+import { constants, type PerformanceEntry, PerformanceObserver } from "node:perf_hooks";
+import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
+import { resourceLimits } from "node:worker_threads";
+import type { OpenMemoryMeter } from "../ports/memory.ts";
+
+const MIB = 2 ** 20;
+/** A container's limit can be changed while it runs, and reading it takes several system calls. */
+const LIMIT_KEPT_MS = 5_000;
+
+export const openMemoryMeter: OpenMemoryMeter = (onCollection) => {
+  const flags = [process.env.NODE_OPTIONS ?? "", ...process.execArgv].join(" ");
+  const heapLimitBytes = oldSpaceLimit(
+    getHeapStatistics().heap_size_limit,
+    resourceLimits.maxYoungGenerationSizeMb,
+    flags,
+  );
+  let limit = { bytes: 0, untilMs: Number.NEGATIVE_INFINITY };
+  const observer = new PerformanceObserver((list) => {
+    for (const entry of list.getEntries())
+      onCollection({ forMs: entry.duration, liveBytes: isFull(entry) ? oldSpaceBytes() : null });
+  });
+  observer.observe({ entryTypes: ["gc"] });
+  return {
+    read() {
+      const nowMs = performance.now();
+      if (nowMs >= limit.untilMs)
+        limit = { bytes: residentLimit(process.constrainedMemory(), totalmem()), untilMs: nowMs + LIMIT_KEPT_MS };
+      const residentBytes = process.memoryUsage.rss();
+      return { heapBytes: oldSpaceBytes(), heapLimitBytes, residentBytes, residentLimitBytes: limit.bytes };
+    },
+    close: () => observer.disconnect(),
+  };
+};
+
+const isFull = ({ detail }: PerformanceEntry & { readonly detail?: unknown }): boolean =>
+  (detail as { readonly kind: number }).kind === constants.NODE_PERFORMANCE_GC_MAJOR;
+
+/** V8's limit applies to the old generation. The young one has a fixed size of its own. */
+const oldSpaceBytes = (): number =>
+  getHeapSpaceStatistics().reduce(
+    (sum, space) => sum + (space.space_name.startsWith("new_") ? 0 : space.space_used_size),
+    0,
+  );
+
+/**
+ * V8 reports only the sum of the limits of both generations. The young one is a few percent of that, unless a flag or the options of
+ * a worker set one of the two.
+ */
+export function oldSpaceLimit(bothBytes: number, youngMb: number | undefined, flags: string): number {
+  const flagMb = Number([...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1]);
+  if (flagMb > 0) return Math.min(bothBytes, flagMb * MIB);
+  const oldBytes = bothBytes - (youngMb ?? 0) * MIB;
+  return oldBytes > 0 ? oldBytes : bothBytes;
+}
+
+/** For a process without a limit, Node reports undefined, 0 or about 2^64, depending on its version and on that of the cgroups. */
+export const residentLimit = (constrainedBytes: number | undefined, hostBytes: number): number =>
+  Math.min(constrainedBytes || hostBytes, hostBytes);
