@@ -9,7 +9,7 @@ import { X509Certificate } from "node:crypto";
 import { createSecureContext } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import { invalidOption, isRecord, reasonOf } from "../errors.ts";
-import { readTextFile } from "../input/text-file.ts";
+import { readSecretFile } from "../input/secret-file.ts";
 import type { NatsSecurity, NatsTls } from "../ports/nats.ts";
 
 /** The content of the TLS files, as `tls.connect` takes it. */
@@ -41,7 +41,8 @@ const CREDS =
  */
 export function readSecrets(security: NatsSecurity, isSeed: SeedCheck): NatsSecrets {
   refuseSeveral(security);
-  const { nkeyFile, credsFile, tls = {} } = security;
+  const { nkeyFile, credsFile } = security;
+  const tls = security.tls ?? {};
   checkTlsOptions(tls);
   return {
     tlsPem: rereading<TlsPem>((last) => readCheckedPem(tls, last)),
@@ -70,10 +71,14 @@ export function securityFor(id: string, security: NatsSecurity): NatsSecurity {
   };
 }
 
+/** A key may go together with a user or a token: the key selects an auth callout service, which then checks the other. */
 function refuseSeveral({ user, pass, token, nkeyFile, credsFile }: NatsSecurity): void {
-  const given = Object.entries({ user, token, nkeyFile, credsFile }).filter(([, value]) => value !== undefined);
-  const names = given.map(([name]) => name).join(", ");
-  if (given.length > 1) throw invalidOption(names, "several at once", "one of user, token, nkeyFile and credsFile");
+  for (const pair of [
+    { user, token },
+    { nkeyFile, credsFile },
+  ])
+    if (!Object.values(pair).includes(undefined))
+      throw invalidOption(Object.keys(pair).join(", "), "both at once", "one of the two");
   if (pass !== undefined && user === undefined) throw invalidOption("pass", "given alone", "a password with its user");
 }
 
@@ -91,7 +96,7 @@ function rereading<T>(read: (last?: T) => T): () => T {
 }
 
 function readSeed(file: string, isSeed: SeedCheck): Uint8Array {
-  const [seed] = SEED.exec(readTextFile("nkeyFile", file)) ?? [];
+  const [seed] = SEED.exec(readSecretFile("nkeyFile", file)) ?? [];
   if (seed === undefined || !isSeed(seed))
     throw invalidOption("nkeyFile", file, "a file with the seed of a user's nkey");
   return Buffer.from(seed);
@@ -99,7 +104,7 @@ function readSeed(file: string, isSeed: SeedCheck): Uint8Array {
 
 /** Returns the creds in the exact layout of nsc, because the client's parser accepts no other white space. */
 function readCreds(file: string, isSeed: SeedCheck): Uint8Array {
-  const [, jwt, seed] = CREDS.exec(readTextFile("credsFile", file)) ?? [];
+  const [, jwt, seed] = CREDS.exec(readSecretFile("credsFile", file)) ?? [];
   if (jwt === undefined || seed === undefined || !isSeed(seed))
     throw invalidOption("credsFile", file, "a file with a user's JWT and seed");
   const block = (label: string, content: string): string =>
@@ -111,12 +116,16 @@ function checkTlsOptions({ certFile, keyFile, handshakeFirst = false }: NatsTls)
   if (typeof handshakeFirst !== "boolean")
     throw invalidOption("tls.handshakeFirst", String(handshakeFirst), "true or false");
   if ((certFile === undefined) !== (keyFile === undefined))
-    throw invalidOption("tls", certFile ?? keyFile ?? "", "a certificate together with its key");
+    throw invalidOption(
+      "tls",
+      certFile === undefined ? "only a key" : "only a certificate",
+      "a certificate together with its key",
+    );
 }
 
 /** OpenSSL skips a block that is indented, as it is after a copy from YAML, so each line is trimmed. */
 function readPem(option: string, file: string): Buffer {
-  const lines = readTextFile(option, file).split("\n");
+  const lines = readSecretFile(option, file).split("\n");
   return Buffer.from(lines.map((line) => line.trim()).join("\n"));
 }
 

@@ -8,7 +8,7 @@
  */
 import { statSync } from "node:fs";
 import { type GraftError, invalidOption, reasonOf } from "../errors.ts";
-import { readTextFile } from "../input/text-file.ts";
+import { readSecretFile } from "../input/secret-file.ts";
 import type { TransportLog } from "../nats/log.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { KeySource } from "../wire/signature.ts";
@@ -59,7 +59,7 @@ function stampOf(file: string): string {
 }
 
 function readKeys(file: string): readonly Uint8Array[] {
-  const lines = readTextFile("clusterKeyFile", file).split("\n");
+  const lines = readSecretFile("clusterKeyFile", file).split("\n");
   const keys = lines.flatMap((line, place) => {
     const [hex = ""] = line.split("#", 1);
     return hex.trim() === "" ? [] : [keyOf(hex.trim(), `${file}, line ${place + 1}`)];
