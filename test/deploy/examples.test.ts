@@ -9,7 +9,27 @@ import { missingTools, skipNoteFor } from "../support/tools.ts";
 
 const example = (name: string): string => join(import.meta.dirname, "../../examples/deploy", name);
 
-test.each(["graft.service", "graft.env", "Dockerfile", "compose.yaml", "kubernetes.yaml"])(
+const UNITS = ["graft.service", "graft-elect.service"];
+
+const settingsOf = (unit: string): Record<string, string> =>
+  Object.fromEntries(
+    [...readFileSync(example(unit), "utf8").matchAll(/^(\w+)=(.*)$/gm)].map((match) => match.slice(1)),
+  );
+
+test.each(UNITS)("%s restarts after every failure, also after the exit code 2 of a busy port", (unit) => {
+  const settings = settingsOf(unit);
+  expect(settings).toMatchObject({
+    Restart: expect.stringMatching(/^(always|on-failure)$/),
+    StartLimitIntervalSec: "0",
+  });
+  expect(settings).not.toHaveProperty("RestartPreventExitStatus");
+});
+
+test("graft-elect.service sends SIGTERM to graft alone, and campaigns again after the program has ended", () => {
+  expect(settingsOf("graft-elect.service")).toMatchObject({ KillMode: "mixed", Restart: "always" });
+});
+
+test.each([...UNITS, "graft.env", "Dockerfile", "compose.yaml", "kubernetes.yaml"])(
   "every variable in %s stands for a flag",
   (name) => {
     const used = readFileSync(example(name), "utf8").match(/\bGRAFT_\w+/g) ?? [];
@@ -30,13 +50,13 @@ test("every alert rule has a case in which it fires, and a row in the manual", (
 for (const [what, tool, ...args] of [
   ["the configuration and the rules", "promtool", "check", "config", example("prometheus.yml")],
   ["the cases of the rules", "promtool", "test", "rules", join(import.meta.dirname, "alerts.test.yml")],
-  ["the unit", "systemd-analyze", "verify", example("graft.service")],
+  ["the units", "systemd-analyze", "verify", ...UNITS.map(example)],
 ] as const) {
   const missing = missingTools(tool);
   test.skipIf(missing !== null)(`${tool} accepts ${what}${skipNoteFor(missing)}`, { tags: ["long"] }, () => {
     const { status, stdout, stderr } = spawnSync(tool, args, { encoding: "utf8" });
     expect(status, stdout + stderr).toBe(0);
     // systemd-analyze only warns of a setting that it does not know.
-    expect(stderr).not.toContain("graft.service");
+    for (const unit of UNITS) expect(stderr).not.toContain(unit);
   });
 }
