@@ -6,7 +6,7 @@ import { clientFlags } from "./args/client-flags.ts";
 import { COMMON_FLAGS } from "./args/flags.ts";
 import { type Command, runCommand } from "./command.ts";
 import { loadCommand, loadSubcommands, SUBCOMMAND_NAMES, type SubcommandName } from "./subcommands.ts";
-import { exitWith, thisProcess } from "./this-process.ts";
+import { exitWith, setSignalDefaults, thisProcess } from "./this-process.ts";
 
 /** A command, with the name by which it was called and the arguments that are left for it. */
 export interface Selection {
@@ -44,10 +44,14 @@ async function runHere({ command, program, args }: Selection): Promise<never> {
 }
 
 /** Runs `graft` in this process, and exits with its exit code. */
-export const graft = async (): Promise<never> => runHere(await select(thisProcess.args));
+export async function graft(): Promise<never> {
+  setSignalDefaults();
+  return runHere(await select(thisProcess.args));
+}
 
 /** Runs one subcommand under its own name. */
 export async function main(name: SubcommandName): Promise<never> {
+  setSignalDefaults();
   const { args } = thisProcess;
   const command = await loadCommand(name, args);
   return runHere({ command, program: command.name, args });

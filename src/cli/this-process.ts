@@ -6,8 +6,53 @@
  */
 
 import type { CancellableTimers } from "../lab/console/running-cluster.ts";
-import type { ProcessSignal } from "./environment.ts";
+import { inheritedDescriptors } from "./inherited/descriptors.ts";
+import { detectNohup } from "./inherited/nohup.ts";
 import { StopSignals } from "./terminal/stop-signals.ts";
+
+/** This comes before `thisProcess`, whose streams open descriptors of their own. */
+export const INHERITED_DESCRIPTORS: readonly number[] = inheritedDescriptors();
+
+const ignoresHangup = detectNohup();
+let wasInterrupted = false;
+let passesOnInterrupt = false;
+
+/** Replaces the signal's default action with `listener`, which is not called for a SIGHUP under `nohup`. */
+export function onSignal(signal: NodeJS.Signals, listener: () => void): () => void {
+  const handle = (): void => {
+    wasInterrupted ||= signal === "SIGINT";
+    if (signal !== "SIGHUP" || !ignoresHangup?.()) listener();
+  };
+  process.on(signal, handle);
+  return () => process.off(signal, handle);
+}
+
+/** Corrects what Node does with the signals that a command does not listen to. */
+export function setSignalDefaults(): void {
+  // Node would open a debugger port, through which every user of the host could run code in this process.
+  onSignal("SIGUSR1", () => undefined);
+  if (ignoresHangup === null) return;
+  onSignal("SIGHUP", () => {
+    if (process.listenerCount("SIGHUP") === 1) dieOf("SIGHUP");
+  });
+}
+
+/**
+ * Makes exit code 130 after a SIGINT a death by that signal. A shell shows 130 for both, but it ends its script after
+ * Ctrl-C only if the command has died of the signal.
+ */
+export function passOnInterrupt(): void {
+  passesOnInterrupt = true;
+}
+
+/** Returns only in the init process of a container, which the kernel protects from such signals. */
+function dieOf(signal: NodeJS.Signals): void {
+  // Node makes pipes non-blocking, which affects their other writers, and undoes that only in an orderly exit.
+  for (const stream of [process.stdout, process.stderr])
+    (stream as { _handle?: { setBlocking?(isBlocking: boolean): void } })._handle?.setBlocking?.(true);
+  process.removeAllListeners(signal);
+  process.kill(process.pid, signal);
+}
 
 const timers: CancellableTimers = {
   after(afterMs, callback) {
@@ -28,10 +73,7 @@ export const thisProcess = {
   timers,
   nowMs: (): number => performance.now(),
   wallMs: (): number => Date.now(),
-  onSignal(signal: ProcessSignal, listener: () => void): () => void {
-    process.on(signal, listener);
-    return () => process.off(signal, listener);
-  },
+  onSignal,
 };
 
 /** Returns a signal that the first stop request aborts. A second request exits the process immediately. */
@@ -50,6 +92,7 @@ const flushed = (stream: NodeJS.WriteStream): Promise<void> =>
 
 export async function exitWith(exitCode: number): Promise<never> {
   await Promise.all([flushed(process.stdout), flushed(process.stderr)]);
+  if (exitCode === 130 && wasInterrupted && passesOnInterrupt) dieOf("SIGINT");
   process.exit(exitCode);
 }
 

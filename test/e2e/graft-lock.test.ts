@@ -111,7 +111,7 @@ test("locks shows the holder and the waiter, --wait gives up, and a stop signal 
       `^lock busy\n  holder  tester, fencing token ${fencingToken}\n  waiter  .+:${waiter.child.pid}\n$`,
     );
     expect((await cluster.run("locks", "bu")).stdout).toMatch(listed);
-    expect((await waiter.kill("SIGINT")).code).toBe(130);
+    expect((await waiter.kill("SIGINT")).code).toBe("SIGINT");
     expect(await client.locks.query({ prefix: "busy" })).toMatchObject([{ waiterCount: 0 }]);
   });
 });

@@ -34,8 +34,8 @@ export class GraftProcess {
   readonly child: ChildProcessWithoutNullStreams;
   readonly #changes = new EventEmitter().setMaxListeners(0);
 
-  constructor(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
-    this.child = spawn(process.execPath, [GRAFT, ...args], { env: { ...INHERITED, ...env } });
+  constructor(args: readonly string[], env: NodeJS.ProcessEnv = {}, [file, first] = [process.execPath, GRAFT]) {
+    this.child = spawn(file, [first, ...args], { env: { ...INHERITED, ...env } });
     this.child.stdin.on("error", () => undefined);
     for (const stream of ["stdout", "stderr"] as const)
       this.child[stream].setEncoding("utf8").on("data", (text: string) => {
@@ -133,6 +133,15 @@ export class GraftCluster {
   /** Starts `graft` with this cluster's server in NATS_URL. */
   spawn(args: readonly string[], env: NodeJS.ProcessEnv = {}): GraftProcess {
     const started = new GraftProcess(args, { NATS_URL: this.url, ...env });
+    this.#processes.push(started);
+    return started;
+  }
+
+  /** Starts a bash script, in which `$graft` is the command. */
+  shell(script: string, env: NodeJS.ProcessEnv = {}): GraftProcess {
+    const graft = `${process.execPath} ${GRAFT}`;
+    // bash reads ~/.bashrc if its input is a socket, unless SHLVL shows that it is not the first shell.
+    const started = new GraftProcess([script], { NATS_URL: this.url, SHLVL: "1", graft, ...env }, ["bash", "-c"]);
     this.#processes.push(started);
     return started;
   }

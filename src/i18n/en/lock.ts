@@ -30,6 +30,7 @@ export const LOCK_EN = {
   "allowed.value": "a text of at most 1024 bytes",
 
   needsProcessGroups: "this command needs process groups, which Windows does not have; use WSL.",
+  garbledVariable: "the variable {variable} is not UTF-8, so the program gets U+FFFD in place of its invalid bytes.",
   waiting: "waiting for {name}; graft locks shows who holds it.",
   busy: "the lock {name} was not granted in time; the program was not run.",
   notStarted: "the program {program} cannot be started ({reason}).",

@@ -33,7 +33,7 @@ function setUp(deadlineMs = 1000) {
     }
     host.now = later(host.now, ms - host.now.monotonicMs);
   };
-  watchdog.handle({ type: "run", program: { argv: ["job"], env: {}, graceMs: 200 } });
+  watchdog.handle({ type: "run", program: { argv: ["job"], env: {}, descriptors: [], graceMs: 200 } });
   watchdog.handle({ type: "deadline", deadline: at(deadlineMs) });
   return { watchdog, host, signals, reports, advanceTo };
 }

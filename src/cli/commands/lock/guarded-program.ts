@@ -1,10 +1,12 @@
 /** Runs a program under a claim: starts the watchdog, and keeps telling it for how long the claim surely holds. */
-import { spawn } from "node:child_process";
+import { type StdioOptions, spawn } from "node:child_process";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { onAbort } from "../../../lib/coordination/signals.ts";
 import { type Grant, remainingMsOf } from "../../../lib/coordination/work.ts";
+import { stdioWith } from "../../inherited/descriptors.ts";
+import { INHERITED_DESCRIPTORS, onSignal } from "../../this-process.ts";
 import {
   FORWARDED_SIGNALS,
   type HostTime,
@@ -43,21 +45,19 @@ export function runGuarded(
   // This code runs from a bundle directly in dist/. The watchdog has its own session, so that signals to this process's
   // group miss it, and an empty environment, so that NODE_OPTIONS applies to the program only.
   const file = fileURLToPath(new URL("./watchdog.js", import.meta.url));
-  const watchdog = spawn(process.execPath, [file], { env: {}, detached: true, stdio: [0, 1, 2, "ipc"] });
+  const watchdog = spawn(process.execPath, [file], { env: {}, detached: true, stdio: watchdogStdio() });
   const send = (request: WatchdogRequest): void => void watchdog.send?.(request, () => undefined);
   const sendDeadline = (): void => {
     // After a loss the last deadline stands, so that the program keeps what is left of its grace period.
     if (!grant.lost.aborted) send({ type: "deadline", deadline: deadlineOf(() => remainingMsOf(grant), ttlMs) });
   };
-  send({ type: "run", program: { argv, graceMs, env: programEnvironment(grant) } });
+  send({ type: "run", program: { argv, graceMs, env: programEnvironment(grant), descriptors: INHERITED_DESCRIPTORS } });
   sendDeadline();
   const timer = setInterval(sendDeadline, ttlMs / DEADLINES_PER_TTL);
   const stopWatching = onAbort(grant.lost, () => send({ type: "lost" }));
-  const forward = (signal: NodeJS.Signals): void => send({ type: "signal", signal });
+  const releases = FORWARDED_SIGNALS.map((signal) => onSignal(signal, () => send({ type: "signal", signal })));
   // Ctrl-Z would stop the renewals but not the program.
-  const ignore = (): void => {};
-  for (const signal of FORWARDED_SIGNALS) process.on(signal, forward);
-  process.on("SIGTSTP", ignore);
+  releases.push(onSignal("SIGTSTP", () => undefined));
 
   return new Promise<ProgramOutcome>((resolve, reject) => {
     let pid: number | null = null;
@@ -74,9 +74,14 @@ export function runGuarded(
   }).finally(() => {
     clearInterval(timer);
     stopWatching();
-    for (const signal of FORWARDED_SIGNALS) process.off(signal, forward);
-    process.off("SIGTSTP", ignore);
+    for (const release of releases) release();
   });
+}
+
+/** The channel to the watchdog takes the lowest number that the program does not inherit. */
+function watchdogStdio(): StdioOptions {
+  const stdio: StdioOptions = [...stdioWith(INHERITED_DESCRIPTORS), "ignore"];
+  return stdio.with(stdio.indexOf("ignore"), "ipc");
 }
 
 /** The message is the watchdog's exit code or signal. */

@@ -14,7 +14,8 @@ import type { Grant } from "../../../lib/coordination/work.ts";
 import { connectionOptions } from "../../args/client-flags.ts";
 import type { ExitCode } from "../../command.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";
-import { thisProcess } from "../../this-process.ts";
+import { garbledVariables } from "../../inherited/encoding.ts";
+import { passOnInterrupt, thisProcess } from "../../this-process.ts";
 import { ELECT_FLAGS, electSettingsOf, type HoldSettings, LOCK_FLAGS, lockSettingsOf } from "./arguments.ts";
 import { type ProgramOutcome, runGuarded, WatchdogDied } from "./guarded-program.ts";
 import { lockTranslator, text } from "./text.ts";
@@ -93,6 +94,9 @@ class Wait {
 
 async function holdAndRun(run: CommandRun, settings: HoldSettings, hold: Hold): Promise<ExitCode> {
   const { claim: name, ttlMs } = settings;
+  for (const variable of garbledVariables(process.env))
+    run.printError(lockTranslator(run.language)("garbledVariable", { variable: printable(variable) }));
+  passOnInterrupt();
   const graft = await connect({ ...connectionOptions(settings), ttlMs });
   const wait = new Wait(run, settings);
   const lost = new AbortController();
@@ -145,7 +149,12 @@ async function reportOutcome(
     run.fail("PROGRAM_NOT_STARTED", text("notStarted", { program: printable(program), reason }), { program, reason });
     return reason === "ENOENT" ? 127 : 126;
   }
-  const exitCode = end.type === "exited" ? end.code : 128 + constants.signals[end.signal];
-  run.emitJson("exited", { name, exitCode, signal: end.type === "signalled" ? end.signal : null });
-  return exitCode;
+  const status = end.type === "exited" ? { exitCode: end.code, signal: null } : statusOfSignal(end.signal);
+  run.emitJson("exited", { name, ...status });
+  return status.exitCode;
 }
+
+const statusOfSignal = (signal: NodeJS.Signals | number): { exitCode: ExitCode; signal: string } =>
+  typeof signal === "number"
+    ? { exitCode: 128 + signal, signal: `SIG${signal}` }
+    : { exitCode: 128 + constants.signals[signal], signal };

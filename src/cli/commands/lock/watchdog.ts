@@ -29,6 +29,8 @@ export const later = ({ monotonicMs, wallMs }: HostTime, byMs: number): HostTime
 export interface Program {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string | undefined>>;
+  /** The file descriptors that the program gets besides the standard streams. */
+  readonly descriptors: readonly number[];
   /** The time between SIGTERM and SIGKILL. */
   readonly graceMs: number;
 }
@@ -41,7 +43,8 @@ export type WatchdogRequest =
 
 export type ProgramEnd =
   | { readonly type: "exited"; readonly code: number }
-  | { readonly type: "signalled"; readonly signal: NodeJS.Signals }
+  /** A signal without a name, such as a real-time signal, is given by its number. */
+  | { readonly type: "signalled"; readonly signal: NodeJS.Signals | number }
   /** `reason` is an error code such as ENOENT. */
   | { readonly type: "notStarted"; readonly reason: string };
 
