@@ -2,16 +2,21 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { sourcesUnder } from "../style/sources.ts";
 import { PAGES, ROOT, read } from "./pages.ts";
 
 const matchesOf = (text: string, pattern: RegExp): string[][] =>
   [...text.matchAll(pattern)].map(([, ...groups]) => groups);
 
+/** The codes that the commands print without a GraftError. */
+const commandCodes = (): string[] =>
+  sourcesUnder("src/cli").flatMap(({ text }) => matchesOf(text, /(?:\.fail\(\s*|\bcode: )"([A-Z_]+)"/g).flat());
+
 test.each(["docs/errors.md", "docs/errors.zh.md"])("%s gives every error code a cause and a remedy", (page) => {
-  const codes = matchesOf(read("src/lib/errors.ts"), /^ {2}\| "([A-Z_]+)";?$/gm).flat();
+  const codes = [...matchesOf(read("src/lib/errors.ts"), /^ {2}\| "([A-Z_]+)";?$/gm).flat(), ...commandCodes()];
   const documented = matchesOf(read(page), /^\| `([A-Z_]+)` \| [^|]+ \| [^|]+ \|$/gm).flat();
-  expect(codes).toContain("UNCERTAIN");
-  expect(documented.sort()).toEqual(codes.sort());
+  expect(codes).toEqual(expect.arrayContaining(["UNCERTAIN", "INVALID_FILE", "UNEXPECTED"]));
+  expect(documented.sort()).toEqual([...new Set(codes)].sort());
 });
 
 describe("docs/raft-explained.md", () => {
