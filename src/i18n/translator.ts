@@ -1,13 +1,15 @@
 /**
  * Fills the templates of a catalog. Each key has a template in every language, with the same `{name}` placeholders. The
  * types check that a caller fills all placeholders. This file imports no catalog, so the dashboard can bundle it.
+ *
+ * `{count|key|keys}` gives the first form if the value of `count` is 1, and otherwise the second. Chinese needs no such forms.
  */
 import type { Language } from "./language.ts";
 
 export type Catalog = Readonly<Record<string, string>>;
 
 export type Placeholders<Template extends string> = Template extends `${string}{${infer Name}}${infer Rest}`
-  ? Name | Placeholders<Rest>
+  ? (Name extends `${infer Counted}|${string}` ? Counted : Name) | Placeholders<Rest>
   : never;
 
 type Values<Name extends string = string> = Readonly<Record<Name, string | number>>;
@@ -26,6 +28,7 @@ export interface Translator<English extends Catalog> {
 }
 
 const PLACEHOLDER = /\{([A-Za-z]+)\}/g;
+const PLURAL = /\{([A-Za-z]+)\|([^|{}]*)\|([^|{}]*)\}/g;
 
 export const placeholdersOf = (template: string): string[] =>
   [...template.matchAll(PLACEHOLDER)].map(([, name]) => name ?? "");
@@ -33,7 +36,9 @@ export const placeholdersOf = (template: string): string[] =>
 /** Fills the placeholders. Returns null if one has no value, so that the caller can use another message. */
 export function fill(template: string, values: Values): string | null {
   if (placeholdersOf(template).some((name) => !Object.hasOwn(values, name))) return null;
-  return template.replace(PLACEHOLDER, (_, name: string) => String(values[name]));
+  return template
+    .replace(PLURAL, (_, name: string, one: string, other: string) => (String(values[name]) === "1" ? one : other))
+    .replace(PLACEHOLDER, (_, name: string) => String(values[name]));
 }
 
 /**

@@ -63,7 +63,7 @@ describe("--chaos", () => {
     expect(fake.stdout.text).not.toContain("follower");
     expect(fake.stdout.text).toContain("VIOLATED, oneLeader: n1 and n2 both lead term 3");
     expect(fake.stdout.text).toContain("all faults are healed");
-    expect(fake.stdout.text).toMatch(/verdict: 1 violations\nto repeat the same faults: --chaos rough --seed 7\n$/);
+    expect(fake.stdout.text).toMatch(/verdict: 1 violation\nto repeat the same faults: --chaos rough --seed 7\n$/);
   });
 
   test("at a terminal shows what becomes of the cluster as well", async () => {

@@ -15,11 +15,11 @@ export const CHAOS_EN = {
     "all faults are healed; waiting for every node to apply its log, then reading back the acknowledged writes",
   "chaos.violation": "VIOLATED, {checker}: {what}",
   "chaos.ok": "verdict: no violation",
-  "chaos.violated": "verdict: {count} violations",
+  "chaos.violated": "verdict: {count} {count|violation|violations}",
   "chaos.summary":
-    "{level}, seed {seed}, {duration}: {operations} operations ({unknown} of unknown outcome), {faults} faults, {leaderChanges} changes of leader; longest time without an acknowledged write {outage}",
+    "{level}, seed {seed}, {duration}: {operations} {operations|operation|operations} ({unknown} of unknown outcome), {faults} {faults|fault|faults}, {leaderChanges} {leaderChanges|change|changes} of leader; longest time without an acknowledged write {outage}",
   "chaos.coordination":
-    "locks and elections: {grants} grants, {fencedWrites} fenced writes, {refusedWrites} refused as late; watchers saw {changes} changes, {expiries} of them expiries",
+    "locks and elections: {grants} {grants|grant|grants}, {fencedWrites} fenced {fencedWrites|write|writes}, {refusedWrites} refused as late; watchers saw {changes} {changes|change|changes}, {expiries} of them {expiries|an expiry|expiries}",
   "chaos.historyCut": "the history file is incomplete, because a write failed: {reason}",
   "chaos.again": "to repeat the same faults: --chaos {level} --seed {seed}",
 
@@ -34,5 +34,5 @@ export const CHAOS_EN = {
   "sentinel.noReader": "the output has no reader any more, so the sentinel has stopped.",
   "sentinel.nothing": "no message was received: is the cluster running under this name?",
   "sentinel.summary":
-    "{breaches} violations; received {frames} messages, {leaders} leaders up to term {term}, entries committed up to {index}, {comparisons} comparisons of applied state; {unreadable} unreadable messages, {gaps} disconnections",
+    "{breaches} {breaches|violation|violations}; received {frames} {frames|message|messages}, {leaders} {leaders|leader|leaders} up to term {term}, entries committed up to {index}, {comparisons} {comparisons|comparison|comparisons} of applied state; {unreadable} unreadable {unreadable|message|messages}, {gaps} {gaps|disconnection|disconnections}",
 } as const;

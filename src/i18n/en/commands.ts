@@ -117,7 +117,7 @@ export const EN = {
   "line.clusterKilled": "cluster stopped at once after {duration}; leader changes: {leaderChanges}, last term: {term}",
   "line.stopping": "stopping; Ctrl-C again stops at once",
 
-  "table.nodes": "{size} nodes",
+  "table.nodes": "{size} {size|node|nodes}",
   "table.term": "term {term}",
   "table.leads": "leader {node}",
   "table.noLeader": "no leader",
@@ -187,13 +187,13 @@ export const EN = {
     "the output cannot be written: {message}. The node keeps running, and lines are dropped until writing works again.",
   "node.noReader": "the output has no reader any more, so the node has stopped.",
   "node.tooManyVoters":
-    "warning: with this node the cluster will have {voters} voters, and more than 7 are not recommended. A stopped node counts towards the majority until it is removed, so run graft-members remove ID for each node before you scale down.",
+    "warning: with this node the cluster will have {voters} {voters|voter|voters}, and more than 7 are not recommended. A stopped node counts towards the majority until it is removed, so run graft-members remove ID for each node before you scale down.",
   "line.followsLeader": "{leader} leads term {term}",
   "line.nodeKilled": "stopped at once",
   "line.startCancelled": "stopped before a cluster was formed",
-  "line.waitsMembers": "no cluster yet: {count} of {size} nodes are present ({known})",
+  "line.waitsMembers": "no cluster yet: {count} of {size} {size|node is|nodes are} present ({known})",
   "line.waitsUnlike":
-    "no cluster yet: {other} is configured for {size} nodes and a lease of {leaseMs} ms; give all nodes the same --size and --election-timeout",
+    "no cluster yet: {other} is configured for {size} {size|node|nodes} and a lease of {leaseMs} ms; give all nodes the same --size and --election-timeout",
   "line.waitsProposer": "no cluster yet: waiting for {proposer} to form it",
   "line.waitsBound": "no cluster yet: accepted the proposal of {proposer}, and waiting for the result",
   "line.waitsLostProposer":
@@ -233,7 +233,7 @@ export const EN = {
   "command.help.json": "print one JSON object per line on stdout",
   "kv.help.exit":
     "Everything after -- is an argument, even if it begins with a dash.\n" +
-    "Exit codes: 0 success, 1 failure, 2 wrong usage, 3 key not found or revision conflict.",
+    "Exit codes: 0 success, 1 failure, 2 wrong usage or a bad file, 3 key not found or revision conflict.",
 
   "members.help.intro": "Shows and changes the members of a running cluster.",
   "members.help.command.list": "show the members and their state",
@@ -244,8 +244,8 @@ export const EN = {
     "Exit codes: 0 success, 1 failure, 2 wrong usage.",
   "members.learner": "learner",
   "members.silent": "{role}, silent for {time}",
-  "members.replaying": "{role}, replaying its log, {count} entries to go",
-  "members.behind": "{role}, {count} entries behind",
+  "members.replaying": "{role}, replaying its log, {count} {count|entry|entries} to go",
+  "members.behind": "{role}, {count} {count|entry|entries} behind",
   "members.removed": "{node} is no longer a member",
   "members.handedOver": "leadership was transferred",
 
@@ -271,7 +271,7 @@ export const EN = {
   "error.NATS_SERVER_NOT_FOUND": "there is no nats-server on PATH; install it, or use --broker embedded.",
   "error.BROKER_FAILED": "nats-server failed to start: {reason}.",
   "error.CLUSTER_SIZE_DIFFERS":
-    "the data folder {folder} holds a cluster of {found} nodes, not of {size}; use --size {found}.",
+    "the data folder {folder} holds a cluster of {found} {found|node|nodes}, not of {size}; use --size {found}.",
   "error.CLUSTER_FULL":
     "the cluster {cluster} is already formed ({members}), and {node} is not a member; nothing was changed. To add it, start it with --join.",
   "error.NODE_REMOVED":
@@ -327,7 +327,7 @@ export const EN = {
   "error.NODE_RUNNING": "{node} is running, but this operation needs a node that is down. Nothing was changed.",
   "error.ALREADY_MEMBER": "{node} is a member already; nothing was changed.",
   "error.FAULT_BREAKS_QUORUM":
-    "{fault} would break the quorum: it would leave {left} working together, but {needed} nodes are needed. Nothing was changed; force the fault to inject it anyway.",
+    "{fault} would break the quorum: it would leave {left} working together, but {needed} {needed|node is|nodes are} needed. Nothing was changed; force the fault to inject it anyway.",
   "error.LAST_VOTER": "{node} is the last voter and cannot be removed. Nothing was changed.",
   "error.TOO_FEW_VOTERS":
     "without {node}, too few responding voters would be left for a quorum. Nothing was changed. First restart, replace or remove the voters that are down.",
@@ -343,12 +343,13 @@ export const EN = {
   "error.SNAPSHOT_FAILED":
     "the state machine did not produce a snapshot ({reason}); the node keeps running, but its log grows. Fix the state machine, then restart the node.",
   "error.OVERLOADED": "the cluster is not accepting commands now ({reason}); nothing was executed.",
-  "error.TOO_LARGE": "the request has {bytes} bytes, but the limit is {allowedBytes}; nothing was executed.",
+  "error.TOO_LARGE":
+    "the request has {bytes} {bytes|byte|bytes}, but the limit is {allowedBytes}; nothing was executed.",
   "error.SESSION_EXPIRED": "the session of this client has expired; the command was not executed. Try again.",
   "error.LOCK_LOST": "The claim on {name} is over, and another client may hold it.",
   "error.LEASE_EXPIRED": "The client's lease had ended, so nothing was changed. Try again.",
   "error.memoryAlarm":
-    "A node is short of memory, so the store cannot grow by {value} bytes. Nothing was changed. Delete keys, or give the nodes more memory; graft status names the node.",
+    "A node is short of memory, so the store cannot grow by {value} {value|byte|bytes}. Nothing was changed. Delete keys, or give the nodes more memory; graft status names the node.",
   "error.LIMIT_EXCEEDED": "The limit {limit} allows {allowed}, and the request needs {value}. Nothing was changed.",
   "error.FEATURE_NOT_ENABLED": "These nodes do not support the request yet: {nodes}. Upgrade them. ({reason})",
   "error.UNCERTAIN":

@@ -2,7 +2,7 @@
 export const PAGE_EN = {
   "header.leads": "{leader} leads term {term}",
   "header.noLeader": "No leader",
-  "header.running": "{count} of {size} nodes up",
+  "header.running": "{count} of {size} {size|node|nodes} up",
   "header.readOnly": "Read only",
   "header.language": "中文",
   "header.theme": "Switch between light and dark",
@@ -41,8 +41,8 @@ export const PAGE_EN = {
   "ring.notRecorded": "This moment was not recorded, or is too long ago.",
   "ring.term": "term {term}",
   "ring.votedFor": "voted for {node}",
-  "ring.votes": "{count} of {size} votes",
-  "ring.preVotes": "{count} of {size} pre-votes",
+  "ring.votes": "{count} of {size} {size|vote|votes}",
+  "ring.preVotes": "{count} of {size} {size|pre-vote|pre-votes}",
   "ring.lease": "holds the lease",
   "ring.noLease": "no lease",
   "ring.link": "Link between {one} and {other}",
@@ -147,7 +147,7 @@ export const PAGE_EN = {
   "why.campaign.other": "{leader} asked again after an election that nobody won.",
   "why.votes": "Votes",
   "why.majority":
-    "{count} of {size} votes made a majority. The log of {leader} was at least as new as that of each node that voted for it.",
+    "{count} of {size} {size|vote|votes} made a majority. The log of {leader} was at least as new as that of each node that voted for it.",
   "why.notRecorded": "The messages of this election were not recorded, or are too long ago.",
   "why.voted": "voted",
   "why.votedLate": "voted late",
@@ -196,7 +196,7 @@ export const PAGE_EN = {
   "store.key": "Key",
   "store.value": "Value",
   "store.revision": "Revision",
-  "store.bytes": "{count} bytes of binary data",
+  "store.bytes": "{count} {count|byte|bytes} of binary data",
   "store.noKeys": "There are no such keys.",
   "store.put": "Write",
   "store.locks": "Locks",
@@ -244,12 +244,12 @@ export const PAGE_EN = {
   "story.failed.notRecorded": "The first election was not recorded. Try the story of a leader's crash.",
   "story.election": "First election",
   "story.election.1":
-    "This is a recording of how this cluster began. Each of the {size} nodes starts as a follower, and none knows a leader.",
+    "This is a recording of how this cluster began. It has {size} {size|node|nodes}. Each starts as a follower, and none knows a leader.",
   "story.election.2":
     '{leader} asks for pre-votes: "Would you vote for me?" The question changes nobody\'s term, so it cannot disturb a working leader.',
   "story.election.3": "A majority would, so {leader} becomes a candidate: it starts term {term} and votes for itself.",
   "story.election.4":
-    "Each node has one vote in a term, and writes it to disk before it answers. With {majority} of {size} votes, {leader} is the leader, and nobody else can be.",
+    "Each node has one vote in a term, and writes it to disk before it answers. With {majority} of {size} {size|vote|votes}, {leader} is the leader, and nobody else can be.",
   "story.election.5":
     "{leader} appends an empty entry, and commits it once a majority has stored it. From now on, its heartbeats keep the others from starting an election.",
   "story.crash": "Leader crash",
@@ -258,7 +258,7 @@ export const PAGE_EN = {
   "story.crash.2":
     "{old} has crashed, and here is the replay. {leader} learns from NATS or from its timer that the leader is gone, and campaigns in term {term}.",
   "story.crash.3":
-    "A node votes only for a candidate whose log is at least as new as its own. With {majority} votes, {leader} must therefore have every committed entry.",
+    "A node votes only for a candidate whose log is at least as new as its own. With {majority} {majority|vote|votes}, {leader} must therefore have every committed entry.",
   "story.crash.4":
     "{leader} commits an entry of its own term, and the cluster takes writes again. In real time, all of this took {outage} ms.",
   "story.crash.5":
@@ -278,7 +278,7 @@ export const PAGE_EN = {
   "story.snapshot.1":
     "The follower {node} has crashed, and its log ends at entry {last}. The others are still a majority. Next, they will take thousands of writes.",
   "story.snapshot.2":
-    "The cluster has committed {count} writes without {node}. A log cannot grow forever, so the running nodes will now take snapshots.",
+    "The cluster has committed {count} {count|write|writes} without {node}. A log cannot grow forever, so the running nodes will now take snapshots.",
   "story.snapshot.3":
     "The nodes have saved their state, and the leader has dropped its log up to entry {base}. The entries that {node} needs next no longer exist.",
   "story.snapshot.4":

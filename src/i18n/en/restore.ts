@@ -4,7 +4,7 @@ export const RESTORE_EN = {
   "restore.intro":
     "Makes a one-node cluster of a backup, under a new cluster id, in an empty folder. The other nodes then --join it.\n" +
     "Stop the members of the old cluster, or lock them out of NATS, before you start the new one.\n" +
-    "If the command is interrupted, run it again.",
+    "The backup may be gzipped, and - is standard input. If the command is interrupted, run it again.",
   "restore.data": "the empty folder to restore into (required)",
   "restore.name": "the name of the new cluster; give a copy for a test another name (default: the name in the backup)",
   "restore.id": "the id of the new cluster's first node (default: the name of the folder)",
@@ -34,8 +34,9 @@ export const RESTORE_EN = {
   "plan.last": "last entry",
   "plan.lastValue": "term {term}, index {index}",
   "plan.contents": "contents",
-  "plan.contentsValue": "{keys} keys, {leases} client leases",
-  "plan.contentsWithMachine": "{keys} keys, {leases} client leases, and the state of your state machine",
+  "plan.contentsValue": "{keys} {keys|key|keys}, {leases} client {leases|lease|leases}",
+  "plan.contentsWithMachine":
+    "{keys} {keys|key|keys}, {leases} client {leases|lease|leases}, and the state of your state machine",
   "plan.effects":
     "A rescue makes {node} the only member of a new cluster:\n" +
     "  - Writes that the cluster committed after index {index} are lost. This node cannot know whether there are any.\n" +
@@ -46,7 +47,7 @@ export const RESTORE_EN = {
     "If a majority of the voters can be started again, do that instead: it loses nothing.",
   ask: "Rescue the cluster from this folder? Type yes to go on: ",
   notConfirmed: "nothing was changed. To rescue the cluster from this folder, add --yes.",
-  done: "{folder} now holds the one-node cluster {cluster} (node {node}), with {keys} keys. Its revisions and tokens are above {index}.",
+  done: "{folder} now holds the one-node cluster {cluster} (node {node}), with {keys} {keys|key|keys}. Its revisions and tokens are above {index}.",
   lockWait:
     "For {wait} after its start, the cluster grants no lock, election or once, because old holders may still be at work.",
   lockWaitAdvice:

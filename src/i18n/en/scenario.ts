@@ -42,8 +42,8 @@ export const SCENARIO_EN = {
   "scenario.expected.totalKeys": "at most 100000 keys in the whole scenario",
   "scenario.expected.totalBytes": "keys whose values have at most 256 MiB in the whole scenario",
 
-  "scenario.passed": "{file}: passed; {statements} statements, {seconds} s of virtual time",
-  "scenario.passedLive": "{file}: passed; {statements} statements, {seconds} s",
+  "scenario.passed": "{file}: passed; {statements} {statements|statement|statements}, {seconds} s of virtual time",
+  "scenario.passedLive": "{file}: passed; {statements} {statements|statement|statements}, {seconds} s",
   "scenario.unfit": "{file}:{line}: only the simulator can do this (npm run simulate -- --scenario {file}): {text}",
   "scenario.failed": "{file}:{line}: failed after {seconds} s: {text}",
   "scenario.failed.notTrue": "The condition was false.",

@@ -45,15 +45,16 @@ Ctrl-C finishes the running simulations, prints a summary and the seed to resume
   "simulate.needsCheckout":
     "--mutants needs a checkout of the repository, because it rebuilds the sources. Clone graft-ts, run npm ci, and run the command there.",
   "simulate.noSummary": "{path} does not end with the summary of a campaign",
-  "simulate.progress": "{seeds} seeds, {rate} a second, {hours} h simulated",
+  "simulate.progress": "{seeds} {seeds|seed|seeds}, {rate} a second, {hours} h simulated",
   "simulate.stopped": "stopped; resume with {options}",
-  "simulate.traced": "seed {seed}: {lines} lines in {path}",
+  "simulate.traced": "seed {seed}: {lines} {lines|line|lines} in {path}",
   "simulate.failed": "seed {seed} fails (trace {traceHash})",
   "simulate.violation": "{checker}, at {at} ms: {what}",
 
-  "shrink.progress": "shrinking: {runs} runs",
+  "shrink.progress": "shrinking: {runs} {runs|run|runs}",
   "shrink.notReproduced": "the failure did not recur, so the run cannot be shrunk",
-  "shrink.done": "shrunk in {runs} runs: {nodes} nodes, {faults} of {faultsBefore} faults, {ms} ms",
+  "shrink.done":
+    "shrunk in {runs} {runs|run|runs}: {nodes} {nodes|node|nodes}, {faults} of {faultsBefore} {faultsBefore|fault|faults}, {ms} ms",
   "shrink.violations": "violations in the shrunk run:",
   "shrink.files": "the full trace is in {name}.trace.txt and {name}.json",
 
@@ -65,13 +66,14 @@ Ctrl-C finishes the running simulations, prints a summary and the seed to resume
   --states N  stop after this many states (default 20000000)
   --json      print the summary as one line of JSON
 `,
-  "model.level": "{depth} events: {states} states",
-  "model.done": "all {states} states within {depth} events are sound ({transitions} events tried, {seconds} s)",
+  "model.level": "{depth} {depth|event|events}: {states} {states|state|states}",
+  "model.done":
+    "all {states} {states|state|states} within {depth} {depth|event|events} are sound ({transitions} {transitions|event|events} tried, {seconds} s)",
   "model.complete": "no other state is reachable",
   "model.cut":
-    "stopped after {states} states ({seconds} s): all states within {depth} events are sound, but deeper ones were not all checked",
-  "model.violated": "an invariant is violated after {events} events: {what}",
-  "model.found": "{states} states were checked before this one, in {seconds} s",
+    "stopped after {states} {states|state|states} ({seconds} s): all states within {depth} {depth|event|events} are sound, but deeper ones were not all checked",
+  "model.violated": "an invariant is violated after {events} {events|event|events}: {what}",
+  "model.found": "{states} {states|state was|states were} checked before this one, in {seconds} s",
   "model.deadline": "the timer of {node} fires",
   "model.sync": "the disk of {node} completes its oldest write",
   "model.crash": "{node} crashes with {kept} of its writes completed, and restarts",
@@ -89,7 +91,7 @@ Ctrl-C finishes the running simulations, prints a summary and the seed to resume
   "replay.header": "{node} of {cluster}: steps {first} to {last}, {seconds} s, written at {at}",
   "replay.fault": "the node had stopped: {code}, {message}",
   "replay.requested": "the recording was written on request, and the node kept running",
-  "replay.same": "replayed: the same, bit for bit ({steps} steps, state {hash})",
+  "replay.same": "replayed: the same, bit for bit ({steps} {steps|step|steps}, state {hash})",
   "replay.effects": "different at step {step}: the effects differ from the recorded ones",
   "replay.exception": "different at step {step}: only one of the recording and the replay throws an exception",
   "replay.state": "different after step {step}: the core's state differs from the recorded one",

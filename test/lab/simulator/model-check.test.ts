@@ -225,7 +225,7 @@ describe("the command", () => {
   test("prints the states of each depth, and a summary of one line where that is asked for", async () => {
     expect(await run("--depth", "4")).toMatchObject({
       code: 0,
-      out: expect.stringMatching(/^1 events: 3 states\n(.*\n)*all 69 states within 4 events are sound/),
+      out: expect.stringMatching(/^1 event: 3 states\n(.*\n)*all 69 states within 4 events are sound/),
     });
     const { out } = await run("--depth", "4", "--json");
     expect(JSON.parse(out)).toMatchObject({ depth: 4, states: 69, violation: null, isCut: false });

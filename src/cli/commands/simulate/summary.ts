@@ -102,7 +102,7 @@ export function summaryText(summary: Summary): string {
   const rate = (seeds / seconds).toFixed(1);
   const outage = (summary.longestOutageMs / 1000).toFixed(1);
   return [
-    `${seeds} seeds, ${violations} violations`,
+    `${seeds} ${seeds === 1 ? "seed" : "seeds"}, ${violations} ${violations === 1 ? "violation" : "violations"}`,
     `${simulatedHours.toFixed(3)} h simulated in ${seconds.toFixed(1)} s (${cpuSeconds.toFixed(1)} s of the processor), ${rate} seeds a second: ${times}`,
     `${events} events, ${operations} operations; longest outage in a calm phase: ${outage} s`,
     `faults: ${Object.entries(faults)
