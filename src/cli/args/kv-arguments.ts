@@ -29,8 +29,18 @@ export type KvCommandRequest =
   | { readonly type: "cas"; readonly key: string; readonly revision: number | null; readonly value: ValueSource }
   | { readonly type: "list"; readonly prefix: string }
   | WatchRequest
-  /** `isPartial` accepts a list that does not end with its count. */
-  | { readonly type: "import"; readonly file: string; readonly isPartial: boolean };
+  | ImportRequest;
+
+const LEASED = ["skip", "keep"] as const;
+
+export interface ImportRequest {
+  readonly type: "import";
+  readonly file: string;
+  /** Accepts a list that does not end with its count. */
+  readonly isPartial: boolean;
+  /** What to do with the keys that have a lease in etcd. Null refuses them. */
+  readonly leased: (typeof LEASED)[number] | null;
+}
 
 export interface WatchRequest {
   readonly type: "watch";
@@ -80,6 +90,7 @@ export const KV_SYNTAX = {
     valueFlag("after", "CURSOR", null, { help: kvText("help.after"), allowed: kvText("allowed.after") }),
     ...sharedFlags("duration"),
     switchFlag("partial", { help: kvText("help.partial") }),
+    valueFlag("leased", LEASED.join("|"), null, { help: kvText("help.leased"), allowed: kvText("allowed.leased") }),
   ),
   takenBy: {
     consistency: ["get", "list"],
@@ -90,6 +101,7 @@ export const KV_SYNTAX = {
     after: ["watch"],
     duration: ["watch"],
     partial: ["import"],
+    leased: ["import"],
   },
   examples: [
     ["put config/mode fast", "example.kv"],
@@ -129,7 +141,13 @@ function requestOf({ command, operands, given, badArguments }: TypedCommand): Kv
     return { type: "put", key: first, value, ttlMs: optional(given, "ttl", durationWithin(1, KEY_TTL_MS_MAX)) };
   }
   if (rest.length > 0) throw bad;
-  if (command === "import") return { type: "import", file: first, isPartial: given.has("partial") };
+  if (command === "import")
+    return {
+      type: "import",
+      file: first,
+      isPartial: given.has("partial"),
+      leased: optional(given, "leased", oneOf(LEASED)),
+    };
   if (command === "get") return { type: "get", key: first };
   return { type: "delete", key: first, revision: optional(given, "expect", parseRevision) };
 }

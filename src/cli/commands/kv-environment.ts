@@ -1,5 +1,6 @@
 /** What `graft-kv` needs of its process and of the cluster. Tests substitute a fake store. */
 import type { WatchBatch, WatchOptions } from "../../lib/coordination/watch.ts";
+import type { InputSource } from "../../lib/input/input.ts";
 import type { NatsSecurity } from "../../lib/node/options.ts";
 import type { KvConsistency } from "../args/kv-arguments.ts";
 import type { OutputStream, StoppableEnvironment } from "../environment.ts";
@@ -55,7 +56,7 @@ export interface KvTarget extends NatsSecurity {
 
 export interface KvCommandEnvironment extends StoppableEnvironment {
   readonly stdout: OutputStream & { write(chunk: string | Uint8Array): unknown };
-  /** Reads a file, or the standard input for `-`. */
-  readonly readFile: (path: string) => Promise<Uint8Array>;
+  /** Returns the standard input for `-`, and any other path as it is. */
+  readonly sourceOf: (path: string) => InputSource;
   readonly connect: (target: KvTarget) => Promise<KvConnection>;
 }

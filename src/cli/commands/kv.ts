@@ -1,54 +1,39 @@
 /**
  * `graft kv`: reads and writes the key-value store of a running cluster.
  *
- * The exit code is 0 for success, 1 for failure, 2 for wrong usage, and 3 for a missing key or a conflict. Code 3 lets
+ * The exit code is 0 for success, 1 for failure, 2 for wrong usage or a bad file, and 3 for a missing key or a conflict. Code 3 lets
  * a script distinguish a missing key from an unreachable cluster, and a rejected write from a write whose outcome is
  * unknown.
  *
  * `get` prints a value byte for byte. It appends a newline only on a terminal.
  */
 
-import { createReadStream } from "node:fs";
-import { translatorFor } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
 import { connect } from "../../lib/coordination/connect.ts";
-import { reasonOf } from "../../lib/errors.ts";
 import { connectionOptions } from "../args/client-flags.ts";
 import { KV_SYNTAX, type KvCommandRequest, type KvSettings, type ValueSource } from "../args/kv-arguments.ts";
+import { sourceOf } from "../args/standard-streams.ts";
 import type { ExitCode } from "../command.ts";
 import { type CommandRun, defineCommand } from "../define-command.ts";
 import { thisProcess } from "../this-process.ts";
 import type { KvCommandEnvironment, KvConnection, KvPageOptions, KvStore } from "./kv-environment.ts";
-import { importEntries } from "./kv-import.ts";
-import { ImportFileError, jsonItem, parseItems } from "./kv-items.ts";
+import { readValue } from "./kv-file/read.ts";
+import { KvImport } from "./kv-import.ts";
+import { jsonItem } from "./kv-items.ts";
 import { watchKeys } from "./kv-watch.ts";
-
-/** An import is checked as a whole, in memory, before anything is written. */
-const FILE_MIB_MAX = 256;
 
 export const KV_COMMAND = defineCommand<KvSettings, KvCommandEnvironment>({
   ...KV_SYNTAX,
   perform: (run, settings, environment) => new KvTask(environment, run, settings).perform(),
   processEnvironment: () => ({
     ...thisProcess,
-    readFile: (path) => readLimited(path === "-" ? process.stdin : createReadStream(path)),
+    sourceOf,
     async connect(target) {
       const graft = await connect({ ...target, name: "graft-kv" });
       return { client: graft.kv, space: () => graft.limits.get(), close: () => graft.close() };
     },
   }),
 });
-
-async function readLimited(stream: AsyncIterable<Buffer>): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of stream) {
-    bytes += chunk.length;
-    if (bytes > FILE_MIB_MAX * 2 ** 20) throw new Error(`it is larger than ${FILE_MIB_MAX} MiB`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks);
-}
 
 type Request<Type> = Extract<KvCommandRequest, { type: Type }>;
 
@@ -66,9 +51,10 @@ class KvTask {
   /** Files are read and checked before the command connects. */
   async perform(): Promise<ExitCode> {
     const { request } = this.#settings;
-    if (request.type === "import") return this.#import(request);
+    if (request.type === "import")
+      return new KvImport(this.#run, this.#environment, request).perform((use) => this.#connected(use));
     const value = "value" in request ? await this.#read(request.value) : new Uint8Array();
-    return value === null ? 1 : this.#connected(({ client }) => this.#call(client, request, value));
+    return value === null ? 2 : this.#connected(({ client }) => this.#call(client, request, value));
   }
 
   async #connected(use: (connection: KvConnection) => Promise<ExitCode>): Promise<ExitCode> {
@@ -80,30 +66,10 @@ class KvTask {
     }
   }
 
-  /** Reports a file that cannot be read, and returns null for it. */
+  /** Reports a file that cannot be used, and returns null for it. */
   async #read(source: ValueSource): Promise<Uint8Array | null> {
     if ("text" in source) return new TextEncoder().encode(source.text);
-    try {
-      return await this.#environment.readFile(source.file);
-    } catch (error) {
-      const values = { file: printable(source.file), reason: reasonOf(error) };
-      this.#run.fail("FILE_UNREADABLE", (language) => translatorFor(language)("kv.fileUnreadable", values), values);
-      return null;
-    }
-  }
-
-  async #import(request: Request<"import">): Promise<ExitCode> {
-    const bytes = await this.#read(request);
-    if (bytes === null) return 1;
-    try {
-      const entries = parseItems(bytes, request.isPartial);
-      return await this.#connected((connection) => importEntries(this.#run, this.#environment, connection, entries));
-    } catch (error) {
-      if (!(error instanceof ImportFileError)) throw error;
-      const { file } = request;
-      this.#run.fail("INVALID_FILE", error.describe(file), { file, line: error.line });
-      return 2;
-    }
+    return readValue(this.#run, source.file, this.#environment.sourceOf(source.file));
   }
 
   #call(store: KvStore, request: Exclude<KvCommandRequest, Request<"import">>, value: Uint8Array): Promise<ExitCode> {

@@ -43,7 +43,7 @@ export const LOCK_EN = {
   "locks.paused": "the cluster was restored, and grants nothing for about {wait} more",
   "locks.none": "no lock or election was found.",
   "locks.lock": "lock {name}",
-  "locks.semaphore": "lock {name}, up to {limit} holders",
+  "locks.semaphore": "lock {name}, up to {limit} {limit|holder|holders}",
   "locks.election": "election {name}",
   "locks.once": "once {name}",
   "locks.holder": "holder",

@@ -4,7 +4,6 @@
  * A file gives the same text whichever editor saved it. Reading is synchronous, because a node reads its credentials each time it
  * reconnects, and must not wait for libuv's thread pool, which the application may keep busy.
  */
-import { isUtf8 } from "node:buffer";
 import { closeSync, openSync, readSync } from "node:fs";
 import { codeOf, type GraftError, invalidOption, isGraftError, reasonOf } from "../errors.ts";
 
@@ -40,18 +39,11 @@ export function readTextFile(option: string, file: string, bytesMax = TEXT_FILE_
   const limit = `${bytesMax / MIB} MiB`;
   if (bytes === null) throw refusal("too large", `a file of at most ${limit}`, `it is larger than ${limit}`);
   if (isUtf32(bytes)) throw refusal("UTF-32", "text in UTF-8 or UTF-16", "it is in UTF-32; save it as UTF-8");
-  return decodeText(bytes);
+  // Files that were concatenated have a byte order mark in the middle too.
+  return withUnixLineEnds(decode(bytes)).replace(/(?<=^|\n)\uFEFF+/g, "");
 }
 
-/** Decodes bytes as `readTextFile` does. It may change `bytes`. */
-export const decodeText = (bytes: Buffer): string =>
-  decode(bytes)
-    .replace(/\r{1,2}\n|\r/g, "\n")
-    .replace(/(?<=^|\n)\uFEFF+/g, ""); // Files that were concatenated have a byte order mark in the middle too.
-
-/** Reports whether the bytes are UTF-8 or UTF-16. Data must be checked with this, because `decodeText` replaces what is neither. */
-export const isDecodable = (bytes: Buffer): boolean =>
-  !isUtf32(bytes) && (utf16ByteOrder(bytes) !== null || isUtf8(bytes));
+export const withUnixLineEnds = (text: string): string => text.replace(/\r{1,2}\n|\r/g, "\n");
 
 /** Returns why `readTextFile` refused a file, for a message that already names the file. */
 export const unreadableReason = (error: unknown): string =>
@@ -75,7 +67,7 @@ function readAtMost(file: string, bytesMax: number): Buffer | null {
   }
 }
 
-const isUtf32 = (bytes: Buffer): boolean => ["fffe0000", "0000feff"].includes(bytes.toString("hex", 0, 4));
+export const isUtf32 = (bytes: Buffer): boolean => ["fffe0000", "0000feff"].includes(bytes.toString("hex", 0, 4));
 
 function decode(bytes: Buffer): string {
   const order = utf16ByteOrder(bytes);
@@ -88,7 +80,7 @@ function decode(bytes: Buffer): string {
  * Returns null if the bytes are not UTF-16. Without a byte order mark, the ASCII characters decide: in UTF-16 each has one zero
  * byte, and UTF-8 text has none. At least a tenth of the characters must be ASCII, so that a stray zero byte decides nothing.
  */
-function utf16ByteOrder(bytes: Buffer): "little" | "big" | null {
+export function utf16ByteOrder(bytes: Buffer): "little" | "big" | null {
   const mark = bytes.toString("hex", 0, 2);
   if (mark === "fffe") return "little";
   if (mark === "feff") return "big";

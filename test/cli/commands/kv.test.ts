@@ -1,7 +1,10 @@
+import { Readable } from "node:stream";
+import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { KV_COMMAND } from "../../../src/cli/commands/kv.ts";
 import type { KvCommandEnvironment, KvStore, KvTarget } from "../../../src/cli/commands/kv-environment.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
+import { NamedStream } from "../../../src/lib/input/named-stream.ts";
 import { runKvCommand } from "../commands.ts";
 import { FakeStream, jsonLines } from "../fake-environment.ts";
 
@@ -52,7 +55,7 @@ async function run(args: readonly string[], changes: Partial<KvCommandEnvironmen
     stdout,
     stderr,
     nowMs: () => 1,
-    readFile: async (path) => bytes(`content of ${path}`),
+    sourceOf: (path) => new NamedStream(path, Readable.from([Buffer.from(`content of ${path}`)])),
     connect: async (target) => {
       targets.push(target);
       return {
@@ -172,10 +175,31 @@ describe("the command", () => {
     expect(jsonLines(out)).toMatchObject([{ type: "error", code: "NO_LEADER" }]);
   });
 
-  test("connects to nothing where the file cannot be read", async () => {
-    const readFile = () => Promise.reject(new Error("ENOENT"));
-    const { exitCode, err, targets } = await run(["put", "k", "--file", "f"], { readFile });
-    expect([exitCode, err, targets]).toEqual([1, "graft-kv: the file f cannot be read: ENOENT.\n", []]);
+  test.each([[["put", "k", "--file"]], [["cas", "k", "--absent", "--file"]], [["import"]]])(
+    "%j exits 2 and connects to nothing if the file is missing or is a folder",
+    async (args) => {
+      for (const file of ["no-such-file", import.meta.dirname]) {
+        const { exitCode, out, err, targets } = await run([...args, file, "--json"], { sourceOf: (path) => path });
+        expect([exitCode, jsonLines(out)[0]?.code, targets]).toEqual([2, "FILE_UNREADABLE", []]);
+        expect(err).toContain(`the file ${file} cannot be read: E`);
+      }
+    },
+  );
+
+  test("an endless value on the standard input is told the limit of a value, and exits 2", async () => {
+    const endless = new Readable({ read: () => void endless.push(Buffer.alloc(65_536)) });
+    const sourceOf = () => new NamedStream("-", endless);
+    const { exitCode, out, err, targets } = await run(["put", "k", "--file", "-", "--json"], { sourceOf });
+    expect([exitCode, jsonLines(out)[0]?.code, targets]).toEqual([2, "TOO_LARGE", []]);
+    expect(err).toContain("larger than the limit of 256000 bytes");
+  });
+
+  test.each([
+    ["of the largest size", Buffer.alloc(256_000, "x")],
+    ["that is gzipped", gzipSync("text")],
+  ])("a value %s is stored as it is", async (_, value) => {
+    const sourceOf = () => new NamedStream("-", Readable.from([value]));
+    expect((await run(["put", "k", "--file", "-"], { sourceOf })).calls).toEqual([["put", "k", value.toString()]]);
   });
 });
 
