@@ -46,7 +46,7 @@ export type {
 } from "./lib/compat/graft-node.ts";
 export { type ConnectOptions, connect } from "./lib/coordination/connect.ts";
 export type { Election, ElectionLeader, ElectionOptions } from "./lib/coordination/election.ts";
-export type { Graft } from "./lib/coordination/graft.ts";
+export type { ClientCloseOptions, Graft } from "./lib/coordination/graft.ts";
 export type { Kv } from "./lib/coordination/kv.ts";
 export type { Limits } from "./lib/coordination/limits.ts";
 export type { LockOptions, LockState, Locks } from "./lib/coordination/locks.ts";
@@ -67,7 +67,15 @@ export type { Why, WhyCause, WhyEvidence } from "./lib/diagnostics/leader-change
 export type { StateHash } from "./lib/driver/apply/state-hash.ts";
 export type { NodeReport } from "./lib/driver/report.ts";
 export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
-export { type CasOutcome, KvClient, type KvKey, type ListOptions, type ListPage, type Page } from "./lib/kv/client.ts";
+export {
+  type CasOutcome,
+  type DeleteOptions,
+  KvClient,
+  type KvKey,
+  type ListOptions,
+  type ListPage,
+  type Page,
+} from "./lib/kv/client.ts";
 export type { KvEntry, StoredEntry } from "./lib/kv/entry.ts";
 export type { Expectation } from "./lib/kv/format.ts";
 export { checkDeterminism, type DeterminismReport, type LoggedCommand } from "./lib/machine/check-determinism.ts";

@@ -301,7 +301,10 @@ export class GraftError extends Error {
  */
 export function invalidOption(option: string, given: unknown, allowed: string, details: ErrorValues = {}): GraftError {
   const value = shownValue(option, given);
-  const message = `Invalid ${option}: got ${value === "" ? "an empty value" : value}, expected ${allowed}.`;
+  // Without quotes, the string "5000" would look like the number that is expected.
+  const needsQuotes = typeof given === "string" && (numberIfNumeric(value) !== value || /^(true|false)$/.test(given));
+  const shown = needsQuotes ? JSON.stringify(value) : value;
+  const message = `Invalid ${option}: got ${shown === "" ? "an empty value" : shown}, expected ${allowed}.`;
   return new GraftError("INVALID_OPTION", message, { option, value, allowed, ...details });
 }
 

@@ -69,3 +69,21 @@ test("a node of protocol graft takes timeouts from environment variables, and tl
   onTestFinished(() => node.close());
   await expect.poll(() => node.state, { timeout: 20_000 }).toBe("leader");
 });
+
+test.each([
+  ["5000", 'got "5000",'],
+  [5, "got 5,"],
+  ["5s", "got 5s,"],
+])("the refusal of the ttlMs %j quotes a string that looks like a number", async (ttlMs, text) => {
+  await expect(cluster.connect({ ttlMs: untyped(ttlMs) })).rejects.toMatchObject({
+    message: expect.stringContaining(text),
+    values: { value: ttlMs },
+  });
+});
+
+test.each([
+  ["3", 'got "3",'],
+  [0, "got 0,"],
+])("the refusal of the size %j quotes only a string", async (size, text) => {
+  await expect(startCluster({ size: untyped(size) })).rejects.toThrow(text);
+});

@@ -1,5 +1,7 @@
 /** The options of `runChaos`. They are checked before a client connects or a fault begins. */
+
 import { invalidOption, isRecord, numberIfNumeric } from "../../lib/errors.ts";
+import { checkOptionNames } from "../../lib/input/unknown-options.ts";
 import { parseDuration } from "../../lib/platform/timer-duration.ts";
 import { CHAOS_LEVELS, type ChaosLevel } from "./plan.ts";
 import type { TimelineEntry } from "./report.ts";
@@ -32,6 +34,15 @@ const CLIENTS_MAX = 1000;
 export function checkChaosOptions(options: ChaosOptions): ChaosOptions {
   if (!isRecord(options)) throw invalidOption("options", options, 'an object such as { level: "gentle" }');
   const { level, seed, durationMs, clients, signal, historyFile, onTimeline }: ChaosOptions = options;
+  checkOptionNames("runChaos", options, [
+    "level",
+    "seed",
+    "durationMs",
+    "clients",
+    "signal",
+    "historyFile",
+    "onTimeline",
+  ]);
   if (!CHAOS_LEVELS.includes(level)) throw invalidOption("level", level, CHAOS_LEVELS.join(", "));
   if (signal !== undefined && !(signal instanceof AbortSignal)) throw invalidOption("signal", signal, "an AbortSignal");
   if (historyFile !== undefined && !isPath(historyFile)) throw invalidOption("historyFile", historyFile, "a path");

@@ -114,8 +114,11 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * @example await cluster.node("n1").disk("slow", { ms: 200, forMs: "10s" });
    */
   async disk(how: DiskFaultKind, options?: FaultOptions & { readonly ms?: Duration }): Promise<void> {
-    const fault = how === "slow" ? { type: how, ms: durationOf("ms", options?.ms ?? SLOW_DISK_MS) } : { type: how };
-    await this.#do({ type: "disk", nodes: [this.id], how: fault }, options);
+    const given = optionalOptions("options", options, "an object with forMs and force");
+    if (how !== "slow") return this.#do({ type: "disk", nodes: [this.id], how: { type: how } }, given);
+    const { ms, ...others } = given;
+    const slow = { type: how, ms: durationOf("ms", ms ?? SLOW_DISK_MS) };
+    await this.#do({ type: "disk", nodes: [this.id], how: slow }, others);
   }
 
   /**

@@ -4,6 +4,7 @@
  * The supervisor takes no part in Raft: it starts, monitors and stops the nodes. It removes the workers, broker and
  * temporary folder that it created, even if a start fails half-way.
  */
+
 import { join } from "node:path";
 import { type ConnectOptions, connect } from "../../lib/coordination/connect.ts";
 import type { Graft } from "../../lib/coordination/graft.ts";
@@ -12,6 +13,7 @@ import type { NodeId, Timing } from "../../lib/core/types.ts";
 import { isFirstPreVote } from "../../lib/diagnostics/first-pre-vote.ts";
 import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
 import { GraftError, invalidOption, isRecord, optionalOptions } from "../../lib/errors.ts";
+import { checkOptionNames, warnOfIgnored } from "../../lib/input/unknown-options.ts";
 import { checkFunction } from "../../lib/node/arguments.ts";
 import { toStderr } from "../../lib/node/json-log.ts";
 import { preferencesOf } from "../../lib/node/options.ts";
@@ -19,6 +21,7 @@ import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";
 import type { NodeEvent, PlainError } from "../../lib/node/worker/protocol.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
+import { namingCluster } from "../../lib/platform/timeouts.ts";
 import type { NatsAccess } from "../../lib/ports/nats.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
 import { type BrokerHandle, openBroker } from "./broker-handle.ts";
@@ -150,11 +153,12 @@ export class Cluster {
    * @example const leader = await cluster.waitForLeader({ timeoutMs: 5_000 });
    */
   async waitForLeader(options: { readonly timeoutMs?: number } = {}): Promise<NodeId> {
+    checkOptionNames("waitForLeader", options, ["timeoutMs"]);
     // JavaScript callers also pass the time by itself, or as a string from the environment.
     const given: unknown = isRecord(options) ? options.timeoutMs : options;
     const timeoutMs = typeof given === "string" ? Number(given) : (given ?? WAIT_FOR_LEADER_MS);
     if (typeof timeoutMs !== "number" || Number.isNaN(timeoutMs)) throw invalidOption("timeoutMs", given, "ms");
-    return this.#leaders.wait(timeoutMs);
+    return this.#leaders.wait(timeoutMs).catch(namingCluster(this.name));
   }
 
   /** Opens all nodes, forms a new cluster or finds the existing one, and starts its members. @internal */
@@ -288,6 +292,8 @@ export class Cluster {
    */
   async connect(options?: Omit<ConnectOptions, "cluster" | "servers" | "connection">): Promise<Graft> {
     const given = optionalOptions("options", options, "the options of connect");
+    if ((Reflect.get(given, "cluster") ?? this.name) !== this.name)
+      warnOfIgnored("cluster", `the cluster's name is ${this.name}`);
     const graft = await connect({ ...(await this.access()).nats, ...given, cluster: this.name });
     this.#clients.add(graft);
     return graft;

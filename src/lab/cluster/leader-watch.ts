@@ -7,8 +7,8 @@ import type { NodeId, Term } from "../../lib/core/types.ts";
 import { GraftError } from "../../lib/errors.ts";
 import { DURATION_MS_MAX } from "../../lib/platform/timer-duration.ts";
 
-export const noLeader = (timeoutMs: number): GraftError =>
-  new GraftError("TIMED_OUT", `no leader within ${timeoutMs} ms`, { timeoutMs });
+export const noLeader = (timeoutMs: number, cause: string): GraftError =>
+  new GraftError("TIMED_OUT", `no leader within ${timeoutMs} ms: ${cause}`, { timeoutMs });
 
 export class LeaderWatch {
   readonly #statuses = new Map<NodeId, RoleStatus>();
@@ -59,7 +59,10 @@ export class LeaderWatch {
         settle();
         reject(reason);
       };
-      const timer = setTimeout(() => giveUp(noLeader(Math.round(timeoutMs))), Math.min(timeoutMs, DURATION_MS_MAX));
+      const timer = setTimeout(
+        () => giveUp(noLeader(Math.round(timeoutMs), this.#roles())),
+        Math.min(timeoutMs, DURATION_MS_MAX),
+      );
       const settle = (): void => {
         clearTimeout(timer);
         this.#waits.delete(check);
@@ -67,6 +70,11 @@ export class LeaderWatch {
       this.#waits.add(check);
       check();
     });
+  }
+
+  #roles(): string {
+    const roles = [...this.#statuses].map(([id, { role, term }]) => `${id} is ${role} in term ${term}`);
+    return roles.join(", ") || "no node is running";
   }
 
   #check(): void {

@@ -82,7 +82,7 @@ export async function formationByLeader(leaders: Leaders, timeoutMs: number): Pr
       if (isGraftError(error) && error.code === "NODE_STOPPED") return null;
       throw error;
     });
-    if (formation === "late") throw noLeader(timeoutMs);
+    if (formation === "late") throw noLeader(timeoutMs, "the last known leader does not answer");
     if (formation !== null) return formation;
     await pause(PAUSE_MS);
   }

@@ -1,7 +1,9 @@
 /** The options of `startCluster` and their checks. The options that a single node has too are checked by the library. */
+import { warnOfUnknownNats } from "../../lib/client/connect.ts";
 import type { Timing } from "../../lib/core/types.ts";
 import { isRecord } from "../../lib/errors.ts";
-import { checkFunction, warnOfUnknown } from "../../lib/node/arguments.ts";
+import { warnOfUnknown } from "../../lib/input/unknown-options.ts";
+import { checkFunction } from "../../lib/node/arguments.ts";
 import type { NodeSizes } from "../../lib/node/environment.ts";
 import { absolutePaths, checkObjectOption, checkWhole, isFolder, isWhole, must } from "../../lib/node/option-checks.ts";
 import {
@@ -129,6 +131,7 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
   const given: unknown = options;
   must(isRecord(given), "options", options, "an object such as { size: 3 }");
   warnOfUnknown("", options, OPTION_NAMES);
+  if (isRecord(options.nats)) warnOfUnknownNats(options.nats);
   const { record: _record, stateMachine: _stateMachine, restart = true, ...rest } = options;
   const { size = null, name = "graft", broker = "embedded", priorities = {}, hungAfterMs = HUNG_AFTER_MS } = options;
   const { dataDir, onEvent = null } = options;
@@ -157,6 +160,7 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
 function checkRestart(restart: boolean | RestartOptions): RestartOptions | null {
   must(restart !== null, "restart", restart, "an object");
   if (restart === false) return null;
+  if (isRecord(restart)) warnOfUnknown("restart.", restart, RESTART_DEFAULT);
   const { max, withinMs } = restart === true ? RESTART_DEFAULT : restart;
   checkWhole("restart.max", max, 0);
   must(isWhole(withinMs, 1), "restart.withinMs", withinMs, "whole ms above 0");

@@ -3,12 +3,14 @@
  * is current. Followers are asked first, which leaves the leader to its clients. If a node fails, the next one starts over: the
  * snapshots of two nodes are never combined.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeId } from "../core/types.ts";
 import { type ErrorCode, type GraftError, isGraftError } from "../errors.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
 import type { ClusterStatus, MemberStatus } from "../operator/cluster-status.ts";
 import { requestStatus } from "../operator/status.ts";
+import { explainTimeout } from "../platform/timeouts.ts";
 import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "./arguments.ts";
 import { backupFailed, nodesFailed } from "./backup-errors.ts";
 import { type BackupWriter, createBackup, openBackup } from "./backup-file.ts";
@@ -43,9 +45,13 @@ type Settings = Pick<BackupOptions, "callTimeoutMs" | "onProgress" | "signal">;
 /** Works like `backup`, on a channel that stays open. */
 export async function backupOver(channel: OperatorChannel, file: string, settings: Settings): Promise<BackupInfo> {
   const writer = await createBackup(file);
+  let step = "no node has answered";
   try {
-    await copyFromAnyNode(channel, writer, settings);
+    await copyFromAnyNode(channel, writer, settings, (next) => {
+      step = next;
+    });
   } catch (error) {
+    explainTimeout(settings.signal?.reason, settings.signal, `a backup of the cluster ${channel.cluster}`, step);
     settings.signal?.throwIfAborted();
     const isRefused = isGraftError(error) && error.code === "NATS_REFUSED";
     throw isRefused ? backupFailed(channel.cluster, "notPermitted", error) : error;
@@ -57,14 +63,21 @@ export async function backupOver(channel: OperatorChannel, file: string, setting
 }
 
 /** Each node gets one attempt, but waiting for a leader is not an attempt. */
-async function copyFromAnyNode(channel: OperatorChannel, writer: BackupWriter, settings: Settings): Promise<void> {
+async function copyFromAnyNode(
+  channel: OperatorChannel,
+  writer: BackupWriter,
+  settings: Settings,
+  onStep: (step: string) => void,
+): Promise<void> {
   const { callTimeoutMs: timeoutMs = BACKUP_TIMEOUT_MS, signal } = settings;
   const failures = new Map<NodeId, GraftError>();
   const isUntried = ({ id }: MemberStatus): boolean => !failures.has(id);
   for (let endsAtMs = performance.now() + timeoutMs; ; await sleep(RETRY_PAUSE_MS)) {
     signal?.throwIfAborted();
     const status = await requestStatus(channel, STATUS_MS);
+    onStep(`its state is ${status.state}`);
     for (const { id: node } of sourcesIn(status).filter(isUntried)) {
+      onStep(`${node} has not sent all of it`);
       try {
         return await copy(writer, { ...settings, channel, clusterId: status.clusterId ?? "", node, timeoutMs });
       } catch (error) {

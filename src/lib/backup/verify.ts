@@ -1,8 +1,10 @@
 /** Checks a backup file or a data folder without changing a byte, and says what it holds. */
+
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { configurationOfVoters, type NodeId } from "../core/types.ts";
 import { GraftError, optionalOptions } from "../errors.ts";
+import { checkOptionNames } from "../input/unknown-options.ts";
 import type { MachineKind } from "../machine/folder-marker.ts";
 import { realFileSystem } from "../storage/file-system.ts";
 import { isFolderLocked } from "../storage/folder-lock.ts";
@@ -47,6 +49,7 @@ export interface FolderInfo {
 export async function verify(path: string, options?: ProgressOptions): Promise<BackupInfo | FolderInfo> {
   checkPath("path", path, "the path of a backup file or of a data folder");
   const progress = optionalOptions("options", options, "an object with onProgress and signal");
+  checkOptionNames("verify", progress, ["onProgress", "signal"]);
   checkProgressOptions(progress);
   const status = await stat(path).catch(() => null);
   if (status?.isDirectory() === true) return verifyFolder(path, progress);

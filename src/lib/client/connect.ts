@@ -4,6 +4,7 @@
  */
 
 import { invalidOption } from "../errors.ts";
+import { warnOfIgnored, warnOfUnknown } from "../input/unknown-options.ts";
 import { KvClient } from "../kv/client.ts";
 import { connectNats, type NatsOptions } from "../nats/connection.ts";
 import { proposals, reads } from "../nats/subjects.ts";
@@ -51,6 +52,19 @@ export const OPTIONS: Readonly<Record<keyof ClientConnectionOptions, true>> = {
   tls: true,
   inboxPrefix: true,
 };
+
+const {
+  cluster: _cluster,
+  name: _name,
+  callTimeoutMs: _timeout,
+  concurrency: _concurrency,
+  ...ACCESS_OPTIONS
+} = OPTIONS;
+
+/** Warns of the unknown fields of a node's option `nats`. Beside `connection`, no field has an effect. */
+export function warnOfUnknownNats(nats: object): void {
+  warnOfUnknown("nats.", nats, "connection" in nats ? { connection: true } : ACCESS_OPTIONS);
+}
 
 /** A client, and the function that closes its connection. */
 export interface ClientConnection<Client> {
@@ -151,6 +165,10 @@ export function checkOptions(
     throw invalidOption("callTimeoutMs", callTimeoutMs, "ms, above 0");
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
     throw invalidOption("concurrency", concurrency, `1 to ${CONCURRENCY_MAX}`);
+  if ("connection" in known && Reflect.get(options, "connection") !== undefined)
+    for (const option of Object.keys(ACCESS_OPTIONS))
+      if (option !== "servers" && Reflect.get(options, option) !== undefined)
+        warnOfIgnored(option, "the given connection has its own settings");
   // This is a warning instead of an error, because a program may pass a larger configuration object.
   const unknown = Object.keys(options).filter((option) => !Object.hasOwn(known, option));
   if (unknown.length > 0)

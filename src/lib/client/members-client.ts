@@ -5,11 +5,13 @@
  * A request that was certainly not executed is retried until the deadline. A change that got no answer is never sent
  * again, and may still commit. An error says that nothing was changed only if that is certain.
  */
+
 import type { NodeId } from "../core/types.ts";
 import { GraftError, invalidOption } from "../errors.ts";
 import { natsRefused } from "../nats/errors.ts";
 import { members } from "../nats/subjects.ts";
 import { within } from "../platform/deadline.ts";
+import { namingCluster } from "../platform/timeouts.ts";
 import type { MembersReport, MembersRequest } from "../ports/members.ts";
 import type { LinkFrame, NatsLink } from "../ports/nats-link.ts";
 import { answerFrom, encodeMembersMessage, errorOf, type MembersAnswer } from "../wire/members-messages.ts";
@@ -120,11 +122,13 @@ export class MembersClient {
         const isOver = call.leftMs <= 2 * RETRY_MS;
         if (request.type !== "list" && (answer === "late" || (isOver && call.isInDoubt)))
           throw uncertain(`no answer within ${timeoutMs} ms`);
-        if (isOver) throw noLeader(cluster);
+        if (isOver) throw noLeader(cluster, isSent ? answer : "unsent");
         if (answer === "retry") call.mayBeDone &&= call.isInDoubt;
         const meanwhile = answer === "retry" ? await within(call.answered, RETRY_MS) : answer;
         if (meanwhile !== "late") return meanwhile;
       }
+    } catch (error) {
+      return namingCluster(cluster)(error);
     } finally {
       this.#calls.delete(call);
       answers.drain();
@@ -219,12 +223,19 @@ class Call {
   }
 }
 
-const noLeader = (cluster: string): GraftError =>
+const LAST_ATTEMPT = {
+  unsent: "the connection to NATS is down",
+  retry: "no node takes the request",
+  late: "no answer in time",
+} as const;
+
+const noLeader = (cluster: string, attempt: keyof typeof LAST_ATTEMPT): GraftError =>
   new GraftError(
     "NO_LEADER",
-    `the cluster ${cluster} has no leader, or its leader does not accept administration requests`,
+    `the cluster ${cluster} has no leader, or its leader does not accept administration requests: ${LAST_ATTEMPT[attempt]}`,
     {
       reason: "no answer",
+      cluster,
     },
   );
 

@@ -4,11 +4,14 @@
  * All options are checked before anything is opened. If a step of the start fails, the resources opened before it are
  * closed.
  */
+
 import { randomBytes, randomInt } from "node:crypto";
 import { resolve } from "node:path";
+import { warnOfUnknownNats } from "../client/connect.ts";
 import type { Cause, RoleName, RoleStatus } from "../core/effect.ts";
 import { DEFAULT_TIMING, filledTiming, type NodeId, type Term, type Timing, timingProblem } from "../core/types.ts";
 import { type GraftError, invalidOption, numberIfNumeric, optionalOptions } from "../errors.ts";
+import { warnOfUnknown } from "../input/unknown-options.ts";
 import { adoptNats, connectNats } from "../nats/connection.ts";
 import { securityFor } from "../nats/credentials.ts";
 import { checkNatsOption } from "../nats/option-checks.ts";
@@ -356,6 +359,17 @@ function timingOf({ timing }: GraftNodeOptions): Timing {
   };
 }
 
+const OPTION_NAMES: Readonly<Record<keyof GraftNodeOptions | "thread", true>> = {
+  protocol: true,
+  cluster: true,
+  nats: true,
+  dataDir: true,
+  id: true,
+  timing: true,
+  hooks: true,
+  thread: true,
+};
+
 const CLUSTER_ALLOWED = "what may stand in a subject of NATS, without wildcards";
 const NAME_ALLOWED = "1 to 64 letters, digits, _ or -";
 
@@ -371,6 +385,10 @@ function checkGraftOptions(options: GraftNodeOptions): void {
   must(id === undefined || isName(id), "id", id, NAME_ALLOWED);
   const problem = timingProblem(timingOf(options));
   must(problem === null, "timing", problem, "heartbeat <= min / 3, min < max, all from 1 ms to an hour");
+  warnOfUnknown("", options, OPTION_NAMES);
+  warnOfUnknown("cluster.", cluster, { name: true, size: true });
+  warnOfUnknown("timing.", options.timing || {}, DEFAULT_TIMING);
+  warnOfUnknownNats(nats);
 }
 
 const areHooks = (hooks: unknown): boolean =>

@@ -1,4 +1,5 @@
 /** Connects a coordination client to a cluster. */
+
 import { randomInt } from "node:crypto";
 import { hostname } from "node:os";
 import { checkOptions, OPTIONS } from "../client/connect.ts";
@@ -6,6 +7,7 @@ import { invalidOption } from "../errors.ts";
 import { checkedText } from "../kv/arguments.ts";
 import { adoptNats, connectNats, type NatsLink, type NatsOptions } from "../nats/connection.ts";
 import { realClock } from "../platform/real-clock.ts";
+import { explainTimeout } from "../platform/timeouts.ts";
 import type { NatsClientConnection } from "../ports/nats-connection.ts";
 import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../store/limits.ts";
 import { checkedFlag, checkedSignal, checkedWhole } from "./arguments.ts";
@@ -73,7 +75,8 @@ export async function connect(options: ConnectOptions): Promise<Graft> {
     ...(callTimeoutMs === undefined ? {} : { callTimeoutMs }),
   };
   const servers = nats.servers ?? (process.env.NATS_URL || "nats://127.0.0.1:4222");
-  const link = connection === undefined ? await openLink({ ...nats, servers, name }, signal) : adoptNats(connection);
+  const link =
+    connection === undefined ? await openLink(cluster, { ...nats, servers, name }, signal) : adoptNats(connection);
   const graft = graftOver({ ...settings, link, clock: realClock, random: secureRandom });
   try {
     if (signal !== undefined) await graft.reachCluster(signal);
@@ -84,12 +87,21 @@ export async function connect(options: ConnectOptions): Promise<Graft> {
   }
 }
 
-function openLink(options: NatsOptions, signal: AbortSignal | undefined): Promise<NatsLink> {
+async function openLink(cluster: string, options: NatsOptions, signal: AbortSignal | undefined): Promise<NatsLink> {
   if (signal === undefined) return connectNats(options);
+  let cause: unknown = "NATS has not answered";
   const attempt = async (): Promise<NatsLink> => {
-    const link = await connectNats(options);
+    const link = await connectNats(options).catch((error: unknown) => {
+      cause = error;
+      throw error;
+    });
     if (signal.aborted) await link.close(); // Nobody waits for the link any more.
     return link;
   };
-  return persist(attempt, realClock, signal);
+  try {
+    return await persist(attempt, realClock, signal);
+  } catch (error) {
+    explainTimeout(error, signal, `a connection to the cluster ${cluster}`, cause);
+    throw error;
+  }
 }

@@ -1,10 +1,15 @@
 /** `Graft`, the coordination client that `connect`, `node.client` and `cluster.connect` return. */
+
 import { type ClientDeps, commandsOver } from "../client/connect.ts";
 import { CALL_TIMEOUT_MS, type ProposalClient, storeClientOf } from "../client/session-client.ts";
 import { isRecord } from "../errors.ts";
+import { checkOptionNames } from "../input/unknown-options.ts";
+import { checkedKey } from "../kv/arguments.ts";
+import { encodeQuery } from "../kv/format.ts";
 import { type MachineClient, machineClient } from "../machine/client.ts";
 import type { MachineDefinition } from "../machine/definition.ts";
 import { within } from "../platform/deadline.ts";
+import { explainTimeout } from "../platform/timeouts.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { LinkWatcher } from "../ports/nats-link.ts";
 import { ClientContext, type LeaseSettings } from "./context.ts";
@@ -18,6 +23,8 @@ import { hasCode, StoreAccess } from "./store-access.ts";
 import { checkedDrainMs, type Work, WorkRunner } from "./work.ts";
 
 export const LEASE_TTL_MS = 5000;
+/** The first reads of `reachCluster` give up early, so that a signal with a short timeout already has a cause to report. */
+const FIRST_READ_MS = 100;
 
 export interface GraftDeps extends LeaseSettings {
   readonly cluster: string;
@@ -81,7 +88,10 @@ export class Graft {
    * @example
    * await graft.election("mailer").run(({ signal }) => sendMails(signal));
    */
-  election(name: string): Election {
+  election(name: string): Election;
+  election(name: string, options?: unknown): Election {
+    // These are options of `run`. Without `signal`, for example, the campaign would never end.
+    checkOptionNames("election", options, [], ["signal", "value", "drainMs"]);
     return new Election(name, this.#context, this.#runner);
   }
 
@@ -117,6 +127,7 @@ export class Graft {
   async close(options?: ClientCloseOptions): Promise<void> {
     // `close` is also used as a listener, which receives the name of a signal or an event.
     const given: ClientCloseOptions = isRecord(options) ? options : {};
+    checkOptionNames("close", given, ["drainMs"]);
     const drainMs = given.drainMs === undefined ? null : checkedDrainMs(given.drainMs);
     this.#closing ??= Promise.resolve().then(() => this.#close());
     this.beginDrain();
@@ -132,12 +143,26 @@ export class Graft {
 
   /** Resolves when the cluster has a leader that a majority confirms. @internal */
   async reachCluster(signal: AbortSignal): Promise<void> {
-    // An answer that refuses the read proves as much as one that serves it.
-    const read = () =>
-      this.kv
-        .get("-")
-        .catch((error: unknown) => (hasCode(error, "FEATURE_NOT_ENABLED") ? null : Promise.reject(error)));
-    await this.#context.store.persist(read, signal);
+    const query = encodeQuery({ type: "get", key: checkedKey("-") });
+    let cause: unknown = "it has not answered";
+    let timeoutMs = FIRST_READ_MS;
+    const read = async (): Promise<void> => {
+      try {
+        await this.#client.queryStore(query, { signal, ...(timeoutMs < CALL_TIMEOUT_MS ? { timeoutMs } : {}) });
+      } catch (error) {
+        // An answer that refuses the read proves as much as one that serves it.
+        if (hasCode(error, "FEATURE_NOT_ENABLED")) return;
+        if (!signal.aborted) cause = error;
+        timeoutMs *= 2;
+        throw error;
+      }
+    };
+    try {
+      await this.#context.store.persist(read, signal);
+    } catch (error) {
+      explainTimeout(error, signal, `a leader of the cluster ${this.#deps.cluster}`, cause);
+      throw error;
+    }
   }
 
   /** Calls `close`. */

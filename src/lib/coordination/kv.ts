@@ -1,8 +1,10 @@
 /** The key-value store of the coordination client. It adds TTLs, ephemeral keys, transactions, fencing and watches to `KvClient`. */
+
 import type { CommandClient } from "../client/session-client.ts";
 import { invalidOption, optionalOptions } from "../errors.ts";
+import { checkedStoreOptions } from "../input/unknown-options.ts";
 import { checkedExpectation, type Value } from "../kv/arguments.ts";
-import { type CasOutcome, KvClient } from "../kv/client.ts";
+import { type CasOutcome, type DeleteOptions, KvClient } from "../kv/client.ts";
 import type { Expectation } from "../kv/format.ts";
 import { checkedOptions, checkedSignal } from "./arguments.ts";
 import type { Claim } from "./claim.ts";
@@ -66,26 +68,48 @@ export class Kv extends KvClient {
     return outcomeOf(await (isKept ? ephemeralKeys.put(write) : this.#execute(transaction))).revision;
   }
 
-  /** Deletes a key. Returns the deleted revision, or null if the key was absent. */
-  override async delete(key: string): Promise<number | null> {
+  /** Deletes a key. Returns the deleted revision, or null if the key was absent or did not have the given `revision`. */
+  override async delete(key: string, options?: DeleteOptions): Promise<number | null> {
+    if (checkedStoreOptions("delete", options, ["revision"]).revision !== undefined) return super.delete(key, options);
     if (this.#claim === null) return this.#deps.ephemeralKeys.replace([key], () => super.delete(key));
     return previousOf(await this.#execute(checkedTransaction({ write: [{ delete: key }] })));
   }
 
-  /** Atomically writes the value if the key meets the expectation. */
-  override async compareAndSet(key: string, expectation: Expectation<Value>, value: Value): Promise<CasOutcome> {
-    if (this.#claim === null)
+  /**
+   * Atomically writes the value if the key meets the expectation. An ephemeral key is not written again after its lease has ended.
+   * @example
+   * const { done } = await graft.kv.compareAndSet("seen/42", { type: "absent" }, "1", { ttlMs: 60_000 });
+   */
+  override async compareAndSet(
+    key: string,
+    expectation: Expectation<Value>,
+    value: Value,
+    options?: PutOptions,
+  ): Promise<CasOutcome> {
+    const { ttlMs, ephemeral = false } = checkedStoreOptions("compareAndSet", options, ["ttlMs", "ephemeral"]);
+    if (ttlMs === undefined && ephemeral === false && this.#claim === null)
       return this.#deps.ephemeralKeys.replace([key], () => super.compareAndSet(key, expectation, value), isDone);
-    const result = await this.#compare(key, expectation, { put: key, value });
+    const result = await this.#compare(key, expectation, {
+      put: key,
+      value,
+      ephemeral,
+      ...(ttlMs === undefined ? {} : { ttlMs }),
+    });
     const { done, revision } = outcomeOf(result);
     return done ? { done, revision } : { done, revision: previousOf(result) };
   }
 
   /** Atomically deletes the key if it meets the expectation. On success, `revision` is the deleted revision. */
+  override compareAndDelete(
+    key: string,
+    expectation: Exclude<Expectation<Value>, { type: "absent" }>,
+  ): Promise<CasOutcome>;
   override async compareAndDelete(
     key: string,
     expectation: Exclude<Expectation<Value>, { type: "absent" }>,
+    options?: object,
   ): Promise<CasOutcome> {
+    checkedStoreOptions("compareAndDelete", options, []);
     if (this.#claim === null)
       return this.#deps.ephemeralKeys.replace([key], () => super.compareAndDelete(key, expectation), isDone);
     if (checkedExpectation(expectation).type === "absent")
@@ -104,7 +128,9 @@ export class Kv extends KvClient {
    *   write: [{ put: "b", value: "x" }, { delete: "a" }],
    * });
    */
-  async transact(transaction: KvTransaction): Promise<TransactOutcome> {
+  transact(transaction: KvTransaction): Promise<TransactOutcome>;
+  async transact(transaction: KvTransaction, options?: object): Promise<TransactOutcome> {
+    checkedStoreOptions("transact", options, []);
     return outcomeOf(await this.#execute(checkedTransaction(transaction)));
   }
 

@@ -1,6 +1,8 @@
 /** Checks keys, values and expectations at run time, for JavaScript callers. An invalid argument is rejected before anything is sent. */
+
 import { types } from "node:util";
 import { invalidOption } from "../errors.ts";
+import { checkOptionNames } from "../input/unknown-options.ts";
 import { tooLarge } from "../wire/client-codec.ts";
 import { type ByteString, byteStringOf, textOf } from "./bytes.ts";
 import { type Expectation, KEY_BYTES_MAX, VALUE_BYTES_MAX } from "./format.ts";
@@ -18,8 +20,16 @@ export function checkedText(option: string, text: string, bytesMin = 0, bytesMax
   return bytes;
 }
 
+const EXPECTATION_FIELDS = new Map([
+  ["absent", ["type"]],
+  ["revision", ["type", "revision"]],
+  ["value", ["type", "value"]],
+]);
+
 /** An unknown expectation would be encoded as "absent" and might be met, so it is rejected. */
 export function checkedExpectation(expectation: Expectation<Value>): Expectation {
+  const fields = EXPECTATION_FIELDS.get(expectation?.type);
+  if (fields !== undefined) checkOptionNames("an expectation", expectation, fields, ["ttlMs", "ephemeral"]);
   switch (expectation?.type) {
     case "absent":
       return expectation;

@@ -3,6 +3,7 @@
 import { checkedConsistency } from "../client/arguments.ts";
 import type { CommandClient } from "../client/session-client.ts";
 import { GraftError, invalidOption, isRecord, limitExceeded } from "../errors.ts";
+import { checkedStoreOptions } from "../input/unknown-options.ts";
 import type { Consistency } from "../ports/client-listener.ts";
 import { checkedExpectation, checkedKey, checkedText, checkedValue, type Value } from "./arguments.ts";
 import { textOf } from "./bytes.ts";
@@ -29,6 +30,12 @@ export type CasOutcome =
   | { readonly done: true; readonly revision: number }
   /** Nothing was changed. `revision` is the current revision of the key, or null if the key is absent. */
   | { readonly done: false; readonly revision: number | null };
+
+/** The options of `delete`. */
+export interface DeleteOptions {
+  /** Deletes the key only if it has this revision. `compareAndDelete` also reports the current revision. */
+  readonly revision?: number;
+}
 
 /** The options of `list` and `listKeys`. */
 export interface ListOptions {
@@ -80,19 +87,33 @@ export class KvClient {
   }
 
   /** Writes a value and returns the new revision. */
-  async put(key: string, value: Value): Promise<number> {
+  put(key: string, value: Value): Promise<number>;
+  async put(key: string, value: Value, options?: object): Promise<number> {
+    checkedStoreOptions("KvClient.put", options, []);
     const result = await this.#change({ type: "put", key: checkedKey(key), value: checkedValue(value) });
     return result.type === "written" ? result.revision : unexpected(result);
   }
 
-  /** Deletes a key. Returns the deleted revision, or null if the key was absent. */
-  async delete(key: string): Promise<number | null> {
+  /** Deletes a key. Returns the deleted revision, or null if the key was absent or did not have the given `revision`. */
+  async delete(key: string, options?: DeleteOptions): Promise<number | null> {
+    const { revision } = checkedStoreOptions("delete", options, ["revision"]);
+    if (revision !== undefined) {
+      const outcome = await this.compareAndDelete(key, { type: "revision", revision });
+      return (outcome.done && outcome.revision) || null;
+    }
     const result = await this.#change({ type: "delete", key: checkedKey(key) });
     return result.type === "written" ? result.revision || null : unexpected(result);
   }
 
   /** Atomically writes the value if the key meets the expectation. */
-  async compareAndSet(key: string, expectation: Expectation<Value>, value: Value): Promise<CasOutcome> {
+  compareAndSet(key: string, expectation: Expectation<Value>, value: Value): Promise<CasOutcome>;
+  async compareAndSet(
+    key: string,
+    expectation: Expectation<Value>,
+    value: Value,
+    options?: object,
+  ): Promise<CasOutcome> {
+    checkedStoreOptions("KvClient.compareAndSet", options, []);
     const expected = checkedExpectation(expectation);
     return this.#compared({
       type: "cas",
@@ -103,10 +124,13 @@ export class KvClient {
   }
 
   /** Atomically deletes the key if it meets the expectation. On success, `revision` is the deleted revision. */
+  compareAndDelete(key: string, expectation: Exclude<Expectation<Value>, { type: "absent" }>): Promise<CasOutcome>;
   async compareAndDelete(
     key: string,
     expectation: Exclude<Expectation<Value>, { type: "absent" }>,
+    options?: object,
   ): Promise<CasOutcome> {
+    checkedStoreOptions("compareAndDelete", options, []);
     const expected = checkedExpectation(expectation);
     if (expected.type === "absent") throw invalidOption("expectation.type", expected.type, "revision, value");
     return this.#compared({ type: "cad", key: checkedKey(key), expectation: expected });
@@ -194,12 +218,18 @@ function unexpected(result: KvResult, toError: ErrorFactory = uncertain): never 
 const uncertain: ErrorFactory = (reason) => new GraftError("UNCERTAIN", reason, { reason });
 const refused: ErrorFactory = (reason) => new GraftError("INVALID_REQUEST", reason, { reason });
 
+const LIST_OPTIONS = ["prefix", "after", "limit", "consistency"] as const;
+
 /** Anything but a prefix or an options object is refused, because reading it as "no options" would list every key. */
 function listOptions(first: string | ListOptions = {}, second: ListOptions = {}): ListOptions {
   const options = typeof first === "string" ? second : first;
   if (!isRecord(options) || options instanceof RegExp)
     throw invalidOption("options", options, "a prefix, or an object with prefix, after, limit and consistency");
-  if (typeof first !== "string") return options;
+  checkedStoreOptions("list", options, LIST_OPTIONS);
+  if (typeof first !== "string") {
+    const more = checkedStoreOptions("list", second, LIST_OPTIONS);
+    return Object.keys(more).length === 0 ? options : { ...options, ...more };
+  }
   if (options.prefix !== undefined)
     throw invalidOption("prefix", options.prefix, "one prefix, as an argument or as an option");
   return { ...options, prefix: first };

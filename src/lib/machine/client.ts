@@ -1,7 +1,9 @@
 /** The client of a typed state machine. It needs only the type of the definition, so a client loads none of the handlers. */
+
 import { checkedConsistency } from "../client/arguments.ts";
 import type { CommandClient } from "../client/session-client.ts";
 import { GraftError, invalidOption } from "../errors.ts";
+import { checkOptionNames } from "../input/unknown-options.ts";
 import type { Consistency } from "../ports/client-listener.ts";
 import {
   type InputSchema,
@@ -66,7 +68,8 @@ export interface MachineClient<Definition extends MachineDefinition> {
 
 /** Returns typed methods that send their calls through `client`. */
 export function machineClient<Definition extends MachineDefinition>(client: CommandClient): MachineClient<Definition> {
-  const commands = methods(async (name, input) => {
+  const commands = methods(async (name, input, options) => {
+    checkOptionNames("a command", options, []);
     const { result } = await client.execute(requestOf("command", name, input));
     return valueIn("command", name, result);
   });

@@ -4,8 +4,10 @@
  * They run in the caller's thread, because a bad value may not even be transferable to the worker. Each throws GraftError
  * INVALID_OPTION, which names the argument, its value and what is allowed.
  */
+
 import type { MemberChange } from "../core/event.ts";
 import { invalidOption, isRecord } from "../errors.ts";
+import { checkOptionNames } from "../input/unknown-options.ts";
 import type { ClientRequest } from "../ports/client-listener.ts";
 import { isName } from "../wire/names.ts";
 
@@ -23,10 +25,14 @@ export function checkSignal(signal: unknown): void {
 }
 
 /** Returns the signal of `{ signal }`. A signal that is passed without the braces is accepted as well. */
-export function signalOf(options: { readonly signal?: AbortSignal } | undefined): AbortSignal | undefined {
+export function signalOf(
+  call: string,
+  options: { readonly signal?: AbortSignal } | undefined,
+): AbortSignal | undefined {
   if (options === undefined || isSignal(options)) return options;
   if (!isRecord(options)) throw invalidOption("options", options, "an object such as { signal }");
   const { signal }: { readonly signal?: AbortSignal } = options;
+  checkOptionNames(call, options, ["signal"]);
   checkSignal(signal);
   return signal ?? undefined;
 }
@@ -94,16 +100,4 @@ function count(field: string, value: number): number {
 function bytes(field: string, value: Uint8Array): Uint8Array {
   if (!ArrayBuffer.isView(value)) throw invalidOption(`request.${field}`, value, "a Uint8Array");
   return value;
-}
-
-/** Emits a process warning for each key of `given` that is not in `known`, so that a misspelt option does not go unnoticed. */
-export function warnOfUnknown(prefix: string, given: object, known: object): void {
-  for (const [key, value] of Object.entries(given))
-    if (value !== undefined && !Object.hasOwn(known, key))
-      warnOfIgnored(`${prefix}${key}`, `the options are ${Object.keys(known).join(", ")}`);
-}
-
-/** For a mistake that does not prevent a start. */
-export function warnOfIgnored(option: string, advice: string): void {
-  process.emitWarning(`the option ${option} is ignored: ${advice}`, { type: "GraftWarning", code: "INVALID_OPTION" });
 }

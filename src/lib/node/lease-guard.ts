@@ -93,13 +93,13 @@ export class LeaseGuard {
   /** See `RaftNode.lead`. */
   async lead<T>(work: Work<T>, options?: LeadOptions): Promise<T> {
     checkFunction("work", work);
-    return this.#underLease((job) => work(leadOf(job)), signalOf(options));
+    return this.#underLease((job) => work(leadOf(job)), signalOf("lead", options));
   }
 
   /** See `RaftNode.run`. */
   async run(work: Work<unknown>, options?: RunOptions): Promise<void> {
     checkFunction("work", work);
-    const signal = signalOf(options);
+    const signal = signalOf("run", options);
     const loop = new AbortController();
     const ended = new Promise((resolve) => loop.signal.addEventListener("abort", resolve));
     const end = (): void => loop.abort(signal?.reason);

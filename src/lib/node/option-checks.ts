@@ -1,11 +1,13 @@
 /** The building blocks with which the options of a node and of a cluster are checked. */
+
 import { resolve } from "node:path";
 import { invalidOption, shownValue } from "../errors.ts";
-import { warnOfIgnored } from "./arguments.ts";
+import { warnOfIgnored } from "../input/unknown-options.ts";
 
 /** Throws INVALID_OPTION unless the condition holds. The error's `values.value` is a string, even for a number. */
 export function must(condition: boolean, option: string, value: unknown, allowed: string): asserts condition {
-  if (!condition) throw invalidOption(option, typeof value === "number" ? String(value) : value, allowed);
+  if (!condition)
+    throw invalidOption(option, value, allowed, typeof value === "number" ? { value: String(value) } : {});
 }
 
 export const isWhole = (value: number, min: number, max = Number.MAX_SAFE_INTEGER): boolean =>

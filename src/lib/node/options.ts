@@ -2,7 +2,9 @@
  * The options of a node of protocol `raft`, and their checks. All options are checked before anything starts. Types are checked at
  * run time too, for JavaScript callers.
  */
+
 import { basename, resolve } from "node:path";
+import { warnOfUnknownNats } from "../client/connect.ts";
 import {
   DEFAULT_TIMING,
   FEATURE_LEVEL_MAX,
@@ -14,13 +16,14 @@ import {
   WAIT_MS_MAX,
 } from "../core/types.ts";
 import { invalidOption, isRecord, shownValue } from "../errors.ts";
+import { warnOfIgnored, warnOfUnknown } from "../input/unknown-options.ts";
 import { isMachineDefinition, type MachineDefinition } from "../machine/definition.ts";
 import { hasEcho } from "../nats/clients.ts";
 import type { FormationWait } from "../ports/formation.ts";
 import type { NatsAccess, NatsSecurity } from "../ports/nats.ts";
 import { NodeProbes, type Probes } from "../probes/probes.ts";
 import { isName } from "../wire/names.ts";
-import { checkFunction, checkSignal, warnOfIgnored, warnOfUnknown } from "./arguments.ts";
+import { checkFunction, checkSignal } from "./arguments.ts";
 import type { RecordingSettings } from "./environment.ts";
 import { DRAIN_MS_DEFAULT } from "./lease-guard.ts";
 import { absolutePaths, checkObjectOption, checkWhole, isFolder, isWhole, must } from "./option-checks.ts";
@@ -247,6 +250,7 @@ const isList = (value: unknown): value is readonly string[] => Array.isArray(val
 /** Returns the servers to connect to. There are none if the node uses the application's connection. */
 function checkNodeNats(nats: RaftNats, thread: "worker" | "same"): readonly string[] | NatsAccess {
   if (typeof nats !== "object" || nats === null) throw invalidOption("nats", nats, "servers, or a connection");
+  warnOfUnknownNats(nats);
   if ("connection" in nats) {
     if (thread !== "same")
       throw invalidOption(

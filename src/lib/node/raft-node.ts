@@ -5,6 +5,7 @@
  * lease itself and fails closed. A `NodeEngine` hides whether Raft runs in a worker or in this thread. Commands and
  * reads go to the leader over NATS in a session of their own, like those of any other client.
  */
+
 import { resolve } from "node:path";
 import { type ClientConnection, commandsOver } from "../client/connect.ts";
 import type { Outcome, ProposalClient } from "../client/session-client.ts";
@@ -19,10 +20,12 @@ import type { WhyUpdate } from "../diagnostics/leader-change/history.ts";
 import type { StateHash } from "../driver/apply/state-hash.ts";
 import type { NodeReport } from "../driver/report.ts";
 import { GraftError, invalidOption } from "../errors.ts";
+import { checkOptionNames } from "../input/unknown-options.ts";
 import { adoptNats, connectNats, type NatsLink } from "../nats/connection.ts";
 import { securityFor } from "../nats/credentials.ts";
 import { type Listener, Listeners, type ListenersOf } from "../platform/listeners.ts";
 import { realClock } from "../platform/real-clock.ts";
+import { explainTimeout, namingCluster } from "../platform/timeouts.ts";
 import type { Consistency } from "../ports/client-listener.ts";
 import type { FormationRequest } from "../ports/formation.ts";
 import type { NatsAccess } from "../ports/nats.ts";
@@ -30,6 +33,7 @@ import type { Formation } from "../ports/storage.ts";
 import { nodeHealth, nodeMetrics, ProbedNode } from "../probes/probes.ts";
 import type { Health, NodeSample } from "../probes/sample.ts";
 import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
+import { checkFunction, signalOf } from "./arguments.ts";
 import type { NatsConnection } from "./environment.ts";
 import type { LeadOptions, RunOptions, Work } from "./lease-guard.ts";
 
@@ -184,8 +188,21 @@ export class RaftNode {
    * @example
    * await node.lead(({ lost, fencingToken }) => migrate({ signal: lost, fencingToken }));
    */
-  lead<T>(work: Work<T>, options?: LeadOptions): Promise<T> {
-    return this.#deps.engine.lead(work, options);
+  async lead<T>(work: Work<T>, options?: LeadOptions): Promise<T> {
+    checkFunction("work", work);
+    const signal = signalOf("lead", options);
+    let hasStarted = false;
+    try {
+      return await this.#deps.engine.lead((lead) => {
+        hasStarted = true;
+        return work(lead);
+      }, signal && { signal });
+    } catch (error) {
+      const wait = `${this.id} to lead the cluster ${this.#deps.clusterName}`;
+      if (!hasStarted)
+        explainTimeout(error, signal, wait, `its role is ${this.state}, and the leader is ${this.leader ?? "unknown"}`);
+      throw error;
+    }
   }
 
   /**
@@ -238,7 +255,7 @@ export class RaftNode {
    * @example if (node.state === "leader") await node.transferLeadership("n2");
    */
   transferLeadership(to: NodeId | null = null): Promise<void> {
-    return this.#deps.engine.transferLeadership(to);
+    return this.#deps.engine.transferLeadership(to).catch(namingCluster(this.#deps.clusterName));
   }
 
   /**
@@ -249,7 +266,7 @@ export class RaftNode {
    * @example await node.changeMembers({ type: "remove", id: "n3" });
    */
   changeMembers(change: MemberChange, timeoutMs?: number): Promise<void> {
-    return this.#deps.engine.changeMembers(change, timeoutMs);
+    return this.#deps.engine.changeMembers(change, timeoutMs).catch(namingCluster(this.#deps.clusterName));
   }
 
   /**
@@ -341,7 +358,7 @@ export class RaftNode {
     this.#closing ??= this.#close(drained);
     await this.#closing;
     if (!leave || this.#failure?.code === "NODE_REMOVED") return;
-    if (this.#leaving !== null) return this.#leaving;
+    if (this.#leaving !== null) return this.#leaving.catch(namingCluster(this.#deps.clusterName));
     throw new GraftError("NODE_STOPPED", `${this.id} was closed without leaving, so it is still a member`, {
       node: this.id,
     });
@@ -434,6 +451,7 @@ export class RaftNode {
 
 /** Anything but an object counts as no options, because `close` is also used as a listener, which receives a signal's name. */
 function checkedClose(options: CloseOptions | undefined): Required<CloseOptions> {
+  checkOptionNames("close", options, ["leave", "timeoutMs"], ["leave"]);
   const { leave = false, timeoutMs = LEAVE_MS } = typeof options === "object" && options !== null ? options : {};
   if (typeof leave !== "boolean") throw invalidOption("leave", leave, "true, false");
   if (typeof timeoutMs !== "number" || !(timeoutMs >= 1 && timeoutMs <= WAIT_MS_MAX))

@@ -62,3 +62,25 @@ async function pause({ signal }: StartingNode, ms: number): Promise<void> {
   await sleep(ms);
   signal?.throwIfAborted();
 }
+
+/** Says why a start has not ended. `on` is the last wait that was reported, if any. */
+export function describeWait(on: FormationWait | null): string {
+  switch (on?.type) {
+    case undefined:
+      return "it was opening its data folder or connecting to NATS";
+    case "members":
+      return `it has seen only ${on.known.length} of ${on.size} nodes`;
+    case "unlike":
+      return `${on.node} was started with the size ${on.size} and leaseMs ${on.leaseMs}`;
+    case "proposer":
+      return `${on.proposer} has not announced the outcome of its proposal`;
+    case "answers":
+      return `its proposal was not accepted by ${on.from.join(", ")}`;
+    case "admission":
+      return on.members.length === 0 ? "no cluster of that name has answered" : "the leader has not admitted it";
+    case "catchUp":
+      return "it has not caught up with the leader";
+    case "replay":
+      return `it has replayed its log up to ${on.appliedIndex} of ${on.commitIndex}`;
+  }
+}

@@ -5,10 +5,12 @@
  * A start that fails or is aborted leaves nothing running. Only the first start needs the cluster's size, because the
  * data folder records the cluster afterwards.
  */
+
 import { type Configuration, type NodeId, sameMember } from "../core/types.ts";
 import { type GraftError, invalidOption } from "../errors.ts";
 import { adoptNats } from "../nats/connection.ts";
 import { callIsolated } from "../platform/isolated-callback.ts";
+import { explainTimeout } from "../platform/timeouts.ts";
 import type { FormationWait } from "../ports/formation.ts";
 import type { Logger } from "../ports/log.ts";
 import type { Formation } from "../ports/storage.ts";
@@ -16,7 +18,7 @@ import { warnOfIneffectiveOptions } from "./ineffective-options.ts";
 import { jsonLog, toStderr } from "./json-log.ts";
 import { type CheckedNodeOptions, checkNodeOptions, preferencesOf, type RaftNodeOptions } from "./options.ts";
 import { type NodeEngine, RaftNode } from "./raft-node.ts";
-import { untilReplayed, untilVoter } from "./readiness.ts";
+import { describeWait, untilReplayed, untilVoter } from "./readiness.ts";
 import type { EngineHooks } from "./same-thread.ts";
 import { NodeHandle } from "./worker/node-handle.ts";
 import { errorFrom, NodeWorker } from "./worker/node-worker.ts";
@@ -44,9 +46,14 @@ interface StartRequest extends CommandSettings {
 export async function startRaftNode(options: RaftNodeOptions, command: CommandSettings = {}): Promise<RaftNode> {
   const request = { ...command, options, checked: checkNodeOptions(options) };
   options.signal?.throwIfAborted();
+  let lastWait: FormationWait | null = null;
+  const onWait = (on: FormationWait): void => {
+    lastWait = on;
+    callIsolated(() => options.onWait?.(on));
+  };
   const hooks: EngineHooks = {
     onAnnounce: ({ from, to, cause }) => node.hear(from, to, cause),
-    onWait: (on) => callIsolated(() => options.onWait?.(on)),
+    onWait,
     onWhy: (update) => node.hearWhy(update),
     onStopped: (error) => node.stopped(error),
   };
@@ -64,13 +71,15 @@ export async function startRaftNode(options: RaftNodeOptions, command: CommandSe
   failed.catch(() => undefined);
   node.on("error", fail);
   try {
-    await Promise.race([begin(engine, request), failed]);
+    await Promise.race([begin(engine, request, onWait), failed]);
     // The signal may have aborted during the last step of `begin`.
     options.signal?.throwIfAborted();
     return node;
   } catch (error) {
     node.probed.ended(error);
     await engine.stop();
+    const wait = `${id} to start in the cluster ${options.cluster.name}`;
+    explainTimeout(options.signal?.reason, options.signal, wait, describeWait(lastWait));
     options.signal?.throwIfAborted();
     throw error;
   } finally {
@@ -79,7 +88,7 @@ export async function startRaftNode(options: RaftNodeOptions, command: CommandSe
   }
 }
 
-async function begin(engine: NodeEngine, request: StartRequest): Promise<void> {
+async function begin(engine: NodeEngine, request: StartRequest, onWait: EngineHooks["onWait"]): Promise<void> {
   const { options, checked, defaultSize = null } = request;
   const { join = false } = options;
   const { formation, latest } = await engine.open();
@@ -90,7 +99,6 @@ async function begin(engine: NodeEngine, request: StartRequest): Promise<void> {
   await engine.formAmongOthers({ aim: join ? "join" : "form", size, leaseMs });
   options.signal?.throwIfAborted();
   await engine.start();
-  const onWait = (on: FormationWait): void => callIsolated(() => options.onWait?.(on));
   const waiting = { report: () => engine.report(), onWait, signal: options.signal };
   if (join && (formation === null || isLearning(id, formation, latest.configuration))) await untilVoter(waiting);
   else if (formation !== null) await untilReplayed(waiting, checked.fullTiming.heartbeatMs);

@@ -111,7 +111,9 @@ export class OperatorChannel {
     });
     const answer = await within(answered, timeoutMs).finally(end);
     if (answer !== "late") return answer;
-    throw new GraftError("TIMED_OUT", `${id} did not answer ${verb} within ${timeoutMs} ms`, { node: id, timeoutMs });
+    const { cluster } = this;
+    const message = `${id} of the cluster ${cluster} did not answer ${verb} within ${timeoutMs} ms`;
+    throw new GraftError("TIMED_OUT", message, { node: id, timeoutMs, cluster });
   }
 
   /** Fails the open requests with CLIENT_CLOSED, and closes the link. */

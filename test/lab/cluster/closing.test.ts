@@ -23,7 +23,10 @@ test("a leader may be waited for without end", async () => {
 
 test("who has waited for a leader in vain is told of whole ms", async () => {
   const none = new LeaderWatch().wait(9.9976);
-  await expect(none).rejects.toMatchObject({ message: "no leader within 10 ms", values: { timeoutMs: 10 } });
+  await expect(none).rejects.toMatchObject({
+    message: "no leader within 10 ms: no node is running",
+    values: { timeoutMs: 10 },
+  });
 });
 
 test("a pause that is still on its way when the end begins holds nobody up", async () => {

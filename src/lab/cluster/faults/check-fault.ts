@@ -1,6 +1,8 @@
 /** Validates a fault before it is injected, so that a refused fault changes nothing. */
+
 import type { NodeId } from "../../../lib/core/types.ts";
 import { type GraftError, invalidOption, isRecord, optionalOptions } from "../../../lib/errors.ts";
+import { checkOptionNames } from "../../../lib/input/unknown-options.ts";
 import { unknownNode } from "../../../lib/node/worker/node-handle.ts";
 import { DURATION_MS_MAX } from "../../../lib/platform/timer-duration.ts";
 import { MESSAGE_KINDS } from "../../scenario/language/kinds.ts";
@@ -26,6 +28,7 @@ export function checkedFaultOptions<T extends Pick<InjectOptions, "force">>(
   given: T | undefined,
 ): Partial<T> & { readonly force: boolean } {
   const options = optionalOptions("options", given, "an object with forMs and force");
+  checkOptionNames("a fault", options, ["forMs", "force"]);
   const force: unknown = options.force;
   if (force && force !== true && force !== 1) throw invalidOption("force", force, "the boolean true or false");
   return { ...options, force: Boolean(force) };

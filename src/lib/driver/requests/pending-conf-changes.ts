@@ -148,7 +148,7 @@ export function problemOf(change: MemberChange): GraftError | null {
 const problemOfTime = (timeoutMs: unknown): GraftError | null =>
   typeof timeoutMs === "number" && !Number.isNaN(timeoutMs)
     ? null
-    : invalidOption("timeoutMs", String(timeoutMs), "ms");
+    : invalidOption("timeoutMs", timeoutMs, "ms", { value: String(timeoutMs) });
 
 const uncertain = (reason: string): GraftError =>
   new GraftError("UNCERTAIN", `the membership change may yet commit: ${reason}`, { reason });

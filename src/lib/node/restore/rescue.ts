@@ -7,6 +7,7 @@
  * Invariant: the old files are durable in a subfolder before the first of them is removed. A rescue that was cut off after that
  * starts again from the subfolder.
  */
+
 import { join, resolve } from "node:path";
 import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "../../backup/arguments.ts";
 import { type FolderInfo, folderInfo } from "../../backup/verify.ts";
@@ -14,6 +15,7 @@ import { CheckedStateMachine } from "../../driver/apply/checked-state-machine.ts
 import { Sessions } from "../../driver/apply/sessions.ts";
 import { latestChunks } from "../../driver/snapshots/snapshot-manager.ts";
 import { GraftError, isGraftError, optionalOptions, reasonOf } from "../../errors.ts";
+import { checkOptionNames } from "../../input/unknown-options.ts";
 import { isMachineDefinition, type MachineDefinition } from "../../machine/definition.ts";
 import type { FileSystem } from "../../ports/file-system.ts";
 import type { StateMachine } from "../../ports/state-machine.ts";
@@ -73,6 +75,8 @@ export function checkedRescueOptions(dataDir: string, given: RescueOptions | und
   const options = optionalOptions("options", given, "an object such as { confirm: true }");
   const { confirm = false } = options;
   must(typeof confirm === "boolean" || typeof confirm === "function", "confirm", confirm, "true, false or a function");
+  const decisive = ["stateMachine", "maxTtlMs"];
+  checkOptionNames("rescue", options, [...decisive, "confirm", "onProgress"], decisive);
   checkMaxTtl(options);
   checkProgressOptions(progressOf(options));
   return { ...options, confirm };

@@ -1,4 +1,5 @@
 /** Makes a one-node cluster of a backup file, in an empty folder. The backup and the folder are checked before anything is written. */
+
 import { basename, resolve } from "node:path";
 import {
   type BackupProgress,
@@ -10,6 +11,7 @@ import {
 import { type BackupReader, openBackup } from "../../backup/backup-file.ts";
 import { hasNeverRun } from "../../bootstrap/lineage.ts";
 import { GraftError, isRecord } from "../../errors.ts";
+import { checkOptionNames } from "../../input/unknown-options.ts";
 import type { FileLock, FileSystem } from "../../ports/file-system.ts";
 import { takeLock } from "../../storage/open-storage.ts";
 import { readFolder } from "../../storage/read-folder.ts";
@@ -49,6 +51,8 @@ export async function restoreBackup(
   checkPath("file", file, "the path of a backup file");
   must(isRecord(options), "options", options, "an object with dataDir");
   checkPath("dataDir", options.dataDir, "the path of an empty folder");
+  const decisive = ["cluster", "id", "maxTtlMs"];
+  checkOptionNames("restore", options, ["dataDir", ...decisive, "onProgress", "signal"], decisive);
   checkMaxTtl(options);
   checkProgressOptions(options);
   const { fileSystem } = environment;

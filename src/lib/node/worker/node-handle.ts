@@ -10,7 +10,9 @@ import type { Member, NodeId } from "../../core/types.ts";
 import type { StateHash } from "../../driver/apply/state-hash.ts";
 import type { NodeReport } from "../../driver/report.ts";
 import { GraftError, shownValue } from "../../errors.ts";
+import { checkOptionNames } from "../../input/unknown-options.ts";
 import { within } from "../../platform/deadline.ts";
+import { namingCluster } from "../../platform/timeouts.ts";
 import type { ClientRequest, ClientResponse } from "../../ports/client-listener.ts";
 import type { FormationRequest } from "../../ports/formation.ts";
 import type { Formation } from "../../ports/storage.ts";
@@ -156,7 +158,9 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
   async transferLeadership(to: NodeId | null = null): Promise<void> {
     checkTarget(to);
     const worker = this.#worker;
-    return worker.guard.exemptingCaller(() => worker.call((api) => api.transferLeadership(to, "request")));
+    return worker.guard
+      .exemptingCaller(() => worker.call((api) => api.transferLeadership(to, "request")))
+      .catch(namingCluster(this.#options.clusterName));
   }
 
   /**
@@ -170,7 +174,9 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
   async changeMembers(change: MemberChange, timeoutMs = 60_000): Promise<void> {
     const checked = checkedChange(change, timeoutMs);
     const worker = this.#worker;
-    return worker.guard.changingMembers(checked, () => worker.call((api) => api.changeMembers(checked, timeoutMs)));
+    return worker.guard
+      .changingMembers(checked, () => worker.call((api) => api.changeMembers(checked, timeoutMs)))
+      .catch(namingCluster(this.#options.clusterName));
   }
 
   /**
@@ -263,6 +269,7 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
    * @example await cluster.node("n1").close();
    */
   async close(options?: { readonly leave?: boolean }): Promise<void> {
+    checkOptionNames("close", options, ["leave"]);
     if (options?.leave) {
       const { clusterName: cluster } = this.#options;
       const message = `one program runs all nodes of the cluster ${cluster}: call cluster.remove("${this.id}")`;

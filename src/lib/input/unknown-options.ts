@@ -1,0 +1,92 @@
+/**
+ * Deals with options that a call does not know. None is dropped silently: it is refused if the result would not be what the caller asked
+ * for, and otherwise causes a warning, because a program may pass a larger configuration object.
+ */
+import { invalidOption, isRecord, shownValue } from "../errors.ts";
+
+/** Emits a process warning for each key of `given` that is not in `known`, so that a misspelt option does not go unnoticed. */
+export function warnOfUnknown(prefix: string, given: object, known: object): void {
+  const names = Object.keys(known);
+  for (const name of unknownIn(given, names)) warnOfIgnored(`${prefix}${name}`, adviceOn(names));
+}
+
+/** For a mistake that does not prevent a start. */
+export function warnOfIgnored(option: string, advice: string): void {
+  process.emitWarning(`the option ${option} is ignored: ${advice}`, { type: "GraftWarning", code: "INVALID_OPTION" });
+}
+
+/**
+ * Warns of the unknown options of a call, once in a process. A value that is no object is left to the call's own checks.
+ * @param decisive The options whose loss changes the result. An unknown name that resembles one of them is refused.
+ * @throws GraftError INVALID_OPTION
+ */
+export function checkOptionNames(
+  call: string,
+  given: unknown,
+  known: readonly string[],
+  decisive: readonly string[] = [],
+): void {
+  if (!isRecord(given)) return;
+  for (const name of unknownIn(given, known)) {
+    if (decisive.some((option) => resembles(name, option))) throw refusal(call, name, known);
+    warnOnce(`${shownValue("option", name)} of ${call}`, known);
+  }
+}
+
+/** Other stores have these options. Without them a call may take longer, but reads and writes the same. */
+const HARMLESS = ["signal", "timeout", "timeoutMs", "callTimeoutMs", "consistency"];
+
+/**
+ * For a read or a write of the store, where an unknown option is probably a condition, a range or a lifetime, and is therefore refused.
+ * A value that is no object, such as the index that `Array.map` passes, causes a warning. Returns the options.
+ * @throws GraftError INVALID_OPTION
+ */
+export function checkedStoreOptions<Options extends object>(
+  call: string,
+  given: Options | undefined,
+  known: readonly (keyof Options & string)[],
+): Partial<Options> {
+  if (!isRecord(given)) {
+    if (given) warnOnce(`argument of ${call}, which is no object,`, known);
+    return {};
+  }
+  for (const name of unknownIn(given, known)) {
+    if (!HARMLESS.includes(name)) throw refusal(call, name, known);
+    warnOnce(`${name} of ${call}`, known);
+  }
+  return given;
+}
+
+const unknownIn = (given: object, known: readonly string[]): string[] =>
+  Object.keys(given).filter((name) => !known.includes(name) && Reflect.get(given, name) !== undefined);
+
+const adviceOn = (known: readonly string[]): string =>
+  known.length === 0 ? "the call has no options" : `the options are ${known.join(", ")}`;
+
+const refusal = (call: string, name: string, known: readonly string[]): Error =>
+  invalidOption("options", name, known.length === 0 ? `none for ${call}` : `only the fields ${known.join(", ")}`, {
+    call,
+  });
+
+/** Limits the warnings of a program that passes data where options belong. */
+const WARNINGS_MAX = 100;
+const warned = new Set<string>();
+
+function warnOnce(option: string, known: readonly string[]): void {
+  if (warned.has(option) || warned.size >= WARNINGS_MAX) return;
+  warned.add(option);
+  warnOfIgnored(option, adviceOn(known));
+}
+
+/** Apart from case, `name` has a suffix more than `option`, or differs from it in at most two adjacent letters. */
+function resembles(name: string, option: string): boolean {
+  const [a, b] = [name.toLowerCase(), option.toLowerCase()];
+  // Two letters would be most of a short name.
+  if (b.length < 5) return a === b;
+  if (a.startsWith(b)) return true;
+  const shorter = Math.min(a.length, b.length);
+  let [head, tail] = [0, 0];
+  while (head < shorter && a[head] === b[head]) head += 1;
+  while (head + tail < shorter && a.at(-1 - tail) === b.at(-1 - tail)) tail += 1;
+  return Math.max(a.length, b.length) - head - tail <= 2;
+}

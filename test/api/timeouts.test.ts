@@ -1,0 +1,93 @@
+/** A wait that times out names its cluster and the last thing that was in its way. */
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { backup, type Cluster, connect, connectMembers, startCluster, startNode } from "../../src/index.ts";
+import { testFolder } from "../support/live-cluster.ts";
+
+/** Works like `AbortSignal.timeout`, but the test decides when the time is over. */
+function timeout() {
+  const controller = new AbortController();
+  const reason = new DOMException("The operation was aborted due to timeout", "TimeoutError");
+  return { signal: controller.signal, reason, expire: () => controller.abort(reason) };
+}
+
+let cluster: Cluster;
+let servers: readonly string[];
+beforeAll(async () => {
+  cluster = await startCluster({ size: 1, name: "billing", logLevel: "silent" });
+  servers = (await cluster.access()).nats.servers;
+});
+afterAll(() => cluster.close());
+
+test("connect rejects with the reason of its signal, which says that NATS could not be reached", async () => {
+  const { signal, reason, expire } = timeout();
+  let attempts = 0;
+  const server = createServer((socket) => {
+    if (++attempts > 1) expire();
+    socket.destroy();
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close());
+  const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  await expect(connect({ cluster: "billing", servers: `nats://user:secret@${address}`, signal })).rejects.toBe(reason);
+  expect(reason).toMatchObject({ name: "TimeoutError", cause: { code: "NATS_UNREACHABLE" } });
+  for (const text of [reason.message, reason.stack]) expect(text).toMatch(new RegExp(`cluster billing: .*${address}`));
+  expect(reason.message).not.toContain("secret");
+});
+
+test("a reason of the application's own is not changed", async () => {
+  const reason = new Error("the user has left");
+  await expect(connect({ cluster: "billing", servers, signal: AbortSignal.abort(reason) })).rejects.toBe(reason);
+  expect(reason.message).toBe("the user has left");
+});
+
+test("startNode says how many nodes it has seen", async () => {
+  const { signal, expire: onWait } = timeout();
+  const options = { id: "n1", cluster: { name: "lonely", size: 3 }, nats: { servers }, dataDir: await testFolder() };
+  await expect(startNode({ ...options, thread: "same", onWait, signal })).rejects.toThrow(
+    "n1 to start in the cluster lonely: it has seen only 1 of 3 nodes",
+  );
+});
+
+test("lead says which role the node has, but leaves a timeout of the work itself alone", async () => {
+  const options = { id: "n1", cluster: { name: "single", size: 1 }, nats: { servers }, dataDir: await testFolder() };
+  const node = await startNode({ ...options, thread: "same" });
+  onTestFinished(() => node.close());
+  const { signal, reason, expire } = timeout();
+  const work = (): void => {
+    expire();
+    signal.throwIfAborted();
+  };
+  await expect(node.lead(work, { signal })).rejects.toBe(reason);
+  expect(reason.message).not.toContain("single");
+  await expect(node.lead(work, { signal })).rejects.toThrow(/n1 to lead the cluster single: its role is \w+/);
+  await expect(node.transferLeadership()).rejects.toMatchObject({ code: "TIMED_OUT", values: { cluster: "single" } });
+});
+
+test("backup says from which node it was copying", async () => {
+  const { signal, expire: onProgress } = timeout();
+  const file = join(await testFolder(), "late.backup");
+  await cluster.waitForLeader();
+  await expect(backup(file, { cluster: "billing", servers, signal, onProgress })).rejects.toThrow(
+    "a backup of the cluster billing: n1 has not sent all of it",
+  );
+});
+
+test("a members client names a cluster that nobody leads", async () => {
+  const { client, close } = await connectMembers({ cluster: "biling", servers, name: "test", callTimeoutMs: 200 });
+  onTestFinished(close);
+  await expect(client.list()).rejects.toMatchObject({
+    code: "NO_LEADER",
+    message: expect.stringMatching(/cluster biling .*: (no node takes the request|no answer in time)$/),
+    values: { cluster: "biling" },
+  });
+});
+
+test("waitForLeader names the cluster and says that its nodes are down", async () => {
+  await cluster.node("n1").stop();
+  await expect(cluster.waitForLeader({ timeoutMs: 1 })).rejects.toThrow(
+    /: (no node is running|n1 is stopped).* \(cluster billing\)/,
+  );
+});
