@@ -108,7 +108,7 @@ describe("a process that joins", () => {
     const { start, kv } = await house();
     const nodes = ["n1", "n2", "n3"].map((id) => start(id, "--size", "3"));
     await Promise.all(nodes.map((node) => node.line(started)));
-    await start("n4", "--join").line(started);
+    expect(await start("n4", "--join").line(started)).toMatchObject({ size: 4 });
     const { code, lines } = await start("other", "--id", "n2", "--join").finished();
     expect(code).toBe(1);
     expect(lines.at(-1)).toMatchObject({ type: "error", code: "DUPLICATE_ID", values: { node: "n2" } });

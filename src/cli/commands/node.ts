@@ -16,9 +16,11 @@ import type { Language } from "../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { WhyLineFilter, whySentence } from "../../i18n/why-sentence.ts";
 import { tuneGarbageCollection } from "../../lab/cluster/memory.ts";
+import type { GraftReport } from "../../lib/compat/election-report.ts";
 import type { Cause, RoleName } from "../../lib/core/effect.ts";
 import { isFirstPreVote } from "../../lib/diagnostics/first-pre-vote.ts";
 import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
+import type { NodeReport } from "../../lib/driver/report.ts";
 import type { GraftError } from "../../lib/errors.ts";
 import { startNode } from "../../lib/node/start-node.ts";
 import { startRaftNode } from "../../lib/node/start-raft-node.ts";
@@ -53,6 +55,8 @@ export interface RunningNode {
   readonly leader: string | null;
   on<Type extends keyof NodeEvents>(type: Type, listener: (event: NodeEvents[Type]) => void): unknown;
   close(): Promise<void>;
+  /** Under protocol `graft` the report lists no voters. */
+  report(): Promise<Pick<NodeReport, "voters">> | GraftReport;
 }
 
 export interface NodeCommandEnvironment extends StoppableEnvironment, WallClockSource {
@@ -114,6 +118,8 @@ class NodeRun {
   #hasWarnedOfVoters = false;
   #node: RunningNode | null = null;
   #server: ProbeServer | null = null;
+  /** The writes of the lines that wait for `nodeStarted`, or null while nothing has to wait. */
+  #heldLines: (() => void)[] | null = null;
 
   constructor(
     environment: NodeCommandEnvironment,
@@ -184,7 +190,9 @@ class NodeRun {
     this.#node = node;
     const stopped = new Promise<GraftError | null>((resolve) => node.on("stopped", ({ error }) => resolve(error)));
     void stopped.then(() => stops.requestStop());
+    this.#heldLines = [];
     this.#watch(node);
+    await this.#reportStart(node, stops);
     await stops.stop;
     cancel();
     await node.close();
@@ -236,13 +244,22 @@ class NodeRun {
     this.#printError(translatorFor(this.#language)("node.tooManyVoters", { voters: on.tooManyVoters }));
   }
 
-  #watch(node: RunningNode): void {
+  /** A node that joins or restarts is not given the size of its cluster, so it is asked. Its events wait meanwhile. */
+  async #reportStart(node: RunningNode, stops: StopSignals): Promise<void> {
     const { id } = node;
-    const { name, size, raft } = this.#settings;
+    const { name, raft } = this.#settings;
+    const size = (await Promise.race([clusterSizeOf(node), stops.stop])) ?? this.#settings.size;
+    const held = this.#heldLines ?? [];
+    this.#heldLines = null;
     const protocol = raft === null ? "graft" : "raft";
     this.#report("nodeStarted", { node: id, name, size, protocol }, (translate) =>
       translate("line.nodeStarted", { node: id }),
     );
+    for (const write of held) write();
+  }
+
+  #watch(node: RunningNode): void {
+    const { id } = node;
     let lastCause: Cause | null = node.leader === null ? null : "heardLeader";
     node.on("stateChange", ({ from, to, term, cause }) => {
       const isFirst = to === "preCandidate" && isFirstPreVote(cause, lastCause);
@@ -281,12 +298,31 @@ class NodeRun {
   }
 
   #object(type: string, fields: object): void {
-    const time = new Date(this.#environment.wallMs()).toISOString();
-    this.#stdout.write(objectLine(this.#environment.nowMs(), type, { time, ...fields }));
+    this.#write(() => {
+      const time = new Date(this.#environment.wallMs()).toISOString();
+      return objectLine(this.#environment.nowMs(), type, { time, ...fields });
+    });
   }
 
   #line(text: string): void {
-    this.#stdout.write(`${formatTime(this.#environment.wallMs())}  ${text}\n`);
+    this.#write(() => `${formatTime(this.#environment.wallMs())}  ${text}\n`);
+  }
+
+  /** A line is made when it is written, so the times in the output never go back. */
+  #write(line: () => string): void {
+    const write = (): void => void this.#stdout.write(line());
+    if (this.#heldLines === null) write();
+    else this.#heldLines.push(write);
+  }
+}
+
+/** Counts the voters, and the node itself even if it is still a learner. Returns null if the node cannot say. */
+async function clusterSizeOf(node: RunningNode): Promise<number | null> {
+  try {
+    const report = await node.report();
+    return "voters" in report ? new Set([node.id, ...report.voters.map(({ id }) => id)]).size : null;
+  } catch {
+    return null; // The node has stopped, and its events say why.
   }
 }
 

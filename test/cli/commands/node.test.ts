@@ -23,6 +23,7 @@ class FakeNode implements RunningNode {
   term = 3;
   leader: string | null = null;
   closed = 0;
+  report: RunningNode["report"] = () => Promise.reject(new GraftError("NODE_STOPPED", "n1 is not running"));
   readonly #events = new EventEmitter();
 
   /** Under another name, since an emitter throws an "error" that nobody hears. */
@@ -105,6 +106,21 @@ describe("graft-node", () => {
     }));
     await run(environment);
     expect(environment.stderr.lines).toEqual([expect.stringMatching(warning)]);
+  });
+
+  test("reports the size of the cluster that it has joined, before the events that came meanwhile", async () => {
+    const environment = new FakeEnvironment("--data", "d", "--join", "--json");
+    const { node, stdout } = environment;
+    node.report = async () => {
+      node.emit("leaderChange", { leader: "n2", term: 3, cause: "heardLeader" });
+      return { voters: ["n1", "n2", "n3", "n4", "n5"].map((id) => ({ id, incarnation: "i" })) };
+    };
+    await run(environment);
+    expect(stdout.lines.map((line) => JSON.parse(line))).toMatchObject([
+      { type: "nodeStarted", size: 5 },
+      { type: "leaderChange", node: "n2" },
+      { type: "nodeStopped" },
+    ]);
   });
 
   test("says what happens, a line each, and closes its node on Ctrl-C", async () => {
