@@ -11,7 +11,7 @@ test.skipIf(releasedMissing)(
   async () => {
     const cluster = await MixedCluster.open();
     const ids = ["n1", "n2", "n3"];
-    await Promise.all(ids.map((id) => cluster.start(id, "released")));
+    await Promise.all(ids.map((id) => cluster.start(id, "0.1.0")));
     await (await cluster.releasedClient()).put("k", Buffer.from("v"));
     const [file, target] = [
       join(await testFolder(), "backup"),

@@ -1,4 +1,4 @@
-/** A cluster of node processes on one nats-server, in which each node runs either the released or the current version. */
+/** A cluster of node processes on one nats-server, in which each node runs a released or the current version. */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -13,6 +13,7 @@ import {
   type RaftNodeOptions,
 } from "../../src/index.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { FEATURE_LEVEL_MAX } from "../../src/lib/core/types.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { libraryUrl, releasedLibrary, type Version } from "./released.ts";
 
@@ -202,16 +203,29 @@ export class MixedCluster {
     });
   }
 
-  /** Connects a coordination client of the current version. */
-  async connect(options: Partial<ConnectOptions> = {}): Promise<Graft> {
-    const graft = await connect({ cluster: CLUSTER, servers: this.url, callTimeoutMs: PATIENCE_MS, ...options });
+  /** Waits until each of these nodes has the newest feature level. */
+  atNewestLevel(ids: readonly string[]): Promise<void> {
+    return eventually(async () => {
+      for (const id of ids) expect((await this.node(id).call("report")).featureLevel, id).toBe(FEATURE_LEVEL_MAX);
+    });
+  }
+
+  /** Connects a coordination client. Version 0.1.0 has none. */
+  async connect(options: Partial<ConnectOptions> = {}, version: "0.2.0" | "current" = "current"): Promise<Graft> {
+    const library = version === "current" ? { connect } : await releasedLibrary(version);
+    const graft = await library.connect({
+      cluster: CLUSTER,
+      servers: this.url,
+      callTimeoutMs: PATIENCE_MS,
+      ...options,
+    });
     onTestFinished(() => graft.close());
     return graft;
   }
 
-  /** Connects a key-value client of the released version. It uses up to `concurrency` sessions. */
+  /** Connects a key-value client of version 0.1.0. It uses up to `concurrency` sessions. */
   async releasedClient(concurrency = 1): Promise<KvClient> {
-    const { connectKv } = await releasedLibrary();
+    const { connectKv } = await releasedLibrary("0.1.0");
     const options = { servers: this.url, name: "released", cluster: CLUSTER, callTimeoutMs: PATIENCE_MS, concurrency };
     const { client, close } = await connectKv(options);
     onTestFinished(close);

@@ -18,7 +18,7 @@ const machineThatAnswers = (answer: string): string => `export const createState
 });`;
 
 describe.skipIf(releasedMissing)(`beside a released node${releasedSkipNote}`, () => {
-  beforeAll(() => distOf("released"), 180_000);
+  beforeAll(() => distOf("0.1.0"), 180_000);
 
   test("two members find that they differ", { timeout: 60_000 }, async () => {
     const folder = await testFolder();
@@ -38,7 +38,7 @@ describe.skipIf(releasedMissing)(`beside a released node${releasedSkipNote}`, ()
     await Promise.all(
       ["n1", "n2", "n3"].map((id) => {
         const stateMachine = write(`${id}.mjs`, machineThatAnswers(id));
-        return cluster.start(id, id === "n3" ? "released" : "current", {
+        return cluster.start(id, id === "n3" ? "0.1.0" : "current", {
           nats: login(id),
           clusterKeyFile,
           stateMachine,

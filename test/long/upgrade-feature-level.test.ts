@@ -1,4 +1,4 @@
-/** What nodes and clients of the released version meet once a cluster has raised its feature level. */
+/** What nodes and clients of version 0.1.0 meet once a cluster has raised its feature level. */
 import { cpSync, rmSync } from "node:fs";
 import { beforeAll, describe, expect, test } from "vitest";
 import { distOf, releasedMissing, releasedSkipNote } from "./released.ts";
@@ -7,38 +7,33 @@ import { eventually, MixedCluster } from "./upgrade-cluster.ts";
 const IDS = ["a", "b", "c"];
 const VALUE = Buffer.from("v");
 
-const untilRaised = (cluster: MixedCluster) =>
-  eventually(async () => {
-    for (const id of IDS) expect((await cluster.node(id).call("report")).featureLevel).toBe(2);
-  });
-
 function replaceFolder(folder: string, source: string) {
   rmSync(folder, { recursive: true, force: true });
   cpSync(source, folder, { recursive: true, filter: (path) => !path.endsWith(".sock") });
 }
 
-describe.skipIf(releasedMissing)(`feature level 2${releasedSkipNote}`, { timeout: 120_000 }, () => {
-  beforeAll(() => distOf("released"), 180_000);
+describe.skipIf(releasedMissing)(`a feature level above 1${releasedSkipNote}`, { timeout: 120_000 }, () => {
+  beforeAll(() => distOf("0.1.0"), 180_000);
 
   test("can be postponed, and once it is raised no released node takes part", async () => {
     const cluster = await MixedCluster.open();
     await Promise.all(IDS.map((id) => cluster.start(id, "current", id === "c" ? { featureLevel: 1 } : {})));
     const client = await cluster.releasedClient();
     await client.put("before", VALUE);
-    await cluster.restartAs("c", "released");
+    await cluster.restartAs("c", "0.1.0");
     await cluster.node("c").stop();
     replaceFolder(cluster.dataDir("unmarked"), cluster.dataDir("c"));
 
     await cluster.start("c", "current");
-    await untilRaised(cluster);
+    await cluster.atNewestLevel(IDS);
     const revision = await (await cluster.releasedClient()).put("after", VALUE);
     await cluster.node("c").stop();
-    await expect(cluster.start("c", "released")).rejects.toMatchObject({
+    await expect(cluster.start("c", "0.1.0")).rejects.toMatchObject({
       code: "DATA_FOLDER_UNREADABLE",
       message: expect.stringContaining("another version"),
     });
 
-    const old = await cluster.start("c", "released", { dataDir: cluster.dataDir("unmarked") });
+    const old = await cluster.start("c", "0.1.0", { dataDir: cluster.dataDir("unmarked") });
     const { lastIndex, appliedIndex } = await old.call("report");
     const graft = await cluster.connect();
     await graft.locks.request("lock", ({ kv }) => kv.put("fenced", VALUE, { ttlMs: 600_000 }));
@@ -47,7 +42,7 @@ describe.skipIf(releasedMissing)(`feature level 2${releasedSkipNote}`, { timeout
     expect(lastIndex).toBeLessThan(revision);
 
     const leader = cluster.node(await cluster.leader());
-    cluster.start("d", "released", { join: true }).catch(() => undefined);
+    cluster.start("d", "0.1.0", { join: true }).catch(() => undefined);
     await eventually(() => expect(leader.log.join()).toContain("d cannot join"));
     expect((await leader.call("report")).learners).toEqual([]);
   });
@@ -57,7 +52,7 @@ describe.skipIf(releasedMissing)(`feature level 2${releasedSkipNote}`, { timeout
     const startAll = () => Promise.all(IDS.map((id) => cluster.start(id, "current")));
     const killAll = () => Promise.all(IDS.map((id) => cluster.node(id).kill()));
     await startAll();
-    await untilRaised(cluster);
+    await cluster.atNewestLevel(IDS);
     await killAll();
     for (const id of IDS) replaceFolder(cluster.dataDir(`backup-${id}`), cluster.dataDir(id));
     await startAll();

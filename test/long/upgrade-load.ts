@@ -5,7 +5,7 @@
  * command would report a conflict, and no later write can hide a lost one.
  */
 import { expect, onTestFinished } from "vitest";
-import type { KvClient } from "../../src/index.ts";
+import type { KvChange, KvClient } from "../../src/index.ts";
 import { eventually } from "./upgrade-cluster.ts";
 
 const PREFIX = "load/";
@@ -60,6 +60,12 @@ export class Load {
     const lost = [...this.#acknowledged].filter(([key, revision]) => stored.get(key) !== revision);
     expect(lost, "acknowledged writes that are lost").toEqual([]);
     expect(stored.size).toBe(this.#acknowledged.size);
+  }
+
+  /** Checks that a watch has reported each acknowledged write once, in the order of the revisions. Call `stop` first. */
+  verifyWatched(changes: readonly KvChange[]): void {
+    const watched = changes.filter(({ key }) => key.startsWith(PREFIX)).map(({ key, revision }) => [key, revision]);
+    expect(watched).toEqual([...this.#acknowledged].sort(([, a], [, b]) => a - b));
   }
 
   async #work(client: KvClient, worker: number): Promise<void> {

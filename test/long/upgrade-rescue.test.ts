@@ -7,11 +7,11 @@ import { MixedCluster } from "./upgrade-cluster.ts";
 const VALUE = Buffer.from("v");
 
 describe.skipIf(releasedMissing)(`a rescue of a released cluster${releasedSkipNote}`, { timeout: 120_000 }, () => {
-  beforeAll(() => distOf("released"), 180_000);
+  beforeAll(() => distOf("0.1.0"), 180_000);
 
   test("does not start beside a released node, and then serves the released client", async () => {
     const cluster = await MixedCluster.open();
-    await Promise.all(["a", "b", "c"].map((id) => cluster.start(id, "released")));
+    await Promise.all(["a", "b", "c"].map((id) => cluster.start(id, "0.1.0")));
     const client = await cluster.releasedClient();
     await cluster.node("c").stop();
     const before = await client.put("before", VALUE);

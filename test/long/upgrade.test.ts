@@ -1,4 +1,4 @@
-/** A cluster of the released version is upgraded one node at a time, while released and current clients write and read. */
+/** A cluster of version 0.1.0 is upgraded one node at a time, while released and current clients write and read. */
 import { fileURLToPath } from "node:url";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { clusterStatus, connectClient, connectKv, type Graft } from "../../src/index.ts";
@@ -29,7 +29,7 @@ const newFeatures = (graft: Graft): Record<string, () => Promise<unknown>> => ({
 
 /** A released leader does not know the versions of the others, so only its own name can be given. */
 async function expectRefusals(cluster: MixedCluster, graft: Graft): Promise<void> {
-  const released = IDS.filter((id) => cluster.node(id).version === "released");
+  const released = IDS.filter((id) => cluster.node(id).version === "0.1.0");
   for (const [feature, use] of Object.entries(newFeatures(graft))) {
     const error = await use().then(
       () => null,
@@ -49,16 +49,16 @@ const expectHealthy = (cluster: MixedCluster): Promise<void> =>
     const { state, nodes } = await clusterStatus({ cluster: CLUSTER, servers: cluster.url, callTimeoutMs: 600 });
     expect(state).toBe("healthy");
     expect(nodes.map(({ version }) => version === "0.1.0")).toEqual(
-      IDS.map((id) => cluster.node(id).version === "released"),
+      IDS.map((id) => cluster.node(id).version === "0.1.0"),
     );
   });
 
-describe.skipIf(releasedMissing)(`an upgrade from the released version${releasedSkipNote}`, () => {
-  beforeAll(() => distOf("released"), 180_000);
+describe.skipIf(releasedMissing)(`an upgrade from version 0.1.0${releasedSkipNote}`, () => {
+  beforeAll(() => distOf("0.1.0"), 180_000);
 
   test("fails no call, loses no write, and enables new features at its end", { timeout: 180_000 }, async () => {
     const cluster = await MixedCluster.open();
-    await Promise.all(IDS.map((id) => cluster.start(id, "released")));
+    await Promise.all(IDS.map((id) => cluster.start(id, "0.1.0")));
     // This client opens its session now and is idle until the end, so only the released version's snapshots have the session.
     const idle = await cluster.releasedClient();
     const firstRevision = await idle.put("idle", Buffer.from("before"));
@@ -79,7 +79,7 @@ describe.skipIf(releasedMissing)(`an upgrade from the released version${released
       "a released node leads": () => cluster.makeLeader("c"),
       "a follower is upgraded": () => cluster.restartAs("a", "current"),
       "the upgraded node leads two released ones": () => cluster.makeLeader("a"),
-      "it is rolled back while the others are still released": () => cluster.restartAs("a", "released"),
+      "it is rolled back while the others are still released": () => cluster.restartAs("a", "0.1.0"),
       "it is upgraded again": () => cluster.restartAs("a", "current"),
       "a second node is upgraded": () => cluster.restartAs("b", "current"),
       "the last released node leads two upgraded ones": () => cluster.makeLeader("c"),
@@ -92,7 +92,7 @@ describe.skipIf(releasedMissing)(`an upgrade from the released version${released
     for (const [name, step] of Object.entries(steps)) {
       try {
         await step();
-        if (IDS.some((id) => cluster.node(id).version === "released")) await expectRefusals(cluster, graft);
+        if (IDS.some((id) => cluster.node(id).version === "0.1.0")) await expectRefusals(cluster, graft);
         else for (const use of Object.values(newFeatures(graft))) await use();
         await Promise.all([load.progress(ROUNDS), expectHealthy(cluster)]);
       } catch (cause) {
@@ -117,7 +117,7 @@ describe.skipIf(releasedMissing)(`an upgrade from the released version${released
     const cluster = await MixedCluster.open();
     const stateMachine = fileURLToPath(new URL("upgrade-machine.mjs", import.meta.url));
     const options = { cluster: { name: CLUSTER, size: 1 }, stateMachine };
-    const node = await cluster.start("a", "released", options);
+    const node = await cluster.start("a", "0.1.0", options);
     const access = { servers: cluster.url, cluster: CLUSTER, name: "test", callTimeoutMs: 30_000 };
     const [kv, pooled, own] = await Promise.all([
       connectKv(access),
@@ -143,7 +143,7 @@ describe.skipIf(releasedMissing)(`an upgrade from the released version${released
 
     await node.stop();
     await cluster.start("a", "current", options);
-    await eventually(async () => expect((await cluster.node("a").call("report")).featureLevel).toBe(2));
+    await cluster.atNewestLevel(["a"]);
     for (const client of clients) await client.put("key", "value");
     expect(await execute()).toBe("3");
     expect(cluster.failures).toEqual([]);

@@ -1,0 +1,153 @@
+/** A cluster of version 0.2.0 is upgraded one node at a time, while clients of both versions hold locks, ephemeral keys and watches. */
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { beforeAll, describe, expect, test } from "vitest";
+import { clusterStatus, type Graft, restore } from "../../src/index.ts";
+import { testFolder } from "../support/live-cluster.ts";
+import { distOf, releasedLibrary, releasedMissing, releasedSkipNote } from "./released.ts";
+import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
+import { Holder } from "./upgrade-holder.ts";
+import { Load } from "./upgrade-load.ts";
+
+const IDS = ["a", "b", "c"];
+const VERSIONS = ["0.2.0", "current"] as const;
+/** The writes of each client between two steps. */
+const ROUNDS = 10;
+/** No pause of a busy machine costs a holder this lease. */
+const LONG_TTL_MS = 120_000;
+/** A busy machine can cost a client a short lease. The next TTL is then tried. */
+const SHORT_TTLS_MS = [600, 2_500, 10_000];
+
+/** Checks that the leader understands the renewals of both versions: a client of each holds a lock for longer than its TTL. */
+const expectRenewals = (cluster: MixedCluster): Promise<unknown> =>
+  Promise.all(
+    VERSIONS.map(async (version) => {
+      for (const ttlMs of SHORT_TTLS_MS) {
+        const graft = await cluster.connect({ ttlMs }, version);
+        try {
+          return await graft.locks.request(`renewed/${version}`, () => pause(1.25 * ttlMs));
+        } catch (error) {
+          if (ttlMs === SHORT_TTLS_MS.at(-1)) throw error;
+        } finally {
+          await graft.close();
+        }
+      }
+    }),
+  );
+
+const entriesOf = async ({ kv }: Graft): Promise<string[]> =>
+  (await kv.list()).items.map((entry) => `${entry.key} ${entry.revision} ${entry.string()}`);
+
+/** The operator's tools of both versions must understand the nodes of both. */
+async function expectHealthyAtLevel2({ url }: MixedCluster): Promise<void> {
+  for (const library of [{ clusterStatus }, await releasedLibrary("0.2.0")])
+    await eventually(async () => {
+      const { state, nodes } = await library.clusterStatus({ cluster: CLUSTER, servers: url });
+      expect([state, ...nodes.map(({ detail }) => detail?.report?.featureLevel)]).toEqual(["healthy", 2, 2, 2]);
+    });
+}
+
+describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNote}`, { timeout: 180_000 }, () => {
+  beforeAll(() => distOf("0.2.0"), 180_000);
+
+  test("costs no client its lock, its place in a queue, its ephemeral key or a change of its watch", async () => {
+    const cluster = await MixedCluster.open();
+    await Promise.all(IDS.map((id) => cluster.start(id, "0.2.0")));
+    const [old, current] = await Promise.all([
+      Holder.start(await cluster.connect({ ttlMs: LONG_TTL_MS }, "0.2.0"), "old"),
+      Holder.start(await cluster.connect({ ttlMs: LONG_TTL_MS }), "current"),
+    ]);
+    const holders = [old, current];
+    await Promise.all(holders.map((holder) => holder.watch()));
+    const nextToken = current.graft.locks.request(old.name, ({ fencingToken }) => fencingToken);
+    nextToken.catch(() => undefined); // A test that fails earlier closes the client.
+    const waiting = [{ holders: [{ fencingToken: old.lock.fencingToken }], waiterCount: 1 }];
+    const expectWaiting = async (): Promise<void> =>
+      expect(await old.graft.locks.query({ prefix: old.name })).toMatchObject(waiting);
+    await eventually(expectWaiting);
+    const load = new Load([old.graft.kv, current.graft.kv]);
+    await load.progress(ROUNDS);
+    // The upgraded nodes must find the leases and the claims in a snapshot that the old version wrote.
+    await Promise.all(Array.from({ length: 200 }, (_, n) => old.graft.kv.put("filler", String(n))));
+    for (const id of IDS)
+      await eventually(async () => expect((await cluster.node(id).call("report")).snapshotIndex).toBeGreaterThan(0));
+
+    const steps: Record<string, () => Promise<unknown>> = {
+      "a follower is upgraded": async () => {
+        await cluster.makeLeader("c");
+        await cluster.restartAs("a", "current");
+      },
+      "the upgraded node leads two old ones": () => cluster.makeLeader("a").then(() => expectRenewals(cluster)),
+      "it is rolled back while the others are still old": () => cluster.restartAs("a", "0.2.0"),
+      "it is upgraded again": () => cluster.restartAs("a", "current"),
+      "a second node is upgraded": () => cluster.restartAs("b", "current"),
+      "the last old node leads two upgraded ones": async () => {
+        await cluster.makeLeader("c");
+        await Promise.all([expectRenewals(cluster), expectHealthyAtLevel2(cluster)]);
+      },
+      "that leader is upgraded": async () => {
+        await cluster.restartAs("c", "current");
+        await cluster.atNewestLevel(IDS);
+        await expectRenewals(cluster);
+      },
+    };
+    for (const [name, step] of Object.entries(steps)) {
+      try {
+        await step();
+        await Promise.all([load.progress(ROUNDS), expectWaiting(), ...holders.map((holder) => holder.expectIntact())]);
+      } catch (cause) {
+        throw new Error(`failed at the step "${name}"; node failures: [${cluster.failures.join("; ")}]`, { cause });
+      }
+    }
+
+    await load.stop();
+    await load.verify(old.graft.kv);
+    const written = await current.graft.kv.put("end", "v");
+    for (const holder of holders) {
+      await holder.sees({ revision: written });
+      load.verifyWatched(holder.changes);
+    }
+    await old.graft.close();
+    expect(await nextToken).toBeGreaterThan(written);
+    await current.sees({ key: old.name, cause: "closed" });
+    await eventually(async () => {
+      const [first, ...others] = await Promise.all(IDS.map((id) => cluster.node(id).call("stateHash")));
+      expect(others).toEqual([first, first]);
+    });
+    expect(cluster.failures).toEqual([]);
+  });
+
+  test("restores a backup that version 0.2.0 wrote, and serves the clients of both versions from it", async () => {
+    const cluster = await MixedCluster.open();
+    const alone = { cluster: { name: CLUSTER, size: 1 } };
+    await cluster.start("a", "0.2.0", alone);
+    const old = await cluster.connect({}, "0.2.0");
+    await old.kv.put("配置/plain", "kept");
+    await old.kv.put("with-ttl", "kept", { ttlMs: 3_600_000 });
+    await old.once("report", () => undefined);
+    await old.limits.set({ watchers: 77 });
+    const entries = await entriesOf(old);
+    const holder = await Holder.start(await cluster.connect({}, "0.2.0"), "ephemeral");
+    const file = join(await testFolder(), "old.backup");
+    const { backup } = await releasedLibrary("0.2.0");
+    expect(await backup(file, { cluster: CLUSTER, servers: cluster.url, callTimeoutMs: 30_000 })).toMatchObject({
+      keys: 3,
+      featureLevel: 2,
+    });
+    await holder.graft.close();
+    await old.kv.put("after-the-backup", "lost");
+    await cluster.node("a").kill();
+
+    const { node, folder } = await restore(file, { dataDir: cluster.dataDir("restored"), maxTtlMs: 0 });
+    await cluster.start(node, "current", { ...alone, dataDir: folder });
+    await cluster.atNewestLevel([node]);
+    for (const graft of [old, await cluster.connect()]) {
+      expect(await entriesOf(graft)).toEqual(entries);
+      expect(await graft.once("report", () => undefined)).toMatchObject({ ran: false });
+      expect(await graft.limits.get()).toMatchObject({ watchers: 77 });
+      const token = await graft.locks.request(holder.name, ({ fencingToken }) => fencingToken);
+      expect(token).toBeGreaterThan(holder.lock.fencingToken);
+    }
+    expect(cluster.failures).toEqual([]);
+  });
+});
