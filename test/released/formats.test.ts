@@ -1,15 +1,10 @@
 /**
- * The current code reads what the released version wrote. The fixtures come from `write-fixtures.mjs` and must never change.
+ * The current code reads what version 0.1.0 wrote. The fixtures come from `write-fixtures.mjs` and must never change.
  *
  * The three data folders hold log segments (version 2), snapshot files (2) and formation files (1), with sessions (1) and the
  * key-value store (1) both in the snapshots and in the logs. The recording has version 1, and so have the NATS messages. The frames
  * that nodes exchange are in `test/lib/wire/golden.test.ts`.
  */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { gunzipSync } from "node:zlib";
-import { connect } from "nats";
 import { expect, onTestFinished, test } from "vitest";
 import { connectKv, type Member, startNode } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
@@ -23,12 +18,7 @@ import { createFormationCodec } from "../../src/lib/wire/formation-codec.ts";
 import { answerFrom, requestFrom } from "../../src/lib/wire/members-messages.ts";
 import { noKeys } from "../../src/lib/wire/signature.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
-import { testFolder } from "../support/live-cluster.ts";
-
-interface Exchange {
-  readonly request: string;
-  readonly response: string;
-}
+import { type Exchange, fixturesOf, okResponse, PATIENT, rawClient } from "./fixture-files.ts";
 
 interface Manifest {
   readonly clusterId: string;
@@ -42,28 +32,9 @@ interface Manifest {
   readonly entries: readonly string[];
 }
 
-const FIXTURES = fileURLToPath(new URL("fixtures/2ca22b8", import.meta.url));
-const manifest: Manifest = JSON.parse(readFileSync(join(FIXTURES, "manifest.json"), "utf8"));
+const { manifest, unzipped, dataFolderOf } = fixturesOf<Manifest>("2ca22b8");
 const { clusterId, voters, exchanges } = manifest;
 const codec = createClientCodec();
-/** A raw request is not retried by a client, so the test repeats it if the leader changes on a busy machine. */
-const PATIENT = { timeout: 15_000 };
-
-const unzipped = (...path: string[]): Buffer => gunzipSync(readFileSync(join(FIXTURES, ...path)));
-
-async function dataFolderOf(id: string): Promise<string> {
-  const folder = join(await testFolder(), id);
-  mkdirSync(folder);
-  for (const file of readdirSync(join(FIXTURES, id)))
-    writeFileSync(join(folder, basename(file, ".gz")), unzipped(id, file));
-  return folder;
-}
-
-function okResponse(bytes: Uint8Array): { readonly index: number; readonly result: string } {
-  const decoded = codec.decodeResponse(bytes);
-  if (!decoded.ok || decoded.response.type !== "ok") throw new Error(`not a result: ${JSON.stringify(decoded)}`);
-  return { index: decoded.response.index, result: toHex(decoded.response.result) };
-}
 
 test("a cluster starts on released data folders with all its keys and sessions", async () => {
   const broker = await startBroker({ port: 0 });
@@ -86,10 +57,7 @@ test("a cluster starts on released data folders with all its keys and sessions",
     (await client.list()).items.map(({ key, revision, value }) => `${key} ${revision} ${toHex(value)}`);
   expect(await entries()).toEqual(manifest.entries);
 
-  const nats = await connect({ servers });
-  onTestFinished(() => nats.close());
-  const send = async (subject: string, { request }: Exchange) =>
-    okResponse((await nats.request(`graft.fixture.${subject}`, fromHex(request), { timeout: 5_000 })).data);
+  const send = await rawClient(servers);
   // A command that is sent again gets its first response, and is not executed a second time.
   for (const exchange of [exchanges.inSnapshot, exchanges.inLog])
     await expect.poll(() => send("propose", exchange), PATIENT).toEqual(okResponse(fromHex(exchange.response)));

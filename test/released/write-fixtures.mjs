@@ -1,17 +1,16 @@
 /**
- * Writes the fixtures of a release: the data folders of a three-node cluster, a recording, and a sample of its NATS messages.
+ * Writes the fixtures of a release with feature level 1: the data folders of a three-node cluster, a recording, and a sample of its NATS messages.
  *
  *     node test/released/write-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
  *
  * Run it once for each release. Never write the fixtures of a release again with later code.
  */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import { gzipSync } from "node:zlib";
-import { connect } from "nats";
+import { copyFolder, copyZipped, hexOf, startTap } from "./capture.mjs";
 
 const [dist, target] = process.argv.slice(2);
 const { startCluster, startNode, connectKv, connectMembers } = await import(pathToFileURL(resolve(dist, "index.js")));
@@ -21,10 +20,7 @@ const data = mkdtempSync(join(tmpdir(), "graft-fixtures-"));
 // This cluster is only here for its embedded broker.
 const host = await startCluster({ name: "host", size: 1 });
 const { servers } = (await host.access()).nats;
-const tap = await connect({ servers });
-const traffic = [];
-tap.subscribe(">", { callback: (_, { subject, reply, data }) => traffic.push({ subject, reply, hex: hexOf(data) }) });
-await tap.flush();
+const { tap, traffic, exchange } = await startTap(servers);
 
 const cluster = { name: "fixture", size: 3 };
 const options = { cluster, nats: { servers }, snapshotEvery: 100, record: { bytes: 65_536 } };
@@ -70,24 +66,6 @@ const exchanges = { inSnapshot, inLog, batch, get, list, membersList };
 mkdirSync(target, { recursive: true });
 const manifest = { clusterId, voters, snapshotIndex, exchanges, formation, entries };
 writeFileSync(join(target, "manifest.json"), `${JSON.stringify(manifest, null, 2)}\n`);
-writeFileSync(join(target, "recording.graft.gz"), gzipSync(readFileSync(recording)));
-for (const id of IDS) {
-  mkdirSync(join(target, id), { recursive: true });
-  for (const file of readdirSync(join(data, id), { withFileTypes: true }))
-    if (file.isFile())
-      writeFileSync(join(target, id, `${file.name}.gz`), gzipSync(readFileSync(join(data, id, file.name))));
-}
+copyZipped(recording, join(target, "recording.graft"));
+for (const id of IDS) copyFolder(join(data, id), join(target, id));
 rmSync(data, { recursive: true });
-
-function hexOf(bytes) {
-  return Buffer.from(bytes).toString("hex");
-}
-
-/** Runs `call`, and returns the last request that it sent to a matching subject, with the response. */
-async function exchange(subjects, call) {
-  await call();
-  await tap.flush();
-  const request = traffic.findLast(({ subject, reply }) => reply && subjects.test(subject));
-  const response = traffic.findLast(({ subject }) => subject === request.reply);
-  return { request: request.hex, response: response.hex };
-}

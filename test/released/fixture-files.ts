@@ -1,0 +1,55 @@
+/** Reads the fixtures of a release, and sends their recorded requests to a cluster of the current code. */
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { connect } from "nats";
+import { onTestFinished } from "vitest";
+import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
+import { fromHex, toHex } from "../lib/wire/bytes.ts";
+import { testFolder } from "../support/live-cluster.ts";
+
+export interface Exchange {
+  readonly request: string;
+  readonly response: string;
+}
+
+interface OkResponse {
+  readonly index: number;
+  readonly result: string;
+}
+
+/** A raw request is not retried by a client, so a test repeats it if the leader changes on a busy machine. */
+export const PATIENT = { timeout: 15_000 };
+
+export function fixturesOf<Manifest>(commit: string) {
+  const root = join(import.meta.dirname, "fixtures", commit);
+  const manifest: Manifest = JSON.parse(readFileSync(join(root, "manifest.json"), "utf8"));
+  const unzipped = (...path: string[]): Buffer => gunzipSync(readFileSync(join(root, ...path)));
+
+  /** Returns a copy that is removed after the test. */
+  async function dataFolderOf(id: string): Promise<string> {
+    const folder = join(await testFolder(), id);
+    mkdirSync(folder);
+    for (const file of readdirSync(join(root, id)))
+      writeFileSync(join(folder, basename(file, ".gz")), unzipped(id, file));
+    return folder;
+  }
+
+  return { manifest, unzipped, dataFolderOf };
+}
+
+export function okResponse(bytes: Uint8Array): OkResponse {
+  const decoded = createClientCodec().decodeResponse(bytes);
+  if (!decoded.ok || decoded.response.type !== "ok") throw new Error(`not a result: ${JSON.stringify(decoded)}`);
+  return { index: decoded.response.index, result: toHex(decoded.response.result) };
+}
+
+/** Returns a function that sends a request in hex to the cluster `fixture`. */
+export async function rawClient(
+  servers: string,
+): Promise<(subject: "propose" | "read", exchange: Exchange) => Promise<OkResponse>> {
+  const nats = await connect({ servers });
+  onTestFinished(() => nats.close());
+  return async (subject, { request }) =>
+    okResponse((await nats.request(`graft.fixture.${subject}`, fromHex(request), { timeout: 5_000 })).data);
+}

@@ -1,0 +1,178 @@
+/**
+ * The current code reads what version 0.2.0 wrote. The fixtures come from `write-level-2-fixtures.mjs` and must never change.
+ *
+ * Leases, claims, TTLs, limits, sessions and a typed state machine are both in the snapshots and in the logs of the data folders.
+ */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { connect as connectNats } from "nats";
+import { expect, onTestFinished, test } from "vitest";
+import { connect, type Graft, type LockState, type Member, restore, startNode } from "../../src/index.ts";
+import { startBroker } from "../../src/lab/broker/server.ts";
+import { replay } from "../../src/lab/simulator/replay.ts";
+import { parseObservation } from "../../src/lib/diagnostics/leader-change/parse.ts";
+import { decodeRecording } from "../../src/lib/diagnostics/recorder/recording.ts";
+import { statusFrom } from "../../src/lib/operator/node-status.ts";
+import { traceFrom } from "../../src/lib/operator/trace.ts";
+import { realFileSystem } from "../../src/lib/storage/file-system.ts";
+import { readFolder } from "../../src/lib/storage/read-folder.ts";
+import { decodeAppliedMessage } from "../../src/lib/wire/applied-message.ts";
+import { createCodec } from "../../src/lib/wire/codec.ts";
+import { decodeDigestReport } from "../../src/lib/wire/digest-report.ts";
+import { listenerIn } from "../../src/lib/wire/listener-events.ts";
+import { answerFrom } from "../../src/lib/wire/members-messages.ts";
+import { fromHex, toHex } from "../lib/wire/bytes.ts";
+import { testFolder } from "../support/live-cluster.ts";
+import { type Exchange, fixturesOf, okResponse, PATIENT, rawClient } from "./fixture-files.ts";
+import type definition from "./stock-machine.mjs";
+
+interface Manifest {
+  readonly clusterId: string;
+  readonly voters: readonly Member[];
+  /** The key, the revision and the value in hex of every entry of the store. */
+  readonly entries: readonly string[];
+  readonly locks: readonly LockState[];
+  readonly machine: object;
+  /** A cursor of the prefix `late/`, and the key, the revision and the kind of each change after it. */
+  readonly cursor: string;
+  readonly changes: readonly string[];
+  /** Requests of released clients and the responses of the released leader, in hex. */
+  readonly commands: Record<"inSnapshot" | "inLog", Exchange>;
+  readonly reads: Record<"get" | "locks" | "limits" | "machine" | "watch" | "election", Exchange>;
+  /** The operator's requests and their replies, as text. */
+  readonly operator: Record<"trace" | "status" | "members", Exchange>;
+  readonly events: readonly string[];
+  /** Messages between the nodes, in hex. */
+  readonly frames: readonly string[];
+  readonly applied: string;
+}
+
+const { manifest, unzipped, dataFolderOf } = fixturesOf<Manifest>("d01bc547");
+const { clusterId, voters, operator } = manifest;
+
+/** Starts a node on each folder, and connects a client. */
+async function clusterOn(folders: readonly string[]) {
+  const broker = await startBroker({ port: 0 });
+  onTestFinished(() => broker.close());
+  const servers = broker.url;
+  const stateMachine = new URL("stock-machine.mjs", import.meta.url);
+  const options = { cluster: { name: "fixture" }, nats: { servers }, stateMachine, logLevel: "silent" } as const;
+  const nodes = await Promise.all(folders.map((dataDir) => startNode({ ...options, dataDir })));
+  for (const node of nodes) onTestFinished(() => node.close());
+  const graft = await connect({ cluster: "fixture", servers, callTimeoutMs: 20_000 });
+  onTestFinished(() => graft.close());
+  return { servers, nodes, graft };
+}
+
+/** Checks the state that a restore keeps too. */
+async function expectState(graft: Graft, entries: readonly string[]): Promise<void> {
+  const { items } = await graft.kv.list();
+  expect(items.map(({ key, revision, value }) => `${key} ${revision} ${toHex(value)}`)).toEqual(entries);
+  expect(await graft.machine<typeof definition>().queries.all()).toEqual(manifest.machine);
+  expect(await graft.limits.get()).toMatchObject({ watchers: 77, holders: 88 });
+  for (const name of ["early", "late"]) expect(await graft.once(name, () => undefined)).toMatchObject({ ran: false });
+}
+
+test("the data folders hold snapshot files 3 with data of version 2, and the envelopes 4 to 6 after them", async () => {
+  const snapshot = unzipped("a", "snapshot.dat.gz");
+  expect({ data: snapshot[0], file: snapshot.readUInt16LE(snapshot.length - 6) }).toEqual({ data: 2, file: 3 });
+  const { recovered, snapshots, configuration, close } = await readFolder(realFileSystem, await dataFolderOf("a"));
+  await close();
+  const later = recovered.entries.filter(({ index }) => index > (snapshots.latest?.last.index ?? 0));
+  const envelopes = later.flatMap((entry) => (entry.type === "command" ? [entry.command[0]] : []));
+  expect([configuration?.featureLevel, new Set(envelopes)]).toEqual([2, new Set([4, 5, 6])]);
+});
+
+test("a cluster starts on the data folders with its keys, claims, sessions, cursors and state machine", async () => {
+  const { servers, nodes, graft } = await clusterOn(await Promise.all(voters.map(({ id }) => dataFolderOf(id))));
+  for (const node of nodes) expect(await node.report()).toMatchObject({ clusterId, voters });
+  expect(await graft.locks.query()).toMatchObject(manifest.locks);
+
+  const watch = graft.kv.watch({ prefix: "late/", after: manifest.cursor });
+  const { value: batch } = await watch.next();
+  await watch.return();
+  if (batch?.type !== "changes") throw new Error("the cursor gave a reset");
+  const changes = batch.changes.map((one) => `${one.key} ${one.revision} ${one.type === "put" ? "put" : one.cause}`);
+  expect(changes).toEqual(manifest.changes);
+
+  const send = await rawClient(servers);
+  // A command that is sent again gets its first response, and is not executed a second time.
+  for (const exchange of Object.values(manifest.commands))
+    await expect.poll(() => send("propose", exchange), PATIENT).toEqual(okResponse(fromHex(exchange.response)));
+  // The limits are left out, because later versions may list more of them.
+  const { limits: _, ...reads } = manifest.reads;
+  for (const [name, exchange] of Object.entries(reads)) {
+    const { result } = okResponse(fromHex(exchange.response));
+    await expect.poll(() => send("read", exchange), { ...PATIENT, message: name }).toMatchObject({ result });
+  }
+  await expectState(graft, manifest.entries);
+
+  const nats = await connectNats({ servers });
+  onTestFinished(() => nats.close());
+  const { request, response } = operator.trace;
+  const { id, sentAtMs, members, prefix, store } = JSON.parse(response);
+  const options = { reply: "graft-operator.fixture.test", noMux: true, timeout: PATIENT.timeout };
+  const reply = await nats.request(`graft.fixture.operator.trace.${id}`, request, options);
+  expect(traceFrom(reply.data)).toMatchObject({ id, sentAtMs, members, prefix, store: { keys: store.keys } });
+});
+
+async function restoredBackup(): Promise<string> {
+  const file = join(await testFolder(), "fixture.backup");
+  writeFileSync(file, unzipped("fixture.backup.gz"));
+  return (await restore(file, { dataDir: join(await testFolder(), "restored"), maxTtlMs: 0 })).folder;
+}
+
+test.each([
+  ["a backup is restored", restoredBackup],
+  ["a restored folder opens", () => dataFolderOf("restored")],
+])("%s without its ephemeral keys, and a TTL in it runs out", async (_, folder) => {
+  const { graft } = await clusterOn([await folder()]);
+  await expect.poll(() => graft.kv.get("soon"), PATIENT).toBeNull();
+  await expectState(
+    graft,
+    manifest.entries.filter((entry) => !entry.includes("/ephemeral ")),
+  );
+});
+
+test("a recording replays bit for bit", () => {
+  const recording = decodeRecording(unzipped("recording.graft.gz"));
+  expect(recording.header.steps).toBeGreaterThan(100);
+  expect(replay(recording).difference).toBeNull();
+});
+
+test("the frames of versions 1 and 2, and a vote that waives a lease, are read and written again unchanged", () => {
+  const codec = createCodec();
+  const messages = manifest.frames.map((hex) => {
+    const decoded = codec.decode(fromHex(hex));
+    if (!decoded.ok) throw new Error(`${decoded.problem}: ${hex}`);
+    expect(toHex(codec.encode(decoded.frame))).toBe(hex);
+    return decoded.frame.message;
+  });
+  const marked = messages.filter((message) => message?.featureLevel === 2).map((message) => message?.body.type);
+  expect(marked.sort()).toEqual(["appendEntries", "heartbeat", "installSnapshot"]);
+  expect(messages.map((message) => message?.body)).toContainEqual({
+    type: "voteResponse",
+    granted: true,
+    early: true,
+    waivesLease: true,
+  });
+});
+
+test("the replies to `trace`, `status` and the list of members are read whole", () => {
+  const { trace, status, members } = operator;
+  expect(traceFrom(Buffer.from(trace.response))).toEqual(JSON.parse(trace.response));
+  expect({ type: "status", ...statusFrom(Buffer.from(status.response)) }).toEqual(JSON.parse(status.response));
+  expect(answerFrom(Buffer.from(members.response))).toEqual(JSON.parse(members.response));
+});
+
+test("the events of the nodes and the digest of applied entries are read", () => {
+  const events = manifest.events.map((text) => JSON.parse(text));
+  const ofType = (type: string) => events.filter((event) => event.type === type);
+  const observations = ofType("testimony").map(({ testimony }) => parseObservation(testimony.node, testimony)?.type);
+  expect(new Set(observations)).toEqual(new Set(["started", "leads", "lost", "missed"]));
+  expect(ofType("listens").map((event) => listenerIn(Buffer.from(JSON.stringify(event))))).toEqual([
+    expect.any(String),
+  ]);
+  expect(ofType("digests").map((event) => decodeDigestReport(event, []))).toMatchObject([{ results: {} }]);
+  expect(decodeAppliedMessage(fromHex(manifest.applied), [])).toMatchObject({ ok: true, message: { clusterId } });
+});

@@ -1,0 +1,199 @@
+/**
+ * Writes the fixtures of a release with feature level 2: the data folders of a three-node cluster with leases, claims and a typed
+ * state machine, a backup, a restored folder, a recording, and a sample of its NATS messages.
+ *
+ *     node test/released/write-level-2-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
+ *
+ * Run it once for each release. Never write the fixtures of a release again with later code.
+ */
+import assert from "node:assert/strict";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+import protobuf from "protobufjs/minimal.js";
+import { copyFolder, copyZipped, hexOf, startTap } from "./capture.mjs";
+
+const [dist, target] = process.argv.slice(2);
+const release = await import(pathToFileURL(resolve(dist, "index.js")));
+const IDS = ["a", "b", "c"];
+const DAY_MS = 86_400_000;
+const SIGNATURE_BYTES = 32;
+const VOTE_RESPONSE_FIELD = 20;
+const data = mkdtempSync(join(tmpdir(), "graft-fixtures-"));
+mkdirSync(target, { recursive: true });
+
+// This cluster is only here for its embedded broker.
+const host = await release.startCluster({ name: "host", size: 1 });
+const { servers } = (await host.access()).nats;
+const { tap, traffic, exchange } = await startTap(servers);
+
+const options = {
+  cluster: { name: "fixture", size: 3 },
+  nats: { servers },
+  stateMachine: new URL("stock-machine.mjs", import.meta.url),
+  snapshotEvery: 300,
+  record: { bytes: 262_144 },
+};
+const start = (id, more) => release.startNode({ ...options, id, dataDir: join(data, id), ...more });
+const nodes = await Promise.all(IDS.map((id) => start(id)));
+const access = { servers, cluster: "fixture", callTimeoutMs: 30_000 };
+const [early, late] = await Promise.all(
+  ["early", "late"].map((name) => release.connect({ ...access, name, ttlMs: 600_000 })),
+);
+const until = async (isDone) => {
+  while (!(await isDone())) await pause(10);
+};
+const leader = () => nodes.find((node) => node.state === "leader");
+const forEver = () => new Promise(() => {});
+
+/** Makes one change of each kind. The first caller holds the lock `queue`, and the second waits for it. */
+async function useEverything(graft, name) {
+  await graft.kv.put(`${name}/配置`, Uint8Array.of(0, 255, 10));
+  await graft.kv.put(`${name}/ttl`, "a day", { ttlMs: DAY_MS });
+  await graft.kv.put(`${name}/ephemeral`, name, { ephemeral: true });
+  await graft.kv.transact({
+    write: [
+      { put: `${name}/a`, value: "1" },
+      { put: `${name}/b`, value: "" },
+    ],
+  });
+  await graft.kv.delete(`${name}/a`);
+  await graft.kv.put(`${name}/expired`, "", { ttlMs: 1 });
+  await until(async () => (await graft.kv.get(`${name}/expired`)) === null);
+  await graft.once(name, () => undefined, { keepMs: DAY_MS });
+  await new Promise((held) => graft.locks.request(`semaphore/${name}`, { limit: 2 }, () => held() ?? forEver()));
+  await new Promise((held) => graft.election(name).run(() => held() ?? forEver(), { value: `${name}:80` }));
+  void graft.locks.request("queue", forEver);
+  await graft.machine().commands.add({ item: name, n: 2 });
+  await assert.rejects(graft.machine().commands.add({ item: name, n: -1 }));
+}
+
+const firstOf = async (iterator) => {
+  const { value } = await iterator.next();
+  await iterator.return();
+  return value;
+};
+
+// The snapshot holds what `early` does. The history of changes begins with the first watch.
+await firstOf(early.kv.watch());
+await useEverything(early, "early");
+await early.limits.set({ watchers: 77 });
+const inSnapshot = await exchange(/\.propose/, () => early.machine().commands.add({ item: "tea", n: 5 }));
+for (let round = 0; round < 3; round++)
+  await Promise.all(Array.from({ length: 100 }, (_, i) => late.kv.put(`key/${i % 10}`, `${round}.${i}`)));
+for (const node of nodes) await until(async () => (await node.report()).snapshotIndex > 0);
+
+// Only the log holds what `late` does now, so a watch from this cursor needs no reset.
+const { cursor } = await firstOf(late.kv.watch({ prefix: "late/" }));
+await useEverything(late, "late");
+await late.limits.set({ holders: 88 });
+const closed = await release.connect(access);
+await closed.kv.put("late/closed", "", { ephemeral: true });
+await closed.close();
+
+// A transfer of leadership makes the old leader waive its lease in its vote.
+const successor = nodes.find((node) => node !== leader());
+await leader().transferLeadership(successor.id);
+await until(() => leader() === successor);
+
+/** Sends an operator's request to the leader, and returns it with the reply as text. */
+async function operate(verb, request) {
+  const reply = "graft-operator.fixture.fixtures";
+  const subject = `graft.fixture.operator.${verb}.${successor.id}`;
+  const answer = await tap.request(subject, request, { reply, noMux: true, timeout: 10_000 });
+  return { request, response: answer.string() };
+}
+const traceRequest = JSON.stringify({ observer: "fixture", sentAtMs: 12.5, storeOf: successor.id, prefix: "early/" });
+await operate("trace", traceRequest);
+// A session keeps the result of its last command only.
+const inLog = await exchange(/\.propose/, () => late.machine().commands.add({ item: "tea", n: 1 }));
+const operator = { trace: await operate("trace", traceRequest), status: await operate("status", "") };
+operator.members = {
+  request: "",
+  response: (await tap.request("graft.fixture.members", "", { timeout: 10_000 })).string(),
+};
+
+const results = {};
+const reads = {};
+const read = async (name, call) => {
+  reads[name] = await exchange(/\.read/, async () => {
+    results[name] = await call();
+  });
+};
+await read("get", () => late.kv.get("early/配置"));
+await read("locks", () => late.locks.query());
+await read("limits", () => late.limits.get());
+await read("machine", () => late.machine().queries.all());
+await read("watch", () => firstOf(late.kv.watch({ prefix: "late/", after: cursor })));
+await read("election", () => firstOf(late.election("early").observe()));
+const entries = (await late.kv.list()).items.map(({ key, revision, value }) => `${key} ${revision} ${hexOf(value)}`);
+const changes = results.watch.changes.map(({ key, revision, type, cause }) => `${key} ${revision} ${cause ?? type}`);
+
+const { clusterId, voters } = await successor.report();
+copyZipped(await successor.dumpRecording(join(data, "recording.graft")), join(target, "recording.graft"));
+// The clients stay open, so that their leases stay in the folders.
+for (const node of [...nodes.filter((node) => node !== successor), successor]) await node.close();
+for (const id of IDS) copyFolder(join(data, id), join(target, id));
+
+// A backup makes a node write a snapshot, so it comes after the copies. It also holds a key that is about to expire.
+const restarted = await Promise.all(IDS.map((id) => start(id)));
+const file = join(data, "fixture.backup");
+await late.kv.put("soon", "", { ttlMs: 1_500 });
+assert.equal((await release.backup(file, access)).keys, entries.length + 1);
+await Promise.all(restarted.map((node) => node.close()));
+copyZipped(file, join(target, "fixture.backup"));
+await release.restore(file, { dataDir: join(data, "restored"), maxTtlMs: 0 });
+copyFolder(join(data, "restored"), join(target, "restored"));
+
+// A restored cluster has no old log, so it sends a snapshot to a node that joins.
+await start("restored", { cluster: { name: "fixture" } });
+await start("joined", { cluster: { name: "fixture" }, join: true });
+await tap.flush();
+
+const { locks, machine } = results;
+const manifest = {
+  ...{ clusterId, voters, entries, locks, machine, cursor, changes },
+  ...{ commands: { inSnapshot, inLog }, reads, operator, frames: sampleOfFrames(), events: sampleOfEvents() },
+  applied: traffic.find(({ subject }) => /^graft\.fixture\..*applied/.test(subject)).hex,
+};
+writeFileSync(join(target, "manifest.json"), `${JSON.stringify(manifest, null, 2)}\n`);
+rmSync(data, { recursive: true });
+process.exit(0);
+
+/** Keeps one message for each key: the longest that is shorter than 1 KiB, or else the first. */
+function sample(subjects, keyOf) {
+  const kept = new Map();
+  for (const { hex } of traffic.filter(({ subject }) => subjects.test(subject))) {
+    const key = keyOf(Buffer.from(hex, "hex"));
+    const before = kept.get(key);
+    if (before === undefined || (hex.length < 2048 && (hex.length > before.length || before.length >= 2048)))
+      kept.set(key, hex);
+  }
+  return [...kept.values()];
+}
+
+/**
+ * One frame for each version and type of body, and one vote for each last field. The version is the first field of an envelope, and the
+ * body is the last.
+ */
+function sampleOfFrames() {
+  return sample(/^graft\.fixture\.from\.\w+\.(all|to\.\w+)$/, (bytes) => {
+    const reader = protobuf.Reader.create(bytes.subarray(SIGNATURE_BYTES));
+    let tag = 0;
+    while (reader.pos < reader.len) {
+      tag = reader.uint32();
+      reader.skipType(tag & 7);
+    }
+    return `${bytes[SIGNATURE_BYTES + 1]} ${tag} ${tag >>> 3 === VOTE_RESPONSE_FIELD ? hexOf(bytes.subarray(-2)) : ""}`;
+  });
+}
+
+function sampleOfEvents() {
+  const events = sample(/^graft\.fixture\.events\./, (bytes) => {
+    const { type, testimony } = JSON.parse(bytes);
+    return `${type} ${testimony?.type}`;
+  });
+  return events.map((hex) => Buffer.from(hex, "hex").toString());
+}
