@@ -150,7 +150,7 @@ class RemoteObserver {
   #askLeader(): void {
     this.#send("members", EMPTY, (bytes, atMs) => {
       const answer = answerFrom(bytes);
-      if (answer?.type === "members" && Array.isArray(answer.members)) this.#nodes.addMembers(answer, atMs);
+      if (answer?.type === "members") this.#nodes.addMembers(answer, atMs);
     });
     if (this.feed.leaderships.at(-1)?.why !== null) return;
     this.#send("status", EMPTY, (bytes) => {

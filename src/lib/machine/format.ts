@@ -10,6 +10,7 @@
  * Invariant: what counts as a command never changes. Otherwise nodes of two versions would apply one log differently.
  */
 import { isRecord } from "../errors.ts";
+import { isKnownOrLater, isText, oneOf, optional, shaped } from "../wire/json-checks.ts";
 import { isHandlerName, NAME_CHARACTERS_MAX } from "./definition.ts";
 import { canonicalOrAbsent, type Json, NotJson } from "./json.ts";
 
@@ -89,9 +90,17 @@ const REJECTION_START = new TextEncoder().encode('{"ok":false');
 /** Whether an encoded result is a rejection. This is much faster than decoding the result. */
 export const isRejection = (bytes: Uint8Array): boolean => REJECTION_START.every((byte, at) => bytes[at] === byte);
 
+/** Whatever `JSON.parse` returns is a valid `value`. */
+const isAccepted = shaped<{ readonly ok: true }>({ ok: oneOf(true) });
+const isRejected = shaped<Rejection>({
+  ok: oneOf(false),
+  cause: isKnownOrLater,
+  reason: isText,
+  errorCode: optional(isText),
+});
+
 /** Returns null if the bytes come from another kind of state machine. */
 export function decodeResult(bytes: Uint8Array): Result | null {
   const result = decode(bytes);
-  const isRejected = result?.ok === false && typeof result.cause === "string" && typeof result.reason === "string";
-  return result?.ok === true || isRejected ? (result as Result) : null;
+  return isAccepted(result) || isRejected(result) ? result : null;
 }

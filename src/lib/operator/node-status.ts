@@ -2,11 +2,14 @@
 import type { NodeId } from "../core/types.ts";
 import type { Why } from "../diagnostics/leader-change/explain.ts";
 import type { NodeReport } from "../driver/report.ts";
-import { type ErrorValues, isRecord } from "../errors.ts";
+import type { ErrorValues } from "../errors.ts";
 import type { FormationWait } from "../ports/formation.ts";
 import type { MemoryUsage } from "../ports/memory.ts";
+import { isCount } from "../wire/counts.ts";
 import { objectIn } from "../wire/json.ts";
+import { isKnownOrLater, isNumber, isText, isValues, listOf, optional, orNull, shaped } from "../wire/json-checks.ts";
 import { isName } from "../wire/names.ts";
+import { isFormationWait, isMemoryUsage, isReport, isWhy } from "./status-checks.ts";
 
 /** All types of alarms. */
 export const ALARM_TYPES = ["diskFull", "quota", "diverged", "memory"] as const;
@@ -78,22 +81,27 @@ export interface NodeStatus {
 export const encodeStatus = (status: NodeStatus): Uint8Array =>
   Buffer.from(JSON.stringify({ type: "status", ...status }));
 
-/** Returns null for any other message. Only the outline is checked, because the server lets only nodes reply. */
+const isStatus = shaped<NodeStatus>({
+  id: isName,
+  version: isText,
+  notReady: orNull(isKnownOrLater<NotReadyReason>),
+  report: orNull(isReport),
+  waitingFor: orNull(isFormationWait),
+  store: shaped<StoreUsage>({
+    keys: isCount,
+    bytes: isNumber,
+    quotaBytes: isNumber,
+    leases: isCount,
+    holders: isCount,
+    waiters: isCount,
+  }),
+  memory: optional(isMemoryUsage),
+  alarms: listOf(shaped<Alarm>({ type: isKnownOrLater, node: orNull(isName), message: isText, values: isValues })),
+  lastLeaderChange: orNull(isWhy),
+});
+
+/** Returns null for any other message. */
 export function statusFrom(bytes: Uint8Array): NodeStatus | null {
   const { type, ...status } = objectIn(bytes) ?? {};
-  const { id, version, report, store, alarms, lastLeaderChange: why } = status;
-  const isStatus =
-    type === "status" &&
-    isName(id) &&
-    typeof version === "string" &&
-    isRecord(store) &&
-    isListOf(alarms, (alarm) => isRecord(alarm.values) && typeof alarm.message === "string") &&
-    (why === null || (isRecord(why) && isRecord(why.evidence))) &&
-    (report === null || (isRecord(report) && [report.voters, report.outgoing, report.learners].every(isMemberList)));
-  return isStatus ? (status as unknown as NodeStatus) : null;
+  return type === "status" && isStatus(status) ? status : null;
 }
-
-const isListOf = (list: unknown, isValid: (item: Readonly<Record<string, unknown>>) => boolean): boolean =>
-  Array.isArray(list) && list.every((item) => isRecord(item) && isValid(item));
-
-const isMemberList = (list: unknown): boolean => isListOf(list, ({ id }) => isName(id));

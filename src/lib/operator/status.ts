@@ -103,8 +103,7 @@ class StatusRound implements Answers {
     });
     this.#askOlder(membersSubject(cluster), (bytes) => {
       const answer = answerFrom(bytes);
-      if (answer?.type === "members" && Array.isArray(answer.members) && answer.term >= (this.members?.term ?? 0))
-        this.members = answer;
+      if (answer?.type === "members" && answer.term >= (this.members?.term ?? 0)) this.members = answer;
     });
   }
 

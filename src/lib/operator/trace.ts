@@ -6,11 +6,13 @@ import { configurationIn } from "../core/state.ts";
 import type { NodeId, Timing } from "../core/types.ts";
 import type { NodeTrace } from "../diagnostics/trace/node-tracer.ts";
 import type { Tracing } from "../diagnostics/trace/tracing.ts";
-import { GraftError, isRecord } from "../errors.ts";
+import { GraftError } from "../errors.ts";
 import type { Clock } from "../ports/clock.ts";
 import { objectIn } from "../wire/json.ts";
+import { isNumber, isText, listOf, oneOf, shaped } from "../wire/json-checks.ts";
 import { isName } from "../wire/names.ts";
 import type { OperatorHandler } from "./listener.ts";
+import { isTiming, NODE_TRACE } from "./trace-checks.ts";
 
 export interface TraceQuery {
   /** A random name of the dashboard, so that two dashboards do not take each other's records. */
@@ -61,27 +63,19 @@ export const traceHandler =
 
 const REPLY_BYTES_MAX = 1024 * 1024;
 
-const isListOf = (list: unknown, check: (item: unknown) => boolean): boolean =>
-  Array.isArray(list) && list.every(check);
+const isTraceReply = shaped<TraceReply>({
+  ...NODE_TRACE,
+  type: oneOf("trace"),
+  id: isName,
+  sentAtMs: isNumber,
+  nowMs: isNumber,
+  members: listOf(isName),
+  timing: isTiming,
+  prefix: isText,
+});
 
-/** Returns null for anything but a trace. It checks the parts that the dashboard's server computes with. */
+/** Returns null for anything but a trace that holds only its sender's records. */
 export function traceFrom(bytes: Uint8Array): TraceReply | null {
   const reply = objectIn(bytes, REPLY_BYTES_MAX);
-  if (reply?.type !== "trace") return null;
-  const { id, sentAtMs, nowMs, members, timing, records, entries, measurements } = reply;
-  const isOwnRecord = (record: unknown): boolean =>
-    isRecord(record) &&
-    record.node === id &&
-    Number.isFinite(record.atMs) &&
-    (record.view === undefined || isRecord(record.view));
-  const isValid =
-    isName(id) &&
-    [sentAtMs, nowMs].every(Number.isFinite) &&
-    isRecord(timing) &&
-    isListOf(members, isName) &&
-    isListOf(records, isOwnRecord) &&
-    isListOf(entries, isRecord) &&
-    isRecord(measurements) &&
-    [measurements.commit, measurements.sync, measurements.heartbeatGap].every(isRecord);
-  return isValid ? (reply as unknown as TraceReply) : null;
+  return isTraceReply(reply) && reply.records.every(({ node }) => node === reply.id) ? reply : null;
 }

@@ -12,8 +12,21 @@
  * The decoders return null for anything else.
  */
 import { type ErrorCode, type ErrorValues, GraftError, isGraftError, reasonOf } from "../errors.ts";
-import type { MembersReport, MembersRequest } from "../ports/members.ts";
+import type { MemberReport, MembersReport, MembersRequest } from "../ports/members.ts";
+import { isCount } from "./counts.ts";
 import { objectIn } from "./json.ts";
+import {
+  isFlag,
+  isKnownOrLater,
+  isNumber,
+  isText,
+  isValues,
+  listOf,
+  optional,
+  orNull,
+  shaped,
+  tagged,
+} from "./json-checks.ts";
 import { isName } from "./names.ts";
 
 export type MembersAnswer =
@@ -39,12 +52,32 @@ export function requestFrom(bytes: Uint8Array): MembersRequest | null {
   return type === "lead" && (id === null || isName(id)) ? { type, id } : null;
 }
 
-/** Checks only the `type` field. The other fields come from a node and are trusted. */
+const isMemberReport = shaped<MemberReport>({
+  id: isName,
+  role: isKnownOrLater,
+  silentMs: isNumber,
+  behind: orNull(isNumber),
+  replaying: optional(isFlag),
+  appliedIndex: optional(isCount),
+  featureLevel: optional(isCount),
+});
+
+const isAnswer = tagged<MembersAnswer>({
+  members: {
+    cluster: isText,
+    term: isCount,
+    featureLevel: optional(isCount),
+    leaseMs: optional(isNumber),
+    members: listOf(isMemberReport),
+    drainLeftMs: optional(isNumber),
+  },
+  done: {},
+  error: { code: isKnownOrLater, message: isText, values: isValues },
+});
+
 export function answerFrom(bytes: Uint8Array): MembersAnswer | null {
   const message = objectIn(bytes);
-  return message !== null && (message.type === "members" || message.type === "done" || message.type === "error")
-    ? (message as unknown as MembersAnswer)
-    : null;
+  return isAnswer(message) ? message : null;
 }
 
 /** Converts an error that a request threw to an answer. */

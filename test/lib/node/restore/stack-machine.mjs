@@ -4,6 +4,7 @@ import { defineMachine } from "../../../../dist/index.js";
 export default defineMachine({
   initial: () => ({ done: 0 }),
   commands: {
+    /** @param {number} count */
     spread(state, count) {
       state.done += Math.max(...Array(count).fill(1));
     },

@@ -1,0 +1,50 @@
+/** The decoders of JSON from the network check every field. The samples are the replies of a real node. */
+import { expect, test } from "vitest";
+import { decodeResult } from "../../../src/lib/machine/format.ts";
+import { statusFrom } from "../../../src/lib/operator/node-status.ts";
+import { traceFrom } from "../../../src/lib/operator/trace.ts";
+import { answerFrom } from "../../../src/lib/wire/members-messages.ts";
+import { type Exchange, fixturesOf } from "../../released/fixture-files.ts";
+
+type Json = string | number | boolean | null | Json[] | { [key: string]: Json };
+type Decoder = (bytes: Uint8Array) => unknown;
+
+const { operator } = fixturesOf<{ operator: Record<"status" | "trace" | "members", Exchange> }>("d01bc547").manifest;
+const status = JSON.parse(operator.status.response);
+const alarm = { type: "quota", node: null, message: "full", values: { bytes: 7 } };
+const bytesOf = (value: unknown): Uint8Array => Buffer.from(JSON.stringify(value));
+
+const SAMPLES: [string, Decoder, Json][] = [
+  ["a status", statusFrom, { ...status, alarms: [alarm], waitingFor: { type: "answers", from: ["a"] } }],
+  ["a trace", traceFrom, JSON.parse(operator.trace.response)],
+  ["a list of members", answerFrom, JSON.parse(operator.members.response)],
+  ["an error", answerFrom, { type: "error", code: "NOT_LEADER", message: "no", values: { leader: "a" } }],
+  ["a rejection", decodeResult, { ok: false, cause: "threw", reason: "sold out", errorCode: "SOLD_OUT" }],
+];
+
+/** Yields copies of `value` in each of which one field has a value that no field may have. Of a list it changes the first and last. */
+function* damaged(value: Json, path: string): Generator<[path: string, copy: Json]> {
+  yield [path, [[[]]]];
+  if (typeof value !== "object" || value === null) return;
+  const keys = Array.isArray(value)
+    ? Object.keys(value).filter((_, at) => at % (value.length - 1 || 1) === 0)
+    : Object.keys(value);
+  for (const key of keys)
+    for (const [inner, part] of damaged(Reflect.get(value, key), `${path}.${key}`))
+      yield [inner, Object.assign(Array.isArray(value) ? [...value] : { ...value }, { [key]: part })];
+}
+
+test.each(SAMPLES)("%s is refused if any one field has the wrong type", (_, decode, sample) => {
+  expect(decode(bytesOf(sample))).not.toBeNull();
+  const accepted = [...damaged(sample, "")].filter(([, copy]) => decode(bytesOf(copy)) !== null);
+  expect(accepted.map(([path]) => path)).toEqual([]);
+});
+
+test.each(["members", "error"])("an answer of the type %s without its fields is refused", (type) => {
+  expect(answerFrom(bytesOf({ type }))).toBeNull();
+});
+
+test("the status of a later version is read, with its new fields, reasons and alarms", () => {
+  const later = { ...status, notReady: "migrating", alarms: [{ ...alarm, type: "overheated" }], zone: "east" };
+  expect({ type: "status", ...statusFrom(bytesOf(later)) }).toEqual(later);
+});
