@@ -2,6 +2,8 @@
  * Parses the command line of the benchmarks. All options are checked before anything is measured. An option that does
  * not apply to the chosen benchmark is refused, and each error names the option, its value and what is allowed.
  */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { normalizeArguments, type OptionKind } from "../src/cli/args/command-line.ts";
 import type { Language } from "../src/i18n/language.ts";
@@ -12,6 +14,11 @@ import { type BenchTranslate, benchTranslatorFor } from "./messages.ts";
 
 export const BENCH_BROKERS = ["embedded", "nats-server"] as const;
 export const PEERS = ["graft", "etcd", "jetstream"] as const;
+/** "released" is graft-ts with the greedy client of an earlier release. */
+export const NEIGHBOUR_SYSTEMS = ["graft-ts", "released", "etcd", "jetstream"] as const;
+export const LINES = ["loopback", "100mbit"] as const;
+export type NeighbourSystem = (typeof NEIGHBOUR_SYSTEMS)[number];
+export type LineName = (typeof LINES)[number];
 export type BenchBroker = (typeof BENCH_BROKERS)[number];
 export type PeerName = (typeof PEERS)[number];
 
@@ -29,6 +36,10 @@ export interface BenchOptions {
   readonly connections: readonly number[];
   readonly valueBytes: readonly number[];
   readonly peers: readonly PeerName[];
+  readonly systems: readonly NeighbourSystem[];
+  readonly lines: readonly LineName[];
+  /** The entry file of an earlier release's package, or null. */
+  readonly released: string | null;
   readonly commits: number;
   readonly snapshotEvery: number;
   /** How long each rate is measured. */
@@ -73,6 +84,9 @@ const FLAGS = {
   connections: { type: "string" },
   "value-bytes": { type: "string" },
   peers: { type: "string" },
+  systems: { type: "string" },
+  lines: { type: "string" },
+  released: { type: "string" },
   commits: { type: "string" },
   "snapshot-every": { type: "string" },
   seconds: { type: "string" },
@@ -96,8 +110,11 @@ export const OWNERS: Readonly<Partial<Record<FlagName, readonly string[]>>> = {
   connections: ["commit"],
   "value-bytes": ["commit"],
   peers: ["failover", "commit", "deployed"],
-  seconds: ["deployed"],
-  runs: ["deployed"],
+  systems: ["neighbours"],
+  lines: ["neighbours"],
+  released: ["neighbours"],
+  seconds: ["deployed", "neighbours"],
+  runs: ["deployed", "neighbours"],
   commits: ["endurance"],
   "snapshot-every": ["endurance"],
 };
@@ -148,9 +165,10 @@ export function parse(
     connections: list("connections", values.connections, [1, 8], 1, CONNECTIONS_MAX),
     valueBytes,
     peers,
+    ...neighbourOptions(values),
     commits: one("commits", values.commits, 2_000_000, 1, 1_000_000_000),
     snapshotEvery: one("snapshot-every", values["snapshot-every"], 100_000, SNAPSHOT_EVERY_MIN, 1_000_000_000),
-    seconds: one("seconds", values.seconds, 3, 1, SECONDS_MAX),
+    seconds: one("seconds", values.seconds, bench.seconds ?? 3, 1, SECONDS_MAX),
     runs: one("runs", values.runs, 1, 1, RUNS_MAX),
   };
   const { out = null, against = null, "cpu-prof": cpuProf = null, json } = values;
@@ -171,7 +189,7 @@ interface Tokens {
   readonly given: readonly FlagName[];
 }
 
-const PATH_FLAGS: readonly string[] = ["out", "against", "cpu-prof"];
+const PATH_FLAGS: readonly string[] = ["out", "against", "cpu-prof", "released"];
 
 /** Converts the full-width characters of everything but paths. */
 export function normalizeBenchArguments(args: readonly string[], commands: readonly string[]): string[] {
@@ -235,6 +253,17 @@ function refuseBesidePeers(
       throw new BenchUsageError((translate) =>
         translate("usage.oneBesidePeers", { option: `--${flag}`, value: each.join(",") }),
       );
+}
+
+function neighbourOptions(values: Tokens["values"]): Pick<BenchOptions, "systems" | "lines" | "released"> {
+  const released = values.released === undefined ? null : resolve(values.released, "dist/index.js");
+  if (released !== null && !existsSync(released))
+    throw new BenchUsageError((translate) => translate("usage.noPackage", { file: released }));
+  const available = NEIGHBOUR_SYSTEMS.filter((system) => system !== "released" || released !== null);
+  const systems = choices("systems", values.systems, NEIGHBOUR_SYSTEMS) ?? available;
+  if (systems.includes("released") !== (released !== null))
+    throw new BenchUsageError((translate) => translate("usage.releasedTogether"));
+  return { systems, lines: choices("lines", values.lines, LINES) ?? LINES, released };
 }
 
 function languageNamed(name: string): Language {

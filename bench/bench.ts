@@ -28,6 +28,8 @@ export interface Bench {
   readonly acceptsManySizes: boolean;
   /** The values that `--case` accepts. The list is empty if the benchmark has no cases to select. */
   readonly cases: readonly string[];
+  /** The default of `--seconds`, if it is not 3. */
+  readonly seconds?: number;
   /** Describes what has been synced to disk when an operation counts as done. */
   readonly sync: string;
   run(run: BenchRun): Promise<void>;

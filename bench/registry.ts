@@ -12,6 +12,10 @@ import { failover } from "./failover.ts";
 import { figure16 } from "./figure16.ts";
 import { GROWTH, serveGrowth } from "./growth.ts";
 import { heartbeat } from "./heartbeat.ts";
+import { FAN_OUT_TURN, serveFanOut } from "./neighbours/fan-out.ts";
+import { GREEDY_PROCESS, serveGreedy } from "./neighbours/greedy-process.ts";
+import { NEIGHBOURS_TURN, serveNeighboursTurn } from "./neighbours/turn.ts";
+import { neighbours } from "./neighbours.ts";
 import { runOwnNode } from "./own-node.ts";
 import { MODEL_NODE, runModelNode } from "./peers/model-node.ts";
 import { scale } from "./scale.ts";
@@ -29,6 +33,7 @@ export const BENCHES: Readonly<Record<string, Bench>> = {
   scale,
   endurance,
   deployed,
+  neighbours,
 };
 
 /** The subprocesses that benchmarks start with `bench.js NAME JSON`. */
@@ -37,6 +42,9 @@ export const BENCH_PROCESSES: Readonly<Record<string, (args: readonly string[]) 
   "endurance-cluster": ([json = "{}"]) => serve(JSON.parse(json)),
   [SCALE_CLUSTER]: ([json = "{}"]) => serveScale(JSON.parse(json)),
   [DEPLOYED_TURN]: ([json = "{}"]) => serveTurn(JSON.parse(json)),
+  [NEIGHBOURS_TURN]: ([json = "{}"]) => serveNeighboursTurn(JSON.parse(json)),
+  [GREEDY_PROCESS]: ([json = "{}"]) => serveGreedy(JSON.parse(json)),
+  [FAN_OUT_TURN]: ([json = "{}"]) => serveFanOut(JSON.parse(json)),
   [GROWTH]: ([json = "{}"]) => serveGrowth(JSON.parse(json)),
   [REPLICA]: ([json = "{}"]) => runReplica(JSON.parse(json)),
   [MODEL_NODE]: runModelNode,

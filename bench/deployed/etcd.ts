@@ -2,19 +2,21 @@
  * Deploys etcd with its default settings, and calls it through `etcd3`. That package has no client for etcd's Lock service, and its
  * own lock does not queue, so the two calls of that service use `peers/grpc.ts`.
  */
-import type { Etcd3, IOptions } from "etcd3";
+import { on } from "node:events";
+import type { Etcd3, IOptions, IWatchResponse } from "etcd3";
 import protobuf from "protobufjs/minimal.js";
+import type { LoadBatch } from "../../src/lab/greedy/load-client.ts";
 import { etcdCommands, etcdProgram } from "../peers/etcd.ts";
 import { framed, GrpcConnection } from "../peers/grpc.ts";
 import { isInstalled, until } from "../peers/scratch.ts";
-import { HEALTHY_MS_MAX, MEMBERS, Members, type StoreClient, type System } from "./system.ts";
+import { DIRECT, HEALTHY_MS_MAX, MEMBERS, Members, type StoreClient, type System } from "./system.ts";
 
 const LEASE_TTL_S = 5;
 const STATUS_MS_MAX = 1_000;
 
 /** By default `etcd3` avoids a host for 5 s after three failures, which would be counted against etcd's failover. */
 const NO_CIRCUIT_BREAKER = {
-  host: () => ({ execute: (call: () => unknown) => call() }),
+  host: () => ({ execute: async (call: () => unknown) => call() }),
 } as unknown as NonNullable<IOptions["faultHandling"]>;
 
 export const etcd: System = {
@@ -22,19 +24,21 @@ export const etcd: System = {
     if (etcdProgram() === null) return "there is no etcd on PATH";
     return isInstalled("etcd3") ? null : "the package etcd3 is not installed";
   },
-  async deploy(folder) {
-    const { Etcd3 } = await import("etcd3");
-    const { commands, urls } = await etcdCommands(MEMBERS, folder);
+  connect: async (url) => clientOf(await open(url), new GrpcConnection(url)),
+  async deploy(folder, route = DIRECT) {
+    // A follower opens the stream on which the leader sends to it, so the entries take the leader's route.
+    const { commands, urls } = await etcdCommands(MEMBERS, folder, route);
     const members = new Members(commands);
-    const open = (member: number): Etcd3 => new Etcd3({ hosts: urls[member] ?? "", faultHandling: NO_CIRCUIT_BREAKER });
+    const ports = await Promise.all(urls.map((url, member) => route(member, Number(new URL(url).port))));
+    const address = (member: number): string => `http://127.0.0.1:${ports[member]}`;
     const healthy = () =>
       until("etcd's election", HEALTHY_MS_MAX, async () => {
         members.checkAlive();
-        const statuses = await Promise.all(urls.map((_, member) => statusOf(open(member))));
+        const statuses = await Promise.all(urls.map(async (url) => statusOf(await open(url))));
         const index = statuses.findIndex((status) => status !== null && status.leader === status.header.member_id);
         const leader = statuses[index];
         const isFollowed = leader != null && statuses.every((status) => status?.leader === leader.leader);
-        return isFollowed ? { index, version: leader.version } : null;
+        return isFollowed ? { index, version: leader.version, term: Number(leader.raftTerm) } : null;
       });
     return {
       title: `etcd ${(await healthy()).version}`,
@@ -42,11 +46,18 @@ export const etcd: System = {
       otherPids: [],
       retriesItself: false,
       leader: async () => (await healthy()).index,
-      connect: async (member) => clientOf(open(member), new GrpcConnection(urls[member] ?? "")),
+      term: async () => (await healthy()).term,
+      address,
+      connect: (member) => etcd.connect(address(member)),
       close: () => members.close(),
     };
   },
 };
+
+async function open(url: string): Promise<Etcd3> {
+  const { Etcd3 } = await import("etcd3");
+  return new Etcd3({ hosts: url, faultHandling: NO_CIRCUIT_BREAKER });
+}
 
 /** Closes the client afterwards. Resolves to null if the member does not answer. */
 const statusOf = (client: Etcd3) =>
@@ -57,6 +68,7 @@ const statusOf = (client: Etcd3) =>
 
 function clientOf(client: Etcd3, link: GrpcConnection): StoreClient {
   let lease: ReturnType<Etcd3["lease"]> | undefined;
+  const lost = new AbortController();
   const call = (method: string, request: protobuf.Writer): Promise<Buffer> =>
     new Promise((resolve, reject) =>
       link.call(`/v3lockpb.Lock/${method}`, framed(request.finish()), (error, reply) =>
@@ -64,15 +76,20 @@ function clientOf(client: Etcd3, link: GrpcConnection): StoreClient {
       ),
     );
   return {
-    put: (key, value) => client.put(key).value(value).exec(),
+    put: (key, value) =>
+      client
+        .put(key)
+        .value(Buffer.from(value.buffer, value.byteOffset, value.length))
+        .exec(),
     get: (key) => client.get(key).buffer(),
+    watch: (prefix, after, signal) => watch(client, prefix, after, signal),
     async withLock(name, work) {
       // Like a client of graft-ts, the client keeps one lease for all its locks.
-      lease ??= client.lease(LEASE_TTL_S);
+      lease ??= client.lease(LEASE_TTL_S).on("lost", (error) => lost.abort(error));
       const id = longOf(BigInt(await lease.grant()));
       // LockRequest: name = 1, lease = 2. UnlockRequest: key = 1.
       const locked = await call("Lock", protobuf.Writer.create().uint32(0x0a).string(name).uint32(0x10).int64(id));
-      await work();
+      await work(lost.signal);
       await call("Unlock", protobuf.Writer.create().uint32(0x0a).bytes(keyOf(locked)));
     },
     async close() {
@@ -81,6 +98,34 @@ function clientOf(client: Etcd3, link: GrpcConnection): StoreClient {
       client.close();
     },
   };
+}
+
+/** A cursor is a revision. */
+async function* watch(
+  client: Etcd3,
+  prefix: string,
+  after: string | null,
+  signal: AbortSignal,
+): AsyncIterable<LoadBatch> {
+  let revision = after;
+  if (revision === null) {
+    const { kvs, header } = await client.getAll().prefix(prefix).exec();
+    revision = header.revision;
+    yield { values: kvs.map(({ value }) => value), cursor: revision };
+  }
+  const watcher = client
+    .watch()
+    .prefix(prefix)
+    .startRevision(`${Number(revision) + 1}`)
+    .watcher();
+  try {
+    for await (const [{ events, header }] of on(watcher, "data", { signal }) as AsyncIterable<[IWatchResponse]>)
+      yield { values: events.filter(({ type }) => type === "Put").map(({ kv }) => kv.value), cursor: header.revision };
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  } finally {
+    await watcher.cancel();
+  }
 }
 
 const longOf = (value: bigint): protobuf.Long => ({

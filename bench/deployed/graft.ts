@@ -2,12 +2,13 @@
 import { dirname, join } from "node:path";
 import { VERSION } from "../../src/cli/version.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { loadClientOf } from "../../src/lab/greedy/load-client.ts";
 import { connect } from "../../src/lib/coordination/connect.ts";
 import { CLUSTER } from "../harness.ts";
 import { natsServerProgram } from "../peers/jetstream.ts";
 import { until } from "../peers/scratch.ts";
 import { BENCH_PROGRAM } from "../program.ts";
-import { type Deployment, HEALTHY_MS_MAX, MEMBERS, Members, type System } from "./system.ts";
+import { type Deployment, DIRECT, HEALTHY_MS_MAX, MEMBERS, Members, type Route, type System } from "./system.ts";
 
 const NODE_PROGRAM = join(dirname(BENCH_PROGRAM), "node.js");
 const IDS = Array.from({ length: MEMBERS }, (_, index) => `n${index + 1}`);
@@ -16,24 +17,29 @@ const IDS = Array.from({ length: MEMBERS }, (_, index) => `n${index + 1}`);
 interface NodeLine {
   readonly type: string;
   readonly node?: string;
+  readonly term?: number;
 }
 
 export const graft: System = {
   absent: async () => (natsServerProgram() === null ? "there is no nats-server on PATH" : null),
   deploy: deployGraft,
+  connect: async (servers) => loadClientOf(await connect({ cluster: CLUSTER, servers })),
 };
 
-async function deployGraft(folder: string): Promise<Deployment> {
+async function deployGraft(folder: string, route: Route = DIRECT): Promise<Deployment> {
   const server = await startNatsServer({ executable: natsServerProgram() ?? "nats-server", configuration: "" });
+  const ports = await Promise.all(IDS.map((_, member) => route(member, Number(new URL(server.url).port))));
   // `execArgv` passes `--cpu-prof` on to the nodes.
-  const commands = IDS.map((id) => [
+  const commands = IDS.map((id, member) => [
     ...[process.execPath, ...process.execArgv, NODE_PROGRAM, "--json"],
-    ...["--name", CLUSTER, "--id", id, "--data", join(folder, id), "--nats", server.url],
+    ...["--name", CLUSTER, "--id", id, "--data", join(folder, id), "--nats", `nats://127.0.0.1:${ports[member]}`],
   ]);
   /** Maps the id of a process to the leader that it has reported last. */
   const leaders = new Map<number | undefined, string | undefined>();
+  let newestTerm = 0;
   const members: Members = new Members(commands, (index, line) => {
-    const { type, node } = JSON.parse(line) as NodeLine;
+    const { type, node, term = 0 } = JSON.parse(line) as NodeLine;
+    newestTerm = Math.max(newestTerm, term);
     if (type === "leaderChange") leaders.set(members.pids[index], node);
   });
   return {
@@ -47,15 +53,9 @@ async function deployGraft(folder: string): Promise<Deployment> {
         const [leader, ...others] = new Set(members.pids.map((pid) => leaders.get(pid)));
         return leader === undefined || others.length > 0 ? null : IDS.indexOf(leader);
       }),
-    async connect() {
-      const client = await connect({ cluster: CLUSTER, servers: server.url });
-      return {
-        put: (key, value) => client.kv.put(key, value),
-        get: (key) => client.kv.get(key),
-        withLock: (name, work) => client.locks.request(name, work),
-        close: () => client.close(),
-      };
-    },
+    term: async () => newestTerm,
+    address: () => server.url,
+    connect: () => graft.connect(server.url),
     async close() {
       await members.close();
       await server.close();

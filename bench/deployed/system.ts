@@ -1,18 +1,18 @@
 /** The interface of a system that is deployed as three processes and called through its own Node client. */
+import type { LoadClient } from "../../src/lab/greedy/load-client.ts";
 import { ServerProcess } from "../peers/scratch.ts";
 
 export const MEMBERS = 3;
 /** The longest wait for a cluster to become healthy. */
 export const HEALTHY_MS_MAX = 60_000;
 
-export interface StoreClient {
-  put(key: string, value: Buffer): Promise<unknown>;
-  /** Resolves to null if the key does not exist. */
-  get(key: string): Promise<unknown>;
-  /** Waits for the lock, runs `work` and releases the lock. A system without locks leaves this out. */
-  withLock?(name: string, work: () => Promise<void>): Promise<void>;
-  close(): Promise<void>;
-}
+/** A system without locks leaves `withLock` out. `get` resolves to null if the key does not exist. */
+export type StoreClient = Omit<LoadClient, "withLock"> & Partial<Pick<LoadClient, "withLock">>;
+
+/** Resolves to a port that leads to `port` over the line of this member's host. */
+export type Route = (member: number, port: number) => Promise<number>;
+
+export const DIRECT: Route = async (_, port) => port;
 
 export interface Deployment {
   /** The system's name and version. */
@@ -24,6 +24,10 @@ export interface Deployment {
   readonly retriesItself: boolean;
   /** Waits until all members follow one leader, and returns the leader's index. */
   leader(): Promise<number>;
+  /** Resolves to the highest term that a member has reported. A system that reports none leaves this out. */
+  term?(): Promise<number>;
+  /** The address for `System.connect`: that of this member, if the system's clients choose one. */
+  address(member: number): string;
   /** Connects a client to this member, if the system's clients choose one. */
   connect(member: number): Promise<StoreClient>;
   close(): Promise<void>;
@@ -32,8 +36,10 @@ export interface Deployment {
 export interface System {
   /** Resolves to the reason why the system cannot run here, or to null if it can. */
   absent(): Promise<string | null>;
-  /** Starts the servers, which keep their data in `folder`. */
-  deploy(folder: string): Promise<Deployment>;
+  /** Starts the servers, which keep their data in `folder`. With `route`, all traffic of a member of graft-ts or etcd takes it. */
+  deploy(folder: string, route?: Route): Promise<Deployment>;
+  /** Connects a client, which may run in another process than the deployment. */
+  connect(address: string): Promise<StoreClient>;
 }
 
 /** The processes of a cluster's members. */

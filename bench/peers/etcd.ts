@@ -30,18 +30,28 @@ export const etcd: PeerKind = {
   start: startEtcd,
 };
 
-/** Returns the command and the client URL of each member of a new cluster. */
-export async function etcdCommands(nodes: number, folder: string): Promise<{ commands: string[][]; urls: string[] }> {
+/**
+ * Returns the command and the client URL of each member of a new cluster. `peerPortOf` gives the port at which the other members reach
+ * the port on which a member listens for them.
+ */
+export async function etcdCommands(
+  nodes: number,
+  folder: string,
+  peerPortOf: (member: number, port: number) => Promise<number> = async (_, port) => port,
+): Promise<{ commands: string[][]; urls: string[] }> {
   const program = etcdProgram();
   if (program === null) throw new Error("there is no etcd on PATH");
   const ports = await freePorts(2 * nodes);
-  const members = Array.from({ length: nodes }, (_, i) => ({
-    name: `m${i + 1}`,
-    folder: `${folder}/m${i + 1}`,
-    client: `http://127.0.0.1:${ports[2 * i]}`,
-    peer: `http://127.0.0.1:${ports[2 * i + 1]}`,
-  }));
-  const everyone = members.map(({ name, peer }) => `${name}=${peer}`).join(",");
+  const members = await Promise.all(
+    ports.splice(nodes).map(async (peerPort, i) => ({
+      name: `m${i + 1}`,
+      folder: `${folder}/m${i + 1}`,
+      client: `http://127.0.0.1:${ports[i]}`,
+      peer: `http://127.0.0.1:${peerPort}`,
+      advertised: `http://127.0.0.1:${await peerPortOf(i, peerPort)}`,
+    })),
+  );
+  const everyone = members.map(({ name, advertised }) => `${name}=${advertised}`).join(",");
   return {
     commands: members.map((member) => [program, ...argumentsOf(member, everyone)]),
     urls: members.map(({ client }) => client),
@@ -71,12 +81,13 @@ interface Member {
   readonly folder: string;
   readonly client: string;
   readonly peer: string;
+  readonly advertised: string;
 }
 
-const argumentsOf = ({ name, folder, client, peer }: Member, everyone: string): string[] => [
+const argumentsOf = ({ name, folder, client, peer, advertised }: Member, everyone: string): string[] => [
   ...["--name", name, "--data-dir", folder, "--log-level", "error"],
   ...["--listen-client-urls", client, "--advertise-client-urls", client],
-  ...["--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer],
+  ...["--listen-peer-urls", peer, "--initial-advertise-peer-urls", advertised],
   ...["--initial-cluster", everyone, "--initial-cluster-state", "new"],
 ];
 

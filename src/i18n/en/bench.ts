@@ -3,6 +3,7 @@ export const BENCH_EN = {
   help: `npm run bench -- NAME [options]
 
   deployed      three processes and the public client, beside etcd and JetStream
+  neighbours    a modest client beside a greedy one, compared with etcd; one change to 256 watches
   election      time from the start of the process to the first leader
   failover      time from a fault to the next leader, its lease, and the first acknowledged write
   transfer      duration of a leadership transfer, and the gap in a client's writes
@@ -27,8 +28,11 @@ Common options:
 Options of some benchmarks:
   --broker embedded|nats-server      election, failover, transfer, heartbeat, commit, coordination (embedded)
   --peers graft,etcd,jetstream       failover (graft), commit, deployed: measure these systems too, in turns
-  --seconds N                        deployed: how long each rate is measured (3)
-  --runs N                           deployed: report the median of this many runs (1)
+  --seconds N                        deployed (3), neighbours (5): how long each figure is measured
+  --runs N                           deployed, neighbours: combine this many runs (1)
+  --systems NAME,NAME                neighbours: graft-ts, released, etcd, jetstream (all)
+  --lines loopback,100mbit           neighbours: the line of each member (both)
+  --released DIR                     neighbours: also run the greedy client of the built package in DIR
   --outstanding N,N                  commit: concurrent requests (1,16,128,256,1024)
   --connections N,N                  commit: client connections (1,8)
   --value-bytes N,N                  commit: value sizes (256)
@@ -51,6 +55,8 @@ See docs/benchmarks.md for details.
   "usage.oneNumber": "{option} {value}: this benchmark takes one number",
   "usage.notBesidePeers": "{option} cannot be combined with --peers",
   "usage.oneBesidePeers": "{option} {value}: with --peers it takes one number",
+  "usage.noPackage": "--released needs the folder of a built graft-ts package, but there is no {file}",
+  "usage.releasedTogether": "the system released in --systems and --released DIR go together",
   "usage.foreign": "{option} does not apply to {bench}, only to {owners}",
   "against.unreadable": "--against {file}: {reason}",
   "against.otherBench": "--against {file} holds results of {found}, not of {bench}",

@@ -5,6 +5,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   help: `npm run bench -- 名称 [选项]
 
   deployed      三个进程加公开的客户端，并与 etcd、JetStream 对比
+  neighbours    贪婪客户端旁边的普通客户端，并与 etcd 对比；一次变更送达 256 个监听
   election      从进程启动到选出第一个领导者
   failover      从故障发生到新领导者产生、取得租约、客户端的第一次写入得到确认
   transfer      计划内的领导权移交，以及客户端写入的中断时长
@@ -29,8 +30,11 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
 部分项目的选项：
   --broker embedded|nats-server      election、failover、transfer、heartbeat、commit、coordination（embedded）
   --peers graft,etcd,jetstream       failover（graft）、commit、deployed：与这些系统轮流测量
-  --seconds 秒数                     deployed：每项速率测量多久（3）
-  --runs 次数                        deployed：运行多次，取中位数（1）
+  --seconds 秒数                     deployed（3）、neighbours（5）：每项指标测量多久
+  --runs 次数                        deployed、neighbours：运行多次并汇总（1）
+  --systems 名称,名称                neighbours：graft-ts、released、etcd、jetstream（全部）
+  --lines loopback,100mbit           neighbours：每个成员的线路（两种都测）
+  --released 目录                    neighbours：再用该目录下已构建的包作为贪婪客户端测一遍
   --outstanding 数目,数目            commit：同时有多少个请求在途（1,16,128,256,1024）
   --connections 数目,数目            commit：客户端开多少个连接（1,8）
   --value-bytes 字节,字节            commit（256）
@@ -53,6 +57,8 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "usage.oneNumber": "{option} {value}：这一项只接受一个数",
   "usage.notBesidePeers": "{option} 不能与 --peers 同用",
   "usage.oneBesidePeers": "{option} {value}：与 --peers 同用时只接受一个数",
+  "usage.noPackage": "--released 需要一个已构建的 graft-ts 包所在的目录，但找不到 {file}",
+  "usage.releasedTogether": "--systems 中的 released 与 --released 目录 必须同时给出",
   "usage.foreign": "{bench} 没有选项 {option}，它属于 {owners}",
   "against.unreadable": "--against {file}：{reason}",
   "against.otherBench": "--against {file} 是 {found} 的结果，不是 {bench} 的",
