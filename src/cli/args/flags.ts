@@ -54,7 +54,7 @@ export const FLAGS: readonly Flag[] = [
   { name: "snapshot-every", value: "N", default: "100000" },
   { name: "feature-level", value: "N", default: String(FEATURE_LEVEL_MAX) },
   { name: "record", value: null, default: null },
-  { name: "chaos", value: "gentle|rough|brutal", default: null },
+  { name: "chaos", value: "gentle|rough|brutal|greedy", default: null },
   { name: "seed", value: "N", default: null },
   { name: "history", value: "FILE", default: null },
   { name: "sentinel", value: null, default: null },

@@ -10,9 +10,12 @@
 import type { Fault, FaultLink } from "../scenario/language/syntax.ts";
 import type { Rng } from "../scenario/rng.ts";
 
-export const CHAOS_LEVELS = ["gentle", "rough", "brutal"] as const;
+export const CHAOS_LEVELS = ["gentle", "rough", "brutal", "greedy"] as const;
 /** How many faults a chaos run injects, and which kinds. */
 export type ChaosLevel = (typeof CHAOS_LEVELS)[number];
+
+/** The level `greedy` has no plan (`greedy-load.ts`). */
+export type PlannedLevel = Exclude<ChaosLevel, "greedy">;
 
 interface Due {
   /** The time since the start of the run. */
@@ -36,7 +39,7 @@ export type PlannedChange = { readonly type: "guest" } | { readonly type: "leave
 export type Planned = PlannedFault | (Due & PlannedChange);
 
 export interface PlanOptions {
-  readonly level: ChaosLevel;
+  readonly level: PlannedLevel;
   readonly rng: Rng;
   readonly nodes: readonly string[];
   /** The maximum election timeout, which is the unit of fault durations. */
@@ -94,7 +97,7 @@ const ROUGH: readonly Kind[] = [
   "leave",
 ];
 
-const LEVEL_SETTINGS: Readonly<Record<ChaosLevel, LevelSettings>> = {
+const LEVEL_SETTINGS: Readonly<Record<PlannedLevel, LevelSettings>> = {
   gentle: { every: [3_000, 6_000], kinds: GENTLE, force: false, lasts: [0.3, 1.5], isOneAtATime: true },
   rough: { every: [600, 2_500], kinds: ROUGH, force: false, lasts: [0.3, 4], isOneAtATime: false },
   brutal: { every: [150, 1_200], kinds: [...ROUGH, "broker"], force: true, lasts: [0.3, 5], isOneAtATime: false },

@@ -8,8 +8,11 @@
  */
 import { randomBytes, randomInt } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
+import { linkSignals, pause as pauseOn } from "../../lib/coordination/signals.ts";
 import { GraftError, invalidOption, isGraftError } from "../../lib/errors.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
+import { realClock } from "../../lib/platform/real-clock.ts";
+import type { NatsAccess } from "../../lib/ports/nats.ts";
 import { type Watch, watchCluster } from "../checkers/sentinel/watch.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
@@ -18,6 +21,7 @@ import type { Fault } from "../scenario/language/syntax.ts";
 import { faultText } from "../scenario/language/write-fault.ts";
 import { resolvedFault } from "../scenario/resolve.ts";
 import { Rng } from "../scenario/rng.ts";
+import { runGreedyLoad } from "./greedy-load.ts";
 import { HistoryFile } from "./history-file.ts";
 import { historyLine } from "./history-line.ts";
 import { LeaseWatch } from "./lease-watch.ts";
@@ -74,9 +78,9 @@ export async function runChaos(cluster: Cluster, given: ChaosOptions): Promise<C
   );
   try {
     const history = options.historyFile === undefined ? null : await HistoryFile.open(options.historyFile);
-    const chaos = new Chaos(cluster, options, { watch, history, electionTimeoutMs: timing.electionTimeoutMaxMs });
+    const chaos = new Chaos(cluster, options, { watch, history, nats, electionTimeoutMs: timing.electionTimeoutMaxMs });
     sink.report = (checker, what) => chaos.findings.violated(checker, what);
-    return await chaos.run({ cluster: cluster.name, nats });
+    return await chaos.run();
   } finally {
     await watch.close();
   }
@@ -85,6 +89,7 @@ export async function runChaos(cluster: Cluster, given: ChaosOptions): Promise<C
 interface ChaosDeps {
   readonly watch: Watch;
   readonly history: HistoryFile | null;
+  readonly nats: NatsAccess;
   readonly electionTimeoutMs: number;
 }
 
@@ -93,6 +98,8 @@ class Chaos {
   readonly #options: ChaosOptions;
   readonly #deps: ChaosDeps;
   readonly #seed: number;
+  /** It is not derived from the seed, because the same seed may be run twice on one cluster. */
+  readonly #runId = randomBytes(6).toString("hex");
   readonly #startedAtMs = performance.now();
   readonly #leases: LeaseWatch;
   readonly #members: MembershipChurn;
@@ -123,15 +130,15 @@ class Chaos {
     });
   }
 
-  async run(target: Pick<ConstructorParameters<typeof ChaosLoad>[0], "cluster" | "nats">): Promise<ChaosReport> {
-    const { history } = this.#deps;
+  async run(): Promise<ChaosReport> {
+    const { history, nats } = this.#deps;
     const rng = new Rng(`chaos ${this.#seed}`);
     const forget = this.#cluster.observe((event) => this.#handle(event));
     const polling = setInterval(() => this.#pollLeases(), LEASE_POLL_MS);
     const load = new ChaosLoad({
-      ...target,
-      // The run id is not derived from the seed, because the same seed may be run twice on one cluster.
-      run: randomBytes(6).toString("hex"),
+      cluster: this.#cluster.name,
+      nats,
+      run: this.#runId,
       clients: this.#options.clients ?? CLIENTS_DEFAULT,
       rng: rng.fork("clients"),
       nowMs: () => this.#nowMs(),
@@ -169,6 +176,7 @@ class Chaos {
   async #disturb(rng: Rng): Promise<void> {
     const { level, signal: given, durationMs = given === undefined ? DURATION_DEFAULT_MS : Infinity } = this.#options;
     const signal = AbortSignal.any([this.#closed.signal, ...(given === undefined ? [] : [given])]);
+    if (level === "greedy") return this.#beGreedy(rng, durationMs, signal);
     const { electionTimeoutMs } = this.#deps;
     for (const planned of chaosPlan({ level, rng, nodes: this.#cluster.nodeIds, electionTimeoutMs })) {
       await until(Math.min(planned.atMs, durationMs) - this.#nowMs(), signal);
@@ -176,6 +184,16 @@ class Chaos {
       const doing = this.#perform(planned).finally(() => this.#underWay.delete(doing));
       this.#underWay.add(doing);
     }
+  }
+
+  async #beGreedy(rng: Rng, durationMs: number, signal: AbortSignal): Promise<void> {
+    const over = new AbortController();
+    const ending = linkSignals(signal, over.signal);
+    if (durationMs !== Infinity)
+      void pauseOn(realClock, durationMs - this.#nowMs(), ending.signal).then(() => over.abort());
+    const { findings } = this;
+    const deps = { cluster: this.#cluster, nats: this.#deps.nats, run: this.#runId, rng, findings };
+    await runGreedyLoad({ ...deps, count: (what) => this.#count(what) }, ending.signal).finally(() => over.abort());
   }
 
   #perform(planned: Planned): Promise<void> {

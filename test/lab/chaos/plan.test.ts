@@ -1,14 +1,16 @@
 /** Plans of chaos: one seed, one plan; and what may be hurt at one time. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { CHAOS_LEVELS, type ChaosLevel, chaosPlan, type Planned } from "../../../src/lab/chaos/plan.ts";
+import { chaosPlan, type Planned, type PlannedLevel } from "../../../src/lab/chaos/plan.ts";
 import type { Fault } from "../../../src/lab/scenario/language/syntax.ts";
 import { Rng } from "../../../src/lab/scenario/rng.ts";
 
 const ELECTION_MS = 1_000;
 const idsOf = (size: number): string[] => Array.from({ length: size }, (_, at) => `n${at + 1}`);
 
-function planned(level: ChaosLevel, seed: number, size: number, count: number): Planned[] {
+const LEVELS = ["gentle", "rough", "brutal"] as const;
+
+function planned(level: PlannedLevel, seed: number, size: number, count: number): Planned[] {
   const plan = chaosPlan({ level, rng: new Rng(`${seed}`), nodes: idsOf(size), electionTimeoutMs: ELECTION_MS });
   return Array.from({ length: count }, () => plan.next().value);
 }
@@ -42,13 +44,13 @@ function hurtByFault(fault: Fault<string>): readonly string[] {
 const faultsOf = (plan: readonly Planned[]) => plan.flatMap((one) => (one.type === "fault" ? [one] : []));
 
 describe("a plan of chaos", () => {
-  test.each(CHAOS_LEVELS)("is the same for the same seed: %s", (level) => {
+  test.each(LEVELS)("is the same for the same seed: %s", (level) => {
     expect(planned(level, 7, 5, 200)).toEqual(planned(level, 7, 5, 200));
     expect(planned(level, 7, 5, 20)).not.toEqual(planned(level, 8, 5, 20));
   });
 
   test("does more, and more often, the rougher it is", () => {
-    const [gentle, rough, brutal] = CHAOS_LEVELS.map((level) => planned(level, 1, 5, 200).at(-1)?.atMs ?? 0);
+    const [gentle, rough, brutal] = LEVELS.map((level) => planned(level, 1, 5, 200).at(-1)?.atMs ?? 0);
     expect(gentle).toBeGreaterThan((rough ?? 0) * 1.5);
     expect(rough).toBeGreaterThan((brutal ?? 0) * 1.5);
   });
