@@ -1,8 +1,8 @@
 /** English messages of chaos runs and of the sentinel. */
 export const CHAOS_EN = {
-  "usage.needsChaos": "{option} goes with --chaos: give --chaos gentle, rough or brutal as well.",
+  "usage.needsChaos": "{option} goes with --chaos: give --chaos gentle, rough, brutal or greedy as well.",
   "usage.missingOption": "{option} is missing, and there is no default for it.",
-  "allowed.chaos": "gentle, rough or brutal",
+  "allowed.chaos": "gentle, rough, brutal or greedy",
   "allowed.seed": "a whole number from 0 to 999999999",
   "allowed.history": "a file to write",
   "help.chaos": "inject random faults while clients write and checkers watch; then heal all faults and print a verdict",
