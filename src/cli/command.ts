@@ -69,7 +69,7 @@ export async function runCommand<Settings, Environment extends CommandEnvironmen
 ): Promise<ExitCode> {
   const stdout = new GuardedOutput(environment.stdout);
   const stderr = new GuardedOutput(environment.stderr);
-  const invocation = command.parse(environment.args, environment.env);
+  const invocation = refuseGarbled(command.parse(environment.args, environment.env), environment);
   if (invocation.type === "version") {
     stdout.write(`${VERSION}\n`);
     return 0;
@@ -92,6 +92,16 @@ export async function runCommand<Settings, Environment extends CommandEnvironmen
     case "run":
       return command.run({ ...invocation, program, translate, stdout, stderr }, environment);
   }
+}
+
+/** A command must not run with a key, a name or a path other than the one that was typed. */
+function refuseGarbled<Settings>(
+  invocation: Invocation<Settings>,
+  { garbledArgument = -1 }: CommandEnvironment,
+): Invocation<Settings> {
+  if (invocation.type !== "run" || garbledArgument < 0) return invocation;
+  const { language, json } = invocation;
+  return { type: "misused", language, json, problem: { type: "notUtf8", position: garbledArgument + 1 } };
 }
 
 /** Reports the error that ended the command, and returns the exit code for it. */

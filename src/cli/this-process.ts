@@ -7,6 +7,7 @@
 
 import type { CancellableTimers } from "../lab/console/running-cluster.ts";
 import { inheritedDescriptors } from "./inherited/descriptors.ts";
+import { firstGarbledArgument } from "./inherited/encoding.ts";
 import { detectNohup } from "./inherited/nohup.ts";
 import { StopSignals } from "./terminal/stop-signals.ts";
 
@@ -67,6 +68,7 @@ const timers: CancellableTimers = {
 
 export const thisProcess = {
   args: process.argv.slice(2),
+  garbledArgument: firstGarbledArgument(process.argv.slice(2)),
   env: process.env,
   stdout: process.stdout,
   stderr: process.stderr,

@@ -110,6 +110,18 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     for (const { stdout, stderr } of ended) expect(stdout + stderr).not.toMatch(/debugger listening|inspector/i);
   });
 
+  test.for([
+    ["lock gbk -- echo", 5],
+    ["kv put gbk", 4],
+  ] as const)("graft %s refuses an argument in GBK, and accepts one that holds U+FFFD", async ([args, position]) => {
+    expect(await bash(String.raw`$graft ${args} $'\xd6\xd0'`).ended).toMatchObject({
+      code: 2,
+      stdout: "",
+      stderr: expect.stringContaining(`argument ${position} is not UTF-8`),
+    });
+    expect((await bash(String.raw`$graft ${args} $'\xef\xbf\xbd'`).ended).code).toBe(0);
+  });
+
   test("a variable in GBK gets a warning, and one that holds U+FFFD does not", async () => {
     const script = String.raw`OLD=$'\xd6\xd0' NEW=$'\xef\xbf\xbd' $graft lock variable -- true`;
     expect(await bash(script).ended).toMatchObject({

@@ -17,6 +17,8 @@ export type UsageProblem =
       readonly suggestion: string | null;
     }
   | { readonly type: "unexpectedArgument"; readonly value: string }
+  /** The argument may be a password, so only its position is given. The first is 1. */
+  | { readonly type: "notUtf8"; readonly position: number }
   | { readonly type: "missingValue"; readonly option: string }
   | {
       readonly type: "unexpectedValue";
@@ -119,6 +121,8 @@ export function problemSentence(translate: Translate, problem: UsageProblem, syn
       return translate("usage.unexpectedArgument", {
         value: typed(problem.value),
       });
+    case "notUtf8":
+      return translate("usage.notUtf8", { position: problem.position });
     case "missingValue":
       return translate("usage.missingValue", {
         option: `--${problem.option}`,

@@ -5,8 +5,11 @@
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
 
-/** Returns the affected arguments as Node has decoded them. */
-export const garbledArguments = (args: readonly string[]): string[] => garbled(args, "cmdline");
+/** Returns the index of the first affected argument, or -1. */
+export function firstGarbledArgument(args: readonly string[]): number {
+  const [first] = garbled(args, "cmdline");
+  return first === undefined ? -1 : args.indexOf(first);
+}
 
 /** Returns the names of the affected variables. */
 export const garbledVariables = (env: NodeJS.ProcessEnv): string[] =>

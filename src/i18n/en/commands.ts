@@ -11,6 +11,8 @@ import { WHY_EN } from "./why.ts";
 export const EN = {
   "usage.unknownOption": "there is no option {option}.",
   "usage.unknownOptionSuggest": "there is no option {option}; did you mean {suggestion}?",
+  "usage.notUtf8":
+    "argument {position} is not UTF-8, and Node.js cannot read other encodings. Convert it, for example with iconv.",
   "usage.unexpectedArgument": 'unexpected argument "{value}": every setting is an option, such as --size 3.',
   "usage.missingValue": "{option} needs a value: {allowed}.",
   "usage.unexpectedValue": '{option} takes no value, but was given "{value}".',

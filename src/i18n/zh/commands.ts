@@ -12,6 +12,7 @@ import { WHY_ZH } from "./why.ts";
 export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "usage.unknownOption": "没有 {option} 这个选项。",
   "usage.unknownOptionSuggest": "没有 {option} 这个选项，是不是想写 {suggestion}？",
+  "usage.notUtf8": "第 {position} 个参数不是 UTF-8 编码，而 Node.js 无法读取其他编码。请先转换，例如使用 iconv。",
   "usage.unexpectedArgument": "多余的参数“{value}”：所有设置都要写成选项，例如 --size 3。",
   "usage.missingValue": "{option} 后面缺少取值，应为{allowed}。",
   "usage.unexpectedValue": "{option} 不带取值，却写了“{value}”。",
