@@ -11,6 +11,7 @@
 /** Maps the name of each run, which is also the folder of its results, to its arguments. */
 export const RUNS = {
   deployed: "deployed --peers etcd,jetstream --runs 3",
+  neighbours: "neighbours",
   keys: "scale --case keys --trials 1",
   clients: "scale --case clients --trials 1",
   failover: "failover --case crash,kill,pause,cut-out,cut-in,nats-lost,nats-restart --trials 8",
@@ -79,6 +80,20 @@ function wherePeersWin({ cases }, language) {
   return lines.join("\n\n");
 }
 
+/** The kinds of greedy client, and whether the line limits each. */
+const GREEDY = { reads: true, writes: true, watches: true, resumes: false, burst: false, locks: false };
+
+function neighboursRow(kind, line) {
+  const own = `${kind}, ${line}, graft-ts`;
+  return row([`\`${kind}\`, ${line}`, `\`${kind}\`，${line}`], "neighbours", [
+    ...["new terms", "bystander's lost claims", "bystander's failed calls"].map((name) => [`${own}: ${name}`, "rate"]),
+    ...fields(`${own}: bystander's put`, "n", "p50", "p99"),
+    [`${kind}, ${line}, etcd: bystander's put`, "p99"],
+    [`${own}: p99 ratio to etcd`, "rate"],
+    GREEDY[kind] && line !== "loopback" ? [`${own}: greedy client's share of the line`, "rate"] : null,
+  ]);
+}
+
 const growth = (size, type, chinese) =>
   row([`${size.toLocaleString("en")} ${type}`, `${size.toLocaleString("en")} ${chinese}`], type, [
     [`operations, ${size} ${type}`, "rate"],
@@ -115,6 +130,19 @@ export const TABLES = {
     ],
     rows: DEPLOYED.map(deployedRow),
     note: wherePeersWin,
+  },
+  neighbours: {
+    head: [
+      "greedy client, line | new terms | lost claims | failed calls | puts | p50 ms | p99 ms | etcd's p99 | graft-ts ÷ etcd | share of the line, %",
+      "贪婪客户端，线路 | 新任期 | 丢失的锁 | 失败的调用 | 写入次数 | p50（毫秒） | p99（毫秒） | etcd 的 p99 | graft-ts ÷ etcd | 线路份额（%）",
+    ],
+    rows: Object.keys(GREEDY).flatMap((kind) => ["loopback", "100mbit"].map((line) => neighboursRow(kind, line))),
+  },
+  "fan-out": {
+    head: ["one change to 256 watches, ms | n | p50 | p99", "一次变更送达 256 个监听（毫秒） | n | p50 | p99"],
+    rows: Object.entries({ "graft-ts": "graft-ts", ...PEERS }).map(([system, title]) =>
+      spread(title, "neighbours", `connections, ${system}: until the last`),
+    ),
   },
   growth: {
     head: [
