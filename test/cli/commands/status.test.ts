@@ -41,6 +41,38 @@ test("the table shows every member, and the exit code is 3 unless the cluster is
   expect(await start({}, healthyAt(10)).exitCode).toBe(0);
 });
 
+const memoryAt = (budgetPercent: number) => ({
+  memory: {
+    heapBytes: 2 ** 28,
+    heapLimitBytes: 2 ** 29,
+    residentBytes: 700 * 2 ** 20,
+    residentLimitBytes: 2 ** 30,
+    budgetPercent,
+  },
+});
+
+test.each([
+  [3, "At 100% the store refuses to grow."],
+  [2, "Below feature level 3 nothing keeps the node from running out of memory."],
+])(
+  "at feature level %i, a node at 80 percent of its memory budget gets a warning and stays healthy",
+  async (featureLevel, outlook) => {
+    const statuses = [79, 80, 10].map((percent, at) => statusOf(`n${at + 1}`, { featureLevel }, memoryAt(percent)));
+    const { fake, exitCode } = start({}, judged(statuses));
+    expect(await exitCode).toBe(0);
+    expect(fake.stdout.text.match(/WARNING.*/g)).toEqual([
+      `WARNING: n2 uses 80% of its memory budget (heap 256MB of 512MB, resident 700MB of 1.0GB). ${outlook}`,
+    ]);
+  },
+);
+
+test("the memory alarm that all nodes report is shown once, and the exit code is 3", async () => {
+  const alarms = [{ type: "memory", node: "n2", message: "", values: {} }] as const;
+  const { fake, exitCode } = start({}, judged(["n1", "n2", "n3"].map((id) => statusOf(id, {}, { alarms }))));
+  expect(await exitCode).toBe(3);
+  expect(fake.stdout.text.match(/ALARM.*/g)).toEqual([expect.stringContaining("n2 is short of memory")]);
+});
+
 test("the Chinese table is aligned, and text from a node cannot move the cursor", async () => {
   const { fake, exitCode } = start({ args: ["--lang", "zh"] }, judged([statusOf("n1", {}, { version: "\x1b[2J" })]));
   await exitCode;

@@ -19,12 +19,13 @@ import {
 } from "../../../src/lib/core/types.ts";
 import { Sessions } from "../../../src/lib/driver/apply/sessions.ts";
 import { Driver } from "../../../src/lib/driver/driver.ts";
-import type { Announcement, DriverObserver, LeaderWork } from "../../../src/lib/driver/driver-deps.ts";
+import type { Announcement, DriverDeps, DriverObserver, LeaderWork } from "../../../src/lib/driver/driver-deps.ts";
 import type { GraftError } from "../../../src/lib/errors.ts";
 import type { ClientRequest, ClientResponse } from "../../../src/lib/ports/client-listener.ts";
 import type { Clock, WallClock } from "../../../src/lib/ports/clock.ts";
 import type { CommandNames, NamedStateMachine } from "../../../src/lib/ports/command-names.ts";
 import type { Logger } from "../../../src/lib/ports/log.ts";
+import type { OpenMemoryMeter } from "../../../src/lib/ports/memory.ts";
 import type { Storage } from "../../../src/lib/ports/storage.ts";
 import type { Transport } from "../../../src/lib/ports/transport.ts";
 import { Store } from "../../../src/lib/store/store.ts";
@@ -62,6 +63,8 @@ export interface RigOptions {
   readonly typedMachine?: NamedStateMachine;
   /** Default: no application is attached. */
   readonly work?: LeaderWork;
+  /** Default: no memory guard. */
+  readonly openMemoryMeter?: OpenMemoryMeter;
 }
 
 /** Repeatable, and never the same twice in one process. */
@@ -109,6 +112,7 @@ export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferenc
   readonly listener: FakeListener;
   readonly stateMachine: Sessions;
   readonly commandNames?: CommandNames | undefined;
+  readonly memory?: DriverDeps["memory"];
   /** Default: never. */
   readonly snapshotEvery?: number;
   /** Default: no leases. */
@@ -167,6 +171,7 @@ export class Rig {
   readonly storage: FakeStorage;
   readonly clientListener = new FakeListener();
   readonly machine = new JournalMachine();
+  readonly store = new Store();
   readonly transport = new FakeTransport(this.journal);
   readonly state: ServerState;
   readonly driver: Driver;
@@ -195,7 +200,8 @@ export class Rig {
       seed,
       storage: this.storage,
       listener: this.clientListener,
-      stateMachine: new Sessions(options.typedMachine ?? this.machine, new Store()),
+      stateMachine: new Sessions(options.typedMachine ?? this.machine, this.store),
+      memory: options.openMemoryMeter && { openMeter: options.openMemoryMeter, store: this.store },
       commandNames: options.typedMachine?.commandNames,
       snapshotEvery,
       leaseMs,

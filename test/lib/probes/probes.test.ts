@@ -11,9 +11,11 @@ import { statusOf } from "../operator/statuses.ts";
 
 afterEach(() => void vi.useRealTimers());
 
+const MEMORY = { heapBytes: 1, heapLimitBytes: 2, residentBytes: 3, residentLimitBytes: 4, budgetPercent: 93 };
+
 const sampleOf = (status: Partial<NodeStatus> = {}, metrics = new NodeMetrics({ nowMs: () => 0 })): NodeSample => ({
   ...metrics.read(),
-  status: statusOf("n2", {}, status),
+  status: statusOf("n2", {}, { memory: MEMORY, ...status }),
   applyLag: 4,
   watchers: 0,
 });
@@ -61,7 +63,7 @@ test.each([
   expect(await probes.metrics()).toContain(`\ngraft_live ${Number(live)}\n`);
 });
 
-test("the metrics show proposals, cumulative buckets in seconds, and alarms", async () => {
+test("the metrics show proposals, cumulative buckets in seconds, alarms and memory", async () => {
   const metrics = new NodeMetrics({ nowMs: () => 0 });
   for (let count = 0; count < 5; count += 1) metrics.proposalReceived();
   for (const ms of [1, 3, 60_000]) metrics.proposalAnswered({ type: "ok", index: 1, result: new Uint8Array() }, ms);
@@ -84,6 +86,11 @@ test("the metrics show proposals, cumulative buckets in seconds, and alarms", as
       'graft_alarm{type="diverged",member="n3"} 1',
       'graft_diverged_index{member="n3"} 77',
       'graft_alarm{type="quota",member=""} 0',
+      "graft_memory_heap_bytes 1",
+      "graft_memory_heap_limit_bytes 2",
+      "graft_memory_resident_bytes 3",
+      "graft_memory_resident_limit_bytes 4",
+      "graft_memory_budget_ratio 0.93",
     ]),
   );
 });

@@ -5,7 +5,8 @@ import { expect, test } from "vitest";
 import type { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
 import { supersedes } from "../../../../src/lib/bootstrap/lineage.ts";
 import { configurationOfVoters } from "../../../../src/lib/core/types.ts";
-import { encodeEnvelope } from "../../../../src/lib/driver/apply/envelope.ts";
+import { encodeEnvelope, encodeLoggedCommand } from "../../../../src/lib/driver/apply/envelope.ts";
+import { encodeCommand } from "../../../../src/lib/kv/format.ts";
 import { type RescueOptions, rescueFolder } from "../../../../src/lib/node/restore/rescue.ts";
 import { loadMachine, machineUrl } from "../../../../src/lib/node/state-machine-module.ts";
 import { diskWith, environmentOn, FOLDER, imageOf, NOW_MS, OLD_ID, RELEASED, startOn } from "./old-cluster.ts";
@@ -112,4 +113,25 @@ test.each<[string, () => Promise<MemoryFileSystem>, object]>([
   const before = imageOf(disk);
   await expect(rescueOn(disk)).rejects.toMatchObject(error);
   expect(imageOf(disk)).toEqual(before);
+});
+
+test("a rescue keeps out the writes that the memory alarm refused, and ends the alarm", async () => {
+  const disk = await diskWith([]);
+  const { storage, replica } = await startOn(disk);
+  const put = (key: string) =>
+    encodeEnvelope({
+      type: "propose",
+      clientId: 0,
+      sequence: 0,
+      command: encodeCommand({ type: "put", key, value: Buffer.from("v") }),
+    });
+  const commands = [put("kept"), encodeLoggedCommand(replica.store.memoryAlarmCommand("b")), put("refused")];
+  const entries = commands.map((command, at) => ({ type: "command", index: at + 1, term: 1, command }) as const);
+  const configuration = configurationOfVoters([{ id: "a", incarnation: "new" }], 300, 3);
+  const state = { formation: { clusterId: OLD_ID, configuration }, hardState: { term: 1, votedFor: null } };
+  await new Promise((done) => storage.append({ ...state, entries, restartFrom: null }, done));
+  await storage.close();
+  await rescueOn(disk);
+  const rescued = (await startOn(disk)).replica;
+  expect([rescued.entries, rescued.store.memoryAlarm]).toEqual([["kept 1 76"], null]);
 });

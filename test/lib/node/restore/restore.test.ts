@@ -70,6 +70,13 @@ describe("the restored cluster", () => {
     expect(replica.store.state.history).toBeNull();
   });
 
+  test("has no memory alarm, although the backup was taken during one", async () => {
+    const old = busyReplica();
+    old.store.applyLoggedCommand(old.store.memoryAlarmCommand("a"));
+    const { disk, made } = await restored(await backupOf(old));
+    expect([made.keys, (await startOn(disk)).replica.store.memoryAlarm]).toEqual([1, null]);
+  });
+
   test("grants no claim for the longest TTL that was allowed, and then grants them in order", async () => {
     const { disk, made } = await restored(await backupOf(busyReplica()));
     const { replica } = await startOn(disk);
