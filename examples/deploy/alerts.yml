@@ -24,6 +24,12 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.member }} is full."
 
+      - alert: GraftMemoryAlarm
+        expr: max by (job, member) (graft_alarm{type="memory"}) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.member }} is short of memory, so the store of {{ $labels.job }} refuses to grow."
+
       - alert: GraftNodeDown
         expr: up{job=~"graft.*"} == 0 or graft_live == 0
         for: 1m
@@ -59,6 +65,13 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The store of {{ $labels.job }} uses {{ humanizePercentage $value }} of its limit storeBytes."
+
+      - alert: GraftLowMemory
+        expr: graft_memory_budget_ratio >= 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ humanizePercentage $value }} of its memory budget."
 
       - alert: GraftSlowDisk
         expr: histogram_quantile(0.99, rate(graft_wal_fsync_duration_seconds_bucket[5m])) > 0.1

@@ -16,6 +16,8 @@ tests:
       - { series: 'graft_is_leader{job="graft",instance="b"}', values: 0x11 1x29 }
       - { series: 'graft_leader_changes_seen_total{job="graft",instance="b"}', values: 1x11 2x29 }
       - { series: 'graft_alarm{job="graft",instance="a",type="diskFull"}', values: 0x41 }
+      - { series: 'graft_alarm{job="graft",instance="a",type="memory"}', values: 0x41 }
+      - { series: 'graft_memory_budget_ratio{job="graft",instance="a"}', values: 0.7x10 0.9x4 0.7x26 }
       - { series: 'graft_store_bytes{job="graft",instance="a"}', values: 900x41 }
       - { series: 'graft_store_quota_bytes{job="graft",instance="a"}', values: 0x41 }
       - { series: 'graft_wal_fsync_duration_seconds_bucket{job="graft",instance="a",le="0.05"}', values: 0+100x41 }
@@ -37,6 +39,9 @@ tests:
       - { series: 'graft_diverged_index{job="graft",instance="a",member="n3"}', values: 12345678x40 }
       - { series: 'graft_diverged_index{job="graft",instance="b",member="n3"}', values: 12345678x40 }
       - { series: 'graft_alarm{job="graft",instance="a",type="diskFull",member="n1"}', values: 1x40 }
+      - { series: 'graft_alarm{job="graft",instance="a",type="memory",member="n2"}', values: 1x40 }
+      - { series: 'graft_alarm{job="graft",instance="b",type="memory",member="n2"}', values: 1x40 }
+      - { series: 'graft_memory_budget_ratio{job="graft",instance="a"}', values: 0.85x40 }
       - { series: 'graft_store_bytes{job="graft",instance="a"}', values: 900x40 }
       - { series: 'graft_store_quota_bytes{job="graft",instance="a"}', values: 1000x40 }
       - { series: 'graft_wal_fsync_duration_seconds_bucket{job="graft",instance="a",le="0.5"}', values: 0+100x40 }
@@ -56,6 +61,8 @@ tests:
           - { value: 1, labels: '{alertname="GraftNodeNotReady",instance="a"}' }
           - { value: 1, labels: '{alertname="GraftFrequentLeaderChanges"}' }
           - { value: 1, labels: '{alertname="GraftStoreNearQuota"}' }
+          - { value: 1, labels: '{alertname="GraftMemoryAlarm",member="n2"}' }
+          - { value: 1, labels: '{alertname="GraftLowMemory",instance="a"}' }
           - { value: 1, labels: '{alertname="GraftSlowDisk",instance="a"}' }
           - { value: 1, labels: '{alertname="GraftSlowEventLoop",instance="a"}' }
     alert_rule_test:
@@ -64,6 +71,11 @@ tests:
         exp_alerts:
           - exp_labels: { job: graft, member: n3, severity: critical }
             exp_annotations: { summary: The replica of n3 differs from the others since entry 12345678. }
+      - alertname: GraftLowMemory
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: { job: graft, instance: a, severity: warning }
+            exp_annotations: { summary: a uses 85% of its memory budget. }
       - alertname: GraftStoreNearQuota
         eval_time: 10m
         exp_alerts:
