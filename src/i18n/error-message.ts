@@ -39,6 +39,8 @@ const FLAG_OF_OPTION: Readonly<Record<string, string>> = {
   "tls.keyFile": "--tlskey",
   tls: "--tlscert, --tlskey",
   pass: "--password",
+  "user, token": "--user, --token",
+  "nkeyFile, credsFile": "--nkey, --creds",
   inboxPrefix: "--inbox-prefix",
   clusterKeyFile: "--cluster-key-file",
   "timing.electionTimeoutMinMs": "--election-timeout",
@@ -85,9 +87,11 @@ const BY_REASON = new Map<string, MessageKey>([
 ]);
 
 /** NODE_STOPPED has a `reason` when it reports a crashed worker, and none when it rejects a call. */
-function keyOf(code: ErrorCode, { reason, limit }: ErrorValues): MessageKey {
+function keyOf(code: ErrorCode, { reason, limit, operation }: ErrorValues): MessageKey {
   if (code === "LIMIT_EXCEEDED" && limit === "memory") return "error.memoryAlarm";
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";
+  if (code === "NATS_REFUSED" && operation !== undefined)
+    return String(reason).includes("Permissions Violation") ? "error.natsPermission" : "error.natsOperation";
   return BY_REASON.get(`${code} ${reason}`) ?? `error.${code}`;
 }
 

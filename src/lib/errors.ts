@@ -18,8 +18,8 @@ export type ErrorCode =
    */
   | "NATS_LOST"
   /**
-   * The connection that the application passed in is permanently closed, so the node has stopped. Create the connection
-   * with `maxReconnectAttempts: -1`, and start the node again.
+   * The connection that the application passed in is permanently closed, so the node has stopped, or the client's calls
+   * fail. Create the connection with `maxReconnectAttempts: -1`, and start the node or the client again.
    */
   | "NATS_CLOSED"
   /**
@@ -395,16 +395,20 @@ export const withoutCredentials = (address: string): string => address.replace(/
  * }
  */
 export const isGraftError = (error: unknown): error is GraftError =>
-  error instanceof Error && error.name === "GraftError" && "code" in error;
+  isError(error) && error.name === "GraftError" && "code" in error;
+
+/** Jest runs a test in a context of its own, where the errors of Node's modules are not instances of `Error`. */
+const isError = (value: unknown): value is Error =>
+  value instanceof Error || Object.prototype.toString.call(value) === "[object Error]";
 
 /** Returns the message of any thrown value. */
 export function reasonOf(error: unknown): string {
   try {
-    return error instanceof Error ? error.message : String(error);
+    return isError(error) ? error.message : String(error);
   } catch {
     return "an object"; // An object without a prototype cannot be converted to a string.
   }
 }
 
 /** Returns the code that the system or a library gave the error, such as ENOENT, or "" if there is none. */
-export const codeOf = (error: unknown): string => (error instanceof Error && "code" in error ? String(error.code) : "");
+export const codeOf = (error: unknown): string => (isError(error) && "code" in error ? String(error.code) : "");

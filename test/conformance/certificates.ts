@@ -30,13 +30,13 @@ export class Authority {
   }
 
   /** `names` as openssl writes them, such as "IP:127.0.0.1". */
-  sign(name: string, names: string, days = 1): Signed {
+  sign(name: string, names: string, days = 1, purposes = "serverAuth,clientAuth"): Signed {
     const [key, request, cert, extensions] = ["key.pem", "csr", "pem", "ext"].map((ending) =>
       join(this.#folder, `${this.#name}-${name}.${ending}`),
     );
     if (key === undefined || request === undefined || cert === undefined || extensions === undefined)
       throw new Error("unreachable");
-    writeFileSync(extensions, `subjectAltName=${names}\nextendedKeyUsage=serverAuth,clientAuth\n`);
+    writeFileSync(extensions, `subjectAltName=${names}\nextendedKeyUsage=${purposes}\n`);
     openssl("req", ...NEW_KEY, "-keyout", key, "-out", request, "-subj", `/CN=${name}`);
     const signer = ["-CA", this.cert, "-CAkey", this.#key, "-CAcreateserial", "-extfile", extensions];
     openssl("x509", "-req", "-in", request, "-out", cert, "-days", String(days), ...signer);

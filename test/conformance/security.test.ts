@@ -10,6 +10,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { type GraftError, isGraftError } from "../../src/lib/errors.ts";
 import { connectNats, type NatsLink } from "../../src/lib/nats/connection.ts";
+import { startNode } from "../../src/lib/node/start-node.ts";
 import type { NatsSecurity } from "../../src/lib/ports/nats.ts";
 import { newNkeyUser, Operator } from "./accounts.ts";
 import { Authority, opensslMissing, type Signed } from "./certificates.ts";
@@ -175,9 +176,24 @@ for (const kind of REAL_SERVERS) {
         const silent = await refusal(server, { tls });
         expect(silent).toMatchObject({ code: "NATS_REFUSED" });
         expect(silent.values.reason).toMatch(/wants TLS before anything else: .*--tlsfirst/);
+        await admitted(await serve(tlsBlock(own, 'handshake_first: "1s"')), { tls });
         const plain = await refusal(await serve(tlsBlock(own)), { tls: { ...tls, handshakeFirst: true } });
         expect(plain).toMatchObject({ code: "NATS_REFUSED" });
         expect(plain.values.reason).toMatch(/does not begin with TLS/);
+      });
+
+      test("TLS that a server merely offers can be declined", async () => {
+        const server = await serve(`${tlsBlock(own)}allow_non_tls: true\n`);
+        await admitted(server, { tls: null });
+        expect((await refusal(server, {})).values.reason).toContain("--no-tls");
+        for (const protocol of ["raft", "graft"] as const) {
+          const [cluster, nats] = [
+            { name: protocol, size: 1 },
+            { servers: server.url, tls: null },
+          ];
+          const options = { cluster, nats, dataDir: mkdtempSync(join(folder, "node-")) };
+          await (await (protocol === "raft" ? startNode(options) : startNode({ ...options, protocol }))).close();
+        }
       });
 
       test("a server without TLS is refused where a file for TLS is given", async () => {

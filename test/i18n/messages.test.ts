@@ -9,6 +9,7 @@ import { CATALOGS, createTranslator, fill, placeholdersOf, translatorFor } from 
 import { ZH } from "../../src/i18n/zh/commands.ts";
 import type { Cause, RoleName } from "../../src/lib/core/effect.ts";
 import { type ErrorCode, type ErrorValues, GraftError } from "../../src/lib/errors.ts";
+import { CONNECTION, natsRefused } from "../../src/lib/nats/errors.ts";
 
 const keys = Object.keys(EN) as (keyof typeof EN)[];
 
@@ -143,6 +144,7 @@ describe("the catalogues", () => {
     for (const key of named) expect(keys).toContain(key);
     const unknown = keys.filter((key) => /^(cause|role|error)\./.test(key) && !named.includes(key));
     expect(unknown).toEqual([
+      ...["error.natsPermission", "error.natsOperation"],
       ...["error.memoryAlarm", "error.owner", "error.nodeCrashed"],
       ...[
         "error.noSuccessor",
@@ -215,6 +217,21 @@ describe("an operating error", () => {
     const error = new GraftError("STORAGE_FAILED", "m", { reason: "a\nb\x1b[2J" });
     expect(failureMessage("en", error)).not.toMatch(/\p{Cc}/u);
   });
+});
+
+test.each([
+  [CONNECTION, "'Authorization Violation'", /refused the connection/, /拒绝了连接/],
+  [
+    "a request",
+    'Permissions Violation for Publish to "graft.a.read"',
+    /lacks a permission.*graft\.a\.read/,
+    /缺少权限/,
+  ],
+  ["an inbox", "maximum subscriptions exceeded", /accepted the connection, but/, /接受了连接/],
+])("a refusal of %s because of %s says what was refused", (what, reason, english, chinese) => {
+  const error = natsRefused(["nats://h:1"], what, reason);
+  expect(operatingErrorMessage("en", error)).toMatch(english);
+  expect(operatingErrorMessage("zh", error)).toMatch(chinese);
 });
 
 test("a failure that nobody foresaw is one line without a stack, and says where it arose", () => {

@@ -8,6 +8,7 @@
 
 import type { NatsSecurity } from "../../lib/node/options.ts";
 import type { EnvVars, NatsEnvVars } from "./env-vars.ts";
+import { usageError } from "./usage.ts";
 
 export const NATS_FLAGS = [
   { name: "user", value: "NAME", default: null },
@@ -19,11 +20,12 @@ export const NATS_FLAGS = [
   { name: "tlscert", value: "FILE", default: null },
   { name: "tlskey", value: "FILE", default: null },
   { name: "tlsfirst", value: null, default: null },
+  { name: "no-tls", value: null, default: null },
   { name: "inbox-prefix", value: "SUBJECT", default: null },
 ] as const;
 
 export type NatsFlagName = (typeof NATS_FLAGS)[number]["name"];
-type NatsValueName = Exclude<NatsFlagName, "tlsfirst">;
+type NatsValueName = Exclude<NatsFlagName, "tlsfirst" | "no-tls">;
 /** The options that have an environment variable. */
 type NameWithVariable = Exclude<NatsValueName, "inbox-prefix">;
 
@@ -52,9 +54,11 @@ export function natsSecurityOf(
   const anyOf = (names: readonly NatsValueName[]): boolean => names.some((name) => given.has(name));
   const named = anyOf(IDENTITY) || urls.some((url) => url.includes("@"));
   const variable = (name: NameWithVariable): string | undefined => env[NATS_VARIABLES[name]] || undefined;
-  // NATS_PASSWORD still applies to `--user`, because other users of the host can see flags but not variables.
+  // NATS_PASSWORD still applies to `--user`, and NATS_TOKEN to `--creds`, because other users of the host can see flags but not variables.
+  const completesFlag = (name: NameWithVariable): boolean =>
+    given.has("user") ? name === "password" : name === "token" && given.has("creds");
   const secret = (name: NameWithVariable): string | undefined =>
-    given.get(name) ?? (named && !(name === "password" && given.has("user")) ? undefined : variable(name));
+    given.get(name) ?? (named && !completesFlag(name) ? undefined : variable(name));
   const pair = (name: NameWithVariable): string | undefined =>
     given.get(name) ?? (anyOf(CERTIFICATE) ? undefined : variable(name));
   const files = present({
@@ -71,7 +75,10 @@ export function natsSecurityOf(
     credsFile: secret("creds"),
     inboxPrefix: given.get("inbox-prefix"),
   });
-  return Object.keys(tls).length === 0 ? identity : { ...identity, tls };
+  const hasTlsOption = Object.keys(tls).length > 0;
+  if (!given.has("no-tls")) return hasTlsOption ? { ...identity, tls } : identity;
+  if (hasTlsOption || urls.some((url) => /^tls:/i.test(url))) throw usageError("usage.noTlsAndTls");
+  return { ...identity, tls: null };
 }
 
 type Present<T> = { [Key in keyof T]?: Exclude<T[Key], undefined> };

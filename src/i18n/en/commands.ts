@@ -20,6 +20,7 @@ export const EN = {
   "usage.timeoutsReversed": "--election-timeout {value}: the minimum must be below the maximum, as in 500-1000.",
   "usage.heartbeatTooSlow":
     "--heartbeat {value} is too slow for election timeouts from {minMs} ms: it may be at most a third of that, {limitMs}.",
+  "usage.noTlsAndTls": "--no-tls cannot be combined with a TLS option, its variable or a tls:// address.",
   "usage.natsAndBroker": "--nats and --broker exclude each other: give a server to use, or a broker to start.",
   "usage.needsNats": "{option} applies to the servers given with --nats: give --nats as well.",
   "usage.needsRaft": "{option} is for protocol raft: leave it out, or leave out --protocol graft.",
@@ -74,6 +75,7 @@ export const EN = {
   "help.tlskey": "private key of the client certificate, PEM (or NATS_KEY)",
   "help.inbox-prefix": "prefix of the subjects on which replies arrive, in place of _INBOX",
   "help.tlsfirst": "start with the TLS handshake, for servers configured with handshake_first",
+  "help.no-tls": "decline TLS that a server merely offers",
   "help.cluster-key-file": "file of cluster keys, one per line; nodes sign with the first key and accept all of them",
   "help.broker": "broker to start without --nats; nats-server runs the one on PATH, on a free loopback port",
   "help.data": "keep the nodes' data here, and start the cluster again from it (default: a temporary folder)",
@@ -268,6 +270,9 @@ export const EN = {
   "error.INVALID_OPTION": 'the setting {option} cannot be "{value}"; allowed: {allowed}.',
   "error.NATS_UNREACHABLE": "no NATS server answers at {servers}; start one there, or correct --nats.",
   "error.NATS_REFUSED": "the NATS server at {servers} refused the connection: {reason}.",
+  "error.natsPermission":
+    "the NATS user lacks a permission at {servers}: {reason}. Grant it in the server's configuration.",
+  "error.natsOperation": "the NATS server at {servers} accepted the connection, but refused an operation: {reason}.",
   "error.NATS_PAYLOAD_TOO_SMALL":
     "NATS at {servers} accepts messages of at most {allowedBytes} bytes, but a node sends up to {neededBytes}; raise its max_payload.",
   "error.NATS_SERVER_NOT_FOUND": "there is no nats-server on PATH; install it, or use --broker embedded.",
@@ -300,7 +305,7 @@ export const EN = {
     "{file} is damaged at byte {offset}, so the node cannot vote safely. Nothing was changed. To recover, move the node's folder away and start the node with --join while the others run. If one program runs the whole cluster, restart that program or replace the node (cluster.replace). The node rejoins as a learner with a new incarnation, and votes once it has caught up.",
   "error.NATS_LOST": "the connection to NATS was lost ({reason}); the node stays a follower until it reconnects.",
   "error.NATS_CLOSED":
-    "the NATS connection to {servers} that was passed to the node is permanently closed; the node has stopped.",
+    "the NATS connection to {servers} that was passed in is permanently closed; the node or client that used it has stopped.",
   "error.STATE_MISSING":
     "{file} is missing, so this node's vote is lost; nothing was changed. To recover, give the node an empty folder; it rejoins as a new node.",
   "error.STATE_EMPTY":

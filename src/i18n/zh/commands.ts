@@ -20,6 +20,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "usage.timeoutsReversed": "--election-timeout {value}：最小值必须小于最大值，例如 500-1000。",
   "usage.heartbeatTooSlow":
     "--heartbeat {value} 太慢：选举超时最短为 {minMs} 毫秒，心跳间隔不得超过它的三分之一，即最多 {limitMs}。",
+  "usage.noTlsAndTls": "--no-tls 不能与 TLS 选项、它们的环境变量或 tls:// 地址同时使用。",
   "usage.natsAndBroker": "--nats 与 --broker 只能选一个：要么使用已有的服务器，要么启动一个。",
   "usage.needsNats": "{option} 是给 --nats 所指服务器用的，请同时写上 --nats。",
   "usage.needsRaft": "{option} 只用于 raft 协议：请去掉它，或去掉 --protocol graft。",
@@ -73,6 +74,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "help.tlskey": "上述证书的私钥，PEM 格式（或用 NATS_KEY）",
   "help.inbox-prefix": "接收应答的主题前缀，用来代替 _INBOX",
   "help.tlsfirst": "连接后先进行 TLS 握手（服务器配置了 handshake_first 时需要）",
+  "help.no-tls": "服务器只是提供 TLS 而不强制时，不使用 TLS",
   "help.cluster-key-file": "集群密钥文件，每行一个：用第一个密钥签名，验证时接受其中任意一个",
   "help.broker": "没有 --nats 时启动哪一种；nats-server 指 PATH 上的程序，监听本机的空闲端口",
   "help.data": "数据保存目录，下次启动时集群由此恢复（默认用临时目录，退出时删除）",
@@ -253,6 +255,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.INVALID_OPTION": "设置 {option} 不能是“{value}”，应为 {allowed}。",
   "error.NATS_UNREACHABLE": "{servers} 上没有 NATS 服务器应答；请先启动它，或改正 --nats。",
   "error.NATS_REFUSED": "NATS 服务器 {servers} 拒绝了连接：{reason}。",
+  "error.natsPermission": "该 NATS 用户在 {servers} 上缺少权限：{reason}。请在服务器的配置中授予该权限。",
+  "error.natsOperation": "NATS 服务器 {servers} 接受了连接，但拒绝了一项操作：{reason}。",
   "error.NATS_PAYLOAD_TOO_SMALL":
     "NATS 服务器 {servers} 的单条消息上限为 {allowedBytes} 字节，而节点最多要发送 {neededBytes} 字节；请调大其 max_payload。",
   "error.NATS_SERVER_NOT_FOUND": "PATH 上找不到 nats-server；请先安装，或改用 --broker embedded。",
@@ -283,7 +287,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.LOG_DAMAGED":
     "文件 {file} 在第 {offset} 字节处损坏，节点不能凭残缺的数据投票；文件未作任何改动。恢复办法：移走该节点的数据目录，在其余节点运行时加上 --join 重新启动它；如果整个集群运行在一个程序里，则重新启动那个程序，或替换该节点（cluster.replace）。它会以新的化身作为学习者加入，追上日志后才投票。",
   "error.NATS_LOST": "与 NATS 的连接已断开（{reason}）；恢复之前，节点只作跟随者。",
-  "error.NATS_CLOSED": "交给节点使用的 NATS 连接（{servers}）已彻底关闭，节点已停止。",
+  "error.NATS_CLOSED": "传入的 NATS 连接（{servers}）已彻底关闭，使用它的节点或客户端已停止工作。",
   "error.STATE_MISSING":
     "状态文件 {file} 不见了，该节点投过的票已无从得知；未作任何改动。恢复办法：给它一个空目录，让它以新节点的身份重新加入。",
   "error.STATE_EMPTY":

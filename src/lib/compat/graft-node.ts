@@ -319,7 +319,7 @@ async function connectTransport({ cluster, nats }: GraftNodeOptions, nodeId: Nod
   const { servers, tls, timeoutMs, pingIntervalMs, ...credentials } = nats;
   const rest = {
     ...credentials,
-    ...(tls ? { tls } : {}),
+    ...(tls || tls === null ? { tls } : {}),
     ...(timeoutMs ? { timeoutMs: Number(timeoutMs) } : {}),
     ...(pingIntervalMs ? { pingIntervalMs: Number(pingIntervalMs) } : {}),
   };
@@ -330,7 +330,7 @@ async function connectTransport({ cluster, nats }: GraftNodeOptions, nodeId: Nod
 
 /** Resolves the paths of credential files, which are read again later, when the working directory may have changed. */
 function withAbsolutePaths({ tls, ...security }: NatsSecurity): NatsSecurity {
-  return { ...absolute(security), ...(tls === undefined ? {} : { tls: absolute(tls) }) };
+  return { ...absolute(security), ...(tls === undefined ? {} : { tls: tls && absolute(tls) }) };
 }
 
 const absolute = <T extends object>(options: T): T =>

@@ -10,7 +10,7 @@ import { BorrowedLink } from "./borrowed-link.ts";
 import { checkConnection } from "./clients.ts";
 import { LoginRefused } from "./diagnosis.ts";
 import { Dialer } from "./dialer.ts";
-import { natsRefused, natsUnreachable } from "./errors.ts";
+import { CONNECTION, natsRefused, natsUnreachable } from "./errors.ts";
 import { HostResolver } from "./host-resolver.ts";
 import { prepareLogin } from "./login.ts";
 import { checkNatsOptions } from "./option-checks.ts";
@@ -20,6 +20,8 @@ import { OwnLink } from "./own-link.ts";
 export type { NatsLink, NatsOptions };
 
 const CONNECT_TIMEOUT_MS = 2500;
+/** The system's resolver waits 5 s for each name server that is silent. A caller's own `timeoutMs` includes the lookup. */
+const LOOKUP_TIMEOUT_MS = 30_000;
 const PING_INTERVAL_MS = 1000;
 
 /**
@@ -35,11 +37,13 @@ export async function connectNats(given: NatsOptions): Promise<NatsLink> {
   const logIn = prepareLogin(options, address, timeoutMs);
   const resolver = new HostResolver();
   const dialer = new Dialer({ servers, timeoutMs, clock: realClock, resolve: (host) => resolver.resolve(host), logIn });
-  const connection = await dialer.connect().catch((error: unknown) => {
-    throw error instanceof LoginRefused
-      ? natsRefused(servers, "the connection", error.message)
-      : natsUnreachable(servers, error);
-  });
+  const connection = await dialer
+    .connect(options.timeoutMs === undefined ? LOOKUP_TIMEOUT_MS : 0)
+    .catch((error: unknown) => {
+      throw error instanceof LoginRefused
+        ? natsRefused(servers, CONNECTION, error.message)
+        : natsUnreachable(servers, error);
+    });
   return new OwnLink(connection, { servers, dialer, pingIntervalMs, inboxPrefix });
 }
 

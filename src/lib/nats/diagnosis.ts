@@ -14,6 +14,8 @@ export function tlsReason(code: string, message: string, offered: boolean): stri
       return `its TLS certificate is signed by nobody that is trusted here (${code})`;
     case "CERT_HAS_EXPIRED":
       return `its TLS certificate has expired (${code})`;
+    case "INVALID_PURPOSE":
+      return `its TLS certificate may not be used by a server (${code})`;
     case "ERR_TLS_CERT_ALTNAME_INVALID":
       return `its TLS certificate is for another name (${message})`;
     case "ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED":
@@ -35,8 +37,13 @@ export function tlsReason(code: string, message: string, offered: boolean): stri
 
 const refusedCertificate = (code: string): string => `it does not accept the TLS client certificate (${code})`;
 
-export const isTlsCode = (code: string): boolean =>
-  /^(ERR_SSL_|ERR_TLS_|CERT_|UNABLE_TO_|SELF_SIGNED_CERT|DEPTH_ZERO_)/.test(code);
+/** The codes of a failed handshake, and all codes with which Node reports that it could not verify a certificate. */
+const TLS_CODE =
+  /^(ERR_SSL_|ERR_TLS_|CERT_|CRL_|UNABLE_TO_|ERROR_IN_|SELF_SIGNED_CERT|DEPTH_ZERO_)|^(INVALID_CA|INVALID_PURPOSE|PATH_LENGTH_EXCEEDED|HOSTNAME_MISMATCH|UNSPECIFIED)$/;
+
+export const isTlsCode = (code: string): boolean => TLS_CODE.test(code);
+
+export const MAY_DECLINE_TLS = "it also accepts plain text, for which set tls to null (--no-tls)";
 
 export const WANTS_TLS_FIRST = "it wants TLS before anything else: set tls.handshakeFirst (--tlsfirst)";
 

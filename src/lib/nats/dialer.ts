@@ -63,16 +63,25 @@ export class Dialer<Connection extends Dialed> {
     for (const url of options.servers) this.#add(url, false);
   }
 
-  /** Tries each server once, within the timeout. Rejects with a `LoginRefused` if there was one, else with the last error. */
-  async connect(): Promise<Connection> {
-    const { clock, timeoutMs } = this.#options;
+  /**
+   * Tries each server once, within the timeout. Up to `lookupMs` of the wait for a server's addresses are not counted. Rejects with a
+   * `LoginRefused` if there was one, else with the last error.
+   */
+  async connect(lookupMs = 0): Promise<Connection> {
+    const { clock, timeoutMs, resolve } = this.#options;
+    const startMs = clock.nowMs();
     let refusal: LoginRefused | undefined;
     const onRefused = (error: LoginRefused): void => {
       refusal ??= error;
     };
+    const attempt = async (server: Server, parent: AbortSignal): Promise<Connection> => {
+      const leftMs = Math.round(startMs + timeoutMs - clock.nowMs());
+      const ips = await resolve(server.host);
+      return withTimeout({ clock, timeoutMs: leftMs, parent }, (signal) => this.#logIn(server, ips, signal, onRefused));
+    };
     try {
-      return await withTimeout({ clock, timeoutMs }, (signal) =>
-        this.#raceServers(signal, (server, attempt) => this.#logIn(server, attempt, onRefused)),
+      return await withTimeout({ clock, timeoutMs: timeoutMs + lookupMs }, (signal) =>
+        this.#raceServers(signal, attempt),
       );
     } catch (error) {
       throw refusal ?? error;
@@ -138,8 +147,8 @@ export class Dialer<Connection extends Dialed> {
       }
       parent.throwIfAborted();
       server.notBeforeMs = clock.nowMs() + jittered(search.retryWaitMs);
-      const connection = await withTimeout({ clock, timeoutMs, parent }, (signal) =>
-        this.#logIn(server, signal, search.onRefused),
+      const connection = await withTimeout({ clock, timeoutMs, parent }, async (signal) =>
+        this.#logIn(server, await this.#options.resolve(server.host), signal, search.onRefused),
       ).catch(() => null);
       if (connection !== null && search.accepts(connection)) return connection;
       connection?.close();
@@ -164,10 +173,14 @@ export class Dialer<Connection extends Dialed> {
   }
 
   /** Races the IP addresses of one server. */
-  async #logIn(server: Server, signal: AbortSignal, onRefused: Search["onRefused"]): Promise<Connection> {
-    const { clock, resolve, logIn } = this.#options;
+  async #logIn(
+    server: Server,
+    ips: readonly string[],
+    signal: AbortSignal,
+    onRefused: Search["onRefused"],
+  ): Promise<Connection> {
+    const { clock, logIn } = this.#options;
     const { host, port, tlsName } = server;
-    const ips = await resolve(host);
     let isRefused = false;
     const attempt = (ip: string, attemptSignal: AbortSignal): Promise<Connection> =>
       logIn({ ip, host, port, tlsName }, attemptSignal).catch((error: unknown) => {

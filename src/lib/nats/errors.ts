@@ -9,8 +9,11 @@ export function natsUnreachable(servers: readonly string[], cause?: unknown): Gr
   return new GraftError("NATS_UNREACHABLE", `no NATS server answered at ${shown}`, { servers: shown }, { cause });
 }
 
-/** `what` names the refused operation, such as "the connection" or "a subscription". */
+export const CONNECTION = "the connection";
+
+/** `what` is `CONNECTION`, or names an operation on a working connection, such as "a subscription". */
 export function natsRefused(servers: readonly string[], what: string, reason: string): GraftError {
   const shown = servers.join(", ");
-  return new GraftError("NATS_REFUSED", `NATS at ${shown} refused ${what}: ${reason}`, { servers: shown, reason });
+  const values = { servers: shown, reason, ...(what === CONNECTION ? {} : { operation: what }) };
+  return new GraftError("NATS_REFUSED", `NATS at ${shown} refused ${what}: ${reason}`, values);
 }

@@ -25,6 +25,8 @@ import { withTimeout } from "./staggered-race.ts";
 
 /** An error during the login is short, and is the last thing that the server sends. */
 const LOGIN_TEXT_KEPT = 4096;
+/** A server that expects TLS first gets this share of the timeout to fall back, so that the reason is known before the time is up. */
+const FALLBACK_SHARE = 0.8;
 
 export interface OwnConnection extends Dialed {
   readonly client: NatsClientConnection;
@@ -67,7 +69,12 @@ export function prepareLogin(
 ): (address: ServerAddress, signal: AbortSignal) => Promise<OwnConnection> {
   const { nkeySeed, creds, tlsPem } = readSecrets(options, isSeed);
   const handshakeFirst = options.tls?.handshakeFirst === true;
-  const tls: SocketTls = { isRequired, handshakeFirst, options: () => ({ ...options.tls, ...tlsPem() }) };
+  const tls: SocketTls = {
+    use: isRequired ? "always" : options.tls === null ? "ifRequired" : "ifOffered",
+    handshakeFirst,
+    fallbackWaitMs: timeoutMs * FALLBACK_SHARE,
+    options: () => ({ ...options.tls, ...tlsPem() }),
+  };
   const clientOptions: ConnectionOptions = {
     ...credentials,
     ...(nkeySeed === null ? {} : { authenticator: nkeyAuthenticator(nkeySeed) }),

@@ -30,7 +30,7 @@ export function checkNatsOption(nats: unknown): void {
 }
 
 /**
- * Returns the options without a name, credential or `tls` that was null. In errors, `path` precedes an option's name.
+ * Returns the options without a name or credential that was null. In errors, `path` precedes an option's name.
  * @throws GraftError INVALID_OPTION
  */
 export function checkNatsOptions(given: NatsOptions, path = ""): NatsOptions {
@@ -58,9 +58,10 @@ export function checkNatsOptions(given: NatsOptions, path = ""): NatsOptions {
   return tls === undefined ? options : { ...options, tls };
 }
 
-/** `true` requires TLS, as `{}` does; `false` is the same as no option. */
-function checkTls(tls: NatsTls | boolean | null | undefined, path: string): NatsTls | undefined {
-  if (tls === undefined || tls === null || tls === false) return undefined;
+/** `true` requires TLS, as `{}` does; `false`, as from `condition && { ... }`, is the same as no option. */
+function checkTls(tls: NatsTls | boolean | null | undefined, path: string): NatsTls | null | undefined {
+  if (tls === undefined || tls === false) return undefined;
+  if (tls === null) return null;
   if (tls === true) return {};
   if (typeof tls !== "object" || Array.isArray(tls))
     throw invalidOption(

@@ -10,7 +10,10 @@ import type { NatsAccess } from "../ports/nats.ts";
 export interface NatsOptions extends NatsAccess {
   /** The connection name that the server's monitoring shows. */
   readonly name: string;
-  /** In ms: the limit for the first connection, over all servers, and for each later login. Default 2500. */
+  /**
+   * In ms: the limit for the first connection, over all servers, and for each later login. The default is 2500, plus up to 30 s for
+   * the first lookup of a host name.
+   */
   readonly timeoutMs?: number;
   /** In ms. A server that sends nothing at all for two intervals after a ping is considered dead. Default 1000. */
   readonly pingIntervalMs?: number;
@@ -40,7 +43,7 @@ export interface NatsAddress {
 export function natsAddress(options: NatsOptions): NatsAddress {
   const servers = typeof options.servers === "string" ? options.servers.split(",") : options.servers;
   if (servers.length === 0) throw invalidServer("none");
-  const parsed = Array.from(servers, parseServer);
+  const parsed = Array.from(servers, (server, index) => parseServer(server, servers.slice(index + 1)));
   const { user, pass, token, nkeyFile, credsFile } = options;
   const given: Credentials = {
     ...(user === undefined ? {} : { user }),
@@ -51,17 +54,20 @@ export function natsAddress(options: NatsOptions): NatsAddress {
   return {
     servers: parsed.map((server) => server.shown),
     credentials: Object.keys(given).length > 0 || nkeyFile !== undefined || credsFile !== undefined ? given : inUrl,
-    tls: options.tls !== undefined || parsed.some((server) => server.shown.startsWith("tls://")),
+    tls: Boolean(options.tls) || parsed.some((server) => server.shown.startsWith("tls://")),
   };
 }
 
-function parseServer(server: string): { shown: string; credentials: Credentials } {
+function parseServer(server: string, later: readonly string[]): { shown: string; credentials: Credentials } {
   // A JavaScript caller may pass an unset environment variable.
   if (typeof server !== "string") throw invalidServer(server);
   const match = /^(?:(nats|tls):\/\/)?(?:([^/]*)@)?([^@/\s]+)\/?$/i.exec(server.trim());
   const [, scheme = "nats", secret, host] = match ?? [];
-  // The error omits everything before an @, because that text may be a password.
-  if (host === undefined || !URL.canParse(`http://${host}`)) throw invalidServer(withoutCredentials(server));
+  if (host === undefined || !URL.canParse(`http://${host}`)) {
+    // The error omits everything before an @, because that text may be a password. A comma in it has split the URL.
+    const isSplit = !server.includes("@") && later.some((part) => typeof part === "string" && part.includes("@"));
+    throw invalidServer(withoutCredentials(isSplit ? [server, ...later].join() : server));
+  }
   return { shown: `${scheme.toLowerCase()}://${host}`, credentials: secret === undefined ? {} : parseSecret(secret) };
 }
 

@@ -4,9 +4,15 @@
  * Invariant: a socket that is not handed to the caller is destroyed, so an abandoned attempt never becomes a connection.
  */
 import { connect, type Socket } from "node:net";
-import { type ConnectionOptions, checkServerIdentity, connect as connectTls, type TLSSocket } from "node:tls";
-import { codeOf } from "../errors.ts";
-import { isTlsCode, LoginRefused, serverErrorIn, WANTS_TLS_FIRST } from "./diagnosis.ts";
+import {
+  type ConnectionOptions,
+  checkServerIdentity,
+  connect as connectTls,
+  createSecureContext,
+  type TLSSocket,
+} from "node:tls";
+import { codeOf, reasonOf } from "../errors.ts";
+import { isTlsCode, LoginRefused, MAY_DECLINE_TLS, serverErrorIn, tlsReason, WANTS_TLS_FIRST } from "./diagnosis.ts";
 import { LINE_BYTES_MAX, ReadBuffer } from "./read-buffer.ts";
 
 /** A server that has been silent for this long is tested for whether it expects TLS first. */
@@ -23,9 +29,11 @@ export interface ServerAddress {
 }
 
 export interface SocketTls {
-  /** If true, a server without TLS is refused. Otherwise TLS is used if the server offers it. */
-  readonly isRequired: boolean;
+  /** With "always", a server without TLS is refused. Otherwise the server's INFO decides. */
+  readonly use: "always" | "ifOffered" | "ifRequired";
   readonly handshakeFirst: boolean;
+  /** How long a server that expects TLS first may take to send its INFO in plain text after all. */
+  readonly fallbackWaitMs: number;
   /** Returns the certificates and the key for one handshake. */
   options(): ConnectionOptions;
 }
@@ -40,21 +48,27 @@ export interface GreetedSocket {
 /** Rejects with `LoginRefused`, with the error of the socket, or with the signal's reason. */
 export async function openSocket(address: ServerAddress, tls: SocketTls, signal: AbortSignal): Promise<GreetedSocket> {
   signal.throwIfAborted();
+  // Preparing a handshake can take longer than the 50 ms after which a server falls back from TLS first, so it precedes the dialing.
+  const firstHandshake = tls.handshakeFirst ? withContext(tls.options()) : null;
   let socket = dial(address);
-  const secure = async (): Promise<void> => {
-    socket = startTls(socket, address, tls, tls.options());
+  const secure = async (options: ConnectionOptions): Promise<void> => {
+    socket = startTls(socket, address, tls, options);
     await until(socket, "secureConnect", signal);
   };
   try {
-    await until(socket, "connect", signal);
-    if (tls.handshakeFirst) await secure();
-    const stopTest = tls.handshakeFirst ? null : testForTlsFirst(socket, address, tls);
-    const greeting = await readLine(socket, signal).finally(stopTest);
-    const offersTls = parseGreeting(greeting);
-    if (!tls.handshakeFirst) {
-      if (offersTls) await secure();
-      else if (tls.isRequired) throw new LoginRefused("no tls");
+    if (firstHandshake !== null) {
+      await until(socket, "connect", signal);
+      await secure(firstHandshake);
+      const greeting = await readLine(socket, signal);
+      parseGreeting(greeting);
+      return { socket, greeting };
     }
+    // The socket drops what no listener takes, and INFO may come in the same turn as the connection. So the reading begins first.
+    const greeting = await readLine(socket, signal).finally(testForTlsFirst(socket, address, tls));
+    const offer = parseGreeting(greeting);
+    if (offer === "none" && tls.use === "always") throw new LoginRefused("no tls");
+    if (offer === "required" || tls.use === "always") await secure(tls.options());
+    else if (offer === "optional" && tls.use === "ifOffered") await secure(tls.options()).catch(suggestPlainText);
     return { socket, greeting };
   } catch (error) {
     socket.destroy();
@@ -101,7 +115,7 @@ function startTls(
   options: ConnectionOptions,
 ): TLSSocket {
   // Without any TLS option, a certificate for "localhost" is good for the loopback address, as it is for the `nats` client.
-  const isLocal = !tls.isRequired && (host === "127.0.0.1" || host === "::1");
+  const isLocal = tls.use !== "always" && (host === "127.0.0.1" || host === "::1");
   const otherName = tlsName ?? (isLocal ? "localhost" : host);
   return connectTls({
     rejectUnauthorized: true,
@@ -114,24 +128,47 @@ function startTls(
 }
 
 /**
- * A server that expects TLS first is as silent as a frozen one. If it completes a handshake on a second socket, `waiting` fails
- * with that reason. Nothing is sent over the second socket, so its certificate is not checked. Returns a function that stops the test.
+ * A server that expects TLS first is as silent as a frozen one. If it completes a handshake on a second socket, and does not fall back
+ * to plain INFO in time, `waiting` fails with that reason. Nothing is sent over the second socket, so its certificate is not checked.
+ * Returns a function that stops the test.
  */
 function testForTlsFirst(waiting: Socket, address: ServerAddress, tls: SocketTls): () => void {
+  const giveUpAtMs = performance.now() + tls.fallbackWaitMs;
   let test: Socket | undefined;
-  const timer = setTimeout(() => {
+  let timer: NodeJS.Timeout | undefined;
+  const onHandshake = (): void => {
+    test?.destroy();
+    const refuse = (): void => void waiting.destroy(new LoginRefused(WANTS_TLS_FIRST));
+    timer = setTimeout(refuse, Math.max(0, giveUpAtMs - performance.now()));
+  };
+  const startTest = (): void => {
     test = dial(address);
     try {
       test = startTls(test, address, tls, { ...tls.options(), rejectUnauthorized: false });
-      test.once("secureConnect", () => waiting.destroy(new LoginRefused(WANTS_TLS_FIRST)));
+      test.once("secureConnect", onHandshake);
     } catch {
       // The certificate files are unusable at the moment, which a real handshake would report.
     }
-  }, TLS_FIRST_TEST_AFTER_MS);
+  };
+  const onConnect = (): void => {
+    timer = setTimeout(startTest, TLS_FIRST_TEST_AFTER_MS);
+  };
+  waiting.once("connect", onConnect);
   return () => {
+    waiting.off("connect", onConnect);
     clearTimeout(timer);
     test?.destroy();
   };
+}
+
+const withContext = (options: ConnectionOptions): ConnectionOptions => ({
+  secureContext: createSecureContext(options),
+  ...options,
+});
+
+function suggestPlainText(error: unknown): never {
+  const code = codeOf(error);
+  throw isTlsCode(code) ? new LoginRefused(`${tlsReason(code, reasonOf(error), false)}; ${MAY_DECLINE_TLS}`) : error;
 }
 
 /** Reads until there is a whole line, and pauses the socket. */
@@ -146,8 +183,8 @@ async function readLine(socket: Socket, signal: AbortSignal): Promise<Buffer> {
   return bytes;
 }
 
-/** Returns whether the server offers TLS. */
-function parseGreeting(greeting: Buffer): boolean {
+/** Returns what the server says about TLS. */
+function parseGreeting(greeting: Buffer): "required" | "optional" | "none" {
   const text = greeting.toString();
   const serverError = serverErrorIn(text);
   if (serverError !== null) throw new LoginRefused(serverError);
@@ -155,7 +192,8 @@ function parseGreeting(greeting: Buffer): boolean {
   if (json === undefined) throw new Error("unexpected response from server");
   const info: { proto?: number; tls_required?: boolean; tls_available?: boolean } = JSON.parse(json);
   if ((info.proto ?? 0) < 1) throw new LoginRefused("no noEcho");
-  return info.tls_required === true || info.tls_available === true;
+  if (info.tls_required === true) return "required";
+  return info.tls_available === true ? "optional" : "none";
 }
 
 /** Waits for an event for which `isDone` holds. Rejects if the socket fails or closes first, or if `signal` aborts. */

@@ -281,7 +281,6 @@ function checkAccess(nats: readonly string[] | NatsAccess): NatsAccess & { reado
 
 function checkSecurity(security: NatsSecurity): NatsSecurity {
   const { tls } = security;
-  must(tls !== null, "nats.tls", tls, "an object");
   const files = absolutePaths(security, ["nkeyFile", "credsFile"]);
   return !isRecord(tls) ? files : { ...files, tls: absolutePaths(tls, ["caFile", "certFile", "keyFile"]) };
 }

@@ -115,7 +115,7 @@ const badValues: [string, string[]][] = [
   ["feature-level", ["0", "4", "x"]],
   ["snapshot-every", ["99", "0", "x", "1e6", "-100", "1000000001", "100.5"]],
   ["size", ["0", "x", "100", "3.5", "-1", "1e1", "0x3", " 3", "三", "99999999999"]],
-  ["name", ["a.b", "a b", "集群", "a".repeat(65), "a\n", "*"]],
+  ["name", ["a.b", "a b", "集群", "n".repeat(65), "a\n", "*"]],
   [
     "nats",
     ["http://h:1", "nats://", ":4222", "nats://h:99999", "nats://h/x", "a,,b", ",", "h h", "nats://h?x", "h\tx"],

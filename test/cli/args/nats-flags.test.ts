@@ -28,6 +28,8 @@ describe("who we are to NATS", () => {
     ["a certificate", ["--tlscert", "c.pem", "--tlskey", "k.pem"], { tls: { certFile: "c.pem", keyFile: "k.pem" } }],
     ["TLS first", ["--tlsfirst", "--tlsca", "ca.pem"], { tls: { caFile: "ca.pem", handshakeFirst: true } }],
     ["TLS first alone", ["--tlsfirst"], { tls: { handshakeFirst: true } }],
+    ["no TLS", ["--no-tls"], { tls: null }],
+    ["creds with a token", ["--creds", "c", "--token", "t"], { credsFile: "c", token: "t" }],
     ["an inbox prefix", ["--inbox-prefix", "_INBOX_{node}"], { inboxPrefix: "_INBOX_{node}" }],
     ["nothing", [], {}],
   ])("by options: %s", (_, args, security) => expect(securityOf([...NATS, ...args])).toEqual(security));
@@ -65,6 +67,22 @@ describe("who we are to NATS", () => {
     expect(securityOf([...NATS, "--user", "me"], env)).toEqual({ user: "me", pass: "pw" });
   });
 
+  test("the token that goes with --creds may come from the environment", () => {
+    expect(securityOf([...NATS, "--creds", "c"], { NATS_TOKEN: "t" })).toEqual({ credsFile: "c", token: "t" });
+    expect(securityOf([...NATS, "--creds", "c", "--user", "me"], { NATS_TOKEN: "t" })).not.toHaveProperty("token");
+  });
+
+  test.each<[string[], EnvVars]>([
+    [[...NATS, "--tlsca", "ca.pem"], {}],
+    [[...NATS, "--tlsfirst"], {}],
+    [NATS, { NATS_CA: "ca.pem" }],
+    [["--nats", "tls://h"], {}],
+  ])("--no-tls is refused together with %j and %j", (args, env) => {
+    const misuse = parseArguments([...args, "--no-tls"], env);
+    if (misuse.type !== "misused") throw new Error("it was understood");
+    expect(usageMessage(translatorFor("en"), misuse.problem)).toMatch(/^--no-tls cannot/);
+  });
+
   test("without --nats the variables mean nothing to the cluster, and the options are refused", () => {
     expect(securityOf([], { NATS_TOKEN: "t" })).toBeNull();
     for (const language of ["en", "zh"] as const) {
@@ -84,3 +102,19 @@ test.each(["nats://me:s3cret@h/x", "nats://me:s3cret@h:99999", "http://s3cret@h"
     expect([...reported, usageMessage(translatorFor("en"), kv.problem)].join()).not.toContain("s3cret");
   },
 );
+
+const SEED = `SU${"MADEUP".repeat(10)}`.slice(0, 58);
+
+test.each([
+  [["--nkey", "file", SEED], SEED],
+  [["--creds", `-----BEGIN USER NKEY SEED-----\n${SEED}`], SEED],
+  [[`-----BEGIN USER NKEY SEED-----\n${SEED}`], SEED],
+  [["nats://me:s3cret@h"], "s3cret"],
+  [["--size", "nats://me:s3cret@h"], "s3cret"],
+  [["--json=nats://me:s3cret@h"], "s3cret"],
+  [["--pasword=s3cret"], "s3cret"],
+])("the message about the misplaced secret in %j does not repeat it", (args, secret) => {
+  const misuse = parseArguments([...NATS, ...args], {});
+  if (misuse.type !== "misused") throw new Error("it was understood");
+  expect(usageMessage(translatorFor("en"), misuse.problem)).not.toContain(secret);
+});

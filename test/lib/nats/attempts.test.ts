@@ -1,11 +1,13 @@
 import { createHook } from "node:async_hooks";
 import dns from "node:dns/promises";
 import { once } from "node:events";
-import { readFileSync, rmSync } from "node:fs";
-import { createServer, type Socket } from "node:net";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer, Socket } from "node:net";
+import { join } from "node:path";
 import { TLSSocket } from "node:tls";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { connectNats, type NatsLink } from "../../../src/lib/nats/connection.ts";
+import { Operator } from "../../conformance/accounts.ts";
 import { Authority, opensslMissing, type Signed } from "../../conformance/certificates.ts";
 import { testFolder } from "../../support/live-cluster.ts";
 
@@ -208,10 +210,69 @@ test("a server that is slow to greet is not taken for one that wants TLS first",
   await link.close();
 });
 
+test("an INFO that arrives in the same turn as the connection is read", async () => {
+  const { url } = await greeter(() => false);
+  const { emit } = Socket.prototype;
+  const spy = vi.spyOn(Socket.prototype, "emit").mockImplementation(function (this: Socket, ...args) {
+    const hadListeners = emit.apply(this, args);
+    if (String(args[0]) === "connect") this.emit("data", Buffer.from(INFO));
+    return hadListeners;
+  });
+  onTestFinished(() => spy.mockRestore());
+  const link = await connectNats({ servers: [url], name: "n1", timeoutMs: 20_000 });
+  expect(link.isUp).toBe(true);
+  await link.close();
+});
+
+test("by default, the first connection waits for a lookup that outlasts its timeout", { tags: ["long"] }, async () => {
+  const { url } = await greeter(() => true);
+  const late = new Promise((resolve) => setTimeout(resolve, 2600, [{ address: "127.0.0.1" }]));
+  resolveToLoopback().mockReturnValue(late as never);
+  const servers = url.replace("127.0.0.1", "nats.test");
+  await expect(connectNats({ servers, name: "n1", timeoutMs: 50 })).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
+  await (await connectNats({ servers, name: "n1" })).close();
+});
+
+test.each([
+  [{ token: "t" }, { auth_token: "t" }],
+  [
+    { user: "me", pass: "pw" },
+    { user: "me", pass: "pw" },
+  ],
+])("creds are sent together with %j, as auth callout needs", async (identity, sent) => {
+  const { url, accepted } = await greeter(() => true, { info: infoWith({ nonce: "abc" }) });
+  const credsFile = join(await testFolder(), "sentinel.creds");
+  writeFileSync(credsFile, new Operator().newUser("sentinel"));
+  await (await connectNats({ servers: [url], name: "n1", credsFile, ...identity })).close();
+  const login: unknown = JSON.parse(/CONNECT (.*)\r/.exec(accepted[0]?.text ?? "")?.[1] ?? "");
+  expect(login).toMatchObject({ ...sent, jwt: expect.stringMatching(/^eyJ/), sig: expect.stringMatching(/./) });
+});
+
+test("tls: null declines TLS that the server merely offers", async () => {
+  const { url, accepted } = await greeter(() => true, { info: infoWith({ tls_available: true }) });
+  await (await connectNats({ servers: [url], name: "n1", tls: null })).close();
+  expect(accepted[0]?.text).toMatch(/^CONNECT /);
+});
+
+test.each([
+  ["nats:", {}],
+  ["tls:", null],
+])("with the scheme %s and tls: %j, nothing is sent to a server without TLS", async (scheme, tls) => {
+  const { url, accepted } = await greeter(() => true);
+  const connecting = connectNats({ servers: [url.replace("nats:", scheme)], name: "n1", token: "t", tls });
+  await expect(connecting).rejects.toMatchObject({ code: "NATS_REFUSED", values: { reason: "no tls" } });
+  await accepted[0]?.closed;
+  expect(accepted[0]?.text).toBe("");
+});
+
 describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl)" : ""}`, () => {
+  const pemOf = ({ cert, key }: Signed): Signed => ({
+    cert: readFileSync(cert, "utf8"),
+    key: readFileSync(key, "utf8"),
+  });
+
   async function secured(names: string, authority: Authority, more: object = {}, isTlsFirst = false): Promise<Greeter> {
-    const { cert, key } = authority.sign(names.replace(/\W/g, "-"), names);
-    const signed = { cert: readFileSync(cert, "utf8"), key: readFileSync(key, "utf8") };
+    const signed = pemOf(authority.sign(names.replace(/\W/g, "-"), names));
     return greeter(() => true, { info: infoWith({ tls_required: true, ...more }), signed, isTlsFirst });
   }
 
@@ -246,6 +307,44 @@ describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl
       await nextUp(link);
     }
     expect(requests).toEqual([]);
+  });
+
+  test("TLS that is offered is used by default and with a TLS option, and a failed handshake is final", async () => {
+    const authority = new Authority(await testFolder(), "ca");
+    const { url, accepted } = await secured("IP:127.0.0.1", authority, { tls_required: false, tls_available: true });
+    const reasonWith = (options: object): Promise<unknown> =>
+      connectNats({ servers: [url], name: "n1", ...options }).catch((error) => error.values.reason);
+    expect(await reasonWith({})).toMatch(/signed by nobody.*--no-tls/);
+    expect(await reasonWith({ tls: {} })).toMatch(/signed by nobody[^;]*$/);
+    await (await connectNats({ servers: [url], name: "n1", tls: { caFile: authority.cert } })).close();
+    expect(accepted.map(({ text }) => text.slice(0, 7))).toEqual(["", "", "CONNECT"]);
+  });
+
+  test("tls: null does not decline TLS that the server requires", async () => {
+    const { url } = await secured("IP:127.0.0.1", new Authority(await testFolder(), "ca"));
+    await expect(connectNats({ servers: [url], name: "n1", tls: null })).rejects.toThrow("signed by nobody");
+  });
+
+  test("a server that would take TLS first, and then falls back to plain INFO, is reached", async () => {
+    const authority = new Authority(await testFolder(), "ca");
+    const signed = pemOf(authority.sign("own", "IP:127.0.0.1"));
+    const { url, accepted } = await greeter(() => false, { signed });
+    const connecting = connectNats({ servers: [url], name: "n1", timeoutMs: 50_000, tls: { caFile: authority.cert } });
+    await expect.poll(() => accepted.length, { timeout: 30_000 }).toBe(2);
+    await accepted[1]?.closed;
+    accepted[0]?.socket.write(infoWith({ tls_required: true }));
+    await (await connecting).close();
+    expect(accepted[0]?.text).toMatch(/^CONNECT /);
+  });
+
+  test("a certificate that is only for clients is a refusal, not an unreachable server", async () => {
+    const authority = new Authority(await testFolder(), "ca");
+    const signed = pemOf(authority.sign("client", "IP:127.0.0.1", 1, "clientAuth"));
+    const { url } = await greeter(() => true, { info: infoWith({ tls_required: true }), signed });
+    await expect(connectNats({ servers: [url], name: "n1", tls: { caFile: authority.cert } })).rejects.toMatchObject({
+      code: "NATS_REFUSED",
+      values: { reason: expect.stringContaining("may not be used by a server") },
+    });
   });
 
   test("a server that is known by its number is not taken for localhost", async () => {

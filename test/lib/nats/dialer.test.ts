@@ -10,7 +10,12 @@ type Behaviour = number | "silent" | "down" | "refuses" | "lame";
 beforeEach(() => void vi.spyOn(Math, "random").mockReturnValue(0.9999));
 afterEach(() => void vi.restoreAllMocks());
 
-function network(hosts: Record<string, Behaviour>, names: Record<string, string[]> = {}, given = Object.keys(hosts)) {
+function network(
+  hosts: Record<string, Behaviour>,
+  names: Record<string, string[]> = {},
+  given = Object.keys(hosts),
+  lookupMs = 0,
+) {
   const clock = new VirtualClock();
   const attempts: { ip: string; atMs: number; tlsName: string | undefined }[] = [];
   const open = new Set<string>();
@@ -18,7 +23,10 @@ function network(hosts: Record<string, Behaviour>, names: Record<string, string[
     servers: given.map((host) => `nats://${host}`),
     timeoutMs: 2500,
     clock,
-    resolve: async (host) => names[host] ?? [host],
+    resolve: async (host) => {
+      if (lookupMs > 0 && host in names) await new Promise<void>((resolve) => clock.at(lookupMs, resolve));
+      return names[host] ?? [host];
+    },
     logIn: ({ ip, tlsName }, signal) =>
       new Promise<{ ip: string; isShuttingDown: boolean; close(): void }>((resolve, reject) => {
         attempts.push({ ip, tlsName, atMs: clock.nowMs() });
@@ -51,6 +59,18 @@ function network(hosts: Record<string, Behaviour>, names: Record<string, string[
 }
 
 const never = new AbortController().signal;
+
+test("a login gets its whole timeout after a lookup of 5 s, also beside a server that is down", async () => {
+  const { dialer, run } = network({ down: "down", a: 2000 }, { slow: ["a"] }, ["down", "slow"], 5000);
+  expect(await run(dialer.connect(30_000), 7100)).toMatchObject({ ip: "a" });
+});
+
+test("the time for lookups ends, and does not lengthen the wait for a silent server", async () => {
+  const slow = network({ a: 0 }, { slow: ["a"] }, ["slow"], 60_000);
+  expect(await slow.run(slow.dialer.connect(1000), 3600)).toBeInstanceOf(Error);
+  const silent = network({ a: "silent", b: "silent" });
+  expect(await silent.run(silent.dialer.connect(30_000), 2600)).toBeInstanceOf(Error);
+});
 
 test.each([1, 3, 20])("a login that takes 2 s succeeds with %i addresses, and one connection stays", async (count) => {
   const { dialer, open, run } = network(Object.fromEntries(Array.from({ length: count }, (_, n) => [`s${n}`, 2000])));

@@ -47,3 +47,7 @@ test("what cannot be an address is refused, without repeating a password", () =>
   const unset = JSON.parse('{"servers":[null],"name":"n"}');
   expect(() => natsAddress(unset)).toThrow(expect.objectContaining({ code: "INVALID_OPTION" }));
 });
+
+test("the error for a password with a comma, which splits its URL, shows no part of the password", () => {
+  expect(() => natsAddress({ servers: "nats://me:s3c,ret@h:1", name: "" })).toThrow("got nats://h:1,");
+});

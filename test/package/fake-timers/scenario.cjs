@@ -22,6 +22,11 @@ module.exports = async function useUnderFakeTimers({ graft, lab, advance, restor
     await cluster.inject({ type: "crash", nodes: ["n1"] }, { forMs: 50, force: true });
     await cluster.waitForLeader();
     const { nats } = await cluster.access();
+    // Under Jest, the errors of Node's own modules are not instances of the test's `Error`.
+    await assert.rejects(
+      graft.connect({ cluster: "a", servers: nats.servers, credsFile: join(dataDir, "a") }),
+      /\(ENOENT\)/,
+    );
     const nobody = closedLater(await graft.connect({ ...nats, cluster: "nobody", callTimeoutMs: 50 }));
     await assert.rejects(nobody.kv.get("a"), graft.isGraftError);
 
