@@ -117,6 +117,22 @@ test("a client waits for a lock, writes under it, and releases it", async () => 
   expect((await read(RENEW)).refusal?.code).toBe("LEASE_EXPIRED");
 });
 
+test("a new lease is refused with the version of an earlier one, as both languages of the page warn", async () => {
+  const { values, submit, read } = await setUp();
+  const grant = GRANT?.replace("5000", "60000");
+  await submit(grant);
+  await submit(ACQUIRE);
+  values.ID = `"${randomUUID()}"`;
+  await submit(grant);
+  expect((await read(RENEW)).refusal?.code).toBe("LEASE_EXPIRED");
+
+  Object.assign(values, { ID: `"${randomUUID()}"`, VERSION: 0 });
+  await submit(grant);
+  expect(await read(RENEW)).toEqual({});
+  expect(readFileSync(pathOf("docs/clients.md"), "utf8")).toContain("A version belongs to one lease");
+  expect(readFileSync(pathOf("docs/clients.zh.md"), "utf8")).toContain("版本只属于一个租约");
+});
+
 test("a client reads a prefix in pages, and then follows its changes", async () => {
   const { graft, values, read } = await setUp();
   const copy = new Map<string, number>();
