@@ -26,6 +26,7 @@ test("twenty seeds use every feature and strike the clients in every way", {
     ...["bank/", "burst/", "member/", "ttl/"].map((prefix) => `"changes":[{"key":"${prefix}`),
     ...['"isExpired":true', '"ran":true', '"ran":false', '"type":"reset"', '"type":"changes"', '"rolled-back"'],
     ...["kill", "close", "pause", "cut", "delay", "disconnect", "clog"].map((fault) => `fault ${fault}Client`),
+    ...["fault cutClientTwice", "fault deafenAtCompletion", "/status"],
     "with releaseOnDisconnect",
   ];
   expect(expected.filter((text) => !trace.includes(text))).toEqual([]);

@@ -1,5 +1,5 @@
 /**
- * The activities that hold claims: a lock, a semaphore, an election and `once`. A process has one claim on each at a
+ * The activities that hold claims: a lock, a semaphore and an election. A process has one claim on each at a
  * time. The work writes through its fenced `kv`, and sometimes goes on although its signal has aborted.
  */
 import type { Grant } from "../../../lib/coordination/work.ts";
@@ -16,15 +16,22 @@ export function fenceOf(value: string): { readonly client: string; readonly lock
 }
 
 /** Records the request for a new claim, and returns the claim's id. */
-function requested({ process, nowMs, record }: ActivityDeps, lock: string, limit = 1): string {
+export function requested({ process, nowMs, record }: ActivityDeps, lock: string, limit = 1): string {
   const claim = process.newId();
   const isFencedOnly = process.releasesOnDisconnect;
   record({ type: "requested", atMs: nowMs(), claim, client: process.name, lock, limit, isFencedOnly });
   return claim;
 }
 
-/** `longChance` is the probability that a step of the work lasts for a good part of a TTL. */
-async function work(deps: ActivityDeps, claim: string, grant: Grant, longChance = 0.1): Promise<void> {
+interface WorkShape {
+  /** The probability that a step of the work lasts for a good part of a TTL. */
+  readonly longChance?: number;
+  /** Returns the duration of a last step that no signal ends. */
+  readonly lastStepMs?: () => number;
+}
+
+export async function work(deps: ActivityDeps, claim: string, grant: Grant, shape: WorkShape = {}): Promise<void> {
+  const { longChance = 0.1, lastStepMs } = shape;
   const { process, ttlMs, calm, nowMs, record } = deps;
   const { rng } = process;
   const ended = (): void => record({ type: "ended", atMs: nowMs(), claim });
@@ -39,6 +46,8 @@ async function work(deps: ActivityDeps, claim: string, grant: Grant, longChance 
     const ttls = steps <= 0 || rng.chance(longChance) ? rng.between(0.2, 1.5) : rng.scaled(0.002, 0.2);
     await process.sleep(ttlMs * ttls, heedsSignal ? grant.signal : calm);
   }
+  const lastMs = lastStepMs?.() ?? 0;
+  if (lastMs > 0) await process.sleep(lastMs);
   process.working -= 1;
   // This write may still be in transit when the claim is released.
   if (rng.chance(0.3)) void fencedPut(deps, claim, grant);
@@ -57,7 +66,7 @@ async function fencedPut(deps: ActivityDeps, claim: string, { name, fencingToken
 }
 
 /** Sometimes returns a signal that aborts after a while. After the faults, a caller waits for as long as it takes. */
-function patience({ process, ttlMs, calm }: ActivityDeps, chance: number): AbortSignal | undefined {
+export function patience({ process, ttlMs, calm }: ActivityDeps, chance: number): AbortSignal | undefined {
   if (calm.aborted || !process.rng.chance(chance)) return undefined;
   const controller = new AbortController();
   void process.sleep(ttlMs * process.rng.scaled(0.002, 3)).then(() => controller.abort(GIVEN_UP));
@@ -73,7 +82,7 @@ const locking =
       const options = { limit, signal: patience(deps, 0.3), ifAvailable: !deps.calm.aborted && rng.chance(0.15) };
       return graft.locks.request(name, options, async (grant) => {
         // A semaphore would seldom be full with short work.
-        if (grant !== null) await work(deps, claim, grant, limit > 1 ? 0.7 : 0.1);
+        if (grant !== null) await work(deps, claim, grant, { longChance: limit > 1 ? 0.7 : 0.1 });
         return grant !== null;
       });
     },
@@ -102,24 +111,6 @@ export const election: CreateActivity = (deps) => ({
     const drainMs = Math.floor(ttlMs * process.rng.pick([0, 0.1, 2]));
     await process.graft.election(ELECTION).run(lead, { signal: stop.signal, value: process.name, drainMs });
     return hasLed;
-  },
-});
-
-export const once: CreateActivity = (deps) => ({
-  async step() {
-    const { process, ttlMs, calm, nowMs, record } = deps;
-    const { graft, rng } = process;
-    const name = `once${rng.below(2)}`;
-    const claim = requested(deps, name);
-    const keepMs = Math.ceil(ttlMs * rng.scaled(0.1, 3));
-    const run = async (grant: Grant): Promise<void> => {
-      await work(deps, claim, grant);
-      if (!calm.aborted && rng.chance(0.3)) throw GIVEN_UP;
-      record({ type: "finished", atMs: nowMs(), claim });
-    };
-    const { ran } = await graft.once(name, run, { keepMs, signal: patience(deps, 0.2) });
-    record({ type: "once", atMs: nowMs(), claim, ran, keepMs });
-    return true;
   },
 });
 

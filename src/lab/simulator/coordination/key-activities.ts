@@ -27,6 +27,11 @@ export const member: CreateActivity = (deps) => {
   const { process, store } = deps;
   const put = { key: MEMBER_PREFIX + process.name, isEphemeral: true };
   let isListed = false;
+  // Such a write takes a new lease by itself, while the client may be writing the first key again.
+  process.writeStatus = () => {
+    const status = { key: `${put.key}/status`, value: process.newId(), isEphemeral: true };
+    void recordedPut(deps, status, () => process.graft.kv.put(status.key, status.value, { ephemeral: true }));
+  };
   return {
     async step() {
       if (isListed) return true;

@@ -33,8 +33,15 @@ export class ClientProcess {
   readonly #host: Host;
   #count = 0;
   #stops = 0;
+  #closingMs: number | null = null;
   /** True once the process has begun to close its client. */
   isClosing = false;
+  /** Called when `close` has returned, with the time that it took on the process's clock. */
+  onClosed: (tookMs: number) => void = () => undefined;
+  /** No further fault of clients strikes the process, because that could repair the damage of the last one before it is seen. */
+  isSpared = false;
+  /** Writes a second ephemeral key, if the process has a first one. */
+  writeStatus: () => void = () => undefined;
   /** The number of work functions that are running. */
   working = 0;
   /** Work does not return by itself before this true time, so that a fault meets a holder for as long as it lasts. */
@@ -94,7 +101,13 @@ export class ClientProcess {
   /** Closes the client, and then exits. */
   close(): void {
     this.isClosing = true;
-    this.input(() => void this.graft.close().then(() => this.die(0.1, false)));
+    this.input(async () => {
+      const { clock } = this.#host;
+      this.#closingMs ??= clock.nowMs();
+      await this.graft.close();
+      this.onClosed(clock.nowMs() - this.#closingMs);
+      this.die(0.1, false);
+    });
   }
 
   /** The broker notices after `noticedMs`. With `isSilent`, the frames in transit are lost. */

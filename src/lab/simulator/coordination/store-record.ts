@@ -12,11 +12,14 @@ import type { SeenChange } from "../../checkers/coordination/events.ts";
 export interface RecordedClaim {
   /** The name of the client process. */
   readonly client: string;
+  readonly leaseId: string;
   readonly lock: string;
   /** 0 if the claim was never granted. */
   token: number;
   /** Infinity while the claim exists. */
   endedMs: number;
+  /** True if the claim was waiting for a `once` when another claim completed it. */
+  sawCompletion: boolean;
 }
 
 export class StoreRecord {
@@ -24,6 +27,8 @@ export class StoreRecord {
   readonly entries = new Map<string, SeenChange>();
   /** Receives the changes of each command. */
   onChanges: (changes: readonly SeenChange[]) => void = () => undefined;
+  /** Each function is called once, when its key is next put. */
+  readonly onNextPut = new Map<string, () => void>();
   readonly #nowMs: () => number;
   readonly #store = new Store();
   readonly #history = new History({ history: 1, position: 0, digest: 0 });
@@ -82,15 +87,24 @@ export class StoreRecord {
     );
     applyChanges(this.entries, changes);
     if (changes.length > 0) this.onChanges(changes);
+    for (const { key, value } of changes) {
+      const callback = this.onNextPut.get(key);
+      if (value !== null && this.onNextPut.delete(key)) callback?.();
+    }
   }
 
   #update(claim: Claim): void {
     const { lease, id, lock, token } = claim;
     const exists = this.#store.state.queues.claim(lease.id, id) === claim;
-    const recorded = this.#claims.get(claim) ?? { client: lease.client, lock: textOf(lock.name), token, endedMs: 0 };
-    recorded.token = token;
-    recorded.endedMs = exists ? Number.POSITIVE_INFINITY : this.#nowMs();
-    this.#claims.set(claim, recorded);
+    const recorded = {
+      client: lease.client,
+      leaseId: lease.id,
+      lock: textOf(lock.name),
+      token,
+      endedMs: exists ? Number.POSITIVE_INFINITY : this.#nowMs(),
+      sawCompletion: !exists && token === 0 && this.#store.state.completions.has(lock.name),
+    };
+    this.#claims.set(claim, Object.assign(this.#claims.get(claim) ?? {}, recorded));
   }
 }
 

@@ -6,13 +6,15 @@
  * may remain and every watcher must catch up. At last the clients close, and no lease may remain.
  */
 import type { Timing } from "../../../lib/core/types.ts";
+import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import type { Checkers } from "../checkers.ts";
 import type { Trace } from "../trace.ts";
 import { type Activity, type ActivityDeps, type CreateActivity, failed, GIVEN_UP } from "./activity.ts";
-import { election, lock, observer, once, semaphore } from "./claim-activities.ts";
+import { election, lock, observer, semaphore } from "./claim-activities.ts";
 import { Evidence } from "./evidence.ts";
 import { burst, expiring, member, transfer, watcher } from "./key-activities.ts";
+import { once } from "./once-activity.ts";
 import { ClientProcess, type ProcessDeps } from "./process.ts";
 
 export interface WorkloadDeps extends Pick<ProcessDeps, "loop" | "broker" | "clusterName" | "callTimeoutMs"> {
@@ -45,6 +47,8 @@ export class CoordinationWorkload {
   readonly ttlMs: number;
   /** Describes what has not recovered yet. It is null once the run is complete. */
   missing: string | null = "the faults have not ended";
+  /** Called when the work of a `once` has returned, before its completion is sent. */
+  onOnceFinished: (runner: ClientProcess) => void = () => undefined;
   readonly #deps: WorkloadDeps;
   readonly #activities: readonly CreateActivity[];
   readonly #hostNames: readonly string[];
@@ -67,6 +71,11 @@ export class CoordinationWorkload {
   /** The processes that a fault can strike. */
   get processes(): ClientProcess[] {
     return [...this.#running.values()].map(({ process }) => process).filter(({ isAlive }) => isAlive);
+  }
+
+  /** Whether the seed has chosen this activity. */
+  has(activity: CreateActivity): boolean {
+    return this.#activities.includes(activity);
   }
 
   start(): void {
@@ -97,7 +106,10 @@ export class CoordinationWorkload {
     const { loop, rng, trace, checkers } = this.#deps;
     const { evidence, ttlMs } = this;
     this.#started += 1;
-    const record = evidence.record.bind(evidence);
+    const record = (event: CoordinationEvent): void => {
+      evidence.record(event);
+      if (event.type === "finished") this.onOnceFinished(process);
+    };
     const process = new ClientProcess(hostName, this.#started, rng.fork(this.#started), {
       ...this.#deps,
       ttlMs,

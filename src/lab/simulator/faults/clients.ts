@@ -1,4 +1,7 @@
 /** Faults of the processes of the coordination workload. Their durations are drawn around the TTL of a lease. */
+
+import { MEMBER_PREFIX, member } from "../coordination/key-activities.ts";
+import { once } from "../coordination/once-activity.ts";
 import type { ClientProcess } from "../coordination/process.ts";
 import type { CoordinationWorkload } from "../coordination/workload.ts";
 import { cutLink } from "../link-conditions.ts";
@@ -9,7 +12,8 @@ export function clientFaults(tools: FaultTools, workload: CoordinationWorkload):
 
   /** Strikes a process, with a bias towards those that hold a claim. */
   const onVictim = (strike: (victim: ClientProcess, forMs: number) => unknown) => (): string | null => {
-    const { processes, ttlMs } = workload;
+    const { ttlMs } = workload;
+    const processes = workload.processes.filter(({ isSpared }) => !isSpared);
     if (processes.length === 0) return null;
     const holders = processes.filter(({ working }) => working > 0);
     const victim = rng.pick(holders.length > 0 && rng.chance(0.7) ? holders : processes);
@@ -21,6 +25,38 @@ export function clientFaults(tools: FaultTools, workload: CoordinationWorkload):
   function cut({ hostName }: ClientProcess, forMs: number): void {
     const [deaf, mute] = [cutLink(null, hostName), cutLink(hostName, null)];
     tools.applyRules(rng.pick([[deaf], [mute], [deaf, mute]]), forMs);
+  }
+
+  /** Cuts the process off until its lease ends, and again as soon as it has written its ephemeral key under the next lease. */
+  function cutTwice(victim: ClientProcess, forMs: number): boolean {
+    const { store } = workload.evidence;
+    const key = MEMBER_PREFIX + victim.name;
+    if (!store.entries.has(key)) return false;
+    const rules = [cutLink(null, victim.hostName), cutLink(victim.hostName, null)];
+    const outageMs = 1.05 * workload.ttlMs + forMs / 10;
+    const cutAgain = (): void => {
+      tools.applyRules(rules, outageMs);
+      for (const ttls of [0, 0.1, 0.2, 0.3])
+        tools.later(outageMs + ttls * workload.ttlMs, () => victim.input(victim.writeStatus));
+    };
+    victim.isSpared = true;
+    tools.applyRules(rules, outageMs);
+    store.onNextPut.set(key, () => tools.later(0, cutAgain));
+    return true;
+  }
+
+  /** From now on, the others miss their answers whenever a process completes a `once`, but too briefly to lose their leases. */
+  function deafenAtCompletion(): string {
+    const forMs = workload.ttlMs * rng.between(0.1, 0.5);
+    // Longer work lets a queue form.
+    for (const process of workload.processes) process.busyUntilMs = loop.nowMs + 2 * workload.ttlMs;
+    workload.onOnceFinished = (runner) => {
+      const rules = workload.processes
+        .filter((other) => other !== runner)
+        .map(({ hostName }) => cutLink(null, hostName));
+      tools.later(0, () => tools.applyRules(rules, forMs));
+    };
+    return `for ${Math.round(forMs)} ms`;
   }
 
   /** Delays and reorders the requests or the answers by up to a TTL, and sometimes cuts the process off halfway. */
@@ -40,5 +76,7 @@ export function clientFaults(tools: FaultTools, workload: CoordinationWorkload):
     delayClient: onVictim(delay),
     disconnectClient: onVictim(({ link }, forMs) => link.lose(rng.scaled(0.1, forMs), forMs)),
     clogClient: onVictim(({ link }, forMs) => link.clog(forMs)),
+    ...(workload.has(member) ? { cutClientTwice: onVictim(cutTwice) } : {}),
+    ...(workload.has(once) ? { deafenAtCompletion } : {}),
   };
 }
