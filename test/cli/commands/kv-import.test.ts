@@ -178,6 +178,10 @@ describe("a bad file writes nothing, and the message names the line", () => {
     [ETCD.replace('"count":4', '"more":true,"count":9'), "line 1: the list had 9 keys, but the file has 4"],
     [ETCD.slice(0, ETCD.indexOf("]")), "line 1: the file ends inside an array"],
     [ETCD.slice(0, -2), "line 1: this is not a complete JSON object"],
+    [
+      '[\n {\n  "key": "a",\n }\n]',
+      'line 2: this is not a complete JSON object, as list --json writes them: { "key": "a", }',
+    ],
     [gzipSync(LIST).subarray(0, -4), "the gzipped file is cut off"],
     [Buffer.concat([gzipSync(LIST).subarray(0, -8), Buffer.alloc(8)]), "the gzipped file is damaged"],
     [`${LIST}{"type":"error"}`, 'line 5: the type is "error"'],

@@ -115,7 +115,7 @@ class Splitter {
       outer.source += "]";
       [this.#open, this.#outer] = [outer, null];
     } else if (outer === null && character === (this.#isInArray ? "]" : "[")) this.#isInArray = !this.#isInArray;
-    else if (!SEPARATOR.test(character)) throw notAnObject(text.slice(at), this.line);
+    else if (!SEPARATOR.test(character)) throw notAnObject(text.slice(at).split("\n", 1)[0] ?? "", this.line);
   }
 
   /** Returns the position after the object's closing brace or after its first `[`, or else the end of the text. */
@@ -155,5 +155,16 @@ function fieldsOf({ source, line, colons }: OpenObject): Fields {
   return fields;
 }
 
+/** An indented object is shown on one line, because its first line holds only a brace. */
 const notAnObject = (source: string, line: number): ImportFileError =>
-  new ImportFileError(line, kvText("notAnObject", { text: shown(source.split("\n", 1)[0] ?? "") }));
+  new ImportFileError(
+    line,
+    kvText("notAnObject", {
+      text: shown(
+        source
+          .slice(0, 2000)
+          .replace(/\s*\n\s*/g, " ")
+          .trimEnd(),
+      ),
+    }),
+  );
