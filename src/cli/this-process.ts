@@ -92,8 +92,14 @@ const flushed = (stream: NodeJS.WriteStream): Promise<void> =>
     stream.write("", () => resolve());
   });
 
+/** A command that a signal has cut short waits only this long for a reader that has stalled. */
+const INTERRUPTED_FLUSH_MS = 1000;
+
 export async function exitWith(exitCode: number): Promise<never> {
-  await Promise.all([flushed(process.stdout), flushed(process.stderr)]);
+  await new Promise<unknown>((resolve) => {
+    void Promise.all([flushed(process.stdout), flushed(process.stderr)]).then(resolve);
+    if (exitCode === 130) setTimeout(resolve, INTERRUPTED_FLUSH_MS);
+  });
   if (exitCode === 130 && wasInterrupted && passesOnInterrupt) dieOf("SIGINT");
   process.exit(exitCode);
 }

@@ -1,5 +1,5 @@
-import { afterEach, expect, test, vi } from "vitest";
-import { stopSignal } from "../../src/cli/this-process.ts";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+import { exitWith, stopSignal } from "../../src/cli/this-process.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -15,5 +15,17 @@ test("one Ctrl-C that comes twice, as npm makes it, asks to stop; a second one e
   now.mockReturnValue(2_000);
   process.emit("SIGINT");
   await Promise.resolve();
+  expect(exit.mock.calls).toEqual([[130]]);
+});
+
+test("an interrupted command exits although nobody reads its output, and any other command waits", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const exit = vi.spyOn(process, "exit").mockImplementation((() => undefined) as never);
+  vi.spyOn(process, "kill").mockReturnValue(true);
+  vi.spyOn(process.stdout, "write").mockReturnValue(false);
+  void exitWith(0);
+  void exitWith(130);
+  await vi.advanceTimersByTimeAsync(60_000);
   expect(exit.mock.calls).toEqual([[130]]);
 });
