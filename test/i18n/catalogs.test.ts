@@ -1,14 +1,18 @@
 /** Every catalog, including those of single subcommands, has the same messages in both languages. */
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { placeholdersOf } from "../../src/i18n/messages.ts";
+import { fill, placeholdersOf } from "../../src/i18n/messages.ts";
 
 const FOLDER = new URL("../../src/i18n/", import.meta.url);
 
+async function messagesOf(path: string): Promise<[string, string][]> {
+  const catalogs: Record<string, string>[] = Object.values(await import(new URL(path, FOLDER).href));
+  return catalogs.flatMap((catalog) => Object.entries(catalog));
+}
+
 /** Returns the placeholders of each message in a file. */
 async function shapeOf(path: string): Promise<Record<string, string[]>> {
-  const catalogs: Record<string, string>[] = Object.values(await import(new URL(path, FOLDER).href));
-  const messages = catalogs.flatMap((catalog) => Object.entries(catalog));
+  const messages = await messagesOf(path);
   return Object.fromEntries(messages.map(([key, text]) => [key, [...new Set(placeholdersOf(text))].sort()]));
 }
 
@@ -16,4 +20,22 @@ test.each(readdirSync(new URL("en", FOLDER)))("%s has the same keys and placehol
   const english = await shapeOf(`en/${file}`);
   expect(Object.keys(english)).not.toEqual([]);
   expect(await shapeOf(`zh/${file}`)).toEqual(english);
+});
+
+test("a count of one gets the singular, and a value that looks like a plural form stays as it is", () => {
+  const filled = [0, 1, "1", 2].map((count) =>
+    fill("{count} {count|key|keys} in {file}", { count, file: "{count|a|b}" }),
+  );
+  expect(filled).toEqual(["0 keys", "1 key", "1 key", "2 keys"].map((start) => `${start} in {count|a|b}`));
+});
+
+test.each(readdirSync(new URL("en", FOLDER)))("%s has no message that says 1 keys, or the like", async (file) => {
+  const nouns = "keys|leases|bytes|nodes|voters|votes|entries|holders|faults|violations|operations|seeds|events|steps";
+  const wrong = new RegExp(`\\b1 (client )?(${nouns})\\b|\\(s\\)|\\{\\w+\\|`);
+  // A limit is never 1, and a node's name may be followed by a verb.
+  const sampleOf = (name: string): number => (/Max$|^(allowed|needed)Bytes$|^node$/.test(name) ? 2 : 1);
+  const texts = (await messagesOf(`en/${file}`)).map(([, text]) =>
+    fill(text, Object.fromEntries(placeholdersOf(text).map((name) => [name, sampleOf(name)]))),
+  );
+  expect(texts.filter((text) => wrong.test(text ?? ""))).toEqual([]);
 });

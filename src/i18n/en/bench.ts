@@ -69,7 +69,7 @@ See docs/benchmarks.md for details.
   "verdict.better": "better",
   "verdict.worse": "worse",
   "verdict.noise": "within noise",
-  circumstances: "load {loadBefore} before, {load} after; {cores} cores, {cpu}; node {node}; sync: {sync}",
+  circumstances: "load {loadBefore} before, {load} after; {cores} {cores|core|cores}, {cpu}; node {node}; sync: {sync}",
   interrupted: "the run stopped early; these are the results so far",
   written: "written: {files}",
   "noPicture.packages": "no chart: {reason} (charts need the development dependencies: run npm ci)",
