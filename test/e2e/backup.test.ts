@@ -4,10 +4,14 @@
  *
  * @module-tag long
  */
+import { execFile } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { jsonLines } from "../cli/fake-environment.ts";
 import { GraftCluster } from "../support/graft-cluster.ts";
+import { testFolder } from "../support/live-cluster.ts";
 
 let cluster: GraftCluster;
 let file: string;
@@ -33,6 +37,24 @@ test("a backup holds the last write, and verify describes it in the same way", a
   expect(info).toMatchObject({ type: "backup", file, cluster: "graft", keys: 1, voters: ["n1", "n2", "n3"] });
   expect(info.index).toBeGreaterThanOrEqual(revision);
   expect((await cluster.run("verify", file, "--json")).json).toMatchObject([info]);
+});
+
+test.skipIf(process.platform === "win32")("a shell passes backups through gzip, pipes and a named pipe", async () => {
+  const script = `
+    graft() { "$NODE" "$GRAFT" "$@"; }
+    take() { graft backup "$1" --nats ${cluster.url} --timeout 30s --json; }
+    take - | gzip | graft restore - --data from-pipe --json
+    mkfifo fifo
+    take fifo > report &
+    graft verify - --json < fifo
+    wait $!`;
+  const env = { ...process.env, NODE: process.execPath, GRAFT: join(import.meta.dirname, "../../dist/graft.js") };
+  const { stdout, stderr } = await promisify(execFile)("sh", ["-ec", script], { cwd: await testFolder(), env });
+  expect(jsonLines(stderr)).toMatchObject([{ type: "backup", file: "<stdout>", keys: 1 }]);
+  expect(jsonLines(stdout)).toMatchObject([
+    { type: "restored", keys: 1 },
+    { type: "backup", file: "<stdin>", keys: 1 },
+  ]);
 });
 
 test("verify refuses a truncated backup and the folder of a running node, by name", async () => {

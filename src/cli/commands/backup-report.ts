@@ -7,6 +7,7 @@ import { BACKUP_ZH } from "../../i18n/zh/backup.ts";
 import type { ProgressOptions } from "../../lib/backup/arguments.ts";
 import type { BackupInfo } from "../../lib/backup/backup-info.ts";
 import type { FolderInfo } from "../../lib/backup/verify.ts";
+import type { NamedStream } from "../../lib/input/named-stream.ts";
 import type { ExitCode } from "../command.ts";
 import type { CommandRun, TypedCommand } from "../define-command.ts";
 import type { StoppableEnvironment } from "../environment.ts";
@@ -19,10 +20,17 @@ export const backupText = textsOf(translatorFor);
 type Translate = ReturnType<typeof translatorFor>;
 type Row = readonly [string, string];
 
-/** `-` is refused, because it usually means a standard stream, and these commands need a file. */
 export function pathOf({ operands: [path = "", ...more], badArguments }: TypedCommand): string {
-  if (path === "" || path === "-" || more.length > 0) throw badArguments();
+  if (path === "" || more.length > 0) throw badArguments();
   return path;
+}
+
+/** A backup is binary, so it is neither typed on a terminal nor shown on one. */
+export function refuseTerminal(file: string | NamedStream<object>, run: CommandRun): boolean {
+  const isTerminal = typeof file !== "string" && "isTTY" in file.stream && file.stream.isTTY === true;
+  if (isTerminal)
+    run.fail("INVALID_OPTION", backupText("terminal", { stream: file.name }), { option: "file", value: "-" });
+  return isTerminal;
 }
 
 /** Runs `work` with a progress bar until it ends or a signal cancels it, and prints what it has found. */

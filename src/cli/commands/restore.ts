@@ -2,10 +2,12 @@
 import { restoreBackup } from "../../lib/node/restore/restore.ts";
 import { optional, parseName } from "../args/arguments.ts";
 import { valueFlag } from "../args/flags.ts";
+import { sourceOf } from "../args/standard-streams.ts";
 import type { Command } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
 import { ProgressBar } from "../terminal/progress-bar.ts";
 import { thisProcess } from "../this-process.ts";
+import { refuseTerminal } from "./backup-report.ts";
 import { folderSettingsOf, MAX_TTL_FLAG, reportCluster, restoreText as text } from "./restore-report.ts";
 
 export const RESTORE_COMMAND: Command = defineCommand({
@@ -30,9 +32,11 @@ export const RESTORE_COMMAND: Command = defineCommand({
     return { file, cluster, id, ...folderSettingsOf(given) };
   },
   async perform(run, { file, ...options }, { nowMs }) {
+    const source = sourceOf(file);
+    if (refuseTerminal(source, run)) return 2;
     const bar = new ProgressBar(run.stderr, nowMs);
     const label = text("restore.progress")(run.language);
-    const restored = await restoreBackup(file, {
+    const restored = await restoreBackup(source, {
       ...options,
       onProgress: ({ bytes, totalBytes }) => bar.show(label, bytes, totalBytes),
     }).finally(() => bar.clear());

@@ -1,9 +1,10 @@
 /** `graft verify`: checks a backup or a data folder without changing it. */
 import { verify } from "../../lib/backup/verify.ts";
+import { sourceOf } from "../args/standard-streams.ts";
 import { defineCommand } from "../define-command.ts";
 import type { StoppableEnvironment } from "../environment.ts";
 import { thisProcess } from "../this-process.ts";
-import { pathOf, runAndDescribe, backupText as text } from "./backup-report.ts";
+import { pathOf, refuseTerminal, runAndDescribe, backupText as text } from "./backup-report.ts";
 
 export const VERIFY_COMMAND = defineCommand({
   name: "graft verify",
@@ -17,6 +18,10 @@ export const VERIFY_COMMAND = defineCommand({
   ],
   exit: text("verify.exit"),
   settingsOf: pathOf,
-  perform: (run, path, environment) => runAndDescribe(run, environment, "verify", (options) => verify(path, options)),
+  async perform(run, path, environment) {
+    const source = sourceOf(path);
+    if (refuseTerminal(source, run)) return 2;
+    return runAndDescribe(run, environment, "verify", (options) => verify(source, options));
+  },
   processEnvironment: (): StoppableEnvironment => thisProcess,
 });

@@ -3,16 +3,18 @@ export const BACKUP_EN = {
   "backup.summary": "write a backup of a running cluster to a file",
   "backup.intro":
     "Writes the whole state of a running cluster to FILE, with every write that was acknowledged before.\n" +
-    "An older backup of that name is replaced only when the new one is complete.",
+    "An older backup of that name is replaced only when the new one is complete.\n" +
+    "If FILE is -, the backup goes to standard output, and the report to standard error.",
   "backup.timeout": "how long to wait for a leader or a silent node; it does not limit the transfer",
   "backup.example": "back up the cluster orders",
+  "backup.examplePipe": "compress the backup",
   "backup.exit": "Exit codes: 0 success, 1 failure, 2 wrong usage, 130 interrupted.",
   "backup.progress": "copying",
   "backup.done": "Wrote the backup {path}.",
   "verify.summary": "check a backup or a data folder without changing it",
   "verify.intro":
     "Checks a backup, or the data folder of a stopped node, and says what it holds.\n" +
-    "Nothing is changed, and no NATS server is needed.",
+    "Nothing is changed, and no NATS server is needed. A backup may be gzipped, and - is standard input.",
   "verify.exampleFile": "check a backup",
   "verify.exampleFolder": "check the folder of a stopped node",
   "verify.exit": "Exit codes: 0 intact, 1 damaged, unreadable or in use, 2 wrong usage, 130 interrupted.",
@@ -20,6 +22,7 @@ export const BACKUP_EN = {
   "verify.done": "The backup {path} is intact.",
   "verify.folder": "The data folder {path} is intact.",
   preparing: "the node is writing its snapshot",
+  terminal: "{stream} is a terminal, but a backup is binary; use a pipe, or name a file.",
   interrupted: "interrupted; no existing file was changed.",
   "row.cluster": "cluster",
   "row.voters": "voters",
@@ -41,7 +44,7 @@ export const BACKUP_EN = {
   taken: "{time} on {node}",
   position: "{index} (term {term})",
   none: "none",
-  torn: "{bytes} bytes at the end of the log, which the node drops when it starts",
+  torn: "{bytes} {bytes|byte|bytes} at the end of the log, which the node drops when it starts",
   "machine.store": "the built-in store only",
   "machine.bytes": "the application's own",
   "machine.typed": "the application's own (typed)",

@@ -2,14 +2,19 @@
 export const BACKUP_ZH = {
   "backup.summary": "把运行中的集群备份到文件",
   "backup.intro":
-    "把运行中集群的全部状态写入 FILE，此前已确认的写入都包含在内。\n" + "新备份写完之后，才会替换同名的旧备份。",
+    "把运行中集群的全部状态写入 FILE，此前已确认的写入都包含在内。\n" +
+    "新备份写完之后，才会替换同名的旧备份。\n" +
+    "FILE 为 - 时，备份写到标准输出，报告写到标准错误。",
   "backup.timeout": "等待领导者或无响应节点的时长；不限制传输时间",
   "backup.example": "备份集群 orders",
+  "backup.examplePipe": "压缩备份",
   "backup.exit": "退出码：0 成功，1 失败，2 用法错误，130 被中断。",
   "backup.progress": "正在复制",
   "backup.done": "已写入备份 {path}。",
   "verify.summary": "检查备份或数据目录，不做任何改动",
-  "verify.intro": "检查一份备份或已停止节点的数据目录，并列出其中的内容。\n" + "不做任何改动，也不需要 NATS 服务器。",
+  "verify.intro":
+    "检查一份备份或已停止节点的数据目录，并列出其中的内容。\n" +
+    "不做任何改动，也不需要 NATS 服务器。备份可以经过 gzip 压缩；- 表示标准输入。",
   "verify.exampleFile": "检查一份备份",
   "verify.exampleFolder": "检查已停止节点的数据目录",
   "verify.exit": "退出码：0 完好，1 已损坏、无法读取或正在使用，2 用法错误，130 被中断。",
@@ -17,6 +22,7 @@ export const BACKUP_ZH = {
   "verify.done": "备份 {path} 完好。",
   "verify.folder": "数据目录 {path} 完好。",
   preparing: "节点正在写快照",
+  terminal: "{stream} 是终端，而备份是二进制数据；请使用管道，或指定一个文件。",
   interrupted: "已中断；现有文件没有改动。",
   "row.cluster": "集群",
   "row.voters": "投票成员",

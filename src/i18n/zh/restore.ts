@@ -6,7 +6,7 @@ export const RESTORE_ZH: Readonly<Record<keyof typeof RESTORE_EN, string>> = {
   "restore.intro":
     "用备份在空目录中建立一个单节点集群，它有新的集群 ID。其他节点随后用 --join 加入。\n" +
     "启动新集群之前，请先停止旧集群的所有成员，或禁止它们连接 NATS。\n" +
-    "命令如果被中断，重新运行即可。",
+    "备份可以经过 gzip 压缩；- 表示标准输入。命令如果被中断，重新运行即可。",
   "restore.data": "恢复到哪个空目录（必填）",
   "restore.name": "新集群的名称；测试用的副本请另取名称（默认：备份中的名称）",
   "restore.id": "新集群第一个节点的 ID（默认：目录名）",

@@ -1,5 +1,6 @@
 /** Checks the arguments that `backup` and `verify` share, and reports the progress of both. */
 import { invalidOption } from "../errors.ts";
+import { NamedStream } from "../input/named-stream.ts";
 
 export interface BackupProgress {
   readonly bytes: number;
@@ -15,6 +16,7 @@ export interface ProgressOptions {
 }
 
 export function checkPath(option: string, path: unknown, allowed: string): void {
+  if (path instanceof NamedStream) return;
   if (typeof path !== "string" || path === "" || path.includes("\0")) throw invalidOption(option, path, allowed);
 }
 

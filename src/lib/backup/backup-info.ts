@@ -2,8 +2,7 @@
 import { type Configuration, featureLevelOf, type NodeId } from "../core/types.ts";
 import { codeOf, reasonOf } from "../errors.ts";
 import { backupUnreadable } from "./backup-errors.ts";
-import type { BackupReader } from "./backup-file.ts";
-import { keyCountOf } from "./key-count.ts";
+import type { BackupSummary } from "./backup-format.ts";
 
 /** What a backup file holds. */
 export interface BackupInfo {
@@ -43,9 +42,9 @@ export function membersOf(configuration: Configuration): Pick<BackupInfo, "voter
 }
 
 /** The data must have been verified. */
-export async function backupInfo(file: string, reader: BackupReader): Promise<BackupInfo> {
-  const { header, stateHash, fileBytes } = reader;
-  const keys = await keyCountOf(reader.chunks(), header.hasStateMachine).catch((error: unknown) => {
+export async function backupInfo(file: string, summary: BackupSummary, keyCount: Promise<number>): Promise<BackupInfo> {
+  const { header, stateHash, fileBytes } = summary;
+  const keys = await keyCount.catch((error: unknown) => {
     throw codeOf(error) === "SNAPSHOT_UNREADABLE" ? backupUnreadable(file, reasonOf(error)) : error;
   });
   return {

@@ -1,21 +1,34 @@
 /**
  * Backs up a running cluster to a file. Any member can supply the backup, because it first confirms with the leader that its state
  * is current. Followers are asked first, which leaves the leader to its clients. If a node fails, the next one starts over: the
- * snapshots of two nodes are never combined.
+ * snapshots of two nodes are never combined. A backup to a pipe therefore fails with its node, once it has begun.
  */
 
+import { stat } from "node:fs/promises";
+import type { Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeId } from "../core/types.ts";
 import { type ErrorCode, type GraftError, isGraftError } from "../errors.ts";
+import { NamedStream, nameOf } from "../input/named-stream.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
 import type { ClusterStatus, MemberStatus } from "../operator/cluster-status.ts";
 import { requestStatus } from "../operator/status.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
 import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "./arguments.ts";
 import { backupFailed, nodesFailed } from "./backup-errors.ts";
-import { type BackupWriter, createBackup, openBackup } from "./backup-file.ts";
+import { createBackup } from "./backup-file.ts";
+import type { BackupSummary, BackupWriter } from "./backup-format.ts";
 import { type BackupInfo, backupInfo } from "./backup-info.ts";
+import { openNamedPipe, streamWriter } from "./backup-pipe.ts";
 import { Download, type DownloadOptions, RETRY_PAUSE_MS } from "./download.ts";
+import { countingKeys } from "./key-count.ts";
+
+type Destination = string | NamedStream<Writable>;
+
+interface Copied {
+  readonly summary: BackupSummary;
+  readonly keys: Promise<number>;
+}
 
 export interface BackupOptions extends OperatorOptions, ProgressOptions {
   /** How long to wait for a leader, and for a node that has gone silent. It does not limit the transfer. The default is 10,000. */
@@ -29,7 +42,7 @@ const STATUS_MS = 1000;
 const NOT_THE_NODES: readonly ErrorCode[] = ["BACKUP_NOT_WRITTEN", "NATS_REFUSED", "NATS_UNREACHABLE", "CLIENT_CLOSED"];
 
 /** Writes a backup. The package entry documents it, and loads this file on first use. */
-export async function backup(file: string, options: BackupOptions): Promise<BackupInfo> {
+export async function backup(file: Destination, options: BackupOptions): Promise<BackupInfo> {
   checkPath("file", file, "the path of the backup file");
   checkProgressOptions(options ?? {});
   const channel = await openOperatorChannel(options, { onProgress: true, signal: true });
@@ -43,13 +56,14 @@ export async function backup(file: string, options: BackupOptions): Promise<Back
 type Settings = Pick<BackupOptions, "callTimeoutMs" | "onProgress" | "signal">;
 
 /** Works like `backup`, on a channel that stays open. */
-export async function backupOver(channel: OperatorChannel, file: string, settings: Settings): Promise<BackupInfo> {
-  const writer = await createBackup(file);
+export async function backupOver(channel: OperatorChannel, file: Destination, settings: Settings): Promise<BackupInfo> {
+  const writer = await writerFor(file, settings.signal);
   let step = "no node has answered";
   try {
-    await copyFromAnyNode(channel, writer, settings, (next) => {
+    const { summary, keys } = await copyFromAnyNode(channel, writer, settings, (next) => {
       step = next;
     });
+    return await backupInfo(nameOf(file), summary, keys);
   } catch (error) {
     explainTimeout(settings.signal?.reason, settings.signal, `a backup of the cluster ${channel.cluster}`, step);
     settings.signal?.throwIfAborted();
@@ -58,8 +72,13 @@ export async function backupOver(channel: OperatorChannel, file: string, setting
   } finally {
     await writer.close();
   }
-  const reader = await openBackup(file);
-  return backupInfo(file, reader).finally(reader.close);
+}
+
+async function writerFor(file: Destination, signal: AbortSignal | undefined): Promise<BackupWriter> {
+  if (typeof file !== "string") return streamWriter(file, signal);
+  if ((await stat(file).catch(() => null))?.isFIFO() !== true) return createBackup(file);
+  const pipe = await openNamedPipe(file, signal);
+  return Object.assign(streamWriter(new NamedStream(file, pipe), signal), { close: async () => void pipe.destroy() });
 }
 
 /** Each node gets one attempt, but waiting for a leader is not an attempt. */
@@ -68,7 +87,7 @@ async function copyFromAnyNode(
   writer: BackupWriter,
   settings: Settings,
   onStep: (step: string) => void,
-): Promise<void> {
+): Promise<Copied> {
   const { callTimeoutMs: timeoutMs = BACKUP_TIMEOUT_MS, signal } = settings;
   const failures = new Map<NodeId, GraftError>();
   const isUntried = ({ id }: MemberStatus): boolean => !failures.has(id);
@@ -82,6 +101,7 @@ async function copyFromAnyNode(
         return await copy(writer, { ...settings, channel, clusterId: status.clusterId ?? "", node, timeoutMs });
       } catch (error) {
         if (!isGraftError(error) || NOT_THE_NODES.includes(error.code) || signal?.aborted) throw error;
+        if (!writer.canStartOver) throw nodesFailed(channel.cluster, failures.set(node, error));
         if (error.code === "NOT_LEADER") continue;
         failures.set(node, error);
         endsAtMs = performance.now() + timeoutMs;
@@ -93,11 +113,13 @@ async function copyFromAnyNode(
   }
 }
 
-async function copy(writer: BackupWriter, options: DownloadOptions): Promise<void> {
+async function copy(writer: BackupWriter, options: DownloadOptions): Promise<Copied> {
   const download = new Download(options);
   try {
     const ready = await download.open();
-    await writer.write(ready.header, withProgress(download.chunks(ready), ready.header.bytes, options));
+    const { header } = ready;
+    const { chunks, keys } = countingKeys(download.chunks(ready), header.hasStateMachine);
+    return { summary: await writer.write(header, withProgress(chunks, header.bytes, options)), keys };
   } finally {
     download.close();
   }

@@ -29,6 +29,8 @@ export const RETRY_PAUSE_MS = 100;
 const UNHEARD_MAX = 15;
 /** A snapshot that does not grow for this long is given up. */
 const PREPARATION_STALL_MS = 60_000;
+/** While the chunks are not consumed, as in a full pipe, the node is told this often that the transfer goes on. */
+const KEEP_ALIVE_MS = 5000;
 const WORTH_REPEATING: readonly ErrorCode[] = ["TIMED_OUT", "NATS_UNREACHABLE", "NODE_STOPPED"];
 
 export interface DownloadOptions extends ProgressOptions {
@@ -45,6 +47,7 @@ export class Download {
   readonly #transfer = randomBytes(16).toString("hex");
   readonly #readSize = new ReadSize();
   #isClosed = false;
+  #keepAlive: NodeJS.Timeout | undefined;
 
   constructor(options: DownloadOptions) {
     this.#options = options;
@@ -82,7 +85,9 @@ export class Download {
       const chunk = await reads.shift();
       if (chunk === undefined) break;
       crc = crc32(chunk, crc);
+      this.#keepAlive = setInterval(() => this.#notify({ type: "read", offset: 0, length: 0 }), KEEP_ALIVE_MS);
       yield chunk;
+      clearInterval(this.#keepAlive);
     }
     if (crc !== dataCrc) throw unusable("the snapshot is damaged on the node's disk");
   }
@@ -90,9 +95,15 @@ export class Download {
   /** Lets the node release its snapshot. If the message is lost, the node does so after a while. */
   close(): void {
     this.#isClosed = true;
+    clearInterval(this.#keepAlive);
+    this.#notify({ type: "close" });
+  }
+
+  /** Sends a request whose reply does not matter. */
+  #notify(step: TransferStep): void {
     const { channel, node } = this.#options;
     const ignore = (): void => undefined;
-    channel.send(BACKUP_VERB, node, this.#encode({ type: "close" }), { onReply: ignore, onError: ignore })();
+    channel.send(BACKUP_VERB, node, this.#encode(step), { onReply: ignore, onError: ignore })();
   }
 
   async #read(offset: number, length: number): Promise<Uint8Array> {

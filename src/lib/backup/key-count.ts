@@ -1,9 +1,33 @@
-/** Finds the number of keys of the built-in store in a snapshot's data. Only the beginning of the data is read. */
+/** Finds the number of keys of the built-in store while a snapshot's data passes by. Only the beginning of the data is decoded. */
+import { PassThrough } from "node:stream";
 import { SectionReader } from "../driver/apply/snapshot-sections.ts";
 import { countOf, RecordReader } from "../kv/snapshot.ts";
 
-/** @throws GraftError SNAPSHOT_UNREADABLE */
-export async function keyCountOf(data: AsyncIterable<Uint8Array>, hasStateMachine: boolean): Promise<number> {
+export interface CountedData {
+  /** The same data. It ends normally even if it is no snapshot, so that a wrong checksum is reported first. */
+  readonly chunks: AsyncIterable<Uint8Array>;
+  /** Settles by the end of `chunks`. It rejects with GraftError SNAPSHOT_UNREADABLE. */
+  readonly keys: Promise<number>;
+}
+
+export function countingKeys(data: AsyncIterable<Uint8Array>, hasStateMachine: boolean): CountedData {
+  const copy = new PassThrough({ objectMode: true, highWaterMark: 1 });
+  const keys = keyCountOf(copy, hasStateMachine);
+  const counted = keys.catch(() => undefined).then(() => copy.destroy());
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    try {
+      for await (const chunk of data) {
+        if (!copy.destroyed) await Promise.race([new Promise((taken) => copy.write(chunk, taken)), counted]);
+        yield chunk;
+      }
+    } finally {
+      copy.end();
+    }
+  }
+  return { chunks: chunks(), keys };
+}
+
+async function keyCountOf(data: AsyncIterable<Uint8Array>, hasStateMachine: boolean): Promise<number> {
   const reader = new SectionReader(data);
   const version = await reader.skipSessions();
   if (version === 1 && hasStateMachine) return 0;

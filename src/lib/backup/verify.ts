@@ -4,6 +4,8 @@ import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { configurationOfVoters, type NodeId } from "../core/types.ts";
 import { GraftError, optionalOptions } from "../errors.ts";
+import type { InputSource } from "../input/input.ts";
+import { nameOf } from "../input/named-stream.ts";
 import { checkOptionNames } from "../input/unknown-options.ts";
 import type { MachineKind } from "../machine/folder-marker.ts";
 import { realFileSystem } from "../storage/file-system.ts";
@@ -13,8 +15,9 @@ import { isSegmentName } from "../storage/segment-file.ts";
 import { SNAPSHOT_NAME } from "../storage/snapshots.ts";
 import { folderUnreadable } from "../storage/storage-errors.ts";
 import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "./arguments.ts";
-import { openBackup } from "./backup-file.ts";
 import { type BackupInfo, backupInfo, membersOf } from "./backup-info.ts";
+import { openBackup } from "./backup-reader.ts";
+import { countingKeys } from "./key-count.ts";
 
 /** What a data folder holds. A node does not store how much of its log is committed, so the last entries may not be. */
 export interface FolderInfo {
@@ -46,17 +49,18 @@ export interface FolderInfo {
 }
 
 /** Checks a backup or a folder. The package entry documents it, and loads this file on first use. */
-export async function verify(path: string, options?: ProgressOptions): Promise<BackupInfo | FolderInfo> {
+export async function verify(path: InputSource, options?: ProgressOptions): Promise<BackupInfo | FolderInfo> {
   checkPath("path", path, "the path of a backup file or of a data folder");
   const progress = optionalOptions("options", options, "an object with onProgress and signal");
   checkOptionNames("verify", progress, ["onProgress", "signal"]);
   checkProgressOptions(progress);
-  const status = await stat(path).catch(() => null);
-  if (status?.isDirectory() === true) return verifyFolder(path, progress);
-  const reader = await openBackup(path);
+  if (typeof path === "string" && (await stat(path).catch(() => null))?.isDirectory())
+    return verifyFolder(path, progress);
+  const reader = await openBackup(path, { signal: progress.signal });
   try {
-    for await (const _ of withProgress(reader.chunks(), reader.header.bytes, progress));
-    return await backupInfo(path, reader);
+    const { chunks, keys } = countingKeys(reader.chunks(), reader.header.hasStateMachine);
+    for await (const _ of withProgress(chunks, reader.header.bytes, progress));
+    return await backupInfo(nameOf(path), reader.summary(), keys);
   } finally {
     await reader.close();
   }

@@ -1,11 +1,13 @@
 /** What `graft backup` and `graft verify` print. test/e2e/backup.test.ts runs them against a cluster. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { type Command, runCommand } from "../../../src/cli/command.ts";
 import { BACKUP_COMMAND } from "../../../src/cli/commands/backup.ts";
+import { RESTORE_COMMAND } from "../../../src/cli/commands/restore.ts";
 import { VERIFY_COMMAND } from "../../../src/cli/commands/verify.ts";
 import { ProgressBar } from "../../../src/cli/terminal/progress-bar.ts";
+import { backupOf, busyReplica } from "../../lib/node/restore/old-cluster.ts";
 import { testFolder } from "../../support/live-cluster.ts";
 import { FakeStream } from "../fake-environment.ts";
 import { FakeTerminal } from "../fake-terminal.ts";
@@ -50,9 +52,26 @@ test("verify names a foreign file and a folder without a log", async () => {
   expect((await run(VERIFY_COMMAND, [folder, "--lang", "zh"])).stderr).toContain(`${folder} 中没有 Raft 日志`);
 });
 
-test.each([[[]], [["-"]], [[""]], [["a", "b"]]])("the operands %j are wrong usage", async (args) => {
+test.each([[[]], [[""]], [["a", "b"]]])("the operands %j are wrong usage", async (args) => {
   for (const command of [BACKUP_COMMAND, VERIFY_COMMAND])
     expect(await run(command, args)).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining("FILE") });
+});
+
+test("a terminal is refused as the source or the destination of a backup, with exit code 2", async () => {
+  for (const stream of [process.stdin, process.stdout]) {
+    const { isTTY } = stream;
+    stream.isTTY = true;
+    onTestFinished(() => void Object.assign(stream, { isTTY }));
+  }
+  const refusal = { code: 2, stdout: "", stderr: expect.stringContaining("is a terminal, but a backup is binary") };
+  expect(await run(BACKUP_COMMAND, ["-"])).toEqual(refusal);
+  expect(await run(VERIFY_COMMAND, ["-"])).toEqual(refusal);
+  expect(await run(RESTORE_COMMAND, ["-", "--data", await testFolder()])).toEqual(refusal);
+});
+
+test("restore reports a single key in the singular", async () => {
+  const { stdout } = await run(RESTORE_COMMAND, [await backupOf(busyReplica()), "--data", await testFolder()]);
+  expect(stdout).toContain("with 1 key. ");
 });
 
 test("a signal ends the command with 130", async () => {

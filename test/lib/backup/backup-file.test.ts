@@ -4,8 +4,9 @@ import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, truncateSy
 import { join } from "node:path";
 import { crc32, gunzipSync } from "node:zlib";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { type BackupHeader, createBackup, openBackup } from "../../../src/lib/backup/backup-file.ts";
-import { decodeHead, encodeHead } from "../../../src/lib/backup/backup-header.ts";
+import { createBackup } from "../../../src/lib/backup/backup-file.ts";
+import { type BackupHeader, decodeHead, encodeHead } from "../../../src/lib/backup/backup-header.ts";
+import { openBackup } from "../../../src/lib/backup/backup-reader.ts";
 import { verify } from "../../../src/lib/backup/verify.ts";
 import { configurationOfVoters, FEATURE_LEVEL_MAX } from "../../../src/lib/core/types.ts";
 import { testFolder } from "../../support/live-cluster.ts";

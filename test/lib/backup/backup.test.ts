@@ -6,6 +6,8 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { PassThrough, Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { type Cluster, type Graft, startCluster } from "../../../src/index.ts";
 import { backup, backupOver, sourcesIn } from "../../../src/lib/backup/backup.ts";
@@ -13,6 +15,7 @@ import { TRANSFERS_MAX } from "../../../src/lib/backup/backup-source.ts";
 import { Download } from "../../../src/lib/backup/download.ts";
 import { decodeRequest } from "../../../src/lib/backup/transfer-messages.ts";
 import { verify } from "../../../src/lib/backup/verify.ts";
+import { NamedStream } from "../../../src/lib/input/named-stream.ts";
 import { openOperatorChannel } from "../../../src/lib/operator/channel.ts";
 import type { Alarm } from "../../../src/lib/operator/node-status.ts";
 import { clusterStatus } from "../../../src/lib/operator/status.ts";
@@ -114,6 +117,26 @@ test("another node takes over from one whose snapshot is damaged on disk", async
   expect(info.stateHash).toBe((await cluster.node(info.node).stateHash()).hash);
   // The next backup replaces the damaged snapshot.
   await graft.kv.put("b", Buffer.alloc(100_000, "y"));
+});
+
+test("a backup to a stream fails with its node, and what was written is refused", { tags: ["sample"] }, async () => {
+  const [channel, stream] = [await openChannel(), new PassThrough()];
+  const [request, written] = [channel.request.bind(channel), buffer(stream)];
+  let first: string | undefined;
+  channel.request = async (verb, node, bytes, timeoutMs) => {
+    const step = decodeRequest(bytes);
+    first ??= node;
+    // This reply has no data.
+    const isBroken = node === first && step.type === "read" && step.offset > 100_000;
+    return isBroken ? Uint8Array.of(0) : request(verb, node, bytes, timeoutMs);
+  };
+  await expect(backupOver(channel, new NamedStream("pipe", stream), target)).rejects.toMatchObject({
+    code: "BACKUP_FAILED",
+    values: { details: expect.stringMatching(/^n\d: SNAPSHOT_UNREADABLE[^;]*$/) },
+  });
+  stream.end();
+  const copy = new NamedStream("pipe", Readable.from(await written));
+  await expect(verify(copy)).rejects.toMatchObject({ values: { reason: "truncated" } });
 });
 
 test("a cancelled backup leaves no file", async () => {

@@ -144,6 +144,18 @@ describe("the node", () => {
     await expect(copy(slow)).resolves.toHaveLength(300_000);
   });
 
+  test("keeps the snapshot of a client whose pipe is full, until that client closes the transfer", async () => {
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "performance"] });
+    const { node, download } = fixture();
+    const one = download();
+    await one.chunks(await one.open()).next();
+    await vi.advanceTimersByTimeAsync(3 * IDLE_MS);
+    expect(node.pins).toBe(1);
+    one.close();
+    await settled();
+    expect([node.pins, vi.getTimerCount()]).toEqual([0, 0]);
+  });
+
   test("releases a snapshot that is finished after its client has left", async () => {
     const { node, download } = fixture();
     let finish = (): void => undefined;

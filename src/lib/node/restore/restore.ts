@@ -1,6 +1,7 @@
 /** Makes a one-node cluster of a backup file, in an empty folder. The backup and the folder are checked before anything is written. */
 
-import { basename, resolve } from "node:path";
+import { existsSync } from "node:fs";
+import { basename, dirname, resolve } from "node:path";
 import {
   type BackupProgress,
   checkPath,
@@ -8,9 +9,10 @@ import {
   type ProgressOptions,
   withProgress,
 } from "../../backup/arguments.ts";
-import { type BackupReader, openBackup } from "../../backup/backup-file.ts";
+import { type BackupReader, openBackup } from "../../backup/backup-reader.ts";
 import { hasNeverRun } from "../../bootstrap/lineage.ts";
 import { GraftError, isRecord } from "../../errors.ts";
+import type { InputSource } from "../../input/input.ts";
 import { checkOptionNames } from "../../input/unknown-options.ts";
 import type { FileLock, FileSystem } from "../../ports/file-system.ts";
 import { takeLock } from "../../storage/open-storage.ts";
@@ -39,12 +41,12 @@ export interface RestoreOptions extends LockWaitOption, ProgressOptions {
   readonly id?: string | undefined;
 }
 
-/** The folder's lock, and what the root of a new volume holds. */
-const IGNORED_NAME = /^(in-use-[0-9a-f]+\.sock|lost\+found)$/;
+/** The folder's lock, the spool of a run that was killed as it began, and what the root of a new volume holds. */
+const IGNORED_NAME = /^(in-use-[0-9a-f]+\.sock|graft-[0-9a-f]+\.spool|lost\+found)$/;
 const NAME_ALLOWED = "1 to 64 letters, digits, _ or -";
 
 export async function restoreBackup(
-  file: string,
+  file: InputSource,
   options: RestoreOptions,
   environment: RestoreEnvironment = REAL_RESTORE_ENVIRONMENT,
 ): Promise<RestoredCluster> {
@@ -61,7 +63,8 @@ export async function restoreBackup(
   must(isName(nodeId), "id", nodeId, NAME_ALLOWED);
   must(cluster === undefined || isName(cluster), "cluster", cluster, NAME_ALLOWED);
 
-  const backup = await openBackup(file);
+  // The copy of a pipe is kept on the data's own volume, because the temporary folder may be small, in memory or read-only.
+  const backup = await openBackup(file, { spoolFolder: nearestExisting(folder), signal: options.signal });
   const { header } = backup;
   const claimFolder = (): Promise<FileLock> =>
     lockEmptyFolder(fileSystem, folder, finishedName(header.clusterId, header.last));
@@ -86,6 +89,9 @@ export async function restoreBackup(
     await backup.close();
   }
 }
+
+const nearestExisting = (folder: string): string =>
+  existsSync(folder) || dirname(folder) === folder ? folder : nearestExisting(dirname(folder));
 
 /** The backup is read twice: once to verify it, and once to use it. Each pass is half of the progress. */
 function readPass(backup: BackupReader, pass: 0 | 1, options: ProgressOptions): AsyncIterable<Uint8Array> {
