@@ -223,7 +223,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "help.absent": "cas 期望该键不存在",
   "command.help.json": "在标准输出上每行一个 JSON 对象",
   "kv.help.exit":
-    "-- 之后的每个词都是参数，即使以短横线开头。\n退出码：0 成功，1 失败，2 用法有误，3 未找到或版本冲突。",
+    "-- 之后的每个词都是参数，即使以短横线开头。\n退出码：0 成功，1 失败，2 用法或文件有误，3 未找到或版本冲突。",
 
   "members.help.intro": "查看和变更运行中集群的成员。",
   "members.help.command.list": "列出成员及其状况",
