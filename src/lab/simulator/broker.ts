@@ -72,8 +72,8 @@ export class SimulatedBroker implements LinkServer {
   }
 
   /** Returns an established connection for the process on `host`. */
-  connect(name: string, host: Host): SimulatedLink {
-    const link = new SimulatedLink(this, name, host, this.options.lines?.get(name) ?? null);
+  connect(name: string, host: Host, line: Line | null = this.options.lines?.get(name) ?? null): SimulatedLink {
+    const link = new SimulatedLink(this, name, host, line);
     this.#links.add(link);
     return link;
   }

@@ -36,20 +36,24 @@ export interface Failure {
   readonly nodes?: string;
   /** For FEATURE_NOT_ENABLED: the named command that those nodes lack. Absent if they lack the feature level. */
   readonly command?: string;
+  /** The size of a result that was larger than the read accepted. */
+  readonly resultBytes?: number;
 }
 
 /** The retry state of one call. */
 export interface Attempts {
-  readonly deadlineMs: number;
+  deadlineMs: number;
   /** The number of failed attempts. */
   count: number;
 }
 
 export interface RetryOptions {
   readonly subject: "propose" | "read";
-  readonly deadlineMs: number;
   /** How long the leader may hold the request. Each attempt waits this much longer. */
   readonly holdMs?: number;
+  /** How long such requests have recently taken. */
+  readonly delayMs?: number;
+  readonly isUrgent?: boolean;
   /** No further attempt is made once this has aborted. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -60,8 +64,9 @@ const ATTEMPT_MS_MAX = 4_000;
 const BACKOFF_MS_MIN = 20;
 const BACKOFF_MS_MAX = 500;
 
-export const attemptTimeoutMs = ({ count, deadlineMs }: Attempts, nowMs: number, holdMs = 0): number =>
-  Math.min(deadlineMs - nowMs, holdMs + doubled(ATTEMPT_MS_MIN, count, ATTEMPT_MS_MAX));
+/** `delayMs` is how long such requests have recently taken, and `holdMs` how long the leader may hold this one. */
+export const attemptTimeoutMs = ({ count, deadlineMs }: Attempts, nowMs: number, delayMs = 0, holdMs = 0): number =>
+  Math.min(deadlineMs - nowMs, holdMs + 2 * delayMs + doubled(ATTEMPT_MS_MIN, count, ATTEMPT_MS_MAX));
 
 export function classify({ codec, transport }: AttemptDeps, reply: Reply): Outcome | Failure {
   if (reply.kind !== "reply") return unanswered(reply);
@@ -75,21 +80,37 @@ export function classify({ codec, transport }: AttemptDeps, reply: Reply): Outco
 }
 
 /** Sends a request that is harmless to repeat until it succeeds, fails permanently, or runs out of time. */
-export async function retry(deps: AttemptDeps, bytes: Uint8Array, options: RetryOptions): Promise<Outcome> {
+export async function retry(
+  deps: AttemptDeps,
+  bytes: Uint8Array,
+  options: RetryOptions & { readonly deadlineMs: number },
+): Promise<Outcome> {
+  const answer = await repeat(deps, bytes, { deadlineMs: options.deadlineMs, count: 0 }, options);
+  if ("result" in answer) return answer;
+  throw errorOf(deps, answer, false);
+}
+
+/** Works like `retry`, but returns the last failure instead of throwing it. */
+export async function repeat(
+  deps: AttemptDeps,
+  bytes: Uint8Array,
+  attempts: Attempts,
+  { subject, holdMs, delayMs, isUrgent = false, signal }: RetryOptions,
+): Promise<Outcome | Failure> {
   const { clock, transport } = deps;
-  const { subject, deadlineMs, holdMs, signal } = options;
-  const attempts = { deadlineMs, count: 0 };
+  const { deadlineMs } = attempts;
   let failure: Failure = NOT_SENT;
   for (let nowMs = clock.nowMs(); nowMs < deadlineMs && signal?.aborted !== true; nowMs = clock.nowMs()) {
     const { leaderAnnouncements } = transport;
-    const answer = classify(deps, await transport[subject](bytes, attemptTimeoutMs(attempts, nowMs, holdMs)));
+    const timeoutMs = attemptTimeoutMs(attempts, nowMs, delayMs, holdMs);
+    const answer = classify(deps, await transport[subject](bytes, timeoutMs, { deadlineMs, isUrgent }));
     if ("result" in answer) return answer;
     failure = answer;
     attempts.count += 1;
     if (failure.final) break;
     await backOff(deps, attempts, leaderAnnouncements);
   }
-  throw errorOf(failure, false);
+  return failure;
 }
 
 /**
@@ -180,7 +201,8 @@ function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure 
     case "OUT_OF_ORDER":
       return OUT_OF_ORDER;
     case "OVERLOADED":
-      return failing(code, message, mayHaveExecuted);
+      if (response.resultBytes === undefined) return failing(code, message, mayHaveExecuted);
+      return { ...failing(code, message, mayHaveExecuted, true), resultBytes: response.resultBytes };
     case "UNCERTAIN":
       return failing("TIMED_OUT", message, true);
     case "NOT_LEADER":
@@ -189,11 +211,15 @@ function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure 
   }
 }
 
-export function errorOf({ code, reason, nodes, command }: Failure, inDoubt: boolean): GraftError {
-  if (inDoubt) return uncertain(reason);
+/** A failure that is not final ends a call only when its time is over. The error then names the cluster, whose name may be wrong. */
+export function errorOf({ transport: { cluster } }: AttemptDeps, failure: Failure, inDoubt: boolean): GraftError {
+  const { code, nodes, command } = failure;
+  const named: Record<string, string> = failure.final || cluster === undefined ? {} : { cluster };
+  const reason = "cluster" in named ? `${failure.reason} (cluster ${cluster})` : failure.reason;
+  if (inDoubt) return uncertain(reason, named);
   const lacking = { ...(nodes === undefined ? {} : { nodes }), ...(command === undefined ? {} : { command }) };
-  return new GraftError(code, reason, { reason, ...lacking });
+  return new GraftError(code, reason, { reason, ...named, ...lacking });
 }
 
-export const uncertain = (reason: string): GraftError =>
-  new GraftError("UNCERTAIN", `the outcome is not known: ${reason}`, { reason });
+export const uncertain = (reason: string, values: Readonly<Record<string, string>> = {}): GraftError =>
+  new GraftError("UNCERTAIN", `the outcome is not known: ${reason}`, { reason, ...values });

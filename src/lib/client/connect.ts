@@ -15,7 +15,13 @@ import { createClientCodec } from "../wire/client-codec.ts";
 import { isName } from "../wire/names.ts";
 import { MembersClient } from "./members-client.ts";
 import { createRequester } from "./requester.ts";
-import { type CommandClient, type ProposalClient, SessionClient, storeClientOf } from "./session-client.ts";
+import {
+  type CommandClient,
+  type ProposalClient,
+  SessionClient,
+  type SessionClientDeps,
+  storeClientOf,
+} from "./session-client.ts";
 import { SessionPool } from "./session-pool.ts";
 
 const CONCURRENCY_MAX = 1024;
@@ -188,11 +194,12 @@ function clientOver<Client>(
 ): ClientConnection<Client> {
   const subjects = { propose: proposals(cluster), read: reads(cluster) };
   const requester = createRequester({ link, clusterName: cluster, clock });
-  const deps = {
+  const deps: SessionClientDeps = {
     transport: {
-      propose: (bytes: Uint8Array, timeoutMs: number) => requester.request(subjects.propose, bytes, timeoutMs),
-      read: (bytes: Uint8Array, timeoutMs: number) => requester.request(subjects.read, bytes, timeoutMs),
-      onLeader: (callback: () => void) => requester.onLeader(callback),
+      cluster,
+      propose: (bytes, timeoutMs, options) => requester.request(subjects.propose, bytes, timeoutMs, options),
+      read: (bytes, timeoutMs, options) => requester.request(subjects.read, bytes, timeoutMs, options),
+      onLeader: (callback) => requester.onLeader(callback),
       get leaderAnnouncements() {
         return requester.leaderAnnouncements;
       },

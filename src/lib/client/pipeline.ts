@@ -5,6 +5,9 @@
  * Commands are sent in rounds. A round sends the unsettled commands in order, and new ones as they come. After a failure it sends
  * nothing more. When all its attempts have ended, the next round begins again with the oldest unsettled command.
  *
+ * Only as many commands are in flight as the line and the cluster carry in a short time, and the others wait here. A command's time
+ * limit counts from its call or from the last answer, whichever is later, so waiting behind the client's own commands costs nothing.
+ *
  * Invariants:
  * - A command keeps its sequence number through all attempts in one session.
  * - The floor that a command carries is the sequence of the oldest unsettled command. An abandoned command that is still in transit
@@ -12,6 +15,7 @@
  * - A command with an unanswered copy is never sent in a new session, and never reported as not executed.
  */
 import { reasonOf } from "../errors.ts";
+import { FlowWindow } from "../platform/flow-window.ts";
 import type { Target } from "../ports/client-listener.ts";
 import { isKvFormat } from "../ports/store.ts";
 import type { ClientProposal } from "../wire/proposal.ts";
@@ -30,9 +34,13 @@ import {
   uncertain,
 } from "./attempts.ts";
 import type { Fallback } from "./fallback.ts";
+import { CLIENT_WINDOW, nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
 
-/** Renewals of the client's lease share the connection, and must not wait behind more than this. */
-const BYTES_IN_FLIGHT_MAX = 2 * 1024 * 1024;
+export interface PipelineOptions {
+  /** The most commands in flight. */
+  readonly commandsMax: number;
+  readonly timeoutMs: number;
+}
 
 interface Call extends Attempts {
   readonly proposal: ClientProposal;
@@ -64,7 +72,6 @@ interface Round {
   /** The next call to send, or null if all have been sent. */
   unsent: Call | null;
   inFlight: number;
-  bytesInFlight: number;
   hasFailed: boolean;
 }
 
@@ -76,7 +83,12 @@ const isLevelRefusal = ({ code, command }: Failure): boolean => code === "FEATUR
 export class Pipeline {
   readonly #deps: AttemptDeps;
   readonly #fallback: Fallback;
-  readonly #window: number;
+  readonly #options: PipelineOptions;
+  readonly #window = new FlowWindow(CLIENT_WINDOW);
+  readonly #budget = new QueueBudget();
+  #expectedResultBytes = 0;
+  /** When the cluster last answered a command with a result. */
+  #answeredAtMs: number;
   /** The calls form a list from the oldest unsettled one to the newest. */
   #oldest: Call | null = null;
   #newest: Call | null = null;
@@ -84,21 +96,23 @@ export class Pipeline {
   #round: Round | null = null;
   #isRunning = false;
 
-  constructor(deps: AttemptDeps, fallback: Fallback, window: number) {
+  constructor(deps: AttemptDeps, fallback: Fallback, options: PipelineOptions) {
     this.#deps = deps;
     this.#fallback = fallback;
-    this.#window = window;
+    this.#options = options;
+    this.#answeredAtMs = deps.clock.nowMs();
   }
 
-  /** Deadlines must not decrease from one call to the next. */
-  submit(proposal: ClientProposal, target: Target, deadlineMs: number): Promise<Outcome> {
+  submit(proposal: ClientProposal, target: Target): Promise<Outcome> {
     return new Promise((resolve, reject) => {
+      const refusal = this.#budget.take(proposal.command.length);
+      if (refusal !== null) return reject(refusal);
       const call: Call = {
         proposal,
         target,
         resolve,
         reject,
-        deadlineMs,
+        deadlineMs: this.#deps.clock.nowMs() + this.#options.timeoutMs,
         count: 0,
         sequence: 0,
         inDoubt: false,
@@ -120,11 +134,17 @@ export class Pipeline {
   async #run(): Promise<void> {
     this.#isRunning = true;
     for (let call = this.#oldest; call !== null; call = this.#oldest) {
-      if (this.#deps.clock.nowMs() >= call.deadlineMs) this.#fail(call, call.failure);
+      if (this.#isOverdue(call)) this.#fail(call, call.failure);
       else if (this.#session === null || this.#needsStoreCheck(call)) await this.#prepare(call);
       else await this.#sendRound(this.#session);
     }
     this.#isRunning = false;
+  }
+
+  /** Brings the call's deadline up to date. Deadlines never decrease from one call to the next. */
+  #isOverdue(call: Call): boolean {
+    call.deadlineMs = Math.max(call.deadlineMs, this.#answeredAtMs + this.#options.timeoutMs);
+    return this.#deps.clock.nowMs() >= call.deadlineMs;
   }
 
   #needsStoreCheck(call: Call): boolean {
@@ -160,7 +180,7 @@ export class Pipeline {
 
   async #sendRound(session: Session): Promise<void> {
     await new Promise<void>((end) => {
-      this.#round = { session, end, unsent: this.#oldest, inFlight: 0, bytesInFlight: 0, hasFailed: false };
+      this.#round = { session, end, unsent: this.#oldest, inFlight: 0, hasFailed: false };
       this.#sendMore(this.#round);
     });
     if (session.expiry !== null) return this.#leaveSession(session.expiry);
@@ -190,12 +210,12 @@ export class Pipeline {
     round.end();
   }
 
-  #maySend(call: Call, { session, bytesInFlight }: Round): boolean {
-    if (this.#deps.clock.nowMs() >= call.deadlineMs || this.#needsStoreCheck(call)) return false;
+  #maySend(call: Call, { session }: Round): boolean {
+    if (this.#isOverdue(call) || this.#needsStoreCheck(call)) return false;
     if (call === this.#oldest) return true;
     const sequence = call.sequence || session.lastSequence + 1;
-    const window = this.#fallback.isActive ? 1 : this.#window;
-    return sequence - (this.#oldest?.sequence ?? 0) < window && bytesInFlight < BYTES_IN_FLIGHT_MAX;
+    const commandsMax = this.#fallback.isActive ? 1 : this.#options.commandsMax;
+    return sequence - (this.#oldest?.sequence ?? 0) < commandsMax && this.#window.roomBytes > 0;
   }
 
   async #attempt(call: Call, round: Round): Promise<void> {
@@ -207,15 +227,24 @@ export class Pipeline {
     const bytes = call.proposal.inSession(session.clientId, call.sequence, isOldForm ? undefined : pipelining);
     call.announcements = transport.leaderAnnouncements;
     round.inFlight += 1;
-    round.bytesInFlight += bytes.length;
-    const answer = await transport.propose(bytes, attemptTimeoutMs(call, clock.nowMs())).then(
+    const sentBytes = bytes.length + REQUEST_OVERHEAD_BYTES;
+    const flight = this.#window.send(sentBytes + this.#expectedResultBytes, clock.nowMs());
+    const timeoutMs = attemptTimeoutMs(call, flight.sentAtMs, this.#window.delayMs);
+    const answer = await transport.propose(bytes, timeoutMs, { deadlineMs: call.deadlineMs }).then(
       (reply) => classify(this.#deps, reply),
       (error: unknown) => this.#reject(call, error),
     );
-    if (answer !== undefined && "result" in answer) this.#settle(call).resolve(answer);
-    else if (answer !== undefined) this.#handleFailure(call, answer, round, isOldForm);
+    if (answer !== undefined && "result" in answer) {
+      this.#answeredAtMs = clock.nowMs();
+      this.#window.acknowledge(flight, this.#answeredAtMs, sentBytes + answer.result.length);
+      this.#expectedResultBytes = nextExpectedBytes(this.#expectedResultBytes, answer.result.length);
+      this.#settle(call).resolve(answer);
+    } else {
+      this.#window.abandon(flight);
+      if (transport.leaderAnnouncements !== call.announcements) this.#window.forgetDelay();
+      if (answer !== undefined) this.#handleFailure(call, answer, round, isOldForm);
+    }
     round.inFlight -= 1;
-    round.bytesInFlight -= bytes.length;
     this.#sendMore(round);
   }
 
@@ -230,7 +259,7 @@ export class Pipeline {
   }
 
   #fail(call: Call, failure: Failure): void {
-    this.#settle(call).reject(errorOf(failure, call.inDoubt));
+    this.#settle(call).reject(errorOf(this.#deps, failure, call.inDoubt));
   }
 
   /** `error` says that no further copy of the command was sent. */
@@ -244,6 +273,7 @@ export class Pipeline {
    */
   #settle(call: Call): Call {
     call.isSettled = true;
+    this.#budget.release(call.proposal.command.length);
     for (let done = this.#oldest; done?.isSettled; done = this.#oldest) {
       this.#oldest = done.next;
       if (this.#round?.unsent === done) this.#round.unsent = done.next;

@@ -10,12 +10,12 @@
  * in the leaders' queue group and would receive its share of them. If that node is unknown or in doubt, the requester
  * asks on `graft.<cluster>.who` and holds requests briefly. Without an answer, requests go to the queue group.
  *
- * Permissions: a refusal by the server is reported to the caller. The subject is tried again every few seconds, because
- * NATS does not announce that an operator has corrected the permissions.
+ * Timeouts: on a slow line, a request or its reply may still be on its way when its time is over, and a second copy would only
+ * add to the queue. The server answers a ping after both, so a request that can wait longer times out only after a ping.
  *
  * Cost: a NATS message, a subscription and a timer each cost more than a request. So all requests share one inbox
  * subscription and one timer, and the requests of one event-loop turn share a message. If nothing is in flight, a
- * request is sent at once.
+ * request is sent at once, and so is an urgent one.
  */
 import type { GraftError } from "../errors.ts";
 import { natsRefused } from "../nats/errors.ts";
@@ -23,26 +23,15 @@ import { directSubject, eventSender, reads, subscriptionToEvents, whoListens } f
 import { realClock } from "../platform/real-clock.ts";
 import type { Clock, Timer } from "../ports/clock.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../ports/nats-link.ts";
-import { RETRY_WAIT_MS } from "../transport/link-transport.ts";
 import { answersFrom, encodeBatch } from "../wire/client-batches.ts";
 import { tooLarge } from "../wire/client-codec.ts";
 import { listenerIn } from "../wire/listener-events.ts";
 import { copyOf } from "../wire/schema.ts";
+import { PermissionRefusals } from "./permission-refusals.ts";
 import { RequestBatch } from "./request-batch.ts";
+import type { RequestOptions, RequestOutcome } from "./transport.ts";
 
-export type RequestOutcome =
-  /** `bytes` is an encoded ClientResponse. */
-  | { readonly kind: "reply"; readonly bytes: Uint8Array }
-  /** The subject has no subscriber, so no node received the request. */
-  | { readonly kind: "noResponders" }
-  /** A node may have received the request. */
-  | { readonly kind: "timedOut" }
-  /** Another node listens now. The previous listener may have received the request. */
-  | { readonly kind: "leaderChanged" }
-  /** If `wasSent` is false, no node received the request. */
-  | { readonly kind: "disconnected"; readonly wasSent: boolean }
-  /** The caller closed the requester. If `wasSent` is false, no node received the request. */
-  | { readonly kind: "closed"; readonly wasSent: boolean };
+export type { RequestOutcome };
 
 export interface Requester {
   /**
@@ -51,12 +40,12 @@ export interface Requester {
    * with TOO_LARGE if `bytes` exceed the server's limit, and with NATS_CLOSED if the connection will never return. In
    * these cases nothing was sent.
    */
-  request(subject: string, bytes: Uint8Array, timeoutMs: number): Promise<RequestOutcome>;
+  request(subject: string, bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<RequestOutcome>;
   /**
    * The callback form of `request`. It throws where `request` rejects. The bytes of a reply are valid only until
    * `settle` returns.
    */
-  submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle): void;
+  submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle, options?: RequestOptions): void;
   /**
    * Calls `callback` once, when a node next announces that it listens or when the requester closes. Returns a cancel
    * function.
@@ -77,7 +66,12 @@ export type Settle = (outcome: RequestOutcome) => void;
 
 interface QueuedRequest {
   readonly bytes: Uint8Array;
-  readonly deadlineMs: number;
+  /** When the request is next looked at, if it has not settled. */
+  deadlineMs: number;
+  /** When the request times out, however busy the line is. */
+  readonly finalDeadlineMs: number;
+  /** How many more pings may put the timeout off. */
+  pingsLeft: number;
   readonly settle: Settle;
 }
 
@@ -99,16 +93,14 @@ interface HeldMessage {
   readonly all: (QueuedRequest | null)[];
 }
 
-interface Refusal {
-  readonly error: GraftError;
-  /** The subject is not tried again before this time. */
-  readonly untilMs: number;
-}
-
 /**
  * How long requests are held during discovery. An answer takes far less, and a request to a frozen node costs far more.
  */
 const DISCOVERY_TIMEOUT_MS = 500;
+
+/** A ping that takes longer than this has waited in a queue. The requests before it get `AFTER_QUEUE_MS` more for their replies. */
+const PROMPT_PING_MS = 100;
+const AFTER_QUEUE_MS = 500;
 
 export interface RequesterOptions {
   readonly link: NatsLink;
@@ -145,7 +137,7 @@ class LinkRequester implements Requester {
   #timer: Timer | null = null;
   #timerAtMs = Number.POSITIVE_INFINITY;
   /** Keyed by subject, which may be the inbox pattern. */
-  readonly #refusals = new Map<string, Refusal>();
+  readonly #refusals: PermissionRefusals;
   /** Set when the connection is closed for good. */
   #endedBy: GraftError | null = null;
   #isClosed = false;
@@ -154,6 +146,7 @@ class LinkRequester implements Requester {
     this.#link = link;
     this.#clusterName = clusterName;
     this.#clock = clock;
+    this.#refusals = new PermissionRefusals(clock);
     this.#inbox = `${link.newInbox()}.`;
     this.#answers = this.#listen();
     // If the server forbids this subscription, requests rely on their timeouts to notice a new leader.
@@ -202,23 +195,24 @@ class LinkRequester implements Requester {
     return this.#leaderAnnouncements;
   }
 
-  request(subject: string, bytes: Uint8Array, timeoutMs: number): Promise<RequestOutcome> {
+  request(subject: string, bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<RequestOutcome> {
     return new Promise((resolve) => {
-      this.submit(subject, bytes, timeoutMs, (outcome) => resolve(withCopiedBytes(outcome)));
+      this.submit(subject, bytes, timeoutMs, (outcome) => resolve(withCopiedBytes(outcome)), options);
     });
   }
 
-  submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle): void {
+  submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle, options?: RequestOptions): void {
     if (this.#isClosed) return settle(CLOSED);
     if (this.#endedBy !== null) throw this.#endedBy;
     if (!this.#link.isUp) return settle(NOT_SENT);
-    if (this.#refusals.size > 0) this.#checkRefusals(subject);
+    if (!this.#refusals.isEmpty) this.#checkRefusals(subject);
     if (bytes.length > this.#link.payloadBytesMax) throw tooLarge(bytes.length, this.#link.payloadBytesMax);
-    const request = { bytes, deadlineMs: this.#clock.nowMs() + timeoutMs, settle };
+    const deadlineMs = this.#clock.nowMs() + timeoutMs;
+    const request = { bytes, deadlineMs, finalDeadlineMs: options?.deadlineMs ?? deadlineMs, pingsLeft: 2, settle };
     const isAlone = this.#waiting === 0;
     this.#waiting += 1;
     this.#wakeAt(request.deadlineMs);
-    if (isAlone) this.#send(subject, [request]);
+    if (isAlone || options?.isUrgent) this.#send(subject, [request]);
     else this.#addToBatch(subject, request);
   }
 
@@ -271,7 +265,8 @@ class LinkRequester implements Requester {
     const deadlineMs = this.#clock.nowMs() + DISCOVERY_TIMEOUT_MS;
     this.#wakeAt(deadlineMs);
     const settle: Settle = (outcome) => this.#onListener(outcome.kind === "reply" ? listenerIn(outcome.bytes) : null);
-    this.#sendTo(null, whoListens(this.#clusterName), [{ bytes: NOTHING, deadlineMs, settle }]);
+    const request = { bytes: NOTHING, deadlineMs, finalDeadlineMs: deadlineMs, pingsLeft: 0, settle };
+    this.#sendTo(null, whoListens(this.#clusterName), [request]);
   }
 
   /** `node` is null if discovery got no answer, or was ended by an announcement. */
@@ -380,13 +375,32 @@ class LinkRequester implements Requester {
   #expire(untilMs: number): void {
     if (untilMs !== this.#timerAtMs) return;
     this.#cancelTimer();
+    const overdue: QueuedRequest[] = [];
     for (const [token, sent] of [...this.#sent])
-      for (const [position, request] of sent.all.entries())
-        if (request !== null && request.deadlineMs <= untilMs) this.#timeOut(token, sent, position);
+      for (const [position, request] of sent.all.entries()) {
+        if (request === null || request.deadlineMs > untilMs) continue;
+        if (request.pingsLeft > 0 && request.finalDeadlineMs > untilMs) overdue.push(request);
+        else this.#timeOut(token, sent, position);
+      }
+    if (overdue.length > 0) this.#timeOutAfterPing(overdue);
     for (const { all } of this.#held ?? []) this.#expireHeld(all, untilMs);
     // Requests that were submitted since the timer fired may still be in a batch.
     for (const { all } of [...this.#sent.values(), ...(this.#held ?? []), ...this.#batches.values()])
       for (const request of all) if (request !== null) this.#wakeAt(request.deadlineMs);
+  }
+
+  #timeOutAfterPing(overdue: readonly QueuedRequest[]): void {
+    const sentAtMs = this.#clock.nowMs();
+    for (const request of overdue) request.deadlineMs = request.finalDeadlineMs;
+    const onPong = (): void => {
+      const nowMs = this.#clock.nowMs();
+      for (const request of overdue) {
+        request.pingsLeft = nowMs - sentAtMs > PROMPT_PING_MS ? request.pingsLeft - 1 : 0;
+        request.deadlineMs = Math.min(request.finalDeadlineMs, request.pingsLeft > 0 ? nowMs + AFTER_QUEUE_MS : nowMs);
+        if (this.#waiting > 0) this.#wakeAt(request.deadlineMs);
+      }
+    };
+    this.#link.flush().then(onPong, onPong);
   }
 
   #expireHeld(all: (QueuedRequest | null)[], untilMs: number): void {
@@ -429,24 +443,15 @@ class LinkRequester implements Requester {
   }
 
   #refuse(subject: string, what: string, reason: string): void {
-    const error = natsRefused(this.#link.servers, what, reason);
-    this.#refusals.set(subject, { error, untilMs: this.#clock.nowMs() + RETRY_WAIT_MS });
+    this.#refusals.add(subject, natsRefused(this.#link.servers, what, reason));
   }
 
-  /**
-   * Clears expired refusals of the subject and the inbox.
-   * @throws GraftError NATS_REFUSED if a refusal has not expired
-   */
+  /** @throws GraftError NATS_REFUSED if the server has recently refused the subject or the inbox */
   #checkRefusals(subject: string): void {
-    for (const needed of [subject, this.#inboxPattern]) {
-      const refusal = this.#refusals.get(needed);
-      if (refusal === undefined) continue;
-      if (this.#clock.nowMs() < refusal.untilMs) throw refusal.error;
-      this.#refusals.delete(needed);
-      if (needed === subject) continue;
-      this.#answers.drain();
-      this.#answers = this.#listen();
-    }
+    this.#refusals.check(subject);
+    if (!this.#refusals.check(this.#inboxPattern)) return;
+    this.#answers.drain();
+    this.#answers = this.#listen();
   }
 }
 

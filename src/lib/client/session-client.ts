@@ -1,21 +1,24 @@
 /**
  * A client of a cluster's state machine and of its built-in store. Commands for both share one session, and are executed exactly
- * once and in the order of the calls (`pipeline.ts`). Reads never queue. Both are retried until their deadline.
+ * once and in the order of the calls (`pipeline.ts`). Reads have a queue of their own (`read-queue.ts`), which renewals and
+ * held reads bypass. All are retried until their deadline.
  */
 import { isGraftError } from "../errors.ts";
 import { type Consistency, type Target, WINDOW_MAX } from "../ports/client-listener.ts";
 import { isKvFormat } from "../ports/store.ts";
-import { ownProposalOf, proposalOf } from "../wire/client-codec.ts";
+import { copiedQuery, ownProposalOf, proposalOf } from "../wire/client-codec.ts";
+import { priorityOf } from "../wire/priority.ts";
 import type { ClientProposal } from "../wire/proposal.ts";
 import { checkedConsistency } from "./arguments.ts";
 import { type AttemptDeps, type Outcome, retry } from "./attempts.ts";
 import { Fallback } from "./fallback.ts";
 import { Pipeline } from "./pipeline.ts";
+import { ReadQueue, type ReadRequest } from "./read-queue.ts";
 
 export type { Outcome };
 
 export interface SessionClientDeps extends AttemptDeps {
-  /** The time limit of each call, measured from its start. The default is 5000. */
+  /** The time limit of each call. Waiting behind the client's own calls does not count while those are answered. The default is 5000. */
   readonly timeoutMs?: number;
   /** The most commands in flight. The default is 1024. */
   readonly window?: number;
@@ -55,6 +58,7 @@ export interface StoreQueryOptions {
 export interface ProposalClient extends CommandClient {
   /** Works like `execute`, for a command that is already copied. The default target is the state machine. */
   submit(proposal: ClientProposal, target?: Target): Promise<Outcome>;
+  /** The bytes of `query` must not change afterwards. */
   queryStore(query: Uint8Array, options?: StoreQueryOptions): Promise<Outcome>;
 }
 
@@ -71,12 +75,17 @@ export class SessionClient implements ProposalClient {
   readonly #timeoutMs: number;
   readonly #fallback: Fallback;
   readonly #pipeline: Pipeline;
+  readonly #reads: ReadQueue;
 
   constructor(deps: SessionClientDeps) {
     this.#deps = deps;
     this.#timeoutMs = deps.timeoutMs ?? CALL_TIMEOUT_MS;
     this.#fallback = new Fallback(deps);
-    this.#pipeline = new Pipeline(deps, this.#fallback, deps.window ?? WINDOW_MAX);
+    this.#pipeline = new Pipeline(deps, this.#fallback, {
+      commandsMax: deps.window ?? WINDOW_MAX,
+      timeoutMs: this.#timeoutMs,
+    });
+    this.#reads = new ReadQueue(deps);
   }
 
   async execute(command: Uint8Array): Promise<Outcome> {
@@ -84,34 +93,29 @@ export class SessionClient implements ProposalClient {
   }
 
   submit(proposal: ClientProposal, target: Target = "machine"): Promise<Outcome> {
-    return this.#pipeline.submit(proposal, target, this.#deps.clock.nowMs() + this.#timeoutMs);
+    return this.#pipeline.submit(proposal, target);
   }
 
   async query(query: Uint8Array, consistency: Consistency): Promise<Outcome> {
-    const { codec, clock } = this.#deps;
-    const bytes = codec.encodeRequest({ type: "read", consistency: checkedConsistency(consistency), query });
-    return retry(this.#deps, bytes, { subject: "read", deadlineMs: clock.nowMs() + this.#timeoutMs });
+    const request = { type: "read", consistency: checkedConsistency(consistency), query: copiedQuery(query) } as const;
+    return await this.#reads.read(request, this.#timeoutMs);
   }
 
   async queryStore(query: Uint8Array, options: StoreQueryOptions = {}): Promise<Outcome> {
-    const { codec, clock } = this.#deps;
     const { consistency = "linearizable", waitMs = 0, timeoutMs = this.#timeoutMs, signal } = options;
-    const retries = {
-      subject: "read",
-      deadlineMs: clock.nowMs() + waitMs + timeoutMs,
-      holdMs: waitMs,
-      signal,
-    } as const;
+    const deadlineMs = this.#deps.clock.nowMs() + waitMs + timeoutMs;
+    const request: ReadRequest = { type: "read", consistency, query, store: { waitMs } };
+    const isUrgent = priorityOf(query) === "renewal";
+    if (isUrgent || waitMs > 0) {
+      const retries = { subject: "read", deadlineMs, holdMs: waitMs, isUrgent, signal } as const;
+      return await retry(this.#deps, this.#deps.codec.encodeRequest(request), retries);
+    }
     try {
-      return await retry(
-        this.#deps,
-        codec.encodeRequest({ type: "read", consistency, query, store: { waitMs } }),
-        retries,
-      );
+      return await this.#reads.read(request, timeoutMs, signal);
     } catch (error) {
       if (!isGraftError(error) || error.code !== "FEATURE_NOT_ENABLED" || !isKvFormat(query)) throw error;
-      if (!(await this.#fallback.reachesStore(retries.deadlineMs))) throw error;
-      return retry(this.#deps, codec.encodeRequest({ type: "read", consistency, query }), retries);
+      if (!(await this.#fallback.reachesStore(this.#deps.clock.nowMs() + timeoutMs))) throw error;
+      return await this.#reads.read({ type: "read", consistency, query }, timeoutMs, signal);
     }
   }
 }

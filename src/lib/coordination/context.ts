@@ -3,6 +3,7 @@ import { GraftError } from "../errors.ts";
 import type { Clock } from "../ports/clock.ts";
 import { Lease } from "./lease.ts";
 import { ReleaseRetries } from "./release-retries.ts";
+import { SharedReads } from "./shared-read.ts";
 import { sharedController } from "./signals.ts";
 import type { StoreAccess } from "./store-access.ts";
 
@@ -14,12 +15,13 @@ export interface LeaseSettings {
   readonly presence: string;
 }
 
-const LEASE_ID_PARTS = 4;
+const ID_PARTS = 4;
 
 export class ClientContext {
   readonly store: StoreAccess;
   readonly clock: Clock;
   readonly releases: ReleaseRetries;
+  readonly sharedReads: SharedReads;
   readonly #settings: LeaseSettings;
   readonly #random: () => number;
   readonly #closing = sharedController();
@@ -31,6 +33,7 @@ export class ClientContext {
     this.store = store;
     this.clock = clock;
     this.releases = new ReleaseRetries(store, this.closed);
+    this.sharedReads = new SharedReads({ store, clock, randomId: () => this.#randomId() });
     this.#random = random;
     this.#settings = settings;
   }
@@ -50,12 +53,7 @@ export class ClientContext {
     this.closed.throwIfAborted();
     if (this.#lease === null || this.#lease.hasEnded) {
       const { ttlMs, name: client, presence } = this.#settings;
-      const part = (): string =>
-        Math.floor(this.#random() * 2 ** 32)
-          .toString(16)
-          .padStart(8, "0");
-      const id = Array.from({ length: LEASE_ID_PARTS }, part).join("");
-      this.#lease = new Lease({ id, ttlMs, client, presence }, this.store, this.clock);
+      this.#lease = new Lease({ id: this.#randomId(), ttlMs, client, presence }, this.store, this.clock);
     }
     return this.#lease;
   }
@@ -84,5 +82,13 @@ export class ClientContext {
     if (lease === null || lease.hasEnded) return;
     lease.end();
     await this.store.execute({ revokeLease: { id: lease.id } }).catch(() => undefined);
+  }
+
+  #randomId(): string {
+    const part = (): string =>
+      Math.floor(this.#random() * 2 ** 32)
+        .toString(16)
+        .padStart(8, "0");
+    return Array.from({ length: ID_PARTS }, part).join("");
   }
 }

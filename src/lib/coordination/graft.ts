@@ -59,6 +59,8 @@ export class Graft {
   readonly #client: ProposalClient;
   /** Settles after all commands that have been submitted. */
   #lastCommand: Promise<unknown> = Promise.resolve();
+  /** The number of commands that have succeeded. */
+  #answers = 0;
   #closing: Promise<void> | null = null;
   #isClosed = false;
 
@@ -177,7 +179,12 @@ export class Graft {
     await new Promise<void>((resolve) => clock.afterInput(resolve));
     const revoked = this.#context.revokeLease();
     this.#isClosed = true;
-    await within(Promise.allSettled([revoked, this.#lastCommand]), CALL_TIMEOUT_MS, clock);
+    const settled = Promise.allSettled([revoked, this.#lastCommand]);
+    // A long queue of writes is waited for as long as the cluster keeps answering them.
+    for (let answers = -1; answers < this.#answers; ) {
+      answers = this.#answers;
+      if ((await within(settled, CALL_TIMEOUT_MS, clock)) !== "late") break;
+    }
     await closeConnection();
   }
 
@@ -188,11 +195,16 @@ export class Graft {
     };
     // An async function that returns a promise without awaiting it takes two more microtasks.
     return {
-      execute: async (command) => await this.#track(open().execute(command)),
-      submit: async (proposal, target) => await this.#track(open().submit(proposal, target)),
+      execute: async (command) => this.#count(await this.#track(open().execute(command))),
+      submit: async (proposal, target) => this.#count(await this.#track(open().submit(proposal, target))),
       query: async (query, consistency) => await open().query(query, consistency),
       queryStore: async (query, options) => await open().queryStore(query, options),
     };
+  }
+
+  #count<T>(outcome: T): T {
+    this.#answers += 1;
+    return outcome;
   }
 
   #track<T>(command: Promise<T>): Promise<T> {

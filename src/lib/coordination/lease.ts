@@ -4,6 +4,9 @@
  * Invariant: `isValid` is true only while the cluster cannot have ended the lease. The client counts from the moment at which it
  * *sent* the last acknowledged renewal, and subtracts a margin. (With `presence` the cluster may end the lease sooner.)
  *
+ * If the event loop was blocked, the answer to a renewal may be waiting in the socket when the validity runs out. Listeners then learn of
+ * the lapse only after the socket has been read. An acknowledged renewal proves that the lease never ended, so nothing was lost.
+ *
  * A lease that is not valid may still exist, for example after an outage of the cluster. It is renewed until the cluster says that it
  * has ended, so the client keeps its ephemeral keys and its places in queues.
  */
@@ -41,6 +44,10 @@ export class Lease {
   #version = 0;
   /** When the last acknowledged renewal was sent. */
   #renewed = NEVER;
+  /** When the last renewal was sent. */
+  #requested = NEVER;
+  /** Stands for the notification of a lapse that waits until the socket has been read. */
+  #postponed: object | null = null;
   /** Renewals that were sent before this time do not count. */
   #disconnectedMs = Number.NEGATIVE_INFINITY;
   #wasValid = false;
@@ -72,9 +79,7 @@ export class Lease {
 
   /** For how long the lease stays valid if no further renewal is acknowledged. */
   get remainingMs(): number {
-    const { nowMs, wallMs } = this.#now();
-    const elapsedMs = Math.max(nowMs - this.#renewed.nowMs, wallMs - this.#renewed.wallMs);
-    return this.#hasEnded ? 0 : Math.max(0, this.#validMs - elapsedMs);
+    return this.#remainingMsAfter(this.#renewed);
   }
 
   get hasEnded(): boolean {
@@ -131,8 +136,9 @@ export class Lease {
   #renewAt(atMs: number): void {
     if (this.#hasEnded) return;
     this.#renewalTimer = this.#clock.at(atMs, () => {
-      this.#notifyOfValidity();
+      this.#checkValidity();
       const sent = this.#now();
+      this.#requested = sent;
       this.#renewAt(sent.nowMs + this.#ttlMs / RENEWALS_PER_TTL);
       const renewLease = { lease: { id: this.id, version: this.#version } };
       this.#store.query({ renewLease }, { timeoutMs: this.#ttlMs }).then(
@@ -146,12 +152,29 @@ export class Lease {
 
   #acknowledged(sent: Moment): void {
     // The validity may have lapsed without the timer having fired, if the event loop was blocked.
-    this.#notifyOfValidity();
+    this.#checkValidity();
     if (this.#hasEnded || sent.nowMs <= this.#renewed.nowMs || sent.nowMs < this.#disconnectedMs) return;
     this.#renewed = sent;
     this.#validityTimer?.cancel();
-    this.#validityTimer = this.#clock.at(sent.nowMs + this.#validMs + 1, () => this.#notifyOfValidity());
-    this.#notifyOfValidity();
+    this.#validityTimer = this.#clock.at(sent.nowMs + this.#validMs + 1, () => this.#checkValidity());
+    this.#checkValidity();
+  }
+
+  #checkValidity(): void {
+    const mayBeRenewed = this.#wasValid && !this.isValid && this.#remainingMsAfter(this.#requested) > 0;
+    if (!mayBeRenewed) return this.#notifyOfValidity();
+    if (this.#postponed !== null) return;
+    const postponed = {};
+    this.#postponed = postponed;
+    this.#clock.afterInput(() => {
+      if (this.#postponed === postponed) this.#notifyOfValidity();
+    });
+  }
+
+  #remainingMsAfter(renewal: Moment): number {
+    const { nowMs, wallMs } = this.#now();
+    const elapsedMs = Math.max(nowMs - renewal.nowMs, wallMs - renewal.wallMs);
+    return this.#hasEnded ? 0 : Math.max(0, this.#validMs - elapsedMs);
   }
 
   get #validMs(): number {
@@ -163,6 +186,7 @@ export class Lease {
   }
 
   #notifyOfValidity(): void {
+    this.#postponed = null;
     if (this.#wasValid === this.isValid) return;
     this.#wasValid = this.isValid;
     this.#notify();

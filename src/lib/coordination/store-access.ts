@@ -19,7 +19,7 @@ import { abortable, pause } from "./signals.ts";
 export type Result = Decoded<StoreResult>;
 
 /** How long the leader holds a query that waits. If the leader's link is dead, the client notices a second after this. */
-const HOLD_MS = 3000;
+export const HOLD_MS = 3000;
 /** The pause between two calls that failed, each after retries of its own. */
 const RETRY_MS = 100;
 
@@ -71,6 +71,11 @@ export class StoreAccess {
   async query(query: StoreQuery, options?: StoreQueryOptions): Promise<Result> {
     const { result } = await this.#client.queryStore(storeQueries.encode(query), options);
     return checkedResult(result, "INVALID_REQUEST", "");
+  }
+
+  /** Sends a query that is answered at once, and repeats it through any outage. Rejects with the reason of `signal` when that aborts. */
+  read(query: StoreQuery, signal: AbortSignal): Promise<Result> {
+    return this.persist(() => this.query(query, { signal }), signal);
   }
 
   /**

@@ -2,6 +2,9 @@
  * Watches a prefix by asking the leader for "the changes after this cursor", again and again. A lost message or a new leader therefore
  * costs only a repeated question, and a slow consumer holds nothing up.
  *
+ * A watch that has caught up shares one held read with the client's other watches (`shared-read.ts`). It reads by itself to get its
+ * first state, when it is behind, and from a leader of version 0.2.
+ *
  * Invariants: changes arrive in order and once each, a transaction is never split, and there is no gap without a reset.
  */
 import { crc32 } from "node:zlib";
@@ -12,7 +15,8 @@ import { entryOf, type StoredEntry, type ValueText, withValueText } from "../kv/
 import { ChangeKind, type Cursor, type Decoded, type Watch, type WatchResult } from "../wire/store-codec.ts";
 import { checkedOptions, checkedSignal } from "./arguments.ts";
 import type { ClientContext } from "./context.ts";
-import { linkSignals } from "./signals.ts";
+import { linkSignals, onAbort } from "./signals.ts";
+import { type Progress, type WatchSubscription, withOwnValue } from "./watch-subscription.ts";
 
 /** The options of `Kv.watch`. */
 export interface WatchOptions {
@@ -56,27 +60,54 @@ export async function* watch(
   let hadPlace = false;
   let after = given.after === undefined || given.after === null ? null : parseCursor(scope, given.after);
   const { signal, unlink } = linkSignals(checkedSignal(given.signal), context.closing);
-  const request = async (query: Watch): Promise<Page> => {
-    const { watch: page } = await context.store.wait({ watch: { ...query, prefix } }, signal, hadPlace);
-    return page ?? request(query);
+  const { store, sharedReads } = context;
+  const request = async (watch: Watch, isHeld = false): Promise<Page> => {
+    const query = { watch: { ...watch, prefix } };
+    const { watch: page } = await (isHeld ? store.wait(query, signal, hadPlace) : store.read(query, signal));
+    return page ?? request(watch, isHeld);
   };
   try {
     for (;;) {
-      const page = await request({ after });
-      hadPlace ||= !page.reset;
-      if (page.reset) {
+      const isShared = sharedReads.isAvailable;
+      const page = await request({ after }, !isShared);
+      if (page.reset || page.cursor === null) {
         const { entries, cursor } = await readState(page, request);
         after = cursor;
         yield { type: "reset", entries, cursor: formatCursor(scope, after) };
-      } else if (page.cursor?.position !== after?.position) {
+        continue;
+      }
+      const progress = { changes: page.changes.map(withOwnValue), cursor: page.cursor };
+      if (isShared && !page.moreChanges) {
+        const subscription = sharedReads.subscribe(prefix, page.cursor, hadPlace);
+        yield* follow(scope, progress, subscription, signal);
+        ({ cursor: after, hadPlace } = subscription);
+      } else {
+        hadPlace ||= !isShared;
+        if (page.cursor.position !== after?.position) yield batchOf(scope, progress);
         after = page.cursor;
-        yield { type: "changes", changes: page.changes.map(changeOf), cursor: formatCursor(scope, after) };
       }
     }
   } catch (error) {
     if (!signal.aborted) throw error;
   } finally {
     unlink();
+  }
+}
+
+/** Yields `first` if it has changes, and then what the subscription brings, until that ends. */
+async function* follow(
+  scope: Scope,
+  first: Progress,
+  subscription: WatchSubscription,
+  signal: AbortSignal,
+): AsyncGenerator<WatchBatch, void> {
+  const stopListening = onAbort(signal, () => subscription.end());
+  try {
+    let progress = first.changes.length > 0 ? first : await subscription.next();
+    for (; progress !== null && !signal.aborted; progress = await subscription.next()) yield batchOf(scope, progress);
+  } finally {
+    stopListening();
+    subscription.end();
   }
 }
 
@@ -106,9 +137,14 @@ const byKeyBytes = (entries: StoredEntry[]): StoredEntry[] =>
     .sort((a, b) => (a.bytes < b.bytes ? -1 : 1))
     .map(({ entry }) => entry);
 
+const batchOf = (scope: Scope, { changes, cursor }: Progress): WatchBatch => ({
+  type: "changes",
+  changes: changes.map(changeOf),
+  cursor: formatCursor(scope, cursor),
+});
+
 function changeOf({ kind, key, revision, value }: Page["changes"][number]): KvChange {
-  if (kind === ChangeKind.PUT)
-    return withValueText({ type: "put" as const, key, revision, value: new Uint8Array(value) });
+  if (kind === ChangeKind.PUT) return withValueText({ type: "put" as const, key, revision, value });
   const cause = kind === ChangeKind.EXPIRED ? "expired" : kind === ChangeKind.REVOKED ? "closed" : "deleted";
   return { type: "delete", key, revision, cause };
 }

@@ -24,7 +24,7 @@ import { step } from "../core/step.ts";
 import { hasSentTimeoutNow } from "../core/transfer.ts";
 import { type Configuration, heldLeaseMs, type Index, leaseMarginMs, type Member, type NodeId } from "../core/types.ts";
 import type { GraftError } from "../errors.ts";
-import type { ClientRequest, Respond } from "../ports/client-listener.ts";
+import { atOnce, type ClientRequest, type InTurn, type Respond } from "../ports/client-listener.ts";
 import type { DepartureHost } from "../ports/departure-host.ts";
 import type { LeaderChangeObserver, TransferBy } from "../ports/leader-change.ts";
 import type { MembersReport } from "../ports/members.ts";
@@ -305,9 +305,9 @@ export class Driver {
   }
 
   /** Handles a request from a local or remote client. `respond` is called exactly once, possibly synchronously. */
-  request(request: ClientRequest, respond: Respond): void {
+  request(request: ClientRequest, respond: Respond, inTurn: InTurn = atOnce): void {
     if (this.#stopping !== null) return respond(STOPPED);
-    this.#admission.request(request, respond);
+    this.#admission.request(request, respond, inTurn);
   }
 
   /** Stops the node with an error that was detected outside the driver, for example by its peers. */
@@ -336,7 +336,6 @@ export class Driver {
     try {
       this.#leaderChanges?.beat(nowMs);
       this.#host.beginTurn();
-      this.#admission.beginTurn();
       if (this.#hasSlept(nowMs)) this.#step({ type: "suspended" }, nowMs);
       for (const event of events) this.#step(event, nowMs);
       for (const event of this.#admission.take(nowMs)) this.#step(event, nowMs);
@@ -473,7 +472,7 @@ export class Driver {
     const isOpen = name === "candidate" || (name === "leader" && !hasSentTimeoutNow(state));
     if (isOpen === this.#isListening) return;
     this.#isListening = isOpen;
-    if (isOpen) listener.open((request, respond) => this.request(request, respond));
+    if (isOpen) listener.open((request, respond, inTurn) => this.request(request, respond, inTurn));
     else listener.close();
   }
 
@@ -522,7 +521,6 @@ export class Driver {
     this.#memory?.close();
     this.#handovers.close();
     this.#requests.close();
-    this.#admission.close();
     this.#coordinator.poll(); // The node no longer leads, so this refuses the held queries.
   }
 

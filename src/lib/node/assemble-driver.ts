@@ -192,6 +192,7 @@ function openService(node: NodeParts): ClientListener {
   const { clock, serviceVersion: version } = node.environment;
   const log = warningsOf(node.options);
   const listener = createNatsClientListener({ link: node.link, clusterName, nodeId, log, clock });
+  node.inspector.listener = listener;
   if (version === undefined) return listener;
   const metered = new MeteredListener(listener, clock, node.inspector.metrics);
   startNatsService({ link: node.link, clusterName, nodeId, version, listener: metered, clock, log });

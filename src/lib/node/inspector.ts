@@ -11,6 +11,7 @@ import type { WhyUpdate } from "../diagnostics/leader-change/history.ts";
 import { NodeMetrics } from "../diagnostics/metrics/node-metrics.ts";
 import type { NodeReport } from "../driver/report.ts";
 import type { Alarm, NodeStatus, NotReadyReason, StoreUsage } from "../operator/node-status.ts";
+import type { ClientLoad } from "../ports/client-load.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { FormationWait } from "../ports/formation.ts";
 import type { MemoryUsage } from "../ports/memory.ts";
@@ -40,6 +41,7 @@ export class NodeInspector {
   readonly metrics: NodeMetrics;
   running: RunningParts | null = null;
   coordinator: { readonly watcherCount: number } | null = null;
+  listener: { load(): ClientLoad } | null = null;
   waitingFor: FormationWait | null = null;
   readonly #deps: InspectorDeps;
   readonly #alarmSources: (() => readonly Alarm[])[] = [];
@@ -63,7 +65,8 @@ export class NodeInspector {
 
   sample(): NodeSample {
     const applyLag = this.running === null ? 0 : applyLagOf(this.running.state);
-    return { ...this.metrics.read(), status: this.status(), applyLag, watchers: this.coordinator?.watcherCount ?? 0 };
+    const [watchers, clientLoad] = [this.coordinator?.watcherCount ?? 0, this.listener?.load() ?? null];
+    return { ...this.metrics.read(), status: this.status(), applyLag, watchers, clientLoad };
   }
 
   status(): NodeStatus {

@@ -48,6 +48,8 @@ export type ClientRequest =
       readonly consistency: Consistency;
       readonly query: Uint8Array;
       readonly store?: { readonly waitMs: number };
+      /** A larger result is refused with OVERLOADED and its `resultBytes`, because the client has no room for it now. */
+      readonly resultBytesMax?: number;
     };
 
 export type ClientErrorCode =
@@ -76,9 +78,22 @@ export type ClientResponse =
       readonly nodes?: string;
       /** For FEATURE_NOT_ENABLED: the command of a typed state machine that `nodes` lack. Absent if they lack the feature level. */
       readonly command?: string;
+      /** For OVERLOADED: the size of a result that exceeded the read's `resultBytesMax`. */
+      readonly resultBytes?: number;
     };
 
 export type Respond = (response: ClientResponse) => void;
+
+/**
+ * Calls `serve` when it is the turn of a read's client and an answer can be sent, possibly at once. If the read waits too long,
+ * `respond` gets a refusal instead. `expectedBytes` is the size of the answer, as far as it is known.
+ */
+export type InTurn = (serve: () => void, respond: Respond, expectedBytes?: number) => void;
+
+/** The `InTurn` of a request that does not compete with others. */
+export const atOnce: InTurn = (serve) => serve();
+
+export type OnRequest = (request: ClientRequest, respond: Respond, inTurn: InTurn) => void;
 
 /**
  * Receives client requests. While the listener is closed it has no subscriptions, so NATS answers clients with a 503.
@@ -88,6 +103,6 @@ export interface ClientListener {
    * Calls `onRequest` for each request that can be decoded, and responds to the others with INVALID_REQUEST. A
    * command's bytes are valid only during that call, so the handler must copy them to keep them.
    */
-  open(onRequest: (request: ClientRequest, respond: Respond) => void): void;
+  open(onRequest: OnRequest): void;
   close(): void;
 }

@@ -2,7 +2,7 @@
  * The ports of the built-in store: its replicated state, and the coordinator that does the leader's work for it. The driver passes
  * commands and queries on as bytes (proto/store.proto).
  */
-import type { Respond } from "./client-listener.ts";
+import type { InTurn, Respond } from "./client-listener.ts";
 import type { StateMachine } from "./state-machine.ts";
 
 /** The feature level that pipelined sessions, leases, locks and watches need. */
@@ -25,11 +25,18 @@ export interface ReplicatedStore extends StateMachine {
   clear(): void;
 }
 
+export interface StoreReadOptions {
+  readonly waitMs: number;
+  readonly isLinearizable: boolean;
+  /** A query that was held is answered through this. */
+  readonly inTurn: InTurn;
+}
+
 export interface StoreRead {
-  /** The read renews a lease, so it must not wait behind other reads. */
-  readonly isUrgent: boolean;
   /** If false, the read is served without a quorum's confirmation of the leader. */
   readonly needsQuorum: boolean;
+  /** `serve` may hold the read instead of answering it. */
+  readonly mayBeHeld?: boolean;
   /** Answers the read, now or when what it waits for has happened. */
   serve(): void;
 }
@@ -42,11 +49,7 @@ export interface LeaderCommand {
 
 export interface Coordinator {
   /** Receives a query when it arrives. The driver calls `serve` once the applied state is recent enough for it. */
-  open(
-    query: Uint8Array,
-    options: { readonly waitMs: number; readonly isLinearizable: boolean },
-    respond: Respond,
-  ): StoreRead;
+  open(query: Uint8Array, options: StoreReadOptions, respond: Respond): StoreRead;
   /**
    * Answers held queries, and returns the commands that are due. The driver calls this after it has applied entries, and must
    * append the commands in the current term or refuse them.

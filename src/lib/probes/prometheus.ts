@@ -8,6 +8,7 @@ import Registry from "prom-client/lib/registry.js";
 import { BUCKET_BOUNDS_MS, type HistogramCounts } from "../diagnostics/metrics/histogram.ts";
 import type { NodeReport } from "../driver/report.ts";
 import { ALARM_TYPES, type Alarm, distinctAlarms, type StoreUsage } from "../operator/node-status.ts";
+import type { ClientLoad, ClientUse } from "../ports/client-load.ts";
 import type { MemoryUsage } from "../ports/memory.ts";
 import type { Health, NodeSample } from "./sample.ts";
 
@@ -32,6 +33,7 @@ export function formatMetrics(health: Health, sample: NodeSample | null): Promis
     ...(sample === null || report === null
       ? []
       : [...raftMetrics(report, sample), ...storeMetrics(sample.status.store, sample)]),
+    ...(sample?.clientLoad ? clientMetrics(sample.clientLoad) : []),
     ...(sample?.status.memory === undefined ? [] : memoryMetrics(sample.status.memory)),
   ];
   const registry = new Registry();
@@ -109,6 +111,18 @@ function storeMetrics(store: StoreUsage, { watchers }: NodeSample): Metric[] {
     gauge("locks_held", "Claims that hold a lock, an election or a once.", store.holders),
     gauge("lock_waiters", "Claims that wait for a lock, an election or a once.", store.waiters),
     gauge("watchers", "Watches and election observers that wait on this node.", watchers),
+  ];
+}
+
+function clientMetrics({ queued, refused, busiest }: ClientLoad): Metric[] {
+  const ofBusiest = (field: Exclude<keyof ClientUse, "client">): Series[] =>
+    busiest.map((use) => ({ labels: { client: use.client }, value: use[field] }));
+  return [
+    gauge("requests_queued", "Requests that wait for their client's turn.", by("kind", queued)),
+    counter("requests_shed_total", "Requests that were refused because too many waited, or waited too long.", refused),
+    gauge("client_requests_per_second", "Requests of the busiest clients.", ofBusiest("requestsPerSecond")),
+    gauge("client_bytes_per_second", "Bytes to and from the busiest clients.", ofBusiest("bytesPerSecond")),
+    gauge("client_cpu_ratio", "The share of time spent on the reads of the busiest clients.", ofBusiest("cpuRatio")),
   ];
 }
 

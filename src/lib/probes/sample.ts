@@ -2,6 +2,7 @@
 import type { MetricValues } from "../diagnostics/metrics/node-metrics.ts";
 import type { ErrorCode } from "../errors.ts";
 import type { NodeStatus, NotReadyReason } from "../operator/node-status.ts";
+import type { ClientLoad } from "../ports/client-load.ts";
 
 export interface NodeSample extends MetricValues {
   readonly status: NodeStatus;
@@ -9,6 +10,8 @@ export interface NodeSample extends MetricValues {
   readonly applyLag: number;
   /** The watches and election observers that wait on this node. Only a leader has any. */
   readonly watchers: number;
+  /** Null until the node belongs to a cluster. */
+  readonly clientLoad: ClientLoad | null;
 }
 
 export interface Health {

@@ -18,26 +18,27 @@
  * answered with UNCERTAIN, so that its client retries at once (`queue-group.ts`).
  *
  * The requests of a batch are served individually. The responses that are ready at the end of a turn are sent together.
+ * Clients are served in turns (`flow/`).
  */
 
 import { noLog, type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
 import { directSubject, events, isInbox, proposals, reads, whoListens } from "../nats/subjects.ts";
 import { realClock } from "../platform/real-clock.ts";
-import type {
-  ClientErrorCode,
-  ClientListener,
-  ClientRequest,
-  ClientResponse,
-  Respond,
-} from "../ports/client-listener.ts";
+import type { ClientListener, ClientRequest, ClientResponse, OnRequest, Respond } from "../ports/client-listener.ts";
+import type { ClientLoad } from "../ports/client-load.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { DecodeProblem } from "../ports/codec.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../ports/nats-link.ts";
 import { batchFrom } from "../wire/client-batches.ts";
 import { COMMAND_BYTES_MAX, createClientCodec, type DecodedRequest, RESPONSE_BYTES_MAX } from "../wire/client-codec.ts";
 import { encodeListensEvent } from "../wire/listener-events.ts";
+import { type ClientAccount, ClientAccounts } from "./flow/client-accounts.ts";
+import { CommandScheduler } from "./flow/command-scheduler.ts";
+import { ReadScheduler } from "./flow/read-scheduler.ts";
+import { failure, NOT_LEADER } from "./flow/refusals.ts";
+import { Uplink } from "./flow/uplink.ts";
 import { QueueGroup } from "./queue-group.ts";
-import { ResponseBatch } from "./response-batch.ts";
+import { ResponseBatch, type SendAnswers } from "./response-batch.ts";
 import { SeenAttempts } from "./seen-attempts.ts";
 
 export interface NatsClientListenerOptions {
@@ -65,18 +66,22 @@ export interface ClientListenerCounters {
 
 export interface NatsClientListener extends ClientListener {
   readonly counters: Readonly<ClientListenerCounters>;
+  load(): ClientLoad;
 }
 
 export const createNatsClientListener = (options: NatsClientListenerOptions): NatsClientListener =>
   new LinkClientListener(options);
 
-type OnRequest = (request: ClientRequest, respond: Respond) => void;
 type RequestType = ClientRequest["type"];
 
-/** Receives the responses to the requests of one message. */
-interface Answers {
-  add(position: number, response: Uint8Array): void;
+/** The way back to the sender of one message. */
+interface Sender {
+  readonly client: ClientAccount;
+  readonly answers: { add(position: number, response: Uint8Array): void };
 }
+
+/** The result of a command waits for its turn like the answer to a read if it is larger than this. */
+const PROMPT_RESULT_BYTES_MAX = 4 * 1024;
 
 /** A server may allow a client to read but not to propose, so each subject accepts only its own request types. */
 const PROPOSALS: readonly RequestType[] = ["register", "propose"];
@@ -97,6 +102,11 @@ class LinkClientListener implements NatsClientListener {
   readonly #seen = new SeenAttempts();
   readonly #logOnce: OnceLog;
   readonly #group: QueueGroup;
+  readonly #clock: Clock;
+  readonly #accounts: ClientAccounts;
+  readonly #uplink: Uplink;
+  readonly #commands: CommandScheduler;
+  readonly #reads: ReadScheduler;
   #onRequest: OnRequest | null = null;
   #whoListens: LinkSubscription | null = null;
   readonly counters: ClientListenerCounters = {
@@ -112,6 +122,12 @@ class LinkClientListener implements NatsClientListener {
     this.#clusterName = clusterName;
     this.#nodeId = nodeId;
     this.#logOnce = onceLog(log);
+    this.#clock = clock;
+    this.#accounts = new ClientAccounts(clock.nowMs());
+    this.#uplink = new Uplink(link, clock, () => this.#reads.requestTurn());
+    const admit: OnRequest = (request, respond, inTurn) => this.#onRequest?.(request, respond, inTurn);
+    this.#commands = new CommandScheduler(clock, admit);
+    this.#reads = new ReadScheduler({ clock, admit, uplink: this.#uplink });
     this.#group = new QueueGroup({
       link,
       clock,
@@ -124,6 +140,7 @@ class LinkClientListener implements NatsClientListener {
       onUnavailable: (subject, reason) => this.#logOnce(UNPROTECTED, "", { subject, reason }),
     });
     link.watch({
+      onUp: () => this.#uplink.restart(),
       onPublicationRefused: (subject, reason) => {
         if (isInbox(subject)) this.#logOnce("NATS does not let this node answer clients", "", { subject, reason });
       },
@@ -133,17 +150,29 @@ class LinkClientListener implements NatsClientListener {
   open(onRequest: OnRequest): void {
     this.close();
     this.#onRequest = onRequest;
+    this.#reads.open();
     this.#subscribe(proposals(this.#clusterName), PROPOSALS);
     this.#subscribe(reads(this.#clusterName), READS);
     this.#whoListens = this.#answerWhoListens();
     this.#link.publish(events(this.#clusterName, this.#nodeId), encodeListensEvent(this.#nodeId));
+    this.#uplink.restart();
   }
 
   close(): void {
     this.#onRequest = null;
+    this.#commands.refuseAll();
+    this.#reads.close();
     this.#group.leave();
     this.#whoListens?.drain();
     this.#whoListens = null;
+  }
+
+  load(): ClientLoad {
+    return {
+      queued: { commands: this.#commands.queued, ...this.#reads.queued },
+      refused: this.#commands.refused + this.#reads.refused,
+      busiest: this.#accounts.busiest(this.#clock.nowMs()),
+    };
   }
 
   /**
@@ -182,52 +211,76 @@ class LinkClientListener implements NatsClientListener {
     }
     const requests = (batch ?? [bytes]).map((each) => this.#codec.decodeRequest(each));
     if (this.#seen.isRepeated(reply, requests)) return this.#logOnce(REPEATED, subject, { subject });
-    const answers = batch === null ? this.#onlyAnswer(reply) : this.#responseBatch(reply);
+    const client = this.#accounts.of(reply, this.#clock.nowMs());
+    client.requests += requests.length;
+    client.bytes += bytes.length;
+    const sender = { client, answers: this.#answersTo(reply, batch !== null) };
     let position = 0;
-    for (const each of requests) this.#handleRequest(each, subject, allowed, answers, position++);
+    for (const each of requests) this.#handleRequest(each, subject, allowed, sender, position++);
   }
 
-  #responseBatch(reply: string): Answers {
-    return new ResponseBatch(this.#bytesMax, (answers) => this.#publish(reply, answers));
-  }
-
-  #onlyAnswer(reply: string): Answers {
-    return { add: (_, response) => this.#publish(reply, response) };
+  #answersTo(reply: string, isBatch: boolean): Sender["answers"] {
+    const send: SendAnswers = (message, responseBytes) => {
+      this.#publish(reply, message);
+      this.#uplink.published(responseBytes);
+    };
+    return isBatch
+      ? new ResponseBatch(this.#bytesMax, send)
+      : { add: (_, response) => send(response, response.length) };
   }
 
   #handleRequest(
     decoded: DecodedRequest,
     subject: string,
     allowed: readonly RequestType[],
-    answers: Answers,
+    sender: Sender,
     position: number,
   ): void {
-    if (!decoded.ok) return this.#refuse(answers, position, decodeFailure(decoded.problem));
+    if (!decoded.ok) return this.#refuse(sender, position, decodeFailure(decoded.problem));
     const { request } = decoded;
-    if (allowed.includes(request.type)) return this.#serve(request, answers, position);
+    if (allowed.includes(request.type)) return this.#serve(request, sender, position);
     const reason = `a request to ${request.type} does not belong on ${subject}`;
-    this.#refuse(answers, position, invalid(reason));
+    this.#refuse(sender, position, invalid(reason));
   }
 
-  #serve(request: ClientRequest, answers: Answers, position: number): void {
+  #serve(request: ClientRequest, sender: Sender, position: number): void {
     if (this.#onRequest === null) {
       this.counters.late += 1;
-      return answers.add(position, this.#encoded(NOT_LEADER, false));
+      return this.#answer(sender, position, NOT_LEADER, false);
     }
     const changes = request.type !== "read";
     let answered = false;
-    // Only this closure is kept for a pending request, and there may be thousands of those.
-    this.#onRequest(request, (response) => {
+    // This closure must not refer to the request, because there may be thousands of pending ones.
+    const respond: Respond = (response) => {
       if (answered) return;
       answered = true;
-      if (this.#link.isUp) answers.add(position, this.#encoded(response, changes));
-      else this.#dropped();
-    });
+      if (changes) this.#answerCommand(sender, position, response);
+      else this.#answer(sender, position, response, false);
+    };
+    if (request.type === "read") this.#reads.submit(sender.client, request, respond);
+    else this.#commands.submit(sender.client, request, respond);
   }
 
-  #refuse(answers: Answers, position: number, response: ClientResponse): void {
+  /** The session keeps a result, so the client gets one that could not be sent in time with its next attempt. */
+  #answerCommand(sender: Sender, position: number, response: ClientResponse): void {
+    if (response.type === "error" || response.result.length <= PROMPT_RESULT_BYTES_MAX)
+      return this.#answer(sender, position, response, true);
+    const send = (): void => this.#answer(sender, position, response, true);
+    const giveUp = (): void => this.#answer(sender, position, RESULT_NOT_SENT, true);
+    this.#reads.sendInTurn(sender.client, send, giveUp, response.result.length);
+  }
+
+  #refuse(sender: Sender, position: number, response: ClientResponse): void {
     this.counters.refused += 1;
-    answers.add(position, this.#encoded(response, false));
+    this.#answer(sender, position, response, false);
+  }
+
+  #answer({ client, answers }: Sender, position: number, response: ClientResponse, changes: boolean): void {
+    if (!this.#link.isUp) return this.#dropped();
+    const bytes = this.#encoded(response, changes);
+    client.bytes += bytes.length;
+    this.#uplink.built(bytes.length);
+    answers.add(position, bytes);
   }
 
   get #bytesMax(): number {
@@ -252,14 +305,11 @@ class LinkClientListener implements NatsClientListener {
 /** An upper bound for the tags, the lengths and the index in a response. */
 const RESPONSE_OVERHEAD_BYTES = 64;
 
-const failure = (code: ClientErrorCode, message: string, mayHaveExecuted: boolean) =>
-  ({ type: "error", code, message, mayHaveExecuted, leader: null }) as const;
-
-const NOT_LEADER = failure("NOT_LEADER", "this node does not lead", false);
+const RESULT_NOT_SENT = failure("UNCERTAIN", "the result of the command could not be sent in time", true);
 
 const MISSED = failure("UNCERTAIN", "NATS gave the request to a subscriber that does not answer", true);
 
-const invalid = (message: string): ClientResponse => failure("INVALID_REQUEST", message, false);
+const invalid = (message: string): ClientResponse => failure("INVALID_REQUEST", message);
 
 const decodeFailure = (problem: DecodeProblem): ClientResponse =>
   problem === "tooLarge"

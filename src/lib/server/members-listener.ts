@@ -8,7 +8,7 @@
 
 import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
 import { isInbox, members } from "../nats/subjects.ts";
-import type { ClientListener, ClientRequest, Respond } from "../ports/client-listener.ts";
+import type { ClientListener, OnRequest } from "../ports/client-listener.ts";
 import type { MembersHost, MembersRequest } from "../ports/members.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../ports/nats-link.ts";
 import { encodeMembersMessage, errorAnswer, type MembersAnswer, requestFrom } from "../wire/members-messages.ts";
@@ -39,7 +39,7 @@ export class MembersListener implements ClientListener {
     this.#logOnce = onceLog(options.log);
   }
 
-  open(onRequest: (request: ClientRequest, respond: Respond) => void): void {
+  open(onRequest: OnRequest): void {
     this.#leave();
     this.#options.listener.open(onRequest);
     this.#subscription = this.#listen();

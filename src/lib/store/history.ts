@@ -4,12 +4,16 @@
  * The history is a sequence of steps. A step is one transaction or one expired key, and is never split. Only the cursor is replicated
  * state; each node keeps its own ring of the last steps, which is empty after a snapshot is restored.
  *
+ * The ring is divided into blocks, each of which gets an index by key when a watch first needs one. A watch that is far behind
+ * therefore costs a search in each block, and not a look at each change. Writes pay nothing for this.
+ *
  * Invariant: a cursor is accepted only if the same changes led to it. A cursor holds a checksum of all earlier steps, so one from
  * before a restore is refused even when the position has been reached again.
  */
 import { crc32 } from "node:zlib";
 import type { ByteString } from "../kv/bytes.ts";
 import type { ChangeKind, Cursor, Decoded } from "../wire/store-codec.ts";
+import { firstNotBelow, type PrefixSet } from "./prefix-set.ts";
 
 export interface Change {
   readonly kind: ChangeKind;
@@ -24,6 +28,24 @@ export interface Step {
   readonly digest: number;
 }
 
+/** The changes of one step that match a watch. */
+export interface Match {
+  readonly position: number;
+  readonly revision: number;
+  readonly changes: readonly Change[];
+}
+
+/** The keys of a block's changes in order, and beside each the position of its step. */
+interface BlockIndex {
+  readonly keys: readonly ByteString[];
+  readonly positions: readonly number[];
+}
+
+const BLOCK_STEPS = 512;
+
+/** One search in a block's index costs about as much as a look at this many steps. */
+const SEARCH_STEPS = 8;
+
 export const RING_BYTES_MAX = 16 * 1024 * 1024;
 
 /** What a change is taken to cost in memory, besides its key and value. */
@@ -37,6 +59,8 @@ export class History {
   /** The steps by position. The first step has position 1. */
   readonly #ring = new Map<number, Step>();
   #ringBytes = 0;
+  /** By the position of the block's last step. */
+  readonly #indexes = new Map<number, BlockIndex>();
   /** The position and the digest just before the oldest step in the ring. */
   #start: { readonly position: number; readonly digest: number };
 
@@ -69,6 +93,42 @@ export class History {
     for (let step = this.#ring.get(++position); step !== undefined; step = this.#ring.get(++position)) yield step;
   }
 
+  /** Iterates over the steps after `position`, which must be covered, that change a key under one of the prefixes. */
+  *matching(position: number, prefixes: PrefixSet): IterableIterator<Match> {
+    for (let first = position + 1; first <= this.position; ) {
+      const last = Math.ceil(first / BLOCK_STEPS) * BLOCK_STEPS;
+      for (const candidate of this.#candidates(first, last, prefixes)) {
+        const { revision = 0, changes: all = [] } = this.#ring.get(candidate) ?? {};
+        const changes = all.filter(({ key }) => prefixes.matches(key));
+        if (changes.length > 0) yield { position: candidate, revision, changes };
+      }
+      first = last + 1;
+    }
+  }
+
+  /** Returns the positions from `first` to `last`, the end of its block, whose steps may match. */
+  #candidates(first: number, last: number, { sorted }: PrefixSet): number[] {
+    if (last > this.position || sorted.length * SEARCH_STEPS > last - first)
+      return Array.from({ length: Math.min(last, this.position) - first + 1 }, (_, offset) => first + offset);
+    const { keys, positions } = this.#indexOf(last);
+    const found = new Set<number>();
+    for (const prefix of sorted)
+      for (let at = firstNotBelow(keys, prefix); keys[at]?.startsWith(prefix); at += 1) found.add(positions[at] ?? 0);
+    return [...found].filter((position) => position >= first).sort((a, b) => a - b);
+  }
+
+  #indexOf(last: number): BlockIndex {
+    let index = this.#indexes.get(last);
+    if (index !== undefined) return index;
+    const changes: { key: ByteString; position: number }[] = [];
+    for (let position = last - BLOCK_STEPS + 1; position <= last; position += 1)
+      for (const { key } of this.#ring.get(position)?.changes ?? []) changes.push({ key, position });
+    changes.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0));
+    index = { keys: changes.map(({ key }) => key), positions: changes.map(({ position }) => position) };
+    this.#indexes.set(last, index);
+    return index;
+  }
+
   /** Copies the values. */
   add(revision: number, changes: readonly Change[]): void {
     let { digest } = this.cursorAt(this.position);
@@ -84,6 +144,7 @@ export class History {
       if (this.#ringBytes <= RING_BYTES_MAX) break;
       this.#start = { position: this.#start.position + 1, digest: oldest.digest };
       this.#ring.delete(this.#start.position);
+      this.#indexes.delete(this.#start.position);
       this.#ringBytes -= sizeOf(oldest);
     }
   }

@@ -8,6 +8,8 @@ export const LEASE_TTL_MS_MAX = 86_400_000;
 /** Ten years. It applies to a key's TTL, and to the time for which a `once` is remembered. */
 export const KEY_TTL_MS_MAX = 315_360_000_000;
 export const SEMAPHORE_LIMIT_MAX = 10_000;
+/** The watches that share one read. */
+export const WATCH_MANY_PREFIXES_MAX = 1024;
 
 /** The limits that an operator can change. */
 export interface StoreLimits {

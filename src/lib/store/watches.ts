@@ -1,62 +1,106 @@
 /**
- * Answers the queries of watches from the store's history (`Watch` in proto/store.proto).
+ * Answers the queries of watches from the store's history (`Watch` and `WatchMany` in proto/store.proto).
  *
- * Invariant: a result holds every change of the prefix between the query's cursor and its own, or is a reset.
+ * Invariant: a result holds every change of its prefixes between the query's cursor and its own, or is a reset. Only while a reset
+ * is being listed may a change be left out, in favour of a later change of the same key.
  */
 import { type ByteString, textOf } from "../kv/bytes.ts";
 import { PAGE_KEYS_MAX } from "../kv/format.ts";
 import type { KvMachine } from "../kv/state-machine.ts";
 import type { WatchResult } from "../wire/store-codec.ts";
-import type { History } from "./history.ts";
+import type { Change, History } from "./history.ts";
+import { PrefixSet } from "./prefix-set.ts";
 
 /**
  * A result holds this much, or one step if that is larger. Either fits the smallest message size that a node accepts from its
  * NATS server.
  */
 const RESULT_BYTES_MAX = 256 * 1024;
-const ITEM_OVERHEAD_BYTES = 32;
+const ITEM_OVERHEAD_BYTES = 40;
 
-const sizeOf = ({ key, value }: { readonly key: ByteString; readonly value: Uint8Array }): number =>
+const sizeOf = ({ key, value }: Pick<Change, "key" | "value">): number =>
   key.length + value.length + ITEM_OVERHEAD_BYTES;
 
-export interface WatchRequest {
-  readonly prefix: ByteString;
-  /** The position of the query's cursor, or null if it has no usable cursor. */
-  readonly position: number | null;
-  /** The last key that was listed, while the client is still receiving the entries of a reset. Otherwise null. */
-  readonly listed: ByteString | null;
+type WireChanges = NonNullable<WatchResult["changes"]>;
+
+/** Returns the changes after `position`, which the history must cover. `withPositions` gives each change its position. */
+export function changesAfter(
+  history: History,
+  position: number,
+  prefixes: PrefixSet,
+  withPositions: boolean,
+): WatchResult {
+  const changes: WireChanges = [];
+  let bytes = 0;
+  for (const match of history.matching(position, prefixes)) {
+    for (const change of match.changes) bytes += sizeOf(change);
+    if (changes.length > 0 && bytes > RESULT_BYTES_MAX)
+      return { changes, cursor: history.cursorAt(match.position - 1), moreChanges: true };
+    for (const { kind, key, value } of match.changes)
+      changes.push({
+        kind,
+        key: textOf(key),
+        revision: match.revision,
+        value,
+        position: withPositions ? match.position : 0,
+      });
+  }
+  return { changes, cursor: history.cursorAt(history.position) };
 }
 
-export function watchResult(
-  keys: KvMachine,
-  history: History,
-  { prefix, position, listed }: WatchRequest,
-): WatchResult {
-  if (position === null || !history.covers(position))
-    return { reset: true, cursor: history.cursorAt(history.position), ...page(keys, prefix, "", RESULT_BYTES_MAX) };
-  // The keys that have not been listed yet come with their current values later.
-  const isWatched = (key: ByteString): boolean => key.startsWith(prefix) && (listed === null || key <= listed);
-  const { changes, bytes, end } = changesAfter(history, position, isWatched);
+/** Returns the first page of a reset. */
+export const firstPage = (keys: KvMachine, history: History, prefix: ByteString): WatchResult => ({
+  reset: true,
+  cursor: history.cursorAt(history.position),
+  ...page(keys, prefix, "", RESULT_BYTES_MAX),
+});
+
+export interface Listing {
+  readonly prefix: ByteString;
+  /** The position of the previous page, which the history must cover. */
+  readonly position: number;
+  /** The last key that was listed. */
+  readonly listed: ByteString;
+  /** The size of the largest result that can be sent. */
+  readonly messageBytesMax: number;
+}
+
+/**
+ * Returns a further page of a reset. The keys that were listed are brought up to date by their last changes. That may take the
+ * whole message, but does not count against the entries, so the listing advances while listed keys are being rewritten.
+ */
+export function nextPage(keys: KvMachine, history: History, listing: Listing): WatchResult {
+  const { changes, bytes, end } = lastChanges(history, listing);
   const result = { changes, cursor: history.cursorAt(end) };
-  if (listed === null) return result;
   // Entries show the current state, so they can be sent only together with all changes up to now.
   if (end < history.position) return { ...result, moreEntries: true };
-  return { ...result, ...page(keys, prefix, listed, RESULT_BYTES_MAX - bytes) };
+  const bytesMax = Math.min(RESULT_BYTES_MAX, listing.messageBytesMax - bytes);
+  return { ...result, ...page(keys, listing.prefix, listing.listed, bytesMax) };
 }
 
-function changesAfter(history: History, position: number, isWatched: (key: ByteString) => boolean) {
-  const changes: NonNullable<WatchResult["changes"]> = [];
+function lastChanges(history: History, { prefix, position, listed, messageBytesMax }: Listing) {
+  const last = new Map<ByteString, Change & { readonly revision: number }>();
   let bytes = 0;
-  let end = position;
-  for (const { revision, changes: all } of history.after(position)) {
-    const matching = all.filter(({ key }) => isWatched(key));
-    const more = matching.reduce((sum, change) => sum + sizeOf(change), 0);
-    if (changes.length > 0 && bytes + more > RESULT_BYTES_MAX) break;
-    for (const { kind, key, value } of matching) changes.push({ kind, key: textOf(key), revision, value });
+  let end = history.position;
+  for (const { position: at, revision, changes } of history.matching(position, new PrefixSet([prefix]))) {
+    // The keys that have not been listed yet come with their current values later.
+    const known = changes.filter(({ key }) => key <= listed);
+    let more = 0;
+    for (const change of known) {
+      const replaced = last.get(change.key);
+      more += sizeOf(change) - (replaced === undefined ? 0 : sizeOf(replaced));
+    }
+    if (last.size > 0 && bytes + more > messageBytesMax) {
+      end = at - 1;
+      break;
+    }
     bytes += more;
-    end += 1;
+    for (const { kind, key, value } of known) {
+      last.delete(key); // Keeps the changes in the order in which they happened.
+      last.set(key, { kind, key, value, revision });
+    }
   }
-  return { changes, bytes, end };
+  return { changes: Array.from(last.values(), (change) => ({ ...change, key: textOf(change.key) })), bytes, end };
 }
 
 function page(keys: KvMachine, prefix: ByteString, after: ByteString, bytesMax: number): WatchResult {

@@ -52,9 +52,10 @@ export type DecodedResponse =
 
 export interface ClientCodec {
   /**
+   * `resultBytesMax` replaces that of a read.
    * @throws GraftError TOO_LARGE, or INVALID_OPTION if the content is not bytes; RangeError if a number is not a count.
    */
-  encodeRequest(request: ClientRequest): Uint8Array;
+  encodeRequest(request: ClientRequest, resultBytesMax?: number): Uint8Array;
   decodeRequest(bytes: Uint8Array): DecodedRequest;
   /** @throws RangeError if a number is not a count, or if the response is too large. */
   encodeResponse(response: ClientResponse): Uint8Array;
@@ -74,7 +75,7 @@ export function createClientCodec(options: ClientCodecOptions = {}): ClientCodec
   const commandBytesMax = options.commandBytesMax ?? COMMAND_BYTES_MAX;
   const responseBytesMax = options.responseBytesMax ?? RESPONSE_BYTES_MAX;
   return {
-    encodeRequest: (request) => encodeRequest(request, commandBytesMax),
+    encodeRequest: (request, resultBytesMax) => encodeRequest(request, commandBytesMax, resultBytesMax),
     decodeRequest: (bytes) => decodeRequest(bytes, commandBytesMax),
     encodeResponse: (response) => encodeResponse(response, responseBytesMax),
     decodeResponse: (bytes) => decodeResponse(bytes, responseBytesMax),
@@ -83,7 +84,7 @@ export function createClientCodec(options: ClientCodecOptions = {}): ClientCodec
 
 const refused = (problem: DecodeProblem) => ({ ok: false, problem }) as const;
 
-function encodeRequest(request: ClientRequest, commandBytesMax: number): Uint8Array {
+function encodeRequest(request: ClientRequest, commandBytesMax: number, acceptedBytes?: number): Uint8Array {
   if (request.type === "register") return RequestSchema.encode({ register: {} }).finish(true);
   if (request.type === "propose")
     return proposalOf(request.command, commandBytesMax).inSession(
@@ -93,9 +94,10 @@ function encodeRequest(request: ClientRequest, commandBytesMax: number): Uint8Ar
     );
   const query = bounded(checkedBytes("query", request.query), commandBytesMax);
   const stale = request.consistency === "stale";
-  if (request.store === undefined) return RequestSchema.encode({ read: { stale, query } }).finish(true);
+  const resultBytesMax = checkedCount(acceptedBytes ?? request.resultBytesMax ?? 0, "resultBytesMax");
+  if (request.store === undefined) return RequestSchema.encode({ read: { stale, query, resultBytesMax } }).finish(true);
   return RequestSchema.encode({
-    storeRead: { stale, query, waitMs: checkedCount(request.store.waitMs, "waitMs") },
+    storeRead: { stale, query, resultBytesMax, waitMs: checkedCount(request.store.waitMs, "waitMs") },
   }).finish(true);
 }
 
@@ -112,6 +114,10 @@ export const proposalOf = (command: Uint8Array, bytesMax = COMMAND_BYTES_MAX): C
  */
 export const ownProposalOf = (command: Uint8Array): ClientProposal =>
   new ClientProposal(bounded(command, COMMAND_BYTES_MAX));
+
+/** @throws GraftError TOO_LARGE, or INVALID_OPTION if `query` is not bytes */
+export const copiedQuery = (query: Uint8Array): Uint8Array =>
+  copyOf(bounded(checkedBytes("query", query), COMMAND_BYTES_MAX));
 
 function bounded(bytes: Uint8Array, bytesMax: number): Uint8Array {
   if (bytes.length > bytesMax) throw tooLarge(bytes.length, bytesMax);
@@ -167,9 +173,9 @@ function requestFrom({ body, propose, read, submit, storeRead }: WireRequest): C
     case "storeRead": {
       const waitMs = storeRead?.waitMs ?? 0;
       if (!isCount(waitMs) || waitMs > HOLD_MS_MAX) return "outOfRange";
-      // The fields are named, because V8 is slow at spreading an object and adding a field.
-      const { type, consistency, query } = readFrom(storeRead);
-      return { type, consistency, query, store: { waitMs } };
+      const request = readFrom(storeRead);
+      request.store = { waitMs };
+      return request;
     }
     default:
       return "unknownBody";
@@ -201,11 +207,16 @@ function submitFrom(wire: WireRequest["submit"]): ClientRequest | DecodeProblem 
   };
 }
 
-const readFrom = (wire: WireRequest["read"]): Extract<ClientRequest, { type: "read" }> => ({
-  type: "read",
-  consistency: wire?.stale === true ? "stale" : "linearizable",
-  query: copyOf(bytesFrom(wire?.query)),
-});
+/** Optional fields are assigned, because V8 is slow at spreading an object and adding a field. */
+type ReadRequest = { -readonly [Field in keyof Read]: Read[Field] };
+type Read = Extract<ClientRequest, { type: "read" }>;
+
+function readFrom(wire: WireRequest["read"]): ReadRequest {
+  const consistency = wire?.stale === true ? "stale" : "linearizable";
+  const request: ReadRequest = { type: "read", consistency, query: copyOf(bytesFrom(wire?.query)) };
+  if (wire?.resultBytesMax) request.resultBytesMax = wire.resultBytesMax;
+  return request;
+}
 
 /** In the order of their numbers in raft.proto, which start at 1. */
 const CODES: readonly ClientErrorCode[] = [
@@ -238,6 +249,7 @@ const wireFailure = (response: Extract<ClientResponse, { type: "error" }>): Wire
     leader: response.leader ?? "",
     nodes: cut(response.nodes ?? ""),
     command: cut(response.command ?? ""),
+    resultBytes: response.resultBytes ?? 0,
   },
 });
 
@@ -268,6 +280,7 @@ function responseFrom({ body, done, failure }: WireResponse): ClientResponse | D
   const code = CODES[(failure?.code ?? 0) - 1] ?? (mayHaveExecuted ? "UNCERTAIN" : "INVALID_REQUEST");
   const leader = isName(failure?.leader) ? failure.leader : null;
   const response = { type: "error", code, message: failure?.message ?? "", mayHaveExecuted, leader } as const;
+  if (failure?.resultBytes) return { ...response, resultBytes: Math.min(failure.resultBytes, RESPONSE_BYTES_MAX) };
   if (!failure?.nodes) return response;
   return { ...response, nodes: failure.nodes, ...(failure.command ? { command: failure.command } : {}) };
 }

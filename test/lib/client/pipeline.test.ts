@@ -66,19 +66,27 @@ function rig(answer: (line: string, request: ClientRequest) => Reply | null) {
   return { client, store: storeClientOf(client), sent, pass, outcomes, execute };
 }
 
-test("at most 1024 commands, or about 2 MiB, are in flight", async () => {
+test("a new client has about 8 KiB in flight, and the commands that it never sent are not uncertain", async () => {
   for (const [bytes, inFlight] of [
-    [1, 1024],
-    [250_000, 9],
+    [1000, 8],
+    [250_000, 1],
   ] as const) {
     const { sent, pass, outcomes, execute } = rig(() => null);
     const all = outcomes(execute(inFlight + 5, bytes), 0);
     await pass(100);
     expect(sent).toHaveLength(inFlight);
     await pass(6000);
-    // The commands that were never sent are not reported as uncertain.
     expect((await all).slice(inFlight - 1)).toEqual(["UNCERTAIN", ...Array(5).fill("TIMED_OUT")]);
   }
+});
+
+test("at most 1024 commands follow the oldest unanswered one, however fast the others are answered", async () => {
+  const { sent, pass, outcomes, execute } = rig((line) => (line.startsWith("1/1 ") ? null : ok()));
+  const all = outcomes(execute(1100, 1), 0);
+  await pass(100);
+  expect(sent).toHaveLength(1024);
+  await pass(6000);
+  await all;
 });
 
 test("after a lost command, it and those that came too early are sent again in order", async () => {

@@ -3,12 +3,22 @@ import { expect } from "vitest";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { Checkers } from "../../../src/lab/simulator/checkers.ts";
 import { Host } from "../../../src/lab/simulator/host.ts";
+import type { Line } from "../../../src/lab/simulator/line.ts";
 import { cutLink } from "../../../src/lab/simulator/link-conditions.ts";
 import { CLUSTER_NAME, ScriptEnvironment } from "../../../src/lab/simulator/script-environment.ts";
 import { graftOver } from "../../../src/lib/coordination/graft.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
+import type { NatsLink } from "../../../src/lib/ports/nats-link.ts";
 
 export const TTL_MS = 2000;
+
+interface ClientOptions {
+  ttlMs?: number;
+  callTimeoutMs?: number;
+  releaseOnDisconnect?: boolean;
+  clockRate?: number;
+  line?: Line;
+}
 
 export class Simulation {
   readonly environment: ScriptEnvironment;
@@ -56,11 +66,12 @@ export class Simulation {
     return this.environment.checkers.ledger.lastIndex;
   }
 
-  client(options: { ttlMs?: number; callTimeoutMs?: number; releaseOnDisconnect?: boolean; clockRate?: number } = {}) {
+  client({ line, ...options }: ClientOptions = {}) {
     const { loop, broker, rng } = this.environment;
     const name = `c${++this.#clients}`;
     const host = new Host({ loop, clockRate: options.clockRate ?? 1, onTurn: () => undefined });
-    const link = broker.connect(name, host);
+    const link = broker.connect(name, host, line);
+    const traffic = countTraffic(link);
     const random = rng.fork(name);
     const graft = graftOver({
       cluster: CLUSTER_NAME,
@@ -75,7 +86,7 @@ export class Simulation {
       host.die();
       link.abandon(1, false);
     };
-    return Object.assign(graft, { name, host, link, kill });
+    return Object.assign(graft, { name, host, link, kill, traffic });
   }
 
   /** Loses all messages from `from` to `to`, where null is everybody. Returns the function that heals the link. */
@@ -126,6 +137,24 @@ export class Simulation {
     const hashes = await Promise.all(this.nodes.map(({ driver }) => driver?.stateHash()));
     expect(hashes).toEqual(this.nodes.map(() => hashes[0]));
   }
+}
+
+/** Counts the payload bytes that pass through `link` from now on. */
+function countTraffic(link: NatsLink) {
+  const traffic = { sent: 0, received: 0 };
+  const [publish, subscribe] = [link.publish.bind(link), link.subscribe.bind(link)];
+  link.publish = (subject, bytes, reply) => {
+    traffic.sent += bytes.length;
+    return publish(subject, bytes, reply);
+  };
+  link.subscribe = (subject, onFrame, ...rest) => {
+    const counting: typeof onFrame = (frame) => {
+      traffic.received += frame.bytes.length;
+      onFrame(frame);
+    };
+    return subscribe(subject, counting, ...rest);
+  };
+  return traffic;
 }
 
 export type Client = ReturnType<Simulation["client"]>;

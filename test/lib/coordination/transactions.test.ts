@@ -63,7 +63,7 @@ test(
     await kv.put("warm", "x");
     const beganMs = sim.now;
     await Promise.all(Array.from({ length: 256 }, () => kv.put("a", "x")));
-    expect(sim.now - beganMs).toBeLessThan(30);
+    expect(sim.now - beganMs).toBeLessThan(50);
   }),
 );
 

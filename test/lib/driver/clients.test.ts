@@ -262,49 +262,25 @@ describe("a read", () => {
   });
 });
 
-describe.each(["linearizable", "stale"] as const)("%s reads that are dear to the machine", (consistency) => {
-  /** Allowed, and not served yet but for those that were the first. */
-  async function allowed(count: number, eachMs: number) {
+test.each(["linearizable", "stale"] as const)(
+  "a %s read queries the state machine only in its client's turn",
+  async (consistency) => {
     const rig = await readyLeader();
-    rig.machine.onQuery = () => rig.clock.freeze(eachMs);
-    const request = () => rig.request({ type: "read", consistency, query: utf8("count") });
-    const requested = Array.from({ length: count }, request);
-    if (consistency === "linearizable") rig.clock.settle();
-    rig.arrive("n2", 1, heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 0, 1));
-    return { rig, requested, request };
-  }
-
-  test("leave the thread to others every few ms; whose clients are about to ask again are refused", async () => {
-    const { rig, requested, request } = await allowed(400, 3);
-    let [lookedMs, longestMs] = [rig.clock.now, 0];
-    const check = (): void => {
-      longestMs = Math.max(longestMs, rig.clock.now - lookedMs);
-      lookedMs = rig.clock.now;
-      if (requested.some(({ answers }) => answers.length === 0)) rig.clock.afterInput(check);
-    };
-    check();
-    rig.clock.settle();
-    expect(longestMs).toBeLessThan(20);
-    const codes = requested.flatMap(({ answers }) =>
-      answers.map((answer) => (answer.type === "ok" ? "ok" : answer.code)),
+    const turns: (() => void)[] = [];
+    const answers: unknown[] = [];
+    const read = { type: "read", consistency, query: utf8("count") } as const;
+    rig.driver.request(
+      read,
+      (answer) => answers.push(answer),
+      (serve) => turns.push(serve),
     );
-    const served = codes.filter((code) => code === "ok").length;
-    expect(served).toBeGreaterThan(150);
-    expect(codes).toEqual(requested.map((_, place) => (place < served ? "ok" : "OVERLOADED")));
-    const { answers } = request();
     rig.clock.settle();
     rig.receive("n2", 1, heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 0, 1));
+    expect([turns.length, answers.length]).toEqual([1, 0]);
+    turns[0]?.();
     expect(answers).toMatchObject([{ type: "ok" }]);
-  });
-
-  test("are answered also where the node stops before it has served them", async () => {
-    const { rig, requested } = await allowed(20, 20);
-    rig.clock.afterInput(() => void rig.driver.close());
-    rig.clock.settle();
-    expect(requested.map(({ answers }) => answers.length)).toEqual(requested.map(() => 1));
-    expect(requested.at(-1)?.answers).toMatchObject([{ code: "NODE_STOPPED", mayHaveExecuted: false }]);
-  });
-});
+  },
+);
 
 describe("the client listener", () => {
   test("opens with leadership and shuts with its loss", async () => {

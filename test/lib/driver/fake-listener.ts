@@ -1,16 +1,22 @@
 /** Where clients come in, in the hands of the test. Invariant: a request that comes while it is shut finds nobody. */
-import type { ClientListener, ClientRequest, ClientResponse, Respond } from "../../../src/lib/ports/client-listener.ts";
+import {
+  atOnce,
+  type ClientListener,
+  type ClientRequest,
+  type ClientResponse,
+  type OnRequest,
+} from "../../../src/lib/ports/client-listener.ts";
 
 export class FakeListener implements ClientListener {
   /** What was done to it, in order. */
   readonly journal: string[] = [];
-  #onRequest: ((request: ClientRequest, respond: Respond) => void) | null = null;
+  #onRequest: OnRequest | null = null;
 
   get isOpen(): boolean {
     return this.#onRequest !== null;
   }
 
-  open(onRequest: (request: ClientRequest, respond: Respond) => void): void {
+  open(onRequest: OnRequest): void {
     this.journal.push("open");
     this.#onRequest = onRequest;
   }
@@ -24,7 +30,7 @@ export class FakeListener implements ClientListener {
   knock(request: ClientRequest): ClientResponse[] {
     if (this.#onRequest === null) throw new Error("nobody is subscribed");
     const answers: ClientResponse[] = [];
-    this.#onRequest(request, (response) => answers.push(response));
+    this.#onRequest(request, (response) => answers.push(response), atOnce);
     return answers;
   }
 }

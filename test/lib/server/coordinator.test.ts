@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { atOnce } from "../../../src/lib/ports/client-listener.ts";
 import type { NatsLink } from "../../../src/lib/ports/nats-link.ts";
 import { StoreCoordinator } from "../../../src/lib/server/coordinator/coordinator.ts";
 import { Store } from "../../../src/lib/store/store.ts";
@@ -19,7 +20,8 @@ function needsQuorum(query: StoreQuery, leadingTerm: number | null = 1): boolean
     clock: { nowMs: () => 0 },
     randomHex: () => LEASE,
   });
-  return coordinator.open(storeQueries.encode(query), { waitMs: 0, isLinearizable: true }, () => {}).needsQuorum;
+  return coordinator.open(storeQueries.encode(query), { waitMs: 0, isLinearizable: true, inTurn: atOnce }, () => {})
+    .needsQuorum;
 }
 
 test("only a leader's answer about a claim that it knows needs no quorum", () => {

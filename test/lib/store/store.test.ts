@@ -3,8 +3,9 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { encodeCommand } from "../../../src/lib/kv/format.ts";
 import { RING_BYTES_MAX } from "../../../src/lib/store/history.ts";
+import { PrefixSet } from "../../../src/lib/store/prefix-set.ts";
 import { Store } from "../../../src/lib/store/store.ts";
-import { watchResult } from "../../../src/lib/store/watches.ts";
+import { changesAfter, firstPage } from "../../../src/lib/store/watches.ts";
 import {
   ChangeKind,
   ClaimState,
@@ -174,7 +175,9 @@ test("3. when the history ends exactly at a delete, a lagging watcher gets the d
   if (history === null) throw new Error("the history has not begun");
   const answers = new Set<unknown>();
   for (let bytes = 0; bytes < RING_BYTES_MAX + 500_000; bytes += 250_000) {
-    const { reset, changes, entries } = watchResult(keys, history, { prefix: "doomed", position: 0, listed: null });
+    const { reset, changes, entries } = history.covers(0)
+      ? changesAfter(history, 0, new PrefixSet(["doomed"]), false)
+      : firstPage(keys, history, "doomed");
     answers.add(reset ? `reset to ${entries?.length} keys` : changes?.[0]?.kind);
     apply({ transaction: { writes: [{ key: "other", value: new Uint8Array(250_000) }] } });
   }

@@ -2,7 +2,7 @@
  * Wraps a client listener to count requests and measure their latency. Requests and responses pass through unchanged,
  * and the counts persist when the listener closes and reopens.
  */
-import type { ClientListener, ClientRequest, Respond } from "../../ports/client-listener.ts";
+import type { ClientListener, OnRequest, Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { NodeMetrics } from "./node-metrics.ts";
 
@@ -34,13 +34,13 @@ export class MeteredListener implements ClientListener {
     this.#clock = clock;
   }
 
-  open(onRequest: (request: ClientRequest, respond: Respond) => void): void {
+  open(onRequest: OnRequest): void {
     this.isOpen = true;
-    this.#listener.open((request, respond) => {
+    this.#listener.open((request, respond, inTurn) => {
       const tally = request.type === "read" ? this.reads : this.proposals;
       // A query that waits for a change would only distort the latency.
       const mayBeHeld = request.type === "read" && (request.store?.waitMs ?? 0) > 0;
-      onRequest(request, mayBeHeld ? respond : this.#metered(tally, respond));
+      onRequest(request, mayBeHeld ? respond : this.#metered(tally, respond), inTurn);
     });
   }
 

@@ -10,7 +10,7 @@ import type { Event, Proposal } from "../../core/event.ts";
 import { enabledFeatureLevel, isFeatureLevelImminent } from "../../core/feature-level.ts";
 import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../../core/propose.ts";
 import type { ServerState } from "../../core/state.ts";
-import type { ClientRequest, Respond } from "../../ports/client-listener.ts";
+import type { ClientRequest, InTurn, Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
 import { type Coordinator, isKvFormat, STORE_LEVEL, type StoreRead } from "../../ports/store.ts";
 import { encodeEnvelope, encodeLeaderCommand, encodeLoggedCommand, encodeRegistration } from "../apply/envelope.ts";
@@ -22,8 +22,7 @@ import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
 import type { CommandGate } from "./command-gate.ts";
 import { levelRefusal, levelUnsettled } from "./level-refusal.ts";
-import { failure, type PendingProposals, refused, STOPPED, type WriteRequest } from "./pending-proposals.ts";
-import { ReadQueue } from "./read-queue.ts";
+import { failure, type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
 
 /** The maximum size of a command together with its session header. */
 export const ENVELOPE_BYTES_MAX = 257 * 1024;
@@ -78,7 +77,6 @@ export interface AdmissionDeps {
 
 export class Admission {
   readonly #deps: AdmissionDeps;
-  readonly #readQueue: ReadQueue;
   #proposals: Proposal[] = [];
   #reads: number[] = [];
   /** The total size of the waiting queries, including those whose reads were already submitted to the core. */
@@ -88,7 +86,6 @@ export class Admission {
 
   constructor(deps: AdmissionDeps) {
     this.#deps = deps;
-    this.#readQueue = new ReadQueue(deps);
   }
 
   /** The ids of the reads that have not been submitted to the core yet. */
@@ -97,11 +94,11 @@ export class Admission {
   }
 
   /** Handles a client request. `respond` is called exactly once, possibly synchronously. */
-  request(request: ClientRequest, respond: Respond): void {
+  request(request: ClientRequest, respond: Respond, inTurn: InTurn): void {
     const { clientIds, state, clock } = this.#deps;
     const refusal = needsStoreLevel(request) ? levelRefusal(state, STORE_LEVEL, clock.nowMs()) : null;
     if (refusal !== null) return respond(refusal);
-    if (request.type === "read") return this.#admitRead(request, respond);
+    if (request.type === "read") return this.#admitRead(request, respond, inTurn);
     if (request.type === "register") return this.#register(request, respond);
     if (request.clientId === 0) return this.#admitCommand(request, respond);
     const clientId = clientIds.sessionIdOf(request.clientId);
@@ -151,19 +148,20 @@ export class Admission {
     this.#deps.onWaiting();
   }
 
-  #admitRead(request: ReadRequest, respond: Respond): void {
+  #admitRead(request: ReadRequest, respond: Respond, inTurn: InTurn): void {
     const { consistency, query } = request;
     const { requests, clock, leader } = this.#deps;
-    if (consistency === "stale") return this.#serve(this.#openRead(request, respond), respond);
+    if (consistency === "stale") return this.#serve(this.#openRead(request, respond, inTurn), respond, inTurn);
     if (this.#queryBytes >= QUERY_BYTES_MAX) return respond(refused("overloaded", leader()));
     this.#queryBytes += query.length;
     const answer: Respond = (response) => {
       this.#queryBytes -= query.length;
       respond(response);
     };
-    const read = this.#openRead(request, answer);
-    if (read.needsQuorum) this.#reads.push(requests.openRead(clock.nowMs(), answer, () => this.#serve(read, answer)));
-    else this.#serve(read, answer);
+    const read = this.#openRead(request, answer, inTurn);
+    const serve = (): void => this.#serve(read, answer, inTurn);
+    if (read.needsQuorum) this.#reads.push(requests.openRead(clock.nowMs(), answer, serve));
+    else serve();
     this.#deps.onWaiting();
   }
 
@@ -175,16 +173,22 @@ export class Admission {
     this.#deps.onWaiting();
   }
 
-  #openRead({ consistency, query, store }: ReadRequest, respond: Respond): StoreRead {
+  #openRead({ consistency, query, store }: ReadRequest, respond: Respond, inTurn: InTurn): StoreRead {
     const { host, coordinator } = this.#deps;
-    if (store === undefined) return { isUrgent: false, needsQuorum: true, serve: () => respond(host.query(query)) };
-    return coordinator.open(query, { waitMs: store.waitMs, isLinearizable: consistency !== "stale" }, respond);
+    if (store === undefined) return { needsQuorum: true, serve: () => respond(host.query(query)) };
+    return coordinator.open(query, { waitMs: store.waitMs, isLinearizable: consistency !== "stale", inTurn }, respond);
   }
 
   /** Call this once the applied state is recent enough for the read. */
-  #serve({ isUrgent, serve }: StoreRead, respond: Respond): void {
-    if (isUrgent) serve();
-    else this.#readQueue.serve(() => (this.#deps.host.restoring === null ? serve() : respond(RESTORING)), respond);
+  #serve(read: StoreRead, respond: Respond, inTurn: InTurn): void {
+    const { host, coordinator, onWaiting } = this.#deps;
+    inTurn(() => {
+      if (host.restoring !== null) return respond(RESTORING);
+      const wakeAtMs = read.mayBeHeld ? coordinator.wakeAtMs : 0;
+      read.serve();
+      // The turn may come between two drains, and only a drain sets the timer for a query that is now held.
+      if (read.mayBeHeld && coordinator.wakeAtMs < wakeAtMs) onWaiting();
+    }, respond);
   }
 
   /**
@@ -206,13 +210,8 @@ export class Admission {
     return proposals.length === 0 ? null : { type: "propose", proposals };
   }
 
-  beginTurn(): void {
-    this.#readQueue.beginTurn();
-  }
-
-  /** Serves the reads that are already confirmed, and returns the events that submit the new requests to the core. */
+  /** Returns the events that submit the new requests to the core. */
   take(nowMs: number): readonly Event[] {
-    this.#readQueue.serveWaiting();
     this.#pollMemory(nowMs);
     const { requests, host } = this.#deps;
     this.#isStateMachineSlow = host.isBehind && nowMs - requests.oldestCommandMs > EXECUTED_WITHIN_MS;
@@ -234,11 +233,6 @@ export class Admission {
     if (diskSpace.full) return due.respond(diskSpace.refusal(null));
     const requestId = requests.openCommand(nowMs, due.respond, null);
     this.#proposals.unshift({ requestId, command: encodeLoggedCommand(due.command) });
-  }
-
-  /** Fails the queued reads when the node stops. */
-  close(): void {
-    this.#readQueue.close(STOPPED);
   }
 
   /**

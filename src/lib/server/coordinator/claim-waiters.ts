@@ -4,11 +4,10 @@ import { leaderOf, statusOf } from "../../store/claims.ts";
 import type { Claim } from "../../store/lock-queues.ts";
 import type { StoreState } from "../../store/state.ts";
 import { LockKind, type StoreResult } from "../../wire/store-codec.ts";
-import { HeldQueries } from "./held-queries.ts";
+import { HeldQueries, type HeldQuery } from "./held-queries.ts";
 import type { Reply } from "./reply.ts";
 
-interface Waiter {
-  readonly untilMs: number;
+interface Waiter extends HeldQuery {
   readonly reply: Reply;
   readonly result: () => StoreResult;
 }
@@ -43,7 +42,7 @@ export class ClaimWaiters {
     if (queues.claim(leaseId, id)?.token !== 0) return reply.send(result());
     // A claim has one client. An earlier query is one that the client has given up, so it takes no place here.
     this.#answer(this.#claims.take(claimTopic(leaseId, id)));
-    this.#claims.hold(claimTopic(leaseId, id), { untilMs: reply.untilMs, reply, result });
+    this.#claims.hold({ topics: [claimTopic(leaseId, id)], untilMs: reply.untilMs, reply, result });
   }
 
   /** `beforeHold` may refuse the query by throwing. */
@@ -54,7 +53,7 @@ export class ClaimWaiters {
     };
     if ((leaderOf(this.#state, name)?.token ?? 0) !== knownToken) return reply.send(result());
     beforeHold();
-    this.#observers.hold(name, { untilMs: reply.untilMs, reply, result });
+    this.#observers.hold({ topics: [name], untilMs: reply.untilMs, reply, result });
   }
 
   changed({ lease, id, lock, token }: Claim): void {
@@ -75,6 +74,6 @@ export class ClaimWaiters {
   }
 
   #answer(waiters: readonly Waiter[]): void {
-    for (const { reply, result } of waiters) reply.send(result());
+    for (const { reply, result } of waiters) reply.sendInTurn(result);
   }
 }

@@ -3,7 +3,7 @@
  * the duties of the current term (`term-duties.ts`), which exist only while this node leads.
  */
 import { reasonOf } from "../../errors.ts";
-import type { ClientErrorCode, ClientResponse, Respond } from "../../ports/client-listener.ts";
+import type { ClientResponse, Respond } from "../../ports/client-listener.ts";
 import type { Logger } from "../../ports/log.ts";
 import {
   type Coordinator,
@@ -11,11 +11,13 @@ import {
   isKvFormat,
   type LeaderCommand,
   type StoreRead,
+  type StoreReadOptions,
 } from "../../ports/store.ts";
 import type { Lease } from "../../store/leases.ts";
 import { invalid, Refused } from "../../store/refusal.ts";
 import type { Store } from "../../store/store.ts";
 import { type Decoded, type StoreQuery, storeQueries, storeResults } from "../../wire/store-codec.ts";
+import { failure, NOT_LEADER } from "../flow/refusals.ts";
 import type { Reply } from "./reply.ts";
 import { TermDuties, type TermDutiesDeps } from "./term-duties.ts";
 
@@ -24,16 +26,6 @@ export interface CoordinatorDeps extends Omit<TermDutiesDeps, "requestPoll"> {
   readonly store: Store;
   readonly log?: Logger;
 }
-
-const failure = (code: ClientErrorCode, message: string): ClientResponse => ({
-  type: "error",
-  code,
-  message,
-  mayHaveExecuted: false,
-  leader: null,
-});
-
-const NOT_LEADER = failure("NOT_LEADER", "this node does not lead");
 
 export class StoreCoordinator implements Coordinator {
   readonly #deps: CoordinatorDeps;
@@ -52,20 +44,25 @@ export class StoreCoordinator implements Coordinator {
     return this.#current?.duties.wakeAtMs ?? Number.POSITIVE_INFINITY;
   }
 
-  open(bytes: Uint8Array, options: { waitMs: number; isLinearizable: boolean }, respond: Respond): StoreRead {
+  open(bytes: Uint8Array, options: StoreReadOptions, respond: Respond): StoreRead {
     const query = isKvFormat(bytes) ? null : storeQueries.decode(bytes);
-    if (!(query?.renewLease ?? query?.watch ?? query?.awaitClaim ?? query?.observeElection))
-      return { isUrgent: false, needsQuorum: true, serve: () => respond(this.#answer(bytes)) };
+    if (!(query?.renewLease ?? query?.watch ?? query?.watchMany ?? query?.awaitClaim ?? query?.observeElection))
+      return { needsQuorum: true, serve: () => respond(this.#answer(bytes)) };
     const { host, clock } = this.#deps;
     const reply: Reply = {
       untilMs: clock.nowMs() + options.waitMs,
       send: (result) => respond({ type: "ok", index: host.appliedIndex(), result: storeResults.encode(result) }),
+      sendInTurn: (result, expectedBytes) => {
+        const term = this.#current?.term;
+        const send = (): void => (host.leadingTerm() === term ? reply.send(result()) : reply.retry());
+        options.inTurn(send, respond, expectedBytes);
+      },
       retry: () => respond(NOT_LEADER),
     };
     // The deadline moves now, so that the lease does not end while a quorum confirms the leader.
     if (query.renewLease) this.#duties()?.renew(query.renewLease.lease);
     return {
-      isUrgent: query.renewLease !== null,
+      mayBeHeld: query.renewLease === null,
       needsQuorum: !this.#awaitsKnownClaim(query),
       serve: () => this.#serve(query, options.isLinearizable, reply),
     };
@@ -75,8 +72,8 @@ export class StoreCoordinator implements Coordinator {
    * The answer about a claim may always arrive late, so its client trusts a grant only while its lease is valid. A deposed leader can
    * therefore answer too, but only about a claim that it knows: it would report a newer claim as gone.
    */
-  #awaitsKnownClaim({ awaitClaim, watch }: Decoded<StoreQuery>): boolean {
-    if (awaitClaim === null || watch !== null || this.#duties() === null) return false;
+  #awaitsKnownClaim({ awaitClaim, watch, watchMany }: Decoded<StoreQuery>): boolean {
+    if (awaitClaim === null || (watch ?? watchMany) !== null || this.#duties() === null) return false;
     return this.#deps.store.state.queues.claim(awaitClaim.leaseId, awaitClaim.claim) !== null;
   }
 

@@ -1,15 +1,22 @@
-/** Queries that the leader holds until what they wait for has happened, or until their time is over. They are grouped by topic. */
+/** Queries that the leader holds until what they wait for has happened, or until their time is over. Each waits for some topics. */
 
 /** Queries whose time is over are found by a scan, at most this often. */
 const SCAN_GAP_MS = 100;
 
-export class HeldQueries<Query extends { readonly untilMs: number }> {
-  readonly #byTopic = new Map<string, Query[]>();
-  #size = 0;
+export interface HeldQuery {
+  readonly untilMs: number;
+  readonly topics: readonly string[];
+}
+
+const NONE: readonly never[] = [];
+
+export class HeldQueries<Query extends HeldQuery> {
+  readonly #all = new Set<Query>();
+  readonly #byTopic = new Map<string, Set<Query>>();
   #scanAtMs = Number.POSITIVE_INFINITY;
 
   get size(): number {
-    return this.#size;
+    return this.#all.size;
   }
 
   /** The time at which `takeOverdue` next has work to do, or Infinity. */
@@ -17,38 +24,42 @@ export class HeldQueries<Query extends { readonly untilMs: number }> {
     return this.#scanAtMs;
   }
 
-  topics(): IterableIterator<string> {
-    return this.#byTopic.keys();
-  }
-
-  hold(topic: string, query: Query): void {
-    const queries = this.#byTopic.get(topic);
-    if (queries === undefined) this.#byTopic.set(topic, [query]);
-    else queries.push(query);
-    this.#size += 1;
+  hold(query: Query): void {
+    this.#all.add(query);
+    for (const topic of query.topics) this.#byTopic.set(topic, (this.#byTopic.get(topic) ?? new Set()).add(query));
     this.#scanAtMs = Math.min(this.#scanAtMs, query.untilMs);
   }
 
+  /** Removes and returns the queries that wait for `topic`. */
   take(topic: string): readonly Query[] {
-    const queries = this.#byTopic.get(topic) ?? [];
-    this.#byTopic.delete(topic);
-    this.#size -= queries.length;
-    return queries;
+    const queries = this.#byTopic.get(topic);
+    return queries === undefined ? NONE : this.#remove([...queries]);
   }
 
   takeOverdue(nowMs: number): readonly Query[] {
-    if (nowMs < this.#scanAtMs) return [];
-    this.#scanAtMs = Number.POSITIVE_INFINITY;
+    if (nowMs < this.#scanAtMs) return NONE;
     const overdue: Query[] = [];
-    for (const topic of [...this.topics()])
-      for (const query of this.take(topic))
-        if (query.untilMs <= nowMs) overdue.push(query);
-        else this.hold(topic, query);
-    this.#scanAtMs = Math.max(this.#scanAtMs, nowMs + SCAN_GAP_MS);
-    return overdue;
+    let nextMs = Number.POSITIVE_INFINITY;
+    for (const query of this.#all)
+      if (query.untilMs <= nowMs) overdue.push(query);
+      else nextMs = Math.min(nextMs, query.untilMs);
+    this.#scanAtMs = Math.max(nextMs, nowMs + SCAN_GAP_MS);
+    return this.#remove(overdue);
   }
 
   takeAll(): readonly Query[] {
-    return [...this.topics()].flatMap((topic) => this.take(topic));
+    return this.#remove([...this.#all]);
+  }
+
+  #remove(queries: readonly Query[]): readonly Query[] {
+    for (const query of queries) {
+      this.#all.delete(query);
+      for (const topic of query.topics) {
+        const others = this.#byTopic.get(topic);
+        others?.delete(query);
+        if (others?.size === 0) this.#byTopic.delete(topic);
+      }
+    }
+    return queries;
   }
 }

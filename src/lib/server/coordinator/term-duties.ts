@@ -10,6 +10,7 @@ import type { LeaderCommand } from "../../ports/store.ts";
 import type { Lease } from "../../store/leases.ts";
 import { checkLimit, leaseExpired } from "../../store/refusal.ts";
 import type { StoreState } from "../../store/state.ts";
+import { RESPONSE_BYTES_MAX } from "../../wire/client-codec.ts";
 import { type Decoded, type LeaseRef, leaderCommands, type StoreQuery } from "../../wire/store-codec.ts";
 import { ClaimWaiters } from "./claim-waiters.ts";
 import { LeaseDeadlines } from "./lease-deadlines.ts";
@@ -29,6 +30,9 @@ export interface TermDutiesDeps {
 /** The pause after a command was refused, for example during a leadership transfer. */
 const RETRY_MS = 50;
 
+/** An upper bound for what a message holds besides the changes and entries of a watch. */
+const RESULT_OVERHEAD_BYTES = 1024;
+
 export class TermDuties {
   readonly #deps: TermDutiesDeps;
   readonly #state: StoreState;
@@ -45,7 +49,10 @@ export class TermDuties {
     this.#deps = deps;
     this.#state = state;
     this.#storeClock = new StoreClock(state, clock.nowMs());
-    this.#watchers = new Watchers(state);
+    this.#watchers = new Watchers(
+      state,
+      () => Math.min(link.payloadBytesMax, RESPONSE_BYTES_MAX) - RESULT_OVERHEAD_BYTES,
+    );
     this.#waiters = new ClaimWaiters(state);
     this.#probes = new PresenceProbes(link, state, (id) => {
       const lease = state.leases.get(id);
@@ -81,9 +88,10 @@ export class TermDuties {
   }
 
   /** Serves a query that a quorum has confirmed, or that needs no confirmation. */
-  serve({ renewLease, watch, awaitClaim, observeElection }: Decoded<StoreQuery>, reply: Reply): void {
-    const checkWatchers = (): void => checkLimit(this.#state.limits, "watchers", this.watcherCount + 1);
+  serve({ renewLease, watch, watchMany, awaitClaim, observeElection }: Decoded<StoreQuery>, reply: Reply): void {
+    const checkWatchers = (count = 1): void => checkLimit(this.#state.limits, "watchers", this.watcherCount + count);
     if (watch) this.#watchers.serve(watch, reply, this.#deps.clock.nowMs(), checkWatchers);
+    else if (watchMany) this.#watchers.serveMany(watchMany, reply, this.#deps.clock.nowMs(), checkWatchers);
     else if (awaitClaim) this.#waiters.awaitClaim(awaitClaim.leaseId, awaitClaim.claim, reply);
     else if (observeElection)
       this.#waiters.observe(observeElection.name, observeElection.knownToken, reply, checkWatchers);

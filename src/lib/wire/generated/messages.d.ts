@@ -2987,6 +2987,9 @@ export namespace graft {
                 /** StoreRead waitMs. */
                 waitMs: number;
 
+                /** StoreRead resultBytesMax. */
+                resultBytesMax: number;
+
                 /**
                  * Creates a new StoreRead instance using the specified properties.
                  * @param [properties] Properties to set
@@ -3028,6 +3031,9 @@ export namespace graft {
                     /** StoreRead waitMs */
                     waitMs?: (number|null);
 
+                    /** StoreRead resultBytesMax */
+                    resultBytesMax?: (number|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
@@ -3060,6 +3066,9 @@ export namespace graft {
 
                 /** Read query. */
                 query: Uint8Array;
+
+                /** Read resultBytesMax. */
+                resultBytesMax: number;
 
                 /**
                  * Creates a new Read instance using the specified properties.
@@ -3098,6 +3107,9 @@ export namespace graft {
 
                     /** Read query */
                     query?: (Uint8Array|null);
+
+                    /** Read resultBytesMax */
+                    resultBytesMax?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -3441,6 +3453,9 @@ export namespace graft {
                 /** Failure command. */
                 command: string;
 
+                /** Failure resultBytes. */
+                resultBytes: number;
+
                 /**
                  * Creates a new Failure instance using the specified properties.
                  * @param [properties] Properties to set
@@ -3490,6 +3505,9 @@ export namespace graft {
 
                     /** Failure command */
                     command?: (string|null);
+
+                    /** Failure resultBytes */
+                    resultBytes?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -3692,8 +3710,11 @@ export namespace graft {
                 /** StoreQuery getLimits. */
                 getLimits?: (graft.store.v1.GetLimits.$Properties|null);
 
+                /** StoreQuery watchMany. */
+                watchMany?: (graft.store.v1.WatchMany.$Properties|null);
+
                 /** StoreQuery body. */
-                body?: ("get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits");
+                body?: ("get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany");
 
                 /**
                  * Creates a new StoreQuery instance using the specified properties.
@@ -3748,8 +3769,11 @@ export namespace graft {
                     /** StoreQuery getLimits */
                     getLimits?: (graft.store.v1.GetLimits.$Properties|null);
 
+                    /** StoreQuery watchMany */
+                    watchMany?: (graft.store.v1.WatchMany.$Properties|null);
+
                     /** StoreQuery body */
-                    body?: ("get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits");
+                    body?: ("get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -3764,9 +3788,10 @@ export namespace graft {
                   observeElection?: graft.store.v1.ObserveElection.$Shape|null;
                   listLocks?: graft.store.v1.ListLocks.$Shape|null;
                   getLimits?: graft.store.v1.GetLimits.$Shape|null;
+                  watchMany?: graft.store.v1.WatchMany.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "get"; get: graft.store.v1.Get.$Shape; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "watch"; get?: null; watch: graft.store.v1.Watch.$Shape; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "renewLease"; get?: null; watch?: null; renewLease: graft.store.v1.RenewLease.$Shape; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "awaitClaim"; get?: null; watch?: null; renewLease?: null; awaitClaim: graft.store.v1.AwaitClaim.$Shape; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "observeElection"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection: graft.store.v1.ObserveElection.$Shape; listLocks?: null; getLimits?: null }|{ body?: "listLocks"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks: graft.store.v1.ListLocks.$Shape; getLimits?: null }|{ body?: "getLimits"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits: graft.store.v1.GetLimits.$Shape })
+                  ({ body?: undefined; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "get"; get: graft.store.v1.Get.$Shape; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "watch"; get?: null; watch: graft.store.v1.Watch.$Shape; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "renewLease"; get?: null; watch?: null; renewLease: graft.store.v1.RenewLease.$Shape; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "awaitClaim"; get?: null; watch?: null; renewLease?: null; awaitClaim: graft.store.v1.AwaitClaim.$Shape; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "observeElection"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection: graft.store.v1.ObserveElection.$Shape; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "listLocks"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks: graft.store.v1.ListLocks.$Shape; getLimits?: null; watchMany?: null }|{ body?: "getLimits"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits: graft.store.v1.GetLimits.$Shape; watchMany?: null }|{ body?: "watchMany"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany: graft.store.v1.WatchMany.$Shape })
                 );
             }
 
@@ -5746,6 +5771,83 @@ export namespace graft {
             }
 
             /**
+             * Properties of a WatchMany.
+             * @deprecated Use graft.store.v1.WatchMany.$Properties instead.
+             */
+            interface IWatchMany extends graft.store.v1.WatchMany.$Properties {
+            }
+
+            /** Represents a WatchMany. */
+            class WatchMany {
+
+                /**
+                 * Constructs a new WatchMany.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.WatchMany.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** WatchMany prefixes. */
+                prefixes: string[];
+
+                /** WatchMany after. */
+                after: graft.store.v1.Cursor.$Properties[];
+
+                /** WatchMany id. */
+                id: string;
+
+                /**
+                 * Creates a new WatchMany instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns WatchMany instance
+                 */
+                static create(properties: graft.store.v1.WatchMany.$Shape): graft.store.v1.WatchMany & graft.store.v1.WatchMany.$Shape;
+                static create(properties?: graft.store.v1.WatchMany.$Properties): graft.store.v1.WatchMany;
+
+                /**
+                 * Encodes the specified WatchMany message. Does not implicitly {@link graft.store.v1.WatchMany.verify|verify} messages.
+                 * @param message WatchMany message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.WatchMany.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a WatchMany message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.WatchMany & graft.store.v1.WatchMany.$Shape} WatchMany
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.WatchMany & graft.store.v1.WatchMany.$Shape;
+            }
+
+            namespace WatchMany {
+
+                /** Properties of a WatchMany. */
+                interface $Properties {
+
+                    /** WatchMany prefixes */
+                    prefixes?: (string[]|null);
+
+                    /** WatchMany after */
+                    after?: (graft.store.v1.Cursor.$Properties[]|null);
+
+                    /** WatchMany id */
+                    id?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a WatchMany. */
+                type $Shape = graft.store.v1.WatchMany.$Properties;
+            }
+
+            /**
              * Properties of a WatchResult.
              * @deprecated Use graft.store.v1.WatchResult.$Properties instead.
              */
@@ -5778,6 +5880,9 @@ export namespace graft {
 
                 /** WatchResult moreEntries. */
                 moreEntries: boolean;
+
+                /** WatchResult moreChanges. */
+                moreChanges: boolean;
 
                 /**
                  * Creates a new WatchResult instance using the specified properties.
@@ -5826,6 +5931,9 @@ export namespace graft {
                     /** WatchResult moreEntries */
                     moreEntries?: (boolean|null);
 
+                    /** WatchResult moreChanges */
+                    moreChanges?: (boolean|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
@@ -5864,6 +5972,9 @@ export namespace graft {
 
                 /** Change value. */
                 value: Uint8Array;
+
+                /** Change position. */
+                position: number;
 
                 /**
                  * Creates a new Change instance using the specified properties.
@@ -5908,6 +6019,9 @@ export namespace graft {
 
                     /** Change value */
                     value?: (Uint8Array|null);
+
+                    /** Change position */
+                    position?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -7370,6 +7370,7 @@ export const graft = $root.graft = (() => {
                  * @property {boolean|null} [stale] StoreRead stale
                  * @property {Uint8Array|null} [query] StoreRead query
                  * @property {number|null} [waitMs] StoreRead waitMs
+                 * @property {number|null} [resultBytesMax] StoreRead resultBytesMax
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -7426,6 +7427,14 @@ export const graft = $root.graft = (() => {
                 StoreRead.prototype.waitMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
+                 * StoreRead resultBytesMax.
+                 * @member {number} resultBytesMax
+                 * @memberof graft.raft.v1.StoreRead
+                 * @instance
+                 */
+                StoreRead.prototype.resultBytesMax = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
                  * Creates a new StoreRead instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.StoreRead
@@ -7463,6 +7472,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 2, wireType 2 =*/18).bytes(message.query);
                     if (message.waitMs != null && $Object.hasOwnProperty.call(message, "waitMs") && (typeof message.waitMs === "object" ? message.waitMs.low || message.waitMs.high : message.waitMs !== 0))
                         writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.waitMs);
+                    if (message.resultBytesMax != null && $Object.hasOwnProperty.call(message, "resultBytesMax") && (typeof message.resultBytesMax === "object" ? message.resultBytesMax.low || message.resultBytesMax.high : message.resultBytesMax !== 0))
+                        writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.resultBytesMax);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -7534,6 +7545,15 @@ export const graft = $root.graft = (() => {
                                     delete message.waitMs;
                                 continue;
                             }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.resultBytesMax = value;
+                                else
+                                    delete message.resultBytesMax;
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -7561,6 +7581,7 @@ export const graft = $root.graft = (() => {
                  * @typedef {Object} graft.raft.v1.Read.$Properties
                  * @property {boolean|null} [stale] Read stale
                  * @property {Uint8Array|null} [query] Read query
+                 * @property {number|null} [resultBytesMax] Read resultBytesMax
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -7609,6 +7630,14 @@ export const graft = $root.graft = (() => {
                 Read.prototype.query = $util.newBuffer([]);
 
                 /**
+                 * Read resultBytesMax.
+                 * @member {number} resultBytesMax
+                 * @memberof graft.raft.v1.Read
+                 * @instance
+                 */
+                Read.prototype.resultBytesMax = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
                  * Creates a new Read instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.Read
@@ -7644,6 +7673,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 1, wireType 0 =*/8).bool(message.stale);
                     if (message.query != null && $Object.hasOwnProperty.call(message, "query") && message.query.length)
                         writer.uint32(/* id 2, wireType 2 =*/18).bytes(message.query);
+                    if (message.resultBytesMax != null && $Object.hasOwnProperty.call(message, "resultBytesMax") && (typeof message.resultBytesMax === "object" ? message.resultBytesMax.low || message.resultBytesMax.high : message.resultBytesMax !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.resultBytesMax);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -7704,6 +7735,15 @@ export const graft = $root.graft = (() => {
                                     message.query = value;
                                 else
                                     delete message.query;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.resultBytesMax = value;
+                                else
+                                    delete message.resultBytesMax;
                                 continue;
                             }
                         }
@@ -8449,6 +8489,7 @@ export const graft = $root.graft = (() => {
                  * @property {string|null} [leader] Failure leader
                  * @property {string|null} [nodes] Failure nodes
                  * @property {string|null} [command] Failure command
+                 * @property {number|null} [resultBytes] Failure resultBytes
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -8529,6 +8570,14 @@ export const graft = $root.graft = (() => {
                 Failure.prototype.command = "";
 
                 /**
+                 * Failure resultBytes.
+                 * @member {number} resultBytes
+                 * @memberof graft.raft.v1.Failure
+                 * @instance
+                 */
+                Failure.prototype.resultBytes = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
                  * Creates a new Failure instance using the specified properties.
                  * @function create
                  * @memberof graft.raft.v1.Failure
@@ -8572,6 +8621,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 5, wireType 2 =*/42).string(message.nodes);
                     if (message.command != null && $Object.hasOwnProperty.call(message, "command") && message.command !== "")
                         writer.uint32(/* id 6, wireType 2 =*/50).string(message.command);
+                    if (message.resultBytes != null && $Object.hasOwnProperty.call(message, "resultBytes") && (typeof message.resultBytes === "object" ? message.resultBytes.low || message.resultBytes.high : message.resultBytes !== 0))
+                        writer.uint32(/* id 7, wireType 0 =*/56).uint64(message.resultBytes);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -8668,6 +8719,15 @@ export const graft = $root.graft = (() => {
                                     message.command = value;
                                 else
                                     delete message.command;
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.resultBytes = value;
+                                else
+                                    delete message.resultBytes;
                                 continue;
                             }
                         }
@@ -9021,7 +9081,8 @@ export const graft = $root.graft = (() => {
                  * @property {graft.store.v1.ObserveElection.$Properties|null} [observeElection] StoreQuery observeElection
                  * @property {graft.store.v1.ListLocks.$Properties|null} [listLocks] StoreQuery listLocks
                  * @property {graft.store.v1.GetLimits.$Properties|null} [getLimits] StoreQuery getLimits
-                 * @property {"get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"} [body] StoreQuery body
+                 * @property {graft.store.v1.WatchMany.$Properties|null} [watchMany] StoreQuery watchMany
+                 * @property {"get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany"} [body] StoreQuery body
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -9043,9 +9104,10 @@ export const graft = $root.graft = (() => {
                  *   observeElection?: graft.store.v1.ObserveElection.$Shape|null;
                  *   listLocks?: graft.store.v1.ListLocks.$Shape|null;
                  *   getLimits?: graft.store.v1.GetLimits.$Shape|null;
+                 *   watchMany?: graft.store.v1.WatchMany.$Shape|null;
                  *   $unknowns?: Array.<Uint8Array>;
                  * } & (
-                 *   ({ body?: undefined; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "get"; get: graft.store.v1.Get.$Shape; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "watch"; get?: null; watch: graft.store.v1.Watch.$Shape; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "renewLease"; get?: null; watch?: null; renewLease: graft.store.v1.RenewLease.$Shape; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "awaitClaim"; get?: null; watch?: null; renewLease?: null; awaitClaim: graft.store.v1.AwaitClaim.$Shape; observeElection?: null; listLocks?: null; getLimits?: null }|{ body?: "observeElection"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection: graft.store.v1.ObserveElection.$Shape; listLocks?: null; getLimits?: null }|{ body?: "listLocks"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks: graft.store.v1.ListLocks.$Shape; getLimits?: null }|{ body?: "getLimits"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits: graft.store.v1.GetLimits.$Shape })
+                 *   ({ body?: undefined; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "get"; get: graft.store.v1.Get.$Shape; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "watch"; get?: null; watch: graft.store.v1.Watch.$Shape; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "renewLease"; get?: null; watch?: null; renewLease: graft.store.v1.RenewLease.$Shape; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "awaitClaim"; get?: null; watch?: null; renewLease?: null; awaitClaim: graft.store.v1.AwaitClaim.$Shape; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "observeElection"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection: graft.store.v1.ObserveElection.$Shape; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "listLocks"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks: graft.store.v1.ListLocks.$Shape; getLimits?: null; watchMany?: null }|{ body?: "getLimits"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits: graft.store.v1.GetLimits.$Shape; watchMany?: null }|{ body?: "watchMany"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany: graft.store.v1.WatchMany.$Shape })
                  * )} graft.store.v1.StoreQuery.$Shape
                  */
 
@@ -9120,17 +9182,25 @@ export const graft = $root.graft = (() => {
                  */
                 StoreQuery.prototype.getLimits = null;
 
+                /**
+                 * StoreQuery watchMany.
+                 * @member {graft.store.v1.WatchMany.$Properties|null|undefined} watchMany
+                 * @memberof graft.store.v1.StoreQuery
+                 * @instance
+                 */
+                StoreQuery.prototype.watchMany = null;
+
                 // OneOf field names bound to virtual getters and setters
                 let $oneOfFields;
 
                 /**
                  * StoreQuery body.
-                 * @member {"get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|undefined} body
+                 * @member {"get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany"|undefined} body
                  * @memberof graft.store.v1.StoreQuery
                  * @instance
                  */
                 $Object.defineProperty(StoreQuery.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["get", "watch", "renewLease", "awaitClaim", "observeElection", "listLocks", "getLimits"]),
+                    get: $util.oneOfGetter($oneOfFields = ["get", "watch", "renewLease", "awaitClaim", "observeElection", "listLocks", "getLimits", "watchMany"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -9180,6 +9250,8 @@ export const graft = $root.graft = (() => {
                         $root.graft.store.v1.ListLocks.encode(message.listLocks, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
                     if (message.getLimits != null && $Object.hasOwnProperty.call(message, "getLimits"))
                         $root.graft.store.v1.GetLimits.encode(message.getLimits, writer.uint32(/* id 8, wireType 2 =*/66).fork(), _depth + 1).ldelim();
+                    if (message.watchMany != null && $Object.hasOwnProperty.call(message, "watchMany"))
+                        $root.graft.store.v1.WatchMany.encode(message.watchMany, writer.uint32(/* id 9, wireType 2 =*/74).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -9271,6 +9343,13 @@ export const graft = $root.graft = (() => {
                                     break;
                                 message.getLimits = $root.graft.store.v1.GetLimits.decode(reader, reader.size(), $undefined, _depth + 1, message.getLimits);
                                 message.body = "getLimits";
+                                continue;
+                            }
+                        case 9: {
+                                if (wireType !== 2)
+                                    break;
+                                message.watchMany = $root.graft.store.v1.WatchMany.decode(reader, reader.size(), $undefined, _depth + 1, message.watchMany);
+                                message.body = "watchMany";
                                 continue;
                             }
                         }
@@ -14144,6 +14223,200 @@ export const graft = $root.graft = (() => {
                 return Watch;
             })();
 
+            v1.WatchMany = (function() {
+
+                /**
+                 * Properties of a WatchMany.
+                 * @typedef {Object} graft.store.v1.WatchMany.$Properties
+                 * @property {Array.<string>|null} [prefixes] WatchMany prefixes
+                 * @property {Array.<graft.store.v1.Cursor.$Properties>|null} [after] WatchMany after
+                 * @property {string|null} [id] WatchMany id
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a WatchMany.
+                 * @memberof graft.store.v1
+                 * @interface IWatchMany
+                 * @augments graft.store.v1.WatchMany.$Properties
+                 * @deprecated Use graft.store.v1.WatchMany.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a WatchMany.
+                 * @typedef {graft.store.v1.WatchMany.$Properties} graft.store.v1.WatchMany.$Shape
+                 */
+
+                /**
+                 * Constructs a new WatchMany.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a WatchMany.
+                 * @constructor
+                 * @param {graft.store.v1.WatchMany.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const WatchMany = function (properties) {
+                    this.prefixes = [];
+                    this.after = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * WatchMany prefixes.
+                 * @member {Array.<string>} prefixes
+                 * @memberof graft.store.v1.WatchMany
+                 * @instance
+                 */
+                WatchMany.prototype.prefixes = $util.emptyArray;
+
+                /**
+                 * WatchMany after.
+                 * @member {Array.<graft.store.v1.Cursor.$Properties>} after
+                 * @memberof graft.store.v1.WatchMany
+                 * @instance
+                 */
+                WatchMany.prototype.after = $util.emptyArray;
+
+                /**
+                 * WatchMany id.
+                 * @member {string} id
+                 * @memberof graft.store.v1.WatchMany
+                 * @instance
+                 */
+                WatchMany.prototype.id = "";
+
+                /**
+                 * Creates a new WatchMany instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.WatchMany
+                 * @static
+                 * @param {graft.store.v1.WatchMany.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.WatchMany} WatchMany instance
+                 * @type {{
+                 *   (properties: graft.store.v1.WatchMany.$Shape): graft.store.v1.WatchMany & graft.store.v1.WatchMany.$Shape;
+                 *   (properties?: graft.store.v1.WatchMany.$Properties): graft.store.v1.WatchMany;
+                 * }}
+                 */
+                WatchMany.create = function(properties) {
+                    return new WatchMany(properties);
+                };
+
+                /**
+                 * Encodes the specified WatchMany message. Does not implicitly {@link graft.store.v1.WatchMany.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.WatchMany
+                 * @static
+                 * @param {graft.store.v1.WatchMany.$Properties} message WatchMany message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                WatchMany.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.prefixes != null && message.prefixes.length)
+                        for (let i = 0; i < message.prefixes.length; ++i)
+                            writer.uint32(/* id 1, wireType 2 =*/10).string(message.prefixes[i]);
+                    if (message.after != null && message.after.length)
+                        for (let i = 0; i < message.after.length; ++i)
+                            $root.graft.store.v1.Cursor.encode(message.after[i], writer.uint32(/* id 2, wireType 2 =*/18).fork(), _depth + 1).ldelim();
+                    if (message.id != null && $Object.hasOwnProperty.call(message, "id") && message.id !== "")
+                        writer.uint32(/* id 3, wireType 2 =*/26).string(message.id);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a WatchMany message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.WatchMany
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.WatchMany & graft.store.v1.WatchMany.$Shape} WatchMany
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                WatchMany.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.WatchMany();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.prefixes && message.prefixes.length))
+                                    message.prefixes = [];
+                                message.prefixes.push(reader.stringVerify());
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.after && message.after.length))
+                                    message.after = [];
+                                message.after.push($root.graft.store.v1.Cursor.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.id = value;
+                                else
+                                    delete message.id;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return WatchMany;
+            })();
+
             v1.WatchResult = (function() {
 
                 /**
@@ -14154,6 +14427,7 @@ export const graft = $root.graft = (() => {
                  * @property {Array.<graft.store.v1.Change.$Properties>|null} [changes] WatchResult changes
                  * @property {Array.<graft.store.v1.Entry.$Properties>|null} [entries] WatchResult entries
                  * @property {boolean|null} [moreEntries] WatchResult moreEntries
+                 * @property {boolean|null} [moreChanges] WatchResult moreChanges
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -14228,6 +14502,14 @@ export const graft = $root.graft = (() => {
                 WatchResult.prototype.moreEntries = false;
 
                 /**
+                 * WatchResult moreChanges.
+                 * @member {boolean} moreChanges
+                 * @memberof graft.store.v1.WatchResult
+                 * @instance
+                 */
+                WatchResult.prototype.moreChanges = false;
+
+                /**
                  * Creates a new WatchResult instance using the specified properties.
                  * @function create
                  * @memberof graft.store.v1.WatchResult
@@ -14271,6 +14553,8 @@ export const graft = $root.graft = (() => {
                             $root.graft.store.v1.Entry.encode(message.entries[i], writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
                     if (message.moreEntries != null && $Object.hasOwnProperty.call(message, "moreEntries") && message.moreEntries !== false)
                         writer.uint32(/* id 5, wireType 0 =*/40).bool(message.moreEntries);
+                    if (message.moreChanges != null && $Object.hasOwnProperty.call(message, "moreChanges") && message.moreChanges !== false)
+                        writer.uint32(/* id 6, wireType 0 =*/48).bool(message.moreChanges);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -14355,6 +14639,15 @@ export const graft = $root.graft = (() => {
                                     delete message.moreEntries;
                                 continue;
                             }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.moreChanges = value;
+                                else
+                                    delete message.moreChanges;
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -14384,6 +14677,7 @@ export const graft = $root.graft = (() => {
                  * @property {string|null} [key] Change key
                  * @property {number|null} [revision] Change revision
                  * @property {Uint8Array|null} [value] Change value
+                 * @property {number|null} [position] Change position
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -14448,6 +14742,14 @@ export const graft = $root.graft = (() => {
                 Change.prototype.value = $util.newBuffer([]);
 
                 /**
+                 * Change position.
+                 * @member {number} position
+                 * @memberof graft.store.v1.Change
+                 * @instance
+                 */
+                Change.prototype.position = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
                  * Creates a new Change instance using the specified properties.
                  * @function create
                  * @memberof graft.store.v1.Change
@@ -14487,6 +14789,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.revision);
                     if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
                         writer.uint32(/* id 4, wireType 2 =*/34).bytes(message.value);
+                    if (message.position != null && $Object.hasOwnProperty.call(message, "position") && (typeof message.position === "object" ? message.position.low || message.position.high : message.position !== 0))
+                        writer.uint32(/* id 5, wireType 0 =*/40).uint64(message.position);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -14565,6 +14869,15 @@ export const graft = $root.graft = (() => {
                                     message.value = value;
                                 else
                                     delete message.value;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.position = value;
+                                else
+                                    delete message.position;
                                 continue;
                             }
                         }

@@ -1,0 +1,101 @@
+/** One watch's part of a shared read: its cursor, and the changes that its consumer has not taken yet. */
+import type { Clock } from "../ports/clock.ts";
+import type { Change, Cursor, Decoded } from "../wire/store-codec.ts";
+import { HOLD_MS } from "./store-access.ts";
+
+/** A watch that has this much waiting for its consumer is dropped from the shared read. */
+const BUFFERED_BYTES_MAX = 256 * 1024;
+const CHANGE_OVERHEAD_BYTES = 128;
+
+/** A consumer that has waited about as long as a read is held gets a batch without changes, which keeps its cursor fresh. */
+const QUIET_MS = 0.8 * HOLD_MS;
+
+export interface Progress {
+  /** Each value is a copy that only this watch has. */
+  readonly changes: readonly Decoded<Change>[];
+  readonly cursor: Decoded<Cursor>;
+}
+
+/** A decoded value is a view of a whole answer, which other watches read too. */
+export const withOwnValue = ({ kind, key, revision, position, value }: Decoded<Change>): Decoded<Change> => ({
+  kind,
+  key,
+  revision,
+  position,
+  value: new Uint8Array(value),
+});
+
+export class WatchSubscription {
+  readonly prefix: string;
+  /** Follows the buffered changes. */
+  cursor: Decoded<Cursor>;
+  /** The leader has had room for this watch under the limit `watchers`. */
+  hadPlace: boolean;
+  readonly #clock: Clock;
+  readonly #onEnd: () => void;
+  #buffered: Decoded<Change>[] = [];
+  #bufferedBytes = 0;
+  /** The position of the last cursor that the consumer has received. */
+  #takenPosition: number;
+  /** Wakes the consumer. It is null while the consumer is busy. */
+  #wake: (() => void) | null = null;
+  /** When the consumer began to wait, or to be busy. */
+  #sinceMs: number;
+  #ended: { readonly error: unknown } | null = null;
+
+  constructor(start: Pick<WatchSubscription, "prefix" | "cursor" | "hadPlace">, clock: Clock, onEnd: () => void) {
+    this.prefix = start.prefix;
+    this.cursor = start.cursor;
+    this.hadPlace = start.hadPlace;
+    this.#takenPosition = start.cursor.position;
+    this.#clock = clock;
+    this.#onEnd = onEnd;
+    this.#sinceMs = clock.nowMs();
+  }
+
+  /** Whether the consumer is so slow that the shared read should go on without this watch. */
+  get isBehind(): boolean {
+    if (this.#wake !== null) return false;
+    return this.#bufferedBytes >= BUFFERED_BYTES_MAX || this.#clock.nowMs() - this.#sinceMs >= HOLD_MS;
+  }
+
+  /** Takes the changes of the prefix up to `cursor`. They may begin before this watch's cursor, if another watch is further behind. */
+  advance(changes: readonly Decoded<Change>[], cursor: Decoded<Cursor>): void {
+    if (this.#ended !== null) return;
+    for (const change of changes) {
+      if (change.position <= this.cursor.position) continue;
+      this.#buffered.push(withOwnValue(change));
+      this.#bufferedBytes += change.key.length + change.value.length + CHANGE_OVERHEAD_BYTES;
+    }
+    if (cursor.position >= this.cursor.position) this.cursor = cursor;
+    const isStale = this.cursor.position > this.#takenPosition && this.#clock.nowMs() - this.#sinceMs >= QUIET_MS;
+    if (this.#buffered.length > 0 || isStale) this.#wake?.();
+  }
+
+  /** Leaves the shared read. The consumer still gets the buffered changes, and then `error` if there is one. */
+  end(error?: unknown): void {
+    if (this.#ended !== null) return;
+    this.#ended = { error };
+    this.#onEnd();
+    this.#wake?.();
+  }
+
+  /** Waits for the next changes. Returns null once the subscription has ended, and the watch must continue from `cursor`. */
+  async next(): Promise<Progress | null> {
+    if (this.#buffered.length === 0 && this.#ended === null) {
+      this.#sinceMs = this.#clock.nowMs();
+      await new Promise<void>((wake) => {
+        this.#wake = wake;
+      });
+      this.#wake = null;
+    }
+    if (this.#buffered.length === 0 && this.#ended !== null)
+      return this.#ended.error === undefined ? null : Promise.reject(this.#ended.error);
+    const progress = { changes: this.#buffered, cursor: this.cursor };
+    this.#buffered = [];
+    this.#bufferedBytes = 0;
+    this.#takenPosition = this.cursor.position;
+    this.#sinceMs = this.#clock.nowMs();
+    return progress;
+  }
+}

@@ -1,0 +1,33 @@
+/** A set of prefixes, against which a key is matched by one binary search. */
+import type { ByteString } from "../kv/bytes.ts";
+
+/** Returns the index of the first item of `sorted` that is not below `text`, or its length if there is none. */
+export function firstNotBelow(sorted: readonly ByteString[], text: ByteString): number {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((sorted[middle] ?? text) < text) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export class PrefixSet {
+  /** No prefix here begins with another. So the only one that can match a key is the last one that is not above the key. */
+  readonly sorted: readonly ByteString[];
+
+  constructor(prefixes: readonly ByteString[]) {
+    const sorted: ByteString[] = [];
+    for (const prefix of [...prefixes].sort()) {
+      const previous = sorted.at(-1);
+      if (previous === undefined || !prefix.startsWith(previous)) sorted.push(prefix);
+    }
+    this.sorted = sorted;
+  }
+
+  matches(key: ByteString): boolean {
+    const at = firstNotBelow(this.sorted, key);
+    const before = this.sorted[at - 1];
+    return this.sorted[at] === key || (before !== undefined && key.startsWith(before));
+  }
+}
