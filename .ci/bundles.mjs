@@ -39,10 +39,11 @@ const realTimerPromises = {
 /**
  * A command starts as a launcher that enables Node's compile cache (Node 22.8 and later) and then imports the command. The
  * import is dynamic because Node compiles static imports before it runs any code. Worker threads find the cache through the
- * environment variable.
+ * environment variable. The inherited descriptors are listed first, because loading some modules of Node opens more.
  */
 const launcher = (command) => `#!/usr/bin/env node
 import nodeModule from "node:module";
+import "./src/cli/inherited/descriptors.ts";
 const directory = nodeModule.enableCompileCache?.().directory;
 if (directory !== undefined) process.env.NODE_COMPILE_CACHE ??= directory;
 await import("./src/cli/bin/${command}.ts");

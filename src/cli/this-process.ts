@@ -6,13 +6,9 @@
  */
 
 import type { CancellableTimers } from "../lab/console/running-cluster.ts";
-import { inheritedDescriptors } from "./inherited/descriptors.ts";
 import { firstGarbledArgument } from "./inherited/encoding.ts";
 import { detectNohup } from "./inherited/nohup.ts";
 import { StopSignals } from "./terminal/stop-signals.ts";
-
-/** This comes before `thisProcess`, whose streams open descriptors of their own. */
-export const INHERITED_DESCRIPTORS: readonly number[] = inheritedDescriptors();
 
 const ignoresHangup = detectNohup();
 let wasInterrupted = false;

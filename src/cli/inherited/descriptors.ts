@@ -8,8 +8,16 @@ import { existsSync, lstatSync, readdirSync, readlinkSync } from "node:fs";
 
 const FOLDER = "/proc/self/fd";
 
-/** Must be called before the first use of `process.stdout` or `process.stderr`. Finds nothing without Linux's /proc. */
-export function inheritedDescriptors(): number[] {
+/** The permission bits of a link in the folder show whether the descriptor reads or writes. */
+const accessOf = (fd: number): number => lstatSync(`${FOLDER}/${fd}`).mode;
+
+/**
+ * The launcher of each command loads this file before anything uses `process.stdout` or `process.stderr`. The list is empty
+ * without Linux's /proc.
+ */
+export const INHERITED_DESCRIPTORS: readonly number[] = inheritedDescriptors();
+
+function inheritedDescriptors(): number[] {
   const open = openDescriptors();
   const isAnonymous = (target: string): boolean => target.startsWith("anon_inode:");
   // The kernel hands out the lowest free number, and Node begins with an epoll descriptor. All below it are inherited,
@@ -22,9 +30,6 @@ export function inheritedDescriptors(): number[] {
     .filter(({ fd, target }) => fd > 2 && (fd < firstOwn || !(isAnonymous(target) || isWholePipe(target))))
     .map(({ fd }) => fd);
 }
-
-/** The permission bits of a link in the folder show whether the descriptor reads or writes. */
-const accessOf = (fd: number): number => lstatSync(`${FOLDER}/${fd}`).mode;
 
 function openDescriptors(): { readonly fd: number; readonly target: string }[] {
   if (!existsSync(FOLDER)) return [];

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { onAbort } from "../../../lib/coordination/signals.ts";
 import { type Grant, remainingMsOf } from "../../../lib/coordination/work.ts";
-import { stdioWith } from "../../inherited/descriptors.ts";
-import { INHERITED_DESCRIPTORS, onSignal } from "../../this-process.ts";
+import { INHERITED_DESCRIPTORS, stdioWith } from "../../inherited/descriptors.ts";
+import { onSignal } from "../../this-process.ts";
 import {
   FORWARDED_SIGNALS,
   type HostTime,
