@@ -64,6 +64,7 @@ export type { Cause, RoleName } from "./lib/core/effect.ts";
 export type { MemberChange } from "./lib/core/event.ts";
 export { DEFAULT_TIMING, type Member, type NodeId, type Term, type Timing } from "./lib/core/types.ts";
 export type { Why, WhyCause, WhyEvidence } from "./lib/diagnostics/leader-change/explain.ts";
+export type { ThreadLoad } from "./lib/diagnostics/leader-change/observation.ts";
 export type { StateHash } from "./lib/driver/apply/state-hash.ts";
 export type { NodeReport } from "./lib/driver/report.ts";
 export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";

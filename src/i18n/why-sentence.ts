@@ -54,6 +54,8 @@ export function whyCause(translate: Translate, { cause, blamed, previous, forMs 
       return translate(`why.cause.${cause}`);
     case "partition":
     case "eventLoopBlocked":
+    case "overloaded":
+    case "lowMemory":
     case "paused":
     case "diskStalled":
       return translate(`why.cause.${cause}`, { node, time });

@@ -9,6 +9,8 @@ export const WHY_EN = {
   "why.cause.partition":
     "{node} was cut off{time}: it ran and was connected to NATS, but its messages or the answers were lost",
   "why.cause.eventLoopBlocked": "the event loop of {node} was blocked{time}",
+  "why.cause.overloaded": "{node} was overloaded: the work for its clients kept its event loop busy{time}",
+  "why.cause.lowMemory": "{node} was short of memory: garbage collection stopped its event loop{time}",
   "why.cause.paused": "{node} was paused{time} (its timers fired late, and it did not run meanwhile)",
   "why.cause.diskStalled": "the disk of {node} did not answer{time}",
   "why.cause.diskFailed": "the disk of {node} failed",

@@ -28,7 +28,7 @@ import { atOnce, type ClientRequest, type InTurn, type Respond } from "../ports/
 import type { DepartureHost } from "../ports/departure-host.ts";
 import type { LeaderChangeObserver, TransferBy } from "../ports/leader-change.ts";
 import type { MembersReport } from "../ports/members.ts";
-import type { MemoryUsage } from "../ports/memory.ts";
+import type { Collection, MemoryUsage } from "../ports/memory.ts";
 import type { SnapshotSupplier } from "../ports/snapshots.ts";
 import type { Formation, Storage } from "../ports/storage.ts";
 import type { Coordinator } from "../ports/store.ts";
@@ -143,7 +143,7 @@ export class Driver {
       this.transferLeadership(to, "diskFull").catch((err: unknown) => deps.log.info({ err, to }, LEADERSHIP_NOT_TAKEN));
     });
     this.#diskSpace = new DiskSpace(deps, this.#persister, this.#snapshots, offers);
-    const onCollection = (): void => undefined;
+    const onCollection = (collection: Collection): void => this.#leaderChanges?.collected(collection);
     const guarded = { state, snapshots: this.#snapshots, log: deps.log, onCollection };
     this.#memory = deps.memory === undefined ? null : new MemoryGuard({ ...deps.memory, ...guarded });
     this.#coordinator = deps.coordinator({
@@ -165,7 +165,11 @@ export class Driver {
       leader: () => this.#announced.leader,
       onWaiting: () => this.#inbox.requestDrain(),
     });
-    const conditions = () => ({ diskFull: this.#diskSpace.full, reconnects: deps.transport.counters.reconnects });
+    const conditions = () => ({
+      diskFull: this.#diskSpace.full,
+      reconnects: deps.transport.counters.reconnects,
+      memoryPercent: this.memory?.budgetPercent ?? 0,
+    });
     this.#leaderChanges = deps.leaderChanges?.(conditions) ?? null;
   }
 
@@ -307,7 +311,8 @@ export class Driver {
   /** Handles a request from a local or remote client. `respond` is called exactly once, possibly synchronously. */
   request(request: ClientRequest, respond: Respond, inTurn: InTurn = atOnce): void {
     if (this.#stopping !== null) return respond(STOPPED);
-    this.#admission.request(request, respond, inTurn);
+    const timed: InTurn = (serve, ...rest) => inTurn(() => this.#asClientWork(serve), ...rest);
+    this.#asClientWork(() => this.#admission.request(request, respond, timed));
   }
 
   /** Stops the node with an error that was detected outside the driver, for example by its peers. */
@@ -322,6 +327,15 @@ export class Driver {
     return this.#stop({ type: "stop" }, null);
   }
 
+  #asClientWork(work: () => void): void {
+    this.#leaderChanges?.beginWork();
+    try {
+      work();
+    } finally {
+      this.#leaderChanges?.endWork();
+    }
+  }
+
   #receive(message: Message): void {
     if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
     if (this.#diskSpace.shouldDrop(message)) return;
@@ -333,6 +347,7 @@ export class Driver {
   }
 
   #drain({ events, nowMs, firedAtMs }: Drained<Event>): void {
+    this.#leaderChanges?.beginWork();
     try {
       this.#leaderChanges?.beat(nowMs);
       this.#host.beginTurn();
@@ -355,6 +370,7 @@ export class Driver {
     } catch (error) {
       this.#fail(withErrorCode(error, "INVARIANT_BROKEN"));
     }
+    this.#leaderChanges?.endWork();
   }
 
   #leadingTerm(): number | null {
@@ -442,7 +458,10 @@ export class Driver {
   }
 
   #apply(entries: readonly Entry[]): void {
+    // Entries are applied in short turns, so a long one is a slow command of the state machine, and no overload.
+    this.#leaderChanges?.endWork();
     this.#host.apply(entries);
+    this.#leaderChanges?.beginWork();
     this.#hasApplied = true;
     this.#snapshots.applied();
   }

@@ -1,6 +1,6 @@
 /** What one node says about itself, and the JSON message in which it answers the operator's verb `status`. */
 import type { NodeId } from "../core/types.ts";
-import type { Why } from "../diagnostics/leader-change/explain.ts";
+import type { Why, WhyCause } from "../diagnostics/leader-change/explain.ts";
 import type { NodeReport } from "../driver/report.ts";
 import type { ErrorValues } from "../errors.ts";
 import type { FormationWait } from "../ports/formation.ts";
@@ -78,8 +78,22 @@ export interface NodeStatus {
   readonly lastLeaderChange: Why | null;
 }
 
-export const encodeStatus = (status: NodeStatus): Uint8Array =>
-  Buffer.from(JSON.stringify({ type: "status", ...status }));
+/**
+ * `graft status` of version 0.2 fails on a cause that it does not know. So these causes travel in `exactCause`, and `cause` holds
+ * the one that covers them in that version.
+ */
+const LATER_CAUSES: readonly WhyCause[] = ["overloaded", "lowMemory"];
+
+export function encodeStatus(status: NodeStatus): Uint8Array {
+  const why = status.lastLeaderChange;
+  const isLater = why !== null && LATER_CAUSES.includes(why.cause);
+  const lastLeaderChange = isLater ? { ...why, cause: "eventLoopBlocked", exactCause: why.cause } : why;
+  return Buffer.from(JSON.stringify({ type: "status", ...status, lastLeaderChange }));
+}
+
+function withExactCause({ exactCause, ...why }: Why & { readonly exactCause?: unknown }): Why {
+  return { ...why, cause: LATER_CAUSES.find((cause) => cause === exactCause) ?? why.cause };
+}
 
 const isStatus = shaped<NodeStatus>({
   id: isName,
@@ -103,5 +117,6 @@ const isStatus = shaped<NodeStatus>({
 /** Returns null for any other message. */
 export function statusFrom(bytes: Uint8Array): NodeStatus | null {
   const { type, ...status } = objectIn(bytes) ?? {};
-  return type === "status" && isStatus(status) ? status : null;
+  if (type !== "status" || !isStatus(status)) return null;
+  return { ...status, lastLeaderChange: status.lastLeaderChange && withExactCause(status.lastLeaderChange) };
 }

@@ -2,6 +2,7 @@
 import type { Member } from "../core/types.ts";
 import type { Why, WhyEvidence } from "../diagnostics/leader-change/explain.ts";
 import type { Stall } from "../diagnostics/leader-change/observation.ts";
+import { isThreadLoad } from "../diagnostics/leader-change/parse.ts";
 import type { NodeReport } from "../driver/report.ts";
 import type { FormationWait } from "../ports/formation.ts";
 import type { MemoryUsage } from "../ports/memory.ts";
@@ -114,5 +115,6 @@ export const isWhy = shaped<Why>({
     natsEchoMs: orNull(isNumber),
     errorCode: orNull(isText),
     missedBy: isNames,
+    load: optional(isThreadLoad),
   }),
 });

@@ -19,7 +19,11 @@ export const openMemoryMeter: OpenMemoryMeter = (onCollection) => {
   let limit = { bytes: 0, untilMs: Number.NEGATIVE_INFINITY };
   const observer = new PerformanceObserver((list) => {
     for (const entry of list.getEntries())
-      onCollection({ forMs: entry.duration, liveBytes: isFull(entry) ? oldSpaceBytes() : null });
+      onCollection({
+        agoMs: performance.now() - entry.startTime,
+        forMs: entry.duration,
+        liveBytes: isFull(entry) ? oldSpaceBytes() : null,
+      });
   });
   observer.observe({ entryTypes: ["gc"] });
   return {

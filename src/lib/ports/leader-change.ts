@@ -4,6 +4,7 @@
  */
 import type { Effect } from "../core/effect.ts";
 import type { Event } from "../core/event.ts";
+import type { Collection } from "./memory.ts";
 
 type Announcement = Extract<Effect, { type: "announce" }>;
 
@@ -14,6 +15,8 @@ export type TransferBy = "request" | "priority" | "shutdown" | "diskFull";
 export interface NodeConditions {
   readonly diskFull: boolean;
   readonly reconnects: number;
+  /** How much of its memory budget the node uses, or 0 if that is not measured. */
+  readonly memoryPercent: number;
 }
 
 export interface LeaderChangeObserver {
@@ -21,6 +24,10 @@ export interface LeaderChangeObserver {
   start(): void;
   /** Called at the start of each drain. It shows that the event loop is running. */
   beat(nowMs: number): void;
+  /** The time between these calls counts as work for clients. The calls may be nested. */
+  beginWork(): void;
+  endWork(): void;
+  collected(collection: Collection): void;
   beforeStep(): void;
   afterStep(event: Event, nowMs: number): void;
   /** Called just before a transfer is submitted. Any other transfer is the core's own, to a node of higher priority. */

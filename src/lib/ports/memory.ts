@@ -27,6 +27,8 @@ export interface MemoryUsage extends MemoryReading {
 
 /** One run of the garbage collector. */
 export interface Collection {
+  /** The time since it began. */
+  readonly agoMs: number;
   readonly forMs: number;
   /** The size of the heap after a full collection, or null if only the young generation was collected. */
   readonly liveBytes: number | null;

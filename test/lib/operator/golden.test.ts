@@ -2,8 +2,10 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { decodeReply, decodeRequest } from "../../../src/lib/backup/transfer-messages.ts";
-import { statusFrom } from "../../../src/lib/operator/node-status.ts";
-import { judged } from "./statuses.ts";
+import { explain } from "../../../src/lib/diagnostics/leader-change/explain.ts";
+import { HEALTHY } from "../../../src/lib/diagnostics/leader-change/observation.ts";
+import { encodeStatus, statusFrom } from "../../../src/lib/operator/node-status.ts";
+import { judged, statusOf } from "./statuses.ts";
 
 const fixture = (path: string): Buffer => readFileSync(new URL(path, import.meta.url));
 
@@ -11,6 +13,15 @@ test("the answers to `status` show a healthy cluster", () => {
   const answers = JSON.parse(fixture("fixtures/status-1.json").toString());
   const statuses = answers.map((answer) => statusFrom(Buffer.from(JSON.stringify(answer))));
   expect(judged(statuses)).toMatchObject({ state: "healthy", leader: "n1", term: 2 });
+});
+
+test.each(["overloaded", "lowMemory"] as const)("the cause %s reaches version 0.2.0 as one that it knows", (cause) => {
+  const won = { node: "n1", boot: "b", atMs: 1, term: 2, previous: null, silenceMs: null, hint: null, askedMs: 1 };
+  const why = explain({ ...won, type: "leads", campaign: "electionTimeout", health: HEALTHY }, null, []);
+  const status = statusOf("n1", {}, { lastLeaderChange: { ...why, cause } });
+  const bytes = encodeStatus(status);
+  expect(JSON.parse(Buffer.from(bytes).toString()).lastLeaderChange.cause).toBe("eventLoopBlocked");
+  expect(statusFrom(bytes)).toEqual(status);
 });
 
 test.each([

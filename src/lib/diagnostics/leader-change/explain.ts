@@ -17,7 +17,8 @@
 import type { Cause } from "../../core/effect.ts";
 import type { NodeId, Term } from "../../core/types.ts";
 import type { TransferBy } from "../../ports/leader-change.ts";
-import type { Hint, NodeHealth, Observation, Stall } from "./observation.ts";
+import { MEMORY_WARNING_PERCENT } from "../../ports/memory.ts";
+import type { Hint, NodeHealth, Observation, Stall, ThreadLoad } from "./observation.ts";
 import { clipped, type Interval, SLACK_MS, worstStall } from "./stalls.ts";
 
 /** All causes of a leader change. */
@@ -38,6 +39,8 @@ export const WHY_CAUSES = [
   "removed",
   "gone",
   "unknown",
+  "overloaded",
+  "lowMemory",
 ] as const;
 
 /**
@@ -72,6 +75,8 @@ export interface WhyEvidence {
   readonly errorCode: string | null;
   /** The nodes that reported losing the old leader. */
   readonly missedBy: readonly NodeId[];
+  /** What the old leader's thread was busy with. Absent unless the old leader has reported it. */
+  readonly load?: ThreadLoad;
 }
 
 /** The record of one leader change, with its cause. */
@@ -117,6 +122,16 @@ const CUT_OFF_MS = 3_000;
  * merely busy are not the cause.
  */
 const OTHERS_SHARE = 0.8;
+/**
+ * Clients' work or garbage collection is the cause if it took this share of the old leader's time. Neither is measured in full: the
+ * NATS client's parsing and the collector's incremental steps are missing.
+ */
+const LOAD_SHARE = 0.4;
+/**
+ * A leader that is busy in short turns still sends heartbeats and sees its writes finish. So load is the cause only if the event loop
+ * was also late for this share of the time.
+ */
+const LOAD_STALL_SHARE = 0.2;
 /** When a NATS server fails, all nodes lose their connections within this time. */
 const TOGETHER_MS = 1_500;
 /** A healthy NATS server answers faster than this. */
@@ -216,10 +231,23 @@ function fromOwnReport(known: Facts, lost: Lost): Verdict {
   const lengthMs = Math.max(wasCutOff ? CUT_OFF_MS : 0, owedMs);
   const leastMs = STALL_SHARE * silenceOf(known, lost);
   const stalled = stallVerdict(node, health.stops, timeMissed(known, lost), leastMs, lengthMs);
-  if (stalled !== null) return stalled;
+  const mayBeLoad = stalled === null ? !wasCutOff : stalled.cause !== "paused";
+  const verdict = (mayBeLoad ? loadVerdict(lost) : null) ?? stalled;
+  if (verdict !== null) return verdict;
   if (cause === "diskStalled")
     return blame(health.diskFull ? "diskFull" : "diskStalled", node, health.diskOwesMs ?? health.syncMaxMs);
   return byTheNetwork(known, lost);
+}
+
+/** Collections also lengthen the work that they interrupt, so a lack of memory outranks overload. */
+function loadVerdict({ node, atMs, load, health }: Lost): Verdict | null {
+  if (load === undefined) return null;
+  const { overMs, clientsMs, collectingMs, memoryPercent } = load;
+  const stalls = health.stops.filter(({ kind }) => kind !== "paused");
+  if (worstStall(stalls, { fromMs: atMs - overMs, untilMs: atMs }, LOAD_STALL_SHARE * overMs, 0) === null) return null;
+  if (memoryPercent >= MEMORY_WARNING_PERCENT && collectingMs >= LOAD_SHARE * overMs)
+    return blame("lowMemory", node, collectingMs);
+  return clientsMs >= LOAD_SHARE * overMs ? blame("overloaded", node, clientsMs) : null;
 }
 
 const BY: Readonly<Record<TransferBy, WhyCause>> = {
@@ -410,5 +438,6 @@ function evidenceOf(leads: Leads, lost: Lost | null, ended: Ended | null, missed
     natsEchoMs: lost?.natsEchoMs ?? null,
     errorCode: lost?.errorCode ?? ended?.code ?? null,
     missedBy: [...new Set(missed.map(({ node }) => node))].sort(),
+    ...(lost?.load && { load: lost.load }),
   };
 }

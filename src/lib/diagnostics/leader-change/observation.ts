@@ -43,6 +43,18 @@ export interface NodeHealth {
   readonly diskFull: boolean;
 }
 
+/** What the thread of a leader did just before the leader stepped down. */
+export interface ThreadLoad {
+  /** The length of the interval, which covers the time without an answer from a majority or from the disk. */
+  readonly overMs: number;
+  /** The time spent on clients' requests and on replicating them, without the time in which entries were applied. */
+  readonly clientsMs: number;
+  /** The time for which garbage collection stopped the thread. */
+  readonly collectingMs: number;
+  /** How much of its memory budget the node used. */
+  readonly memoryPercent: number;
+}
+
 export const HEALTH_WINDOW_MS = 30_000;
 
 /** The signal that made a node suspect its leader before the election timeout had elapsed. */
@@ -89,6 +101,8 @@ export type Observation =
       readonly transfer: { readonly to: NodeId; readonly by: TransferBy } | null;
       /** The round-trip time to NATS at that moment, or null if it was not measured. */
       readonly natsEchoMs: number | null;
+      /** Absent if the node runs version 0.2 or older. */
+      readonly load?: ThreadLoad;
       readonly health: NodeHealth;
     })
   /** The node followed `leader` in `term` and no longer does. */

@@ -4,9 +4,19 @@
  * only.
  */
 import { isCount } from "../../wire/counts.ts";
-import { isFlag, isKnownOrLater, isNumber, listOf, oneOf, orNull, shaped, tagged } from "../../wire/json-checks.ts";
+import {
+  isFlag,
+  isKnownOrLater,
+  isNumber,
+  listOf,
+  oneOf,
+  optional,
+  orNull,
+  shaped,
+  tagged,
+} from "../../wire/json-checks.ts";
 import { isName } from "../../wire/names.ts";
-import type { NodeHealth, Observation, Stall } from "./observation.ts";
+import type { NodeHealth, Observation, Stall, ThreadLoad } from "./observation.ts";
 
 const STALLS_MAX = 64;
 
@@ -27,6 +37,13 @@ const health = shaped<NodeHealth>({
   reconnects: isNumber,
   connected: isFlag,
   diskFull: isFlag,
+});
+
+export const isThreadLoad = shaped<ThreadLoad>({
+  overMs: isNumber,
+  clientsMs: isNumber,
+  collectingMs: isNumber,
+  memoryPercent: isNumber,
 });
 
 /** A node never reports `ended` about itself. */
@@ -50,6 +67,7 @@ const isObservation = tagged<Exclude<Observation, { type: "ended" }>>({
     quorumSilenceMs: orNull(isNumber),
     transfer: orNull(shaped({ to: isName, by: oneOf("request", "priority", "shutdown", "diskFull") })),
     natsEchoMs: orNull(isNumber),
+    load: optional(isThreadLoad),
     health,
   },
   missed: {

@@ -15,7 +15,9 @@ import type { NodeId } from "../../core/types.ts";
 import type { Clock, Timer, WallClock } from "../../ports/clock.ts";
 import type { EventBus } from "../../ports/event-bus.ts";
 import type { LeaderChangeObserver, NodeConditions, TransferBy } from "../../ports/leader-change.ts";
+import type { Collection } from "../../ports/memory.ts";
 import type { ThreadMeter } from "../../ports/thread-meter.ts";
+import { BusyTime } from "./busy-time.ts";
 import { EventLoopMonitor } from "./event-loop-monitor.ts";
 import type { LeaderTerm } from "./explain.ts";
 import { WhyHistory, type WhyUpdate } from "./history.ts";
@@ -61,6 +63,10 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
   readonly #conditions: () => NodeConditions;
   readonly #history: WhyHistory;
   readonly #monitor: EventLoopMonitor;
+  readonly #clientsTime = new BusyTime();
+  readonly #collectingTime = new BusyTime();
+  #workDepth = 0;
+  #workSinceMs = 0;
   #previous: LeaderTerm | null = null;
   #candidacy: Candidacy | null = null;
   #hint: Hint | null = null;
@@ -110,6 +116,19 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
     this.#monitor.beat(nowMs);
   }
 
+  beginWork(): void {
+    if (this.#workDepth++ === 0) this.#workSinceMs = this.#clock.nowMs();
+  }
+
+  endWork(): void {
+    if (--this.#workDepth === 0) this.#clientsTime.add(this.#workSinceMs, this.#clock.nowMs());
+  }
+
+  collected({ agoMs, forMs }: Collection): void {
+    const fromMs = this.#clock.nowMs() - agoMs;
+    this.#collectingTime.add(fromMs, fromMs + forMs);
+  }
+
   beforeStep(): void {
     const { role, diskBusySinceMs } = this.#state;
     this.#led = role.name === "leader" ? role : null;
@@ -153,10 +172,13 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
       this.#candidacy = null;
     }
     const resent = new Set(to.leader === null ? [] : this.#undelivered.splice(0));
-    if (to.leader !== null && to.leader !== this.#id && this.#lastLost !== null) resent.add(this.#lastLost);
+    const resendsLost =
+      to.leader !== null && to.leader !== this.#id && this.#lastLost !== null && !resent.has(this.#lastLost);
     return () => {
-      for (const observation of observations) this.#defer(() => this.#emitWithEcho(observation));
+      for (const observation of observations) this.#defer(() => this.#emitWithEcho(this.#withLoad(observation, nowMs)));
       for (const observation of resent) this.#defer(() => this.#publish(observation));
+      // The field is read late, because the observation gets its load when it is first emitted.
+      if (resendsLost) this.#defer(() => this.#lastLost && this.#publish(this.#lastLost));
     };
   }
 
@@ -254,6 +276,7 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
     const wallAheadMs = this.#clock.wallMs() - nowMs;
     const owesMs = nowMs - this.#state.diskBusySinceMs;
     const lostAtMs = this.#natsLostAtMs;
+    const { diskFull, reconnects } = this.#conditions();
     return {
       stops: [
         ...this.#monitor.stallsSince(sinceMs).map(({ kind, untilMs, forMs }) => ({
@@ -267,8 +290,26 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
       syncMaxMs: rounded(Math.max(0, ...this.#syncs.filter(({ atMs }) => atMs >= sinceMs).map(({ forMs }) => forMs))),
       natsLostAtMs: lostAtMs === null || lostAtMs < sinceMs ? null : Math.round(lostAtMs + wallAheadMs),
       connected: this.#state.connected,
-      ...this.#conditions(),
+      diskFull,
+      reconnects,
     };
+  }
+
+  /** The load is added just before an observation is emitted, because collections are reported a few turns after they end. */
+  #withLoad(observation: Observation, untilMs: number): Observation {
+    if (observation.type !== "lost") return observation;
+    const { quorumSilenceMs, health } = observation;
+    const overMs = Math.max(this.#state.timing.electionTimeoutMinMs, quorumSilenceMs ?? 0, health.diskOwesMs ?? 0);
+    const time = { fromMs: untilMs - overMs, untilMs };
+    const load = {
+      overMs,
+      clientsMs: rounded(this.#clientsTime.within(time)),
+      collectingMs: rounded(this.#collectingTime.within(time)),
+      memoryPercent: this.#conditions().memoryPercent,
+    };
+    const lost = { ...observation, load };
+    if (this.#lastLost === observation) this.#lastLost = lost;
+    return lost;
   }
 
   /** Records the duration of a sync. Only syncs that could still become the longest in the health window are kept. */

@@ -15,6 +15,7 @@ import type { ServerState } from "../../core/state.ts";
 import type { NodeId } from "../../core/types.ts";
 import type { Logger } from "../../ports/log.ts";
 import {
+  type Collection,
   type Footprint,
   type GuardedStore,
   MEMORY_ALARM_LEVEL,
@@ -48,8 +49,7 @@ export interface MemoryGuardDeps extends MemoryGuardPorts {
   readonly state: ServerState;
   readonly snapshots: Pick<SnapshotManager, "sinceLatest" | "latestBytes" | "takeOverdue">;
   readonly log: Logger;
-  /** Receives the duration of each garbage collection. */
-  readonly onCollection: (forMs: number) => void;
+  readonly onCollection: (collection: Collection) => void;
 }
 
 export class MemoryGuard {
@@ -66,9 +66,9 @@ export class MemoryGuard {
 
   constructor(deps: MemoryGuardDeps) {
     this.#deps = deps;
-    this.#meter = deps.openMeter(({ forMs, liveBytes }) => {
-      if (liveBytes !== null) this.#budget.collected(liveBytes, this.#held());
-      deps.onCollection(forMs);
+    this.#meter = deps.openMeter((collection) => {
+      if (collection.liveBytes !== null) this.#budget.collected(collection.liveBytes, this.#held());
+      deps.onCollection(collection);
     });
     this.#usage = this.#measure();
   }

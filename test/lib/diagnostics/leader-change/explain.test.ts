@@ -9,6 +9,7 @@ import {
   type Observation,
   type Stall,
   type StallKind,
+  type ThreadLoad,
 } from "../../../../src/lib/diagnostics/leader-change/observation.ts";
 import { parseObservation } from "../../../../src/lib/diagnostics/leader-change/parse.ts";
 import type { TransferBy } from "../../../../src/lib/ports/leader-change.ts";
@@ -106,7 +107,52 @@ interface Row {
   readonly final?: boolean;
 }
 
+/** The leader took its disk for stalled, after a second in which its thread did this. */
+const busy = (load: Partial<ThreadLoad>, stops = [stop("blocked", 250, T - 500), stop("blocked", 200)]) =>
+  lost({
+    cause: "diskStalled",
+    health: hurt({ diskOwesMs: 1000, stops }),
+    load: { overMs: 1000, clientsMs: 0, collectingMs: 0, memoryPercent: 20, ...load },
+  });
+
 const TABLE: readonly Row[] = [
+  {
+    what: "clients kept it too busy to see its write finish",
+    output: [busy({ clientsMs: 900 })],
+    cause: "overloaded",
+    forMs: 900,
+  },
+  {
+    what: "it collected garbage near its memory limit, in the middle of its clients' work",
+    output: [busy({ clientsMs: 900, collectingMs: 700, memoryPercent: 110 })],
+    cause: "lowMemory",
+    forMs: 700,
+  },
+  {
+    what: "it collected its clients' garbage far from its limit",
+    output: [busy({ clientsMs: 900, collectingMs: 700 })],
+    cause: "overloaded",
+  },
+  {
+    what: "its disk stalled while it was short of memory",
+    output: [busy({ memoryPercent: 110 })],
+    cause: "diskStalled",
+  },
+  {
+    what: "its disk stalled while it served clients in short turns",
+    output: [busy({ clientsMs: 900 }, [])],
+    cause: "diskStalled",
+  },
+  {
+    what: "it was frozen in the middle of its clients' work",
+    output: [busy({ clientsMs: 990 }, [stop("paused", 950)])],
+    cause: "paused",
+  },
+  {
+    what: "other code blocked it while it had a few clients",
+    output: [busy({ clientsMs: 50 }, [stop("blocked", 950)])],
+    cause: "eventLoopBlocked",
+  },
   { what: "its worker ended", output: [ended()], cause: "crash" },
   { what: "its worker ended of an error", output: [ended({ code: "NODE_STOPPED" })], cause: "crash" },
   { what: "its worker said goodbye", output: [ended({ how: "closed" })], cause: "shutdown" },

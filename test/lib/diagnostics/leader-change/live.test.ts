@@ -74,3 +74,11 @@ test("a node of higher priority is handed leadership, and the record says so", a
   const from = leader === "n3" ? term + 1 : term;
   expect(await sabotage.why(from)).toMatchObject({ cause: "priority", leader: "n3" });
 });
+
+test("a leader that spends its election timeout on a client's read is called overloaded", async () => {
+  const sabotage = new Sabotage({ timing: STEADY });
+  const { leader, term } = await leaderOf(await sabotage.cluster);
+  await sabotage.read(`${leader} overload 4500`);
+  const why = await sabotage.why(term);
+  expect(why, JSON.stringify(why)).toMatchObject({ cause: "overloaded", blamed: [leader] });
+});

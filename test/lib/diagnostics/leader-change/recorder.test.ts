@@ -67,7 +67,11 @@ class Environment {
       onObservation: () => undefined,
       onWhy: ({ why }: { readonly why: Why }) => void this.latest.set(id, why),
     };
-    const recorder = new LeaderChangeRecorder(deps, state, this.clock, () => ({ diskFull: false, reconnects: 0 }));
+    const recorder = new LeaderChangeRecorder(deps, state, this.clock, () => ({
+      diskFull: false,
+      reconnects: 0,
+      memoryPercent: 95,
+    }));
     recorder.start();
     return recorder;
   }
@@ -97,4 +101,28 @@ test("a leader whose machine slept was paused, though its clock stood still", ()
     forMs,
   }));
   expect(reported).toEqual(Array(3).fill({ term: 2, cause: "paused", blamed: ["n1"], forMs: 30_000 }));
+});
+
+test("a deposed leader reports its last work for clients, and collections that it learns of only afterwards", () => {
+  const environment = new Environment();
+  const { clock } = environment;
+  const recorder = environment.nodes[0]?.recorder;
+  const work = (forMs: number): void => {
+    recorder?.beginWork();
+    recorder?.beginWork();
+    recorder?.endWork();
+    clock.freeze(forMs);
+    recorder?.endWork();
+  };
+  environment.handle("n1", 1, "electionWon", { type: "wake" });
+  work(2000);
+  clock.pass(1000);
+  work(400);
+  clock.afterInput(() => recorder?.collected({ agoMs: 300, forMs: 120, liveBytes: null }));
+  environment.handle("n2", 2, "electionWon", { type: "wake" });
+  expect(environment.latest.get("n3")).toMatchObject({
+    cause: "overloaded",
+    blamed: ["n1"],
+    evidence: { load: { overMs: 500, clientsMs: 400, collectingMs: 120, memoryPercent: 95 } },
+  });
 });

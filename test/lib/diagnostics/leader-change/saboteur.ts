@@ -69,6 +69,13 @@ export class Sabotage {
     this.#closes.push(close);
   }
 
+  /** Sends one query, and does not wait for its answer. */
+  async read(query: string): Promise<void> {
+    const { client, close } = await connectClient({ cluster: "graft", name: "saboteur", servers: [this.#nats] });
+    void client.query(new TextEncoder().encode(query), "linearizable").catch(() => undefined);
+    this.#closes.push(close);
+  }
+
   /** Until it is up, follows and answers: what was done to it is over. */
   async calm(node: string): Promise<void> {
     const cluster = await this.cluster;

@@ -48,7 +48,9 @@ export const createStateMachine = () => ({
   apply: (command) => command,
   query(query) {
     const [node, what, ms] = Buffer.from(query).toString().split(" ");
-    if (node === workerData.nodeId) setTimeout(() => harm[what](Number(ms)), ANSWER_MS);
+    // Only this harm is done within the client's request.
+    if (what === "overload") busy(node === workerData.nodeId ? Number(ms) : 0);
+    else if (node === workerData.nodeId) setTimeout(() => harm[what](Number(ms)), ANSWER_MS);
     return Buffer.from(workerData.nodeId);
   },
   snapshot: () => [],
