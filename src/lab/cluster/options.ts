@@ -41,8 +41,8 @@ export interface ClusterOptions {
    */
   readonly leaseMs?: number;
   /**
-   * The highest feature level that the nodes agree to. Pass 1 while you may still want to go back to version 0.1. The level of a
-   * cluster never decreases. Default: 2, the highest.
+   * The highest feature level that the nodes agree to. Pass 2 while you may still want to go back to version 0.2, or 1 for version
+   * 0.1. The level of a cluster never decreases. Default: 3, the highest.
    */
   readonly featureLevel?: number;
   /** A whole number from 0 for each node id. Leadership moves to the caught-up node with the highest one. Default: 0 for all. */

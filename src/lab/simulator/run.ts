@@ -193,7 +193,7 @@ class SeedRun {
     const leasePart = scale.pick(isTight ? [1] : [0, 0.5, 0.9, 1]);
     this.#leaseMs = Math.max(0, Math.ceil(timing.electionTimeoutMinMs * leasePart) - 1);
     const drawnMs = Math.max(3_000, timing.electionTimeoutMaxMs * scale.between(6, 20));
-    this.#featureLevel = rng.fork("feature level").pick([1, FEATURE_LEVEL_MAX]);
+    this.#featureLevel = 1 + rng.fork("feature level").below(FEATURE_LEVEL_MAX);
     this.#faultMs = faultMs ?? drawnMs;
     this.#phases = new Phases(loop, checkers, this.#cluster);
     loop.afterEvent = () => this.#cluster.check();
