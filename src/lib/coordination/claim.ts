@@ -7,7 +7,9 @@
  *   number, so it can release a claim of which it never heard. The release cannot overtake the request, because a client's commands
  *   are executed in order, and an abandoned one never after a later one.
  */
+
 import { GraftError, reasonOf } from "../errors.ts";
+import { explainTimeout } from "../platform/timeouts.ts";
 import { type Acquire, ClaimState, type Fence, LockKind } from "../wire/store-codec.ts";
 import type { ClientContext } from "./context.ts";
 import type { Lease } from "./lease.ts";
@@ -28,8 +30,15 @@ export async function acquire(
   request: ClaimRequest,
   signal: AbortSignal,
 ): Promise<Claim | null> {
-  for (let wasQueued = false; ; ) {
-    signal.throwIfAborted();
+  const wait = `a claim on ${request.name} in the cluster ${context.cluster}`;
+  const throwIfAborted = (isQueued: boolean): void => {
+    if (!signal.aborted) return;
+    const state = isQueued ? "it is queued behind another claim" : "the cluster has not answered the request";
+    explainTimeout(signal.reason, signal, wait, context.store.outage ?? state);
+    throw signal.reason;
+  };
+  signal.throwIfAborted();
+  for (let wasQueued = false; ; throwIfAborted(false)) {
     const claim = new Claim(context, request.name);
     try {
       const attempt = await claim.request(request, signal);
@@ -38,20 +47,20 @@ export async function acquire(
       wasQueued = true;
     } catch (error) {
       void claim.release();
-      signal.throwIfAborted();
+      throwIfAborted(claim.isQueued);
       if (wasQueued && isTemporary(error)) await context.store.pauseBeforeRetry(signal);
-      else if (hasCode(error, "UNCERTAIN")) throw notAcquired(error);
+      else if (hasCode(error, "UNCERTAIN")) throw notAcquired(context.cluster, error);
       else if (!hasCode(error, "LEASE_EXPIRED")) throw error;
     }
   }
 }
 
 /** The claim is released in any case, so its outcome is not uncertain to the caller. */
-const notAcquired = (cause: unknown): GraftError =>
+const notAcquired = (cluster: string, cause: unknown): GraftError =>
   new GraftError(
     "TIMED_OUT",
     `the cluster did not answer the request for a claim: ${reasonOf(cause)}`,
-    { reason: reasonOf(cause) },
+    { reason: reasonOf(cause), cluster },
     { cause },
   );
 
@@ -59,6 +68,8 @@ export class Claim {
   readonly name: string;
   /** 0 until the claim is granted. */
   token = 0;
+  /** True once the cluster has said that the claim must wait. */
+  isQueued = false;
   readonly #context: ClientContext;
   readonly #lease: Lease;
   readonly #id: number;
@@ -107,6 +118,7 @@ export class Claim {
       (error: unknown) => hasCode(error, "UNCERTAIN"),
     );
     const queued = await abortable(requested, signal);
+    this.isQueued = queued.claim?.state === ClaimState.WAITING;
     let latest = queued;
     while (latest.claim?.state === ClaimState.WAITING && !lease.hasEnded)
       latest = lease.noted(await this.#context.store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal));

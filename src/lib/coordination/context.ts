@@ -18,6 +18,7 @@ export interface LeaseSettings {
 const ID_PARTS = 4;
 
 export class ClientContext {
+  readonly cluster: string;
   readonly store: StoreAccess;
   readonly clock: Clock;
   readonly releases: ReleaseRetries;
@@ -29,7 +30,13 @@ export class ClientContext {
   #lease: Lease | null = null;
   #lastClaimId = 0;
 
-  constructor(store: StoreAccess, clock: Clock, random: () => number, settings: LeaseSettings) {
+  constructor(
+    store: StoreAccess,
+    clock: Clock,
+    random: () => number,
+    settings: LeaseSettings & { readonly cluster: string },
+  ) {
+    this.cluster = settings.cluster;
     this.store = store;
     this.clock = clock;
     this.releases = new ReleaseRetries(store, this.closed);

@@ -1,6 +1,6 @@
 /** Sends protobuf commands and queries to the built-in store, and turns its refusals into errors. */
 import type { ProposalClient, StoreQueryOptions } from "../client/session-client.ts";
-import { type ErrorCode, GraftError, invalidOption, isGraftError, limitExceeded } from "../errors.ts";
+import { type ErrorCode, GraftError, invalidOption, isGraftError, limitExceeded, numberIfNumeric } from "../errors.ts";
 import type { Clock } from "../ports/clock.ts";
 import { ownProposalOf } from "../wire/client-codec.ts";
 import {
@@ -56,10 +56,16 @@ export async function persist<T>(call: () => Promise<T>, clock: Clock, signal: A
 export class StoreAccess {
   readonly #client: ProposalClient;
   readonly #clock: Clock;
+  #outage: unknown = null;
 
   constructor(client: ProposalClient, clock: Clock) {
     this.#client = client;
     this.#clock = clock;
+  }
+
+  /** The error with which the last query failed to reach the cluster, or null if it was answered. */
+  get outage(): unknown {
+    return this.#outage;
   }
 
   /** The command takes its place in the order of the client's commands before this returns. `name` is the lock that it concerns. */
@@ -69,8 +75,14 @@ export class StoreAccess {
   }
 
   async query(query: StoreQuery, options?: StoreQueryOptions): Promise<Result> {
-    const { result } = await this.#client.queryStore(storeQueries.encode(query), options);
-    return checkedResult(result, "INVALID_REQUEST", "");
+    try {
+      const { result } = await this.#client.queryStore(storeQueries.encode(query), options);
+      this.#outage = null;
+      return checkedResult(result, "INVALID_REQUEST", "");
+    } catch (error) {
+      if (isTemporary(error) && options?.signal?.aborted !== true) this.#outage = error;
+      throw error;
+    }
   }
 
   /** Sends a query that is answered at once, and repeats it through any outage. Rejects with the reason of `signal` when that aborts. */
@@ -118,7 +130,10 @@ function errorOf({ code, name, value, allowed }: Decoded<Refusal>, lock: string)
       return lockLost(lock);
     case RefusalCode.LIMIT_EXCEEDED:
       return limitExceeded(name, Number(value), Number(allowed));
-    default:
-      return invalidOption(name, value, allowed);
+    default: {
+      // The store reports numbers as text too, and they must not be shown as strings.
+      const given = numberIfNumeric(value);
+      return invalidOption(name, given, allowed, given === value ? {} : { value });
+    }
   }
 }

@@ -45,6 +45,7 @@ test(
     expect(await client.locks.request("free", { ifAvailable: true }, (lock) => lock?.name)).toBe("free");
     await expect(client.locks.request("api", () => {})).rejects.toMatchObject({
       code: "INVALID_OPTION",
+      message: expect.stringContaining("got 1,"),
       values: { option: "limit", value: "1" },
     });
     sim.stopAll();
