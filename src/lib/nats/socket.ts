@@ -12,12 +12,17 @@ import {
   type TLSSocket,
 } from "node:tls";
 import { codeOf, reasonOf } from "../errors.ts";
+import { objectIn } from "../wire/json.ts";
+import { isFlag, isNumber, optional, shaped } from "../wire/json-checks.ts";
 import { isTlsCode, LoginRefused, MAY_DECLINE_TLS, serverErrorIn, tlsReason, WANTS_TLS_FIRST } from "./diagnosis.ts";
 import { LINE_BYTES_MAX, ReadBuffer } from "./read-buffer.ts";
 
 /** A server that has been silent for this long is tested for whether it expects TLS first. */
 const TLS_FIRST_TEST_AFTER_MS = 800;
 const REFUSAL_WAIT_MS = 500;
+
+/** Checks the fields of a server's INFO that decide how the connection goes on. */
+const isInfo = shaped({ proto: optional(isNumber), tls_required: optional(isFlag), tls_available: optional(isFlag) });
 
 export interface ServerAddress {
   readonly ip: string;
@@ -189,8 +194,8 @@ function parseGreeting(greeting: Buffer): "required" | "optional" | "none" {
   const serverError = serverErrorIn(text);
   if (serverError !== null) throw new LoginRefused(serverError);
   const json = /^INFO\s+(\{.*\})\s*\r\n/i.exec(text)?.[1];
-  if (json === undefined) throw new Error("unexpected response from server");
-  const info: { proto?: number; tls_required?: boolean; tls_available?: boolean } = JSON.parse(json);
+  const info = objectIn(Buffer.from(json ?? ""));
+  if (!isInfo(info)) throw new Error("unexpected response from server");
   if ((info.proto ?? 0) < 1) throw new LoginRefused("no noEcho");
   if (info.tls_required === true) return "required";
   return info.tls_available === true ? "optional" : "none";
