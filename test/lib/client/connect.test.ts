@@ -51,11 +51,14 @@ test.each([undefined, null, "nats://me:s3cret@127.0.0.1:1"])("%s in place of the
     });
 });
 
-test.each([{ tls: null }, { tls: false }, { user: null, token: null }])("%j is as if not given", async (absent) => {
-  const broker = await startBroker();
-  onTestFinished(() => broker.close());
-  await (await connectKv({ ...options, servers: broker.url, ...absent } as never)).close();
-});
+test.each([{ tls: null }, { tls: false }, { user: null, token: null }])(
+  "the options %j are treated as not given",
+  async (absent) => {
+    const broker = await startBroker();
+    onTestFinished(() => broker.close());
+    await (await connectKv({ ...options, servers: broker.url, ...absent } as never)).close();
+  },
+);
 
 test("an unknown option gets a warning", async () => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
@@ -64,7 +67,7 @@ test("an unknown option gets a warning", async () => {
   expect(warn.mock.calls).toMatchObject([[expect.stringMatching(/: timeout$/), { code: "GRAFT_UNKNOWN_OPTION" }]]);
 });
 
-test("clients ask for their answers under inboxPrefix", async () => {
+test("clients use reply subjects under inboxPrefix", async () => {
   const broker = await startBroker();
   onTestFinished(() => broker.close());
   const leader = await connect({ servers: broker.url });
@@ -80,7 +83,7 @@ test("clients ask for their answers under inboxPrefix", async () => {
   await Promise.all([kv.close(), members.close(), calls]);
 });
 
-test("a client takes servers as a node does, with commas between them", async () => {
+test("a client accepts a comma-separated list of servers, as a node does", async () => {
   const servers = [await nobodysAddress(), await nobodysAddress()];
   const asked = connectKv({ ...options, servers: servers.join(",") });
   await expect(asked).rejects.toMatchObject({ code: "NATS_UNREACHABLE", values: { servers: servers.join(", ") } });
@@ -111,7 +114,7 @@ function silentCluster() {
   return { clock, serve, settled, ...connection };
 }
 
-test("a client that is closed answers at once what it was asked, and truly, and keeps no process", async () => {
+test("closing a client rejects pending reads with CLIENT_CLOSED and sent writes with UNCERTAIN, and leaves no timer", async () => {
   const { client, clock, serve, settled, close } = silentCluster();
   const codes: string[] = [];
   const record = (call: Promise<unknown>): void => void call.catch(({ code }) => codes.push(code));

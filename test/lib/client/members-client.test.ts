@@ -1,4 +1,4 @@
-/** Who looks after a cluster, and the leader that is asked (`members-door`), over the embedded broker. */
+/** The members client and the leader's members listener, over the embedded broker. */
 import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type Broker, startBroker } from "../../../src/lab/broker/server.ts";
@@ -68,7 +68,7 @@ const codeOf = (promise: Promise<unknown>): Promise<unknown> =>
     (error: unknown) => (error instanceof GraftError ? error.code : error),
   );
 
-test("is answered while the clients' door is open, and told that nobody leads before and afterwards", async () => {
+test("requests are answered while the client listener is open, and fail with NO_LEADER after it closes", async () => {
   const { clientListener, clients, link, asked } = await node("n1");
   const admin = await client(300);
   expect(await admin.list()).toEqual(REPORT);
@@ -83,7 +83,7 @@ test("is answered while the clients' door is open, and told that nobody leads be
   expect(await codeOf(admin.remove("n3"))).toBe("NO_LEADER");
 });
 
-test("neither a leader that hangs nor one that leads no more keeps the other from answering", async () => {
+test("the current leader answers even if a hung leader and a former leader also listen", async () => {
   await node("hangs", { list: never, remove: never });
   await node("before", { list: notLeader, remove: notLeader });
   const { asked } = await node("n1");
@@ -93,7 +93,7 @@ test("neither a leader that hangs nor one that leads no more keeps the other fro
   expect(asked).toEqual(["remove n3"]);
 });
 
-test("a leader that is slow has done it, though another said first that it does not lead", async () => {
+test("a removal succeeds when the leader is slow and another node answers NOT_LEADER first", async () => {
   await node("before", { remove: notLeader });
   let asked = 0;
   let finish = (): void => undefined;
@@ -112,7 +112,7 @@ test("a leader that is slow has done it, though another said first that it does 
   expect(await codeOf((await client(20_000)).remove("n3"))).toBe("done");
 });
 
-test("what the leader refuses comes as it said it, with code and values", async () => {
+test("the leader's error reaches the client with its code, message and values", async () => {
   const refused = new GraftError("TOO_FEW_VOTERS", "without n3, too few", { node: "n3" });
   await node("n1", { remove: () => Promise.reject(refused) });
   const error = await (await client()).remove("n3").catch((caught: unknown) => caught);
@@ -120,7 +120,7 @@ test("what the leader refuses comes as it said it, with code and values", async 
   expect(error).toMatchObject({ code: "TOO_FEW_VOTERS", message: refused.message, values: { node: "n3" } });
 });
 
-test("a change that nobody answers is sent once, and may yet come about", async () => {
+test("an unanswered change is sent once and fails with UNCERTAIN", async () => {
   const removals: string[] = [];
   await node("n1", {
     remove: (id) => {
@@ -132,12 +132,12 @@ test("a change that nobody answers is sent once, and may yet come about", async 
   expect(removals).toEqual(["n3"]);
 });
 
-test("a change is waited for without an end, where that is asked for", async () => {
+test("a change succeeds with an infinite timeout", async () => {
   await node("n1", { remove: () => pause(50) });
   expect(await codeOf((await client(Number.POSITIVE_INFINITY)).remove("n3"))).toBe("done");
 });
 
-test("one that is closed answers at once what it was asked, and truly", async () => {
+test("closing the client rejects a pending list with CLIENT_CLOSED and a pending removal with UNCERTAIN", async () => {
   await node("n1", { list: never, remove: never });
   const { client: admin, close } = await connectMembers({
     servers: broker.url,
@@ -152,13 +152,13 @@ test("one that is closed answers at once what it was asked, and truly", async ()
   expect(await codeOf(admin.list())).toBe("CLIENT_CLOSED");
 });
 
-test("a name that is none is refused before anything is sent", async () => {
+test("an invalid node name is refused with INVALID_OPTION", async () => {
   const admin = await client();
   expect(await codeOf(admin.remove("n.3"))).toBe("INVALID_OPTION");
   expect(await codeOf(admin.lead(""))).toBe("INVALID_OPTION");
 });
 
-test("any tool for NATS will do: JSON is answered in JSON, also what is not understood", async () => {
+test("a plain NATS request in JSON gets a JSON answer, and a malformed one gets INVALID_REQUEST", async () => {
   const { asked } = await node("n1");
   const link = await linkTo("tool");
   const request = (text: string, reply = link.newInbox()): Promise<unknown> =>

@@ -97,7 +97,7 @@ test("after a lost command, it and those that came too early are sent again in o
   expect(sent).toEqual(["1/1 from 1", "1/2 from 1", "1/3 from 1", "1/2 from 2", "1/3 from 2"]);
 });
 
-test("a command that is refused for good does not hold up the next", async () => {
+test("a permanently refused command does not block the next one", async () => {
   const answers = [refusal("TOO_LARGE"), refusal("OUT_OF_ORDER"), ok()];
   const { sent, outcomes, execute } = rig(() => answers.shift() ?? null);
   expect(await outcomes(execute(2), 0)).toEqual(["TOO_LARGE", "ok"]);
@@ -135,7 +135,7 @@ test("a leader of version 0.1 serves plain keys, and a new feature is refused wi
   await expect(revoke).rejects.toMatchObject({ values: { nodes: "n2" } });
 });
 
-test("a put right after an upgrade is not refused because an earlier one was", async () => {
+test("a put succeeds right after an upgrade, although earlier puts were refused", async () => {
   let isOld = true;
   const { store, outcomes } = rig((line) => (isOld && line !== "read" ? UNKNOWN : ok(1, Buffer.from("{}"))));
   expect(await outcomes([store.execute(PUT), store.execute(PUT)], 0)).toEqual(Array(2).fill("FEATURE_NOT_ENABLED"));
@@ -145,7 +145,7 @@ test("a put right after an upgrade is not refused because an earlier one was", a
 });
 
 test.each([ok(1, Buffer.from("{}")), refusal("INVALID_REQUEST")])(
-  "a put is never sent to the own state machine of an old cluster",
+  "a put is never sent to an old cluster that runs a custom state machine",
   async (toQuery) => {
     const { store, sent, outcomes } = rig((line) => (line === "read" ? toQuery : UNKNOWN));
     expect(await outcomes([store.execute(PUT)], 0)).toEqual(["FEATURE_NOT_ENABLED"]);
@@ -153,7 +153,7 @@ test.each([ok(1, Buffer.from("{}")), refusal("INVALID_REQUEST")])(
   },
 );
 
-test("a command that a member lacks is not taken for a low feature level, so the pipeline stays", async () => {
+test("FEATURE_NOT_ENABLED for one custom command does not turn pipelining off", async () => {
   const lacking = { code: "FEATURE_NOT_ENABLED", nodes: "n3", command: "double" } as const;
   const bytes = codec.encodeResponse({ type: "error", ...lacking, message: "", mayHaveExecuted: false, leader: null });
   const { sent, outcomes, execute } = rig((line) => (line.startsWith("1/1") ? { kind: "reply", bytes } : ok()));

@@ -15,25 +15,25 @@ function reports(...heartbeats: [number, number, number][]) {
   });
 }
 
-describe("a follower reports that it is replaying", () => {
-  test("from its first heartbeat until it has applied what was committed", () => {
+describe("the replaying flag of a follower", () => {
+  test("is set from the first heartbeat until the committed entries are applied", () => {
     expect(reports([0, 500, 0], [100, 500, 200], [200, 500, 500])).toEqual([true, true, false]);
   });
 
-  test("not when it is a heartbeat behind under load, however many entries that is", () => {
+  test("is not set when the follower is one heartbeat behind, however many entries that is", () => {
     expect(reports([0, 0, 0], [100, 9000, 0], [200, 18_000, 9000])).toEqual([false, false, false]);
   });
 
-  test("when committed entries have waited for more than a second", () => {
+  test("is set when committed entries have waited for more than a second", () => {
     expect(reports([0, 0, 0], [100, 9, 0], [1000, 9, 5], [1200, 9, 6])).toEqual([false, false, false, true]);
   });
 
-  test("until it has also worked off what was committed during a long replay", () => {
+  test("stays set until the entries committed during a long replay are applied too", () => {
     const found = reports([0, 5000, 0], [5000, 8000, 5000], [8000, 8500, 8000], [8500, 8600, 8500]);
     expect(found).toEqual([true, true, true, false]);
   });
 
-  test("at once when it comes back from a long absence", () => {
+  test("is set at once when the follower returns from a long absence", () => {
     expect(reports([0, 5, 5], [60_000, 9000, 5])).toEqual([false, true]);
   });
 });

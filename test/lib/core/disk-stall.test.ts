@@ -1,4 +1,4 @@
-/** Who cannot sync within an election timeout neither leads, whatever its heartbeats say, nor seeks leadership. */
+/** A server that cannot sync its disk within an election timeout steps down and does not campaign. */
 import { describe, expect, test } from "vitest";
 import type { ServerState } from "../../../src/lib/core/state.ts";
 import { Lab } from "./lab.ts";
@@ -33,8 +33,8 @@ function beat(state: ServerState, untilMs: number): void {
   }
 }
 
-describe("16: a leader whose disk stalls", () => {
-  test("steps down after the longest election timeout, though a majority answers, and says why", () => {
+describe("scenario 16: a leader whose disk stalls", () => {
+  test("steps down with the cause diskStalled after the maximum election timeout, although a majority answers", () => {
     const { state, nowMs } = leader();
     beat(state, nowMs + LIMIT_MS - TIMING.heartbeatMs);
     expect(state.role.name).toBe("leader");
@@ -44,7 +44,7 @@ describe("16: a leader whose disk stalls", () => {
     expect(state.role).toMatchObject({ name: "follower", leader: null });
   });
 
-  test("has its successor take over, which nobody has to miss it for", () => {
+  test("sends TimeoutNow to its successor when it steps down", () => {
     const { state, nowMs } = leader();
     beat(state, nowMs + LIMIT_MS - TIMING.heartbeatMs);
     expect(sentMessages(on(state, { type: "wake" }, nowMs + LIMIT_MS + 1))).toMatchObject([
@@ -52,7 +52,7 @@ describe("16: a leader whose disk stalls", () => {
     ]);
   });
 
-  test("steps down all the same while clients read so often that no heartbeat is ever due", () => {
+  test("steps down even when reads are so frequent that no heartbeat is ever due", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -66,7 +66,7 @@ describe("16: a leader whose disk stalls", () => {
     expect(seen[0]).toBe("diskStalled");
   });
 
-  test("stays where the disk answers now and then, if it is always the next write that waits", () => {
+  test("stays leader while each write completes in time, even if another write is always pending", () => {
     const { state, nowMs } = leader();
     for (let at = nowMs; at < nowMs + 5 * LIMIT_MS; at += LIMIT_MS / 2) {
       on(state, { type: "propose", proposals: [{ requestId: 1, command: new Uint8Array(1) }] }, at);
@@ -76,14 +76,14 @@ describe("16: a leader whose disk stalls", () => {
     expect(state.role.name).toBe("leader");
   });
 
-  test("stays where it has nothing to write, for as long as that lasts", () => {
+  test("stays leader as long as it has nothing to write", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs + 1);
     beat(state, nowMs + 10 * LIMIT_MS);
     expect(state.role.name).toBe("leader");
   });
 
-  test("does not seek leadership again before its disk answers, by itself or when it is asked", () => {
+  test("does not campaign, on a timeout or on TimeoutNow, until its pending write completes", () => {
     const state = followerOf(b, 1, 1000);
     receiveFrom(state, b, 1, appendEntries(NO_LOG, [command(1, 1)]), 1000);
     on(state, { type: "wake" }, 1000 + 2 * LIMIT_MS);
@@ -96,7 +96,7 @@ describe("16: a leader whose disk stalls", () => {
     expect(state.role.name).toBe("preCandidate");
   });
 
-  test("is replaced by one whose disk works, and the cluster goes on", () => {
+  test("is replaced by a server with a working disk, which commits new commands", () => {
     const lab = new Lab({ ids: ["n1", "n2", "n3"], seed: 3 });
     lab.connectAll();
     lab.run(900);
@@ -113,8 +113,8 @@ describe("16: a leader whose disk stalls", () => {
   });
 });
 
-describe("16: a candidate whose disk stalls", () => {
-  test("gives up once its own vote is an election timeout late, though others vote for it, and is silent until it can write", () => {
+describe("scenario 16: a candidate whose disk stalls", () => {
+  test("gives up when its own vote is not durable after an election timeout, and sends nothing until the write completes", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteGranted, nowMs);
     while (state.wakeAtMs <= nowMs + LIMIT_MS) expire(state);
@@ -129,7 +129,7 @@ describe("16: a candidate whose disk stalls", () => {
     ]);
   });
 
-  test("keeps a majority whose disks work without a leader for no longer than that", () => {
+  test("does not stop the servers with working disks from electing a leader within three election timeouts", () => {
     for (let seed = 1; seed <= 10; seed += 1) {
       const lab = new Lab({ ids: ["n1", "n2", "n3"], seed });
       lab.connectAll();

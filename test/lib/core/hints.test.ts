@@ -1,4 +1,7 @@
-/** Who learns from NATS that its leader is gone does not wait for a timeout; and no promise rests on such a hint. */
+/**
+ * A follower that learns from NATS that its leader is gone (a hint) does not wait for an election timeout. Safety never
+ * depends on a hint.
+ */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../src/lib/core/effect.ts";
 import type { Entry } from "../../../src/lib/core/entry.ts";
@@ -84,7 +87,7 @@ const answersOf = (effects: readonly Effect[]) =>
   );
 
 describe("the successor of a leader that is gone", () => {
-  test("campaigns at once when the leader's connection has ended: such a leader steps down, dead or alive", () => {
+  test("campaigns at once, without PreVote, when the leader's connection has ended", () => {
     const state = follower({ successor: "n2" });
     const effects = ended(state, 1001);
     expect(sentMessages(effects)).toMatchObject([{ term: 4, body: { type: "voteRequest", transfer: false } }]);
@@ -92,7 +95,7 @@ describe("the successor of a leader that is gone", () => {
     expect(state).toMatchObject({ term: 4, votedFor: memberOf("n2"), role: { name: "candidate" } });
   });
 
-  test("only asks whether it may where nobody listens for the leader, which proves less", () => {
+  test("starts with a PreVote when the only hint is that the leader has no subscription", () => {
     const state = follower({ successor: "n2" });
     const effects = gone(state, 1001);
     expect(preVotes(effects)).toMatchObject([{ body: { nextTerm: 4, isHinted: true } }]);
@@ -100,7 +103,7 @@ describe("the successor of a leader that is gone", () => {
     expect(state.term).toBe(3);
   });
 
-  test("does neither while its disk does not answer", () => {
+  test("sends no request while its own disk is stalled", () => {
     const state = follower({ successor: "n2" });
     state.diskBusySinceMs = 0;
     expect(sentMessages(ended(state, 1001))).toEqual([]);
@@ -108,7 +111,7 @@ describe("the successor of a leader that is gone", () => {
     expect(state.role.name).toBe("follower");
   });
 
-  test("is followed by the others, a step apart, in the order of their ids", () => {
+  test("goes first, and the other followers wait one step each in the order of their ids", () => {
     const waits = ["n2", "n3", "n4", "n5"].map((id) => {
       const state = follower({ id, ids: IDS, successor: "n4" });
       ended(state, 1001);
@@ -120,7 +123,7 @@ describe("the successor of a leader that is gone", () => {
   test.each([
     ["for votes", ended],
     ["for PreVotes", gone],
-  ])("asks again %s soon, and then at the usual pace", (_, hint) => {
+  ])("repeats its request %s with a doubling delay, up to the heartbeat interval", (_, hint) => {
     const state = follower({ successor: "n2" });
     let atMs = 1001;
     hint(state, atMs);
@@ -136,7 +139,7 @@ describe("the successor of a leader that is gone", () => {
 });
 
 /** The leader's last words reached one follower alone, so that it alone can win; the successor does not know, and campaigns. */
-describe("whose log is ahead of the successor's", () => {
+describe("a follower whose log is ahead of the successor's", () => {
   const campaignOfN2 = (state: ServerState, atMs: number): Effect[] => {
     const body = { type: "voteRequest", last: { index: 1, term: 3 }, transfer: false } as const;
     return step(state, { type: "receive", message: from("n2", body, 4) }, atMs);
@@ -145,7 +148,7 @@ describe("whose log is ahead of the successor's", () => {
 
   const ELECTION_MS = DEFAULT_TIMING.heartbeatMs / 2;
 
-  test("refuses it, and asks itself once others would have elected it", () => {
+  test("refuses the successor its vote, and starts a PreVote half a heartbeat interval later", () => {
     const state = n3();
     ended(state, 1001);
     expect(held(campaignOfN2(state, 1002))).toMatchObject([{ body: { type: "voteResponse", granted: false } }]);
@@ -153,7 +156,7 @@ describe("whose log is ahead of the successor's", () => {
     expect(preVotes(step(state, { type: "wake" }, state.wakeAtMs))).toMatchObject([{ body: { nextTerm: 5 } }]);
   });
 
-  test("asks soon again where its question crossed with the successor's, or was answered by a newer term", () => {
+  test("retries after half a heartbeat interval when a newer term interrupts its PreVote", () => {
     const refusal = { type: "preVoteResponse", nextTerm: 4, granted: false } as const;
     const term4Deliveries = [
       campaignOfN2,
@@ -168,7 +171,7 @@ describe("whose log is ahead of the successor's", () => {
     }
   });
 
-  test("waits a whole timeout once it has given its vote", () => {
+  test("waits a full election timeout if it has granted its vote after all", () => {
     const state = follower({ id: "n3", successor: "n2", entries: logOf(3) });
     ended(state, 1001);
     expect(held(campaignOfN2(state, 1002))).toMatchObject([{ body: { type: "voteResponse", granted: true } }]);
@@ -176,7 +179,7 @@ describe("whose log is ahead of the successor's", () => {
   });
 });
 
-describe("no hint", () => {
+describe("a hint that does not apply", () => {
   test.each([
     [
       "the end of another connection, an earlier one of the leader's for instance",
@@ -184,21 +187,21 @@ describe("no hint", () => {
     ],
     ["the end of a connection without a name", (state: ServerState) => ended(state, 1001, "")],
     ["that another peer is gone", (state: ServerState) => gone(state, 1001, "n3")],
-  ])("is %s", (_, hint) => {
+  ])("a follower ignores %s", (_, hint) => {
     const state = follower({ successor: "n2" });
     const before = structuredClone(state);
     expect(hint(state)).toEqual([]);
     expect(state).toEqual(before);
   });
 
-  test("is what is heard of a leader that has connected anew", () => {
+  test("after the leader reconnects, only the end of its new connection starts an election", () => {
     const state = follower({ successor: "n2" });
     receiveHeartbeat(state, 1050, "n2", "S/2");
     expect(ended(state, 1051)).toEqual([]);
     expect(causes(ended(state, 1052, "S/2"))).toEqual(["leaderGone"]);
   });
 
-  test("outlives a word of the leader", () => {
+  test("a heartbeat from the leader cancels an earlier hint", () => {
     const state = follower({ id: "n3", successor: "n2" });
     ended(state, 1001);
     receiveHeartbeat(state, 1002, "n2");
@@ -207,7 +210,7 @@ describe("no hint", () => {
     expect(preVotes(step(state, { type: "wake" }, 1001 + 5 * STEP_MS))).toEqual([]);
   });
 
-  test("unseats the leader that is told of itself, or makes one without a connection campaign", () => {
+  test("a server sends no PreVote on a hint about itself, or while it is disconnected", () => {
     const leader = follower({ ids: ["n2"], id: "n2" });
     expect(preVotes(gone(leader, 1001, "n2"))).toEqual([]);
     const cut = follower({ successor: "n2" });
@@ -216,8 +219,8 @@ describe("no hint", () => {
   });
 });
 
-describe("whoever protects the leader", () => {
-  test("protects it no more once it has the hint as well", () => {
+describe("a follower that has recently heard from its leader", () => {
+  test("grants a PreVote once it has received the hint too", () => {
     const state = follower({ id: "n2", ids: IDS, successor: "n3" });
     expect(answersOf(preVoteFromN3(state, 1001, false))).toEqual([false]);
     ended(state, 1001);
@@ -225,7 +228,7 @@ describe("whoever protects the leader", () => {
     expect(state.role).toMatchObject({ name: "follower", leader: { id: "n1" } });
   });
 
-  test("looks for itself, when it is asked because of a hint that it lacks, and says nothing meanwhile", () => {
+  test("probes the leader and does not answer when a PreVote cites a hint that it has not received", () => {
     const state = follower({ successor: "n3" });
     const effects = preVoteFromN3(state, 1001, true);
     expect([probes(effects), answersOf(effects)]).toEqual([["n1"], []]);
@@ -233,7 +236,7 @@ describe("whoever protects the leader", () => {
     expect(answersOf(preVoteFromN3(state, 1003, true))).toEqual([true]);
   });
 
-  test("looks for itself, when it is asked for its vote meanwhile, and says nothing of that either", () => {
+  test("probes the leader and does not answer a vote request until it has received the hint", () => {
     const state = follower({ successor: "n3" });
     const body = { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false } as const;
     const request = (atMs: number): Effect[] => step(state, { type: "receive", message: from("n3", body, 4) }, atMs);
@@ -243,7 +246,7 @@ describe("whoever protects the leader", () => {
     expect(held(request(1003))).toMatchObject([{ body: { type: "voteResponse", granted: true } }]);
   });
 
-  test("refuses at once where it could not grant, or cannot look", () => {
+  test("refuses a hinted PreVote at once if the term is stale or it cannot probe the leader", () => {
     const behind = follower({ successor: "n3" });
     const old = {
       type: "preVoteRequest",
@@ -259,8 +262,8 @@ describe("whoever protects the leader", () => {
   });
 });
 
-describe("a heartbeat that is late", () => {
-  test("by half an interval has the leader looked for, and again after half an interval; never has it unseated", () => {
+describe("probing the leader", () => {
+  test("a follower probes every half interval once a heartbeat is half an interval late, and does not campaign early", () => {
     const state = follower({ successor: "n2" });
     const probedAtMs: number[] = [];
     while (state.role.name === "follower") {
@@ -271,7 +274,7 @@ describe("a heartbeat that is late", () => {
     expect(probedAtMs.at(-1)).toBeGreaterThan(1400);
   });
 
-  test("is late whatever else the leader has said: entries do not put it off, the next heartbeat does", () => {
+  test("a heartbeat postpones the probe, and AppendEntries does not", () => {
     const state = follower({ successor: "n2" });
     const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
     step(state, { type: "receive", message: from("n1", entries, 3) }, 1090);
@@ -284,7 +287,7 @@ describe("a heartbeat that is late", () => {
     ["one step after a message that came at once", 1001, 1001 + STEP_MS],
     ["after four gaps", 1010, 1050],
     ["no later than a late heartbeat would be", 1090, 1240],
-  ])("is not waited for under load: the follower probes %s", (_, atMs, probeAtMs) => {
+  ])("under load a follower does not wait for a late heartbeat, and probes %s", (_, atMs, probeAtMs) => {
     const state = follower({ successor: "n2" });
     state.preferences = { featureLevel: 1, leaseMs: 0 };
     const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
@@ -293,7 +296,7 @@ describe("a heartbeat that is late", () => {
     expect(probes(step(state, { type: "wake" }, probeAtMs))).toHaveLength(1);
   });
 
-  test("is probed for again after half the silence so far, but at least every half interval", () => {
+  test("a follower probes again after half the silence so far, but at least every half interval", () => {
     const state = follower({ successor: "n2" });
     state.preferences = { featureLevel: 1, leaseMs: 0 };
     receiveHeartbeat(state, 1000, "n2");
@@ -305,14 +308,14 @@ describe("a heartbeat that is late", () => {
     expect(silences).toEqual([10, 20, 30, 45, 67.5, 101.25, 151.25, 201.25]);
   });
 
-  test("is looked for by nobody where there is no server to ask", () => {
+  test("a follower without a named NATS connection never probes", () => {
     const state = follower({ successor: "n2", connection: "" });
     expect(state.wakeAtMs).toBeGreaterThanOrEqual(1500);
     expect(probes(step(state, { type: "wake" }, 1200))).toEqual([]);
   });
 });
 
-test("a vote given on a hint is as early as any other: the lease of a leader that lives on is waited for", () => {
+test("a vote granted after a hint is marked early while the old leader's lease may still run", () => {
   const state = follower({ leaseMs: 300, successor: "n3" });
   ended(state, 1001);
   const body = { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false } as const;

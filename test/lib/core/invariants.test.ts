@@ -1,4 +1,4 @@
-/** The invariants themselves: each must be able to fail, or the tests that lean on them prove nothing. */
+/** Each invariant check must be able to fail, or the tests that rely on the checks prove nothing. */
 import { describe, expect, test } from "vitest";
 import { captureBeforeStep, checkState, checkStep } from "../../../src/lib/core/invariants.ts";
 import { recoveredLog } from "../../../src/lib/core/log.ts";
@@ -6,7 +6,7 @@ import type { ServerState } from "../../../src/lib/core/state.ts";
 import { configurationOfVoters } from "../../../src/lib/core/types.ts";
 import { b, c, candidate, follower, followerOf, leader, member, NO_LOG, preCandidate } from "./unit.ts";
 
-describe("checkState finds", () => {
+describe("checkState", () => {
   const cases: readonly (readonly [string, ServerState])[] = [
     ["numbersAreSafe", { ...follower(), term: 2 ** 53 }],
     ["numbersAreSafe", { ...follower(), term: -1 }],
@@ -30,11 +30,11 @@ describe("checkState finds", () => {
     ["appliedIsCommitted", { ...follower(), appliedIndex: 1 }],
   ];
 
-  test.each(cases)("%s broken", (invariant, state) => {
+  test.each(cases)("throws for a state that breaks %s", (invariant, state) => {
     expect(() => checkState(state)).toThrow(`invariant ${invariant} is broken`);
   });
 
-  test("nothing in a sound state", () => {
+  test("accepts a valid state of each role", () => {
     for (const state of [
       follower(),
       preCandidate().state,
@@ -59,7 +59,7 @@ function overdue(state: ServerState): ServerState {
   return { ...state, role: { ...role, candidacy: state.role } };
 }
 
-describe("checkStep finds", () => {
+describe("checkStep", () => {
   test.each<readonly [string, ServerState, ServerState]>([
     ["termNeverGoesBack", followerOf(b, 5, 0), followerOf(b, 4, 0)],
     ["oneVotePerTerm", candidate().state, { ...candidate().state, votedFor: null }],
@@ -70,11 +70,11 @@ describe("checkStep finds", () => {
     ["leaderHasQuorum", candidate().state, withGrants(leader().state, ["a"])],
     ["leaderHasQuorum", overdue(candidate().state), withGrants(leader().state, ["a"])],
     ["committedIsKept", { ...follower(), commitIndex: 1 }, follower()],
-  ])("%s broken", (invariant, before, after) => {
+  ])("throws for a step that breaks %s", (invariant, before, after) => {
     expect(() => checkStep(captureBeforeStep(before), after)).toThrow(`invariant ${invariant} is broken`);
   });
 
-  test("nothing in a vote that is given, or a term that is new", () => {
+  test("accepts a first vote in a term, and a new term that clears the vote", () => {
     expect(() => checkStep(captureBeforeStep(follower()), { ...follower(), votedFor: b })).not.toThrow();
     expect(() =>
       checkStep(captureBeforeStep(candidate().state), { ...candidate().state, term: 2, votedFor: null }),

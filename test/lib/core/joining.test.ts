@@ -1,9 +1,9 @@
-/** Who asks to be a member by itself: which ids the leader gives away. */
+/** Which ids the leader accepts from a node that asks to join. */
 import { expect, test } from "vitest";
 import { mayJoin } from "../../../src/lib/core/membership.ts";
 import { ledByN1, THREE } from "./scenario-lab.ts";
 
-test("a place is taken for as long as its member answers, and is given to another incarnation once that is silent", () => {
+test("the leader admits a new incarnation under a member's id only after that member has gone silent", () => {
   const lab = ledByN1({ ids: THREE });
   const admits = (id: string): boolean => mayJoin(lab.state("n1"), { id, incarnation: "another" }, lab.nowMs);
   lab.run(5_000);
@@ -16,7 +16,7 @@ test("a place is taken for as long as its member answers, and is given to anothe
   expect(mayJoin(lab.state("n2"), { id: "n4", incarnation: "another" }, lab.nowMs)).toBe(false);
 });
 
-test("a member that pauses keeps its place, also where election timeouts are shorter than its pause", () => {
+test("a paused member keeps its id, even when the pause lasts many election timeouts", () => {
   const timing = { electionTimeoutMinMs: 12, electionTimeoutMaxMs: 24, heartbeatMs: 3, earlyStartStepMs: 1 };
   const lab = ledByN1({ ids: THREE, timing });
   const admits = (): boolean => mayJoin(lab.state("n1"), { id: "n3", incarnation: "another" }, lab.nowMs);

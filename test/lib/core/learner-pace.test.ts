@@ -1,4 +1,6 @@
-/** A learner is caught up at a pace, so that those who do the work hardly notice; and it always gains on the log. */
+/**
+ * The leader limits the rate at which a learner catches up, to protect the voters. The learner still gains on the log.
+ */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../src/lib/core/effect.ts";
 import { type Entry, entryBytes } from "../../../src/lib/core/entry.ts";
@@ -50,7 +52,7 @@ function catchUp(state: ServerState, fromMs: number, untilMs: number, first: rea
 }
 
 describe("a learner", () => {
-  test("gets small batches, and no more than 12 KiB a ms, though it answers at once", () => {
+  test("gets small batches, at most 12 KiB per ms, even if it answers at once", () => {
     const { state, nowMs, effects } = learning();
     expect(bytesOf(sentTo(d, effects))).toBeLessThanOrEqual(LEARNER_BATCH_BYTES_MAX);
     const forMs = 90;
@@ -59,7 +61,7 @@ describe("a learner", () => {
     expect(bytes).toBeGreaterThan(forMs * 11 * 1024);
   });
 
-  test("is woken for, and gets all there is", () => {
+  test("receives the whole log, because the leader sets a timer for each delayed batch", () => {
     const { state, nowMs, effects } = learning();
     // The first batch is small, and the log has grown by the learner's configuration: a second one follows at once.
     const second = receiveFrom(state, d, state.term, appendAck(sentTo(d, effects).at(-1)?.index ?? 0), nowMs);
@@ -69,7 +71,7 @@ describe("a learner", () => {
     expect(catchUp(state, nowMs, nowMs + 400, []).at(-1)?.index).toBe(lastPosition(state.log).index);
   });
 
-  test("gains on a log that grows faster than that", () => {
+  test("catches up even when the log grows faster than the rate limit", () => {
     const { state, nowMs, effects } = learning();
     const behind = (got: readonly Entry[]): number => lastPosition(state.log).index - (got.at(-1)?.index ?? 0);
     let got = sentTo(d, effects);
@@ -84,7 +86,7 @@ describe("a learner", () => {
   });
 });
 
-test("a voter that lags is not held back: its copy may be needed", () => {
+test("the leader does not limit the rate at which a lagging voter catches up", () => {
   const entries = Array.from({ length: ENTRIES }, (_, place) => big(place + 1));
   const { state, nowMs } = leader({ voters: [a, b, c], hardState: { term: 1, votedFor: null }, entries });
   persisted(state, nowMs);

@@ -89,7 +89,7 @@ describe("the lease waiver", () => {
     expect(holders(lab)).toEqual(["n1"]);
   });
 
-  test("holds for the next term alone", () => {
+  test("is valid for the next term only", () => {
     const lab = cluster();
     transfer(lab, "n1", "n2");
     lab.run(20);

@@ -1,4 +1,4 @@
-/** The lease, by which at most one server leads at any moment of true time. A test a sentence. */
+/** The leader's lease, which ensures that at most one server acts as leader at any moment of real time. */
 import { describe, expect, test } from "vitest";
 import type { Effect, Lease } from "../../../src/lib/core/effect.ts";
 import { configurationOfVoters, DRIFT_MAX, leaseMarginMs } from "../../../src/lib/core/types.ts";
@@ -60,7 +60,7 @@ function electedEarly() {
 const voteOf = (effects: readonly Effect[]) => held(effects).map(({ body }) => body);
 
 describe("a lease", () => {
-  test("runs from the sending of a round that a majority has answered, less the margin", () => {
+  test("lasts leaseMs minus the margin, counted from the sending of a heartbeat round that a majority answered", () => {
     const { state, nowMs } = settled();
     expect(state.lease).toBeNull();
     const effects = receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 40);
@@ -69,7 +69,7 @@ describe("a lease", () => {
     ]);
   });
 
-  test("is renewed by the answers to later rounds, and by nothing else", () => {
+  test("is renewed by an answer to a later round, but not by another answer to the same round", () => {
     const { state, nowMs } = settled();
     receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 10);
     expect(leasesIn(receiveFrom(state, c, 1, heartbeatAck(1), nowMs + 20))).toEqual([]);
@@ -105,7 +105,7 @@ describe("a lease", () => {
     expect(state.lease).not.toBeNull();
   });
 
-  test("ends by a slow clock before leaseMs are over by a fast one", () => {
+  test("ends on the slowest allowed clock before leaseMs have passed on the fastest", () => {
     const longestMs = (LEASE_MS - MARGIN_MS) / (1 - DRIFT_MAX);
     expect(longestMs).toBeLessThanOrEqual(LEASE_MS / (1 + DRIFT_MAX));
   });
@@ -116,14 +116,14 @@ describe("a lease", () => {
     expect(leasesIn(receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 1))).toEqual([]);
   });
 
-  test("of a single server runs from its own rounds", () => {
+  test("is taken by a single server without any answers", () => {
     const state = follower({ configuration: configurationOfVoters([a], LEASE_MS) });
     const { nowMs } = expire(state);
     persisted(state, nowMs);
     expect(state.lease).toMatchObject({ untilMs: nowMs + LEASE_MS - MARGIN_MS });
   });
 
-  test("ends before anything else of the step in which leadership is lost", () => {
+  test("is revoked in the first effect of the step that loses leadership", () => {
     const { state, nowMs } = settled();
     receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 10);
     const effects = receiveFrom(state, c, 2, voteRequest({ index: 9, term: 1 }, true), nowMs + 20);
@@ -139,7 +139,7 @@ describe("a lease", () => {
     }
   });
 
-  test("ends with a sleep of the machine, and rounds sent before that bring no new one", () => {
+  test("ends when the host is suspended, and is not renewed by rounds sent before the suspension", () => {
     const { state, nowMs } = settled();
     receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 10);
     expect(on(state, { type: "suspended" }, nowMs + 20)[0]).toEqual({ type: "setLease", lease: null });
@@ -151,8 +151,8 @@ describe("a lease", () => {
   });
 });
 
-describe("a vote is early", () => {
-  test("until leaseMs after the last acknowledgement, and not from then on", () => {
+describe("the early flag of a vote", () => {
+  test("is set until leaseMs after the voter last acknowledged a leader", () => {
     for (const [afterMs, early] of [
       [LEASE_MS - 1, true],
       [LEASE_MS, false],
@@ -163,7 +163,7 @@ describe("a vote is early", () => {
     }
   });
 
-  test("also after the acknowledgement of an AppendEntries, which a learner gives as well", () => {
+  test("is set after the voter acknowledged AppendEntries, even as a learner", () => {
     const learning = { ...configurationOfVoters([b, c], LEASE_MS), learners: [a] };
     const state = followerOf(b, 1, 1000, { configuration: learning, isNew: true });
     receiveFrom(state, b, 1, appendEntries(NO_LOG), 1500);
@@ -172,7 +172,7 @@ describe("a vote is early", () => {
     expect(voteOf(effects)).toMatchObject([{ granted: true, early: true }]);
   });
 
-  test("after a restart, for as long as a lease could run that the former run had helped to", () => {
+  test("is set for leaseMs after a restart, but not on a new server", () => {
     for (const [atMs, isNew, early] of [
       [LEASE_MS - 1, false, true],
       [LEASE_MS, false, false],
@@ -183,14 +183,14 @@ describe("a vote is early", () => {
     }
   });
 
-  test("of one who led until now, however long ago it was answered", () => {
+  test("is set when the voter was leader until this request, however old its last quorum is", () => {
     const { state, nowMs } = settled();
     const lateMs = nowMs + TIMING.electionTimeoutMaxMs - 1;
     const effects = receiveFrom(state, b, 2, voteRequest({ index: 9, term: 1 }, true), lateMs);
     expect(voteOf(effects)).toMatchObject([{ granted: true, early: true }]);
   });
 
-  test("also by the refusal of an older request of the same candidate, which comes late and is its last answer", () => {
+  test("is also set on the refusal of a delayed older request from the same candidate", () => {
     const state = followerOf(b, 1, 1000, { ...spec, isNew: true });
     receiveFrom(state, c, 3, voteRequest(NO_LOG, true), 1001);
     persisted(state, 1001);
@@ -198,7 +198,7 @@ describe("a vote is early", () => {
     expect(messages(effects)).toMatchObject([{ term: 3, body: { granted: false, early: true } }]);
   });
 
-  test("no more when it is asked again later: the last answer counts", () => {
+  test("is taken from the voter's latest answer when the candidate has asked twice", () => {
     const { state, nowMs } = candidate({ configuration: configurationOfVoters([a, b, c, d, e], LEASE_MS) });
     persisted(state, nowMs);
     receiveFrom(state, b, 1, voteGrantedEarly, nowMs);
@@ -209,13 +209,13 @@ describe("a vote is early", () => {
 });
 
 describe("a leader elected with an early vote", () => {
-  test("takes no lease until every lease is over that ran at its election", () => {
+  test("takes no lease until every lease that was running at its election has ended", () => {
     const { state, nowMs } = electedEarly();
     receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 1);
     expect(state.lease).toMatchObject({ fromMs: nowMs + LEASE_MS + MARGIN_MS });
   });
 
-  test("its own included: it acknowledged its leader before it was told to campaign", () => {
+  test("delays its lease when the early vote is its own, after TimeoutNow", () => {
     const state = followerOf(b, 1, 1000, { ...spec, isNew: true });
     receiveFrom(state, b, 1, timeoutNow, 1010);
     persisted(state, 1011);
@@ -223,13 +223,13 @@ describe("a leader elected with an early vote", () => {
     expect(state.role).toMatchObject({ name: "leader", leaseFromMs: 1012 + LEASE_MS + MARGIN_MS });
   });
 
-  test("leads meanwhile: its role waits for nothing", () => {
+  test("has the leader role at once, while it waits for its lease", () => {
     const { state, nowMs } = electedEarly();
     expect(state.role.name).toBe("leader");
     expect(leaderIsAlive(state, nowMs + 1)).toBe(true);
   });
 
-  test("an early refusal, and an early vote of a non-member, delay nobody", () => {
+  test("is the only one to wait: an early refusal or a non-member's early vote delays no lease", () => {
     const { state, nowMs } = candidate({ configuration: configurationOfVoters([a, b, c, d, e], LEASE_MS) });
     persisted(state, nowMs);
     receiveFrom(state, e, 1, { type: "voteResponse", granted: false, early: true }, nowMs);
@@ -240,7 +240,7 @@ describe("a leader elected with an early vote", () => {
   });
 });
 
-test("a heartbeat of a term that is over is not acknowledged, and makes no vote early", () => {
+test("a heartbeat of an old term does not make a later vote early", () => {
   const state = followerOf(b, 5, 1000, { ...spec, isNew: true });
   receiveFrom(state, c, 4, heartbeat(9), 1200);
   const effects = receiveFrom(state, c, 6, voteRequest(NO_LOG, true), 1000 + LEASE_MS);

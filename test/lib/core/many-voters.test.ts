@@ -1,4 +1,4 @@
-/** Where all ask all, a large cluster must not drown its election in requests that are made again. */
+/** In a large cluster, servers repeat their requests less often, so that the repeats do not flood the election. */
 import { expect, test } from "vitest";
 import { initialState } from "../../../src/lib/core/state.ts";
 import { step } from "../../../src/lib/core/step.ts";
@@ -13,7 +13,7 @@ test.each([
   [9, heartbeatMs, heartbeatMs],
   [18, 4 * heartbeatMs, 4 * heartbeatMs],
   [51, electionTimeoutMinMs, electionTimeoutMaxMs],
-])("one of %i voters that gets no answer asks again after %i to %i ms", (voters, minMs, maxMs) => {
+])("in a cluster of %i voters, an unanswered PreVote is repeated after %i to %i ms", (voters, minMs, maxMs) => {
   const configuration = configurationOfVoters(Array.from({ length: voters }, (_, at) => memberOf(`n${at + 1}`)));
   const hardState = { term: 0, votedFor: null };
   const state = initialState({ self: memberOf("n1"), timing: DEFAULT_TIMING, seed: 1, configuration, hardState });

@@ -1,4 +1,4 @@
-/** §5.1 of the Raft paper, a test a sentence: terms, how they spread, and what is done about a stale one. */
+/** §5.1 of the Raft paper, one test per sentence: terms, how they spread, and what is done about a stale one. */
 import { describe, expect, test } from "vitest";
 import type { Body } from "../../../src/lib/core/message.ts";
 import {
@@ -35,7 +35,7 @@ describe("§5.1: terms are consecutive integers, and a server's term only grows"
     expect(candidate({ hardState: { term: 6, votedFor: null } }).state.term).toBe(7);
   });
 
-  test("a server starts in the term of its disk", () => {
+  test("a server starts in the term stored on its disk", () => {
     expect(started({ hardState: { term: 6, votedFor: b } }).term).toBe(6);
   });
 
@@ -47,14 +47,14 @@ describe("§5.1: terms are consecutive integers, and a server's term only grows"
     ["PreVote request", preVoteRequest(3)],
     ["PreVote answer", preVoteRefused(3)],
     ["TimeoutNow", timeoutNow],
-  ])("a %s of an older term takes nobody back to it", (_, body) => {
+  ])("a %s of an older term changes neither the term nor the leader", (_, body) => {
     const state = followerOf(c, 5, 0);
     receiveFrom(state, b, 4, body, 10);
     expect(state).toMatchObject({ term: 5, role: { name: "follower", leader: c } });
   });
 });
 
-describe("§5.1: terms are exchanged whenever servers speak", () => {
+describe("§5.1: servers exchange terms whenever they communicate", () => {
   test("every message carries the current term of its sender", () => {
     const { state, nowMs, effects } = candidate({ hardState: { term: 3, votedFor: null } });
     expect(sentMessages(effects).map(({ term }) => term)).toEqual([4]);
@@ -70,21 +70,21 @@ describe("§5.1: terms are exchanged whenever servers speak", () => {
     ["heartbeat", heartbeat(1)],
     ["heartbeat's answer", heartbeatAck(1)],
     ["refused PreVote", preVoteRefused(2)],
-  ])("a server with a smaller term takes up the larger one of a %s", (_, body) => {
+  ])("a server adopts the larger term of a %s", (_, body) => {
     const state = follower({ hardState: { term: 1, votedFor: c } });
     receiveFrom(state, b, 8, body, 10);
     expect(state.term).toBe(8);
     expect(state.votedFor).toEqual(body.type === "voteRequest" ? b : null);
   });
 
-  test("the larger term is on disk before anything is answered in it", () => {
+  test("a server persists a larger term before it answers in that term", () => {
     const effects = receiveFrom(follower(), b, 8, heartbeat(1), 10);
     expect(sentMessages(effects)).toEqual([]);
     expect(held(effects)).toMatchObject([{ to: "b", term: 8, body: heartbeatAck(1) }]);
     expect(written(effects)).toEqual([{ term: 8, votedFor: null }]);
   });
 
-  test("an answer that changes nothing waits as well, while an earlier write is under way", () => {
+  test("an answer that needs no write of its own waits for an earlier pending write", () => {
     const state = follower();
     receiveFrom(state, b, 8, heartbeat(1), 10);
     const effects = receiveFrom(state, b, 8, heartbeat(2), 20);
@@ -106,17 +106,20 @@ describe("§5.1: a candidate or leader whose term is out of date becomes a follo
   const newer: readonly Body[] = [heartbeat(1), heartbeatAck(1), voteRefused, preVoteRefused(9)];
 
   for (const [name, make] of campaigners)
-    test.each(newer.map((body) => [body.type, body] as const))(`a ${name} that hears a newer %s`, (_, body) => {
-      const state = make();
-      expect(state.role.name).toBe(name);
-      receiveFrom(state, b, 9, body, 1000);
-      expect(state).toMatchObject({
-        term: 9,
-        role: { name: "follower", leader: body.type === "heartbeat" ? b : null },
-      });
-    });
+    test.each(newer.map((body) => [body.type, body] as const))(
+      `a ${name} steps down on a %s of a newer term`,
+      (_, body) => {
+        const state = make();
+        expect(state.role.name).toBe(name);
+        receiveFrom(state, b, 9, body, 1000);
+        expect(state).toMatchObject({
+          term: 9,
+          role: { name: "follower", leader: body.type === "heartbeat" ? b : null },
+        });
+      },
+    );
 
-  test("a candidate that hears a newer vote request votes in that term", () => {
+  test("a candidate grants a vote request of a newer term", () => {
     const { state, nowMs } = candidate();
     expect(held(receiveFrom(state, c, 9, voteRequest(), nowMs))).toMatchObject([
       { to: "c", term: 9, body: voteGranted },
@@ -126,7 +129,7 @@ describe("§5.1: a candidate or leader whose term is out of date becomes a follo
 });
 
 describe("§5.1: a request of a stale term is rejected", () => {
-  test("a stale vote request gets no vote, and learns the term", () => {
+  test("a stale vote request is refused with the current term", () => {
     const state = follower({ hardState: { term: 5, votedFor: null } });
     expect(sentMessages(receiveFrom(state, b, 4, voteRequest(), 10))).toMatchObject([
       { to: "b", term: 5, body: voteRefused },
@@ -134,7 +137,7 @@ describe("§5.1: a request of a stale term is rejected", () => {
     expect(state.votedFor).toBeNull();
   });
 
-  test("a stale heartbeat makes nobody a leader, keeps no timeout waiting, and learns the term", () => {
+  test("a stale heartbeat is answered with the current term, and changes neither the leader nor the election timer", () => {
     const state = follower({ hardState: { term: 5, votedFor: null } });
     const before = structuredClone(state.role);
     expect(sentMessages(receiveFrom(state, b, 4, heartbeat(7), 10))).toMatchObject([
@@ -143,14 +146,14 @@ describe("§5.1: a request of a stale term is rejected", () => {
     expect(state.role).toEqual(before);
   });
 
-  test("a stale PreVote request is refused, and learns the term", () => {
+  test("a stale PreVote request is refused with the current term", () => {
     const state = follower({ hardState: { term: 5, votedFor: null } });
     expect(sentMessages(receiveFrom(state, b, 4, preVoteRequest(5), 10))).toMatchObject([
       { to: "b", term: 5, body: preVoteRefused(5) },
     ]);
   });
 
-  test("stale answers count for nothing", () => {
+  test("a candidate does not count votes of an older term", () => {
     const { state, nowMs } = candidate({ hardState: { term: 5, votedFor: null } });
     persisted(state, nowMs);
     for (const voter of [b, c]) receiveFrom(state, voter, 5, voteGranted, nowMs);
@@ -158,8 +161,8 @@ describe("§5.1: a request of a stale term is rejected", () => {
   });
 });
 
-describe("§5.1: servers ask again where no answer comes, and asking again does no harm", () => {
-  test("a pre-candidate repeats its question after a heartbeat's time", () => {
+describe("§5.1: servers retry unanswered requests, and retries are harmless", () => {
+  test("a pre-candidate repeats its request after one heartbeat interval", () => {
     const state = follower();
     const { nowMs, effects } = expire(state);
     expect(sentMessages(on(state, { type: "wake" }, nowMs + 99))).toEqual([]);
@@ -173,7 +176,7 @@ describe("§5.1: servers ask again where no answer comes, and asking again does 
     expect(written(effects)).toEqual([]);
   });
 
-  test("a voter that is asked again answers the same and writes nothing", () => {
+  test("a voter answers a repeated request the same way and writes nothing", () => {
     const state = follower();
     receiveFrom(state, b, 1, voteRequest(), 10);
     persisted(state, 20);

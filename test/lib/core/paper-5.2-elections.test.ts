@@ -1,4 +1,4 @@
-/** §5.2 of the Raft paper, a test a sentence: how an election begins, and its three ends. */
+/** §5.2 of the Raft paper, one test per sentence: how an election begins, and its three ends. */
 import { describe, expect, test } from "vitest";
 import { InvariantBroken } from "../../../src/lib/core/invariants.ts";
 import { deadlineMs } from "../../../src/lib/core/turn.ts";
@@ -56,7 +56,7 @@ describe("§5.2: followers, and how an election begins", () => {
     expect(causes(effects)).toEqual(["electionTimeout"]);
   });
 
-  test("a deadline that a heartbeat has moved is not due", () => {
+  test("a follower does not time out at a deadline that a heartbeat has postponed", () => {
     const state = followerOf(b, 1, 0);
     const firstDeadlineMs = deadlineMs(state);
     receiveFrom(state, b, 1, heartbeat(2), firstDeadlineMs - 1);
@@ -64,14 +64,14 @@ describe("§5.2: followers, and how an election begins", () => {
     expect(state.role.name).toBe("follower");
   });
 
-  test("giving a vote lets the voter wait anew", () => {
+  test("granting a vote resets the election timer", () => {
     const state = follower({ self: b, hardState: { term: 1, votedFor: null } });
     const nowMs = deadlineMs(state) - 1;
     receiveFrom(state, c, 1, voteRequest(), nowMs);
     expect(deadlineMs(state)).toBeGreaterThanOrEqual(nowMs + TIMING.electionTimeoutMinMs);
   });
 
-  test("refusing a vote in the voter's own term does not", () => {
+  test("refusing a vote in the current term does not reset the election timer", () => {
     const state = follower({ hardState: { term: 1, votedFor: b } });
     const before = deadlineMs(state);
     receiveFrom(state, c, 1, voteRequest(), 1);
@@ -80,14 +80,14 @@ describe("§5.2: followers, and how an election begins", () => {
 });
 
 describe("§5.2: a candidate", () => {
-  test("raises its term, votes for itself, and asks all others at once", () => {
+  test("increments its term, votes for itself, and requests votes from all other servers", () => {
     const { state, effects } = candidate();
     expect(state).toMatchObject({ term: 1, votedFor: a, role: { name: "candidate" } });
     expect(sentMessages(effects)).toMatchObject([{ to: null, term: 1, body: voteRequest() }]);
     expect(written(effects)).toEqual([{ term: 1, votedFor: a }]);
   });
 
-  test("its own vote counts only once it is durable: with a majority of others it still waits", () => {
+  test("counts its own vote only once it is durable, and waits for that even with a majority of other votes", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteGranted, nowMs);
     receiveFrom(state, c, 1, voteGranted, nowMs);
@@ -96,7 +96,7 @@ describe("§5.2: a candidate", () => {
     expect(state.role.name).toBe("leader");
   });
 
-  test("its own vote counts only once it is durable: it is not among those granted before", () => {
+  test("counts its own vote only once it is durable", () => {
     const { state, nowMs } = candidate();
     if (state.role.name !== "candidate") throw new Error("not a candidate");
     expect([...state.role.granted]).toEqual([]);
@@ -104,14 +104,14 @@ describe("§5.2: a candidate", () => {
     expect([...state.role.granted]).toEqual(["a"]);
   });
 
-  test("an earlier write of its disk does not make its own vote durable", () => {
+  test("does not take the completion of an earlier write as proof that its own vote is durable", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteGranted, nowMs);
     on(state, { type: "persisted", writeId: state.writeId - 1 }, nowMs);
     expect(state.role.name).toBe("candidate");
   });
 
-  test("a single server elects itself, once its vote is durable", () => {
+  test("elects itself in a single-server cluster once its vote is durable", () => {
     const state = follower({ voters: [a] });
     const { nowMs } = expire(state);
     expect(state).toMatchObject({ term: 1, role: { name: "candidate" } });
@@ -120,14 +120,14 @@ describe("§5.2: a candidate", () => {
   });
 });
 
-describe("§5.2: the winner", () => {
+describe("§5.2: the winner of an election", () => {
   test("sends heartbeats to all others at once", () => {
     const { state, effects } = leader();
     expect(state.role.name).toBe("leader");
     expect(sentMessages(effects)[0]).toMatchObject({ to: null, term: 1, body: heartbeat(1) });
   });
 
-  test("and goes on sending them, each round with a new number", () => {
+  test("sends a heartbeat every interval, each with a new round number", () => {
     const { state, nowMs } = leader();
     expect(deadlineMs(state)).toBe(nowMs + TIMING.heartbeatMs);
     expect(sentMessages(on(state, { type: "wake" }, nowMs + 100))).toMatchObject([{ to: null, body: heartbeat(2) }]);
@@ -141,7 +141,7 @@ describe("§5.2: the winner", () => {
     ]);
   });
 
-  test("late votes change nothing", () => {
+  test("ignores late votes", () => {
     const { state, nowMs } = leader();
     expect(receiveFrom(state, c, 1, voteGranted, nowMs)).toEqual([]);
     expect(receiveFrom(state, c, 1, voteRefused, nowMs)).toEqual([]);
@@ -149,28 +149,28 @@ describe("§5.2: the winner", () => {
   });
 });
 
-describe("§5.2 (b): another server wins while it waits for votes", () => {
-  test("a leader of its own term is recognised", () => {
+describe("§5.2 (b): a candidate that receives a heartbeat", () => {
+  test("becomes a follower of a leader of its own term", () => {
     const { state, nowMs } = candidate();
     const effects = receiveFrom(state, c, 1, heartbeat(1), nowMs);
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: c } });
     expect(causes(effects)).toEqual(["heardLeader"]);
   });
 
-  test("a leader of a newer term is recognised", () => {
+  test("becomes a follower of a leader of a newer term", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, c, 2, heartbeat(1), nowMs);
     expect(state).toMatchObject({ term: 2, votedFor: null, role: { name: "follower", leader: c } });
   });
 
-  test("a leader of an older term is refused, and the candidacy goes on", () => {
+  test("rejects a leader of an older term and stays a candidate", () => {
     const { state, nowMs } = candidate({ hardState: { term: 4, votedFor: null } });
     expect(held(receiveFrom(state, c, 4, heartbeat(1), nowMs))).toMatchObject([{ to: "c", term: 5 }]);
     expect(state).toMatchObject({ term: 5, role: { name: "candidate" } });
   });
 });
 
-describe("§5.2: votes that come after the candidate's time has run out", () => {
+describe("§5.2: votes that arrive after the candidate's election timeout", () => {
   function overdue(voters = [a, b, c]) {
     const { state, nowMs } = candidate({ configuration: configurationOfVoters(voters, 300) });
     persisted(state, nowMs);
@@ -180,7 +180,7 @@ describe("§5.2: votes that come after the candidate's time has run out", () => 
     return { state, lateMs };
   }
 
-  test("elect it, however often it has asked for the next term meanwhile", () => {
+  test("still elect it, even after several PreVotes for the next term", () => {
     const { state, lateMs } = overdue(FIVE);
     receiveFrom(state, b, 1, voteGranted, lateMs);
     const laterMs = lateMs + TIMING.electionTimeoutMaxMs;
@@ -189,7 +189,7 @@ describe("§5.2: votes that come after the candidate's time has run out", () => 
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("its own among them", () => {
+  test("elect it when the last one is its own vote becoming durable", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteRefused, nowMs);
     const lateMs = nowMs + 2 * TIMING.heartbeatMs;
@@ -200,14 +200,14 @@ describe("§5.2: votes that come after the candidate's time has run out", () => 
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("make no majority together with PreVotes", () => {
+  test("are not added to PreVotes to form a majority", () => {
     const { state, lateMs } = overdue(FIVE);
     receiveFrom(state, b, 1, preVoteGranted(2), lateMs);
     receiveFrom(state, c, 1, voteGranted, lateMs);
     expect(state).toMatchObject({ term: 1, role: { name: "preCandidate" } });
   });
 
-  test("are worth nothing in the next term", () => {
+  test("do not count in the next term", () => {
     const { state, lateMs } = overdue(FIVE);
     receiveFrom(state, b, 1, voteGranted, lateMs);
     for (const voter of [d, e]) receiveFrom(state, voter, 1, preVoteGranted(2), lateMs);
@@ -217,13 +217,13 @@ describe("§5.2: votes that come after the candidate's time has run out", () => 
     expect(state).toMatchObject({ term: 2, role: { name: "candidate" } });
   });
 
-  test("put off its lease where they were given early", () => {
+  test("delay its lease if they are marked early", () => {
     const { state, lateMs } = overdue();
     receiveFrom(state, b, 1, voteGrantedEarly, lateMs);
     expect(state.role.name === "leader" && state.role.leaseFromMs).toBeGreaterThan(lateMs);
   });
 
-  test("refusals do not keep it from the next term", () => {
+  test("do not stop it from campaigning in the next term if they are refusals", () => {
     const { state, lateMs } = overdue();
     for (const voter of [b, c]) receiveFrom(state, voter, 1, voteRefused, lateMs);
     receiveFrom(state, b, 1, preVoteGranted(2), lateMs);
@@ -231,8 +231,8 @@ describe("§5.2: votes that come after the candidate's time has run out", () => 
   });
 });
 
-describe("§5.2 (c): nobody wins", () => {
-  test("a candidate whose time runs out seeks the next term", () => {
+describe("§5.2 (c): an election without a winner", () => {
+  test("a candidate that times out campaigns in the next term", () => {
     const { state, nowMs } = candidate();
     persisted(state, nowMs);
     on(state, { type: "wake" }, nowMs + TIMING.electionTimeoutMaxMs);
@@ -240,7 +240,7 @@ describe("§5.2 (c): nobody wins", () => {
     expect(state).toMatchObject({ term: 2, votedFor: a, role: { name: "candidate" } });
   });
 
-  test("not while its own vote is on the way to the disk, which a new term would wait for as well: it leads once it is there", () => {
+  test("a candidate stays in its term while its own vote is being written, and becomes leader when the write completes", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteGranted, nowMs);
     const lateMs = nowMs + TIMING.electionTimeoutMaxMs;
@@ -250,7 +250,7 @@ describe("§5.2 (c): nobody wins", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("a candidate that is refused asks anew within two heartbeats; one that hears nothing waits for a whole timeout", () => {
+  test("a refused candidate retries within two heartbeat intervals, and an unanswered one waits a full election timeout", () => {
     const { state, nowMs } = candidate({ voters: FIVE });
     persisted(state, nowMs);
     expect(state.role).toHaveProperty(
@@ -267,7 +267,7 @@ describe("§5.2 (c): nobody wins", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "preCandidate" } });
   });
 
-  test("a candidate that has lost asks anew as soon as one that may yet lose", () => {
+  test("a candidate that has lost the election retries within two heartbeat intervals", () => {
     const { state, nowMs } = candidate();
     persisted(state, nowMs);
     for (const voter of [b, c]) receiveFrom(state, voter, 1, voteRefused, nowMs);
@@ -275,7 +275,7 @@ describe("§5.2 (c): nobody wins", () => {
     expect(deadlineMs(state)).toBeLessThan(nowMs + 2 * TIMING.heartbeatMs);
   });
 
-  test("a candidate refused by so many that it cannot win gives up", () => {
+  test("a candidate becomes a follower when a majority has refused it", () => {
     const { state, nowMs } = candidate({ voters: FIVE });
     persisted(state, nowMs);
     receiveFrom(state, b, 1, voteRefused, nowMs);
@@ -285,7 +285,7 @@ describe("§5.2 (c): nobody wins", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: null } });
   });
 
-  test("election timeouts are drawn anew, from [min, max), over the whole of it", () => {
+  test("each election timeout is drawn at random from the whole range [min, max)", () => {
     const waitsMs: number[] = [];
     const state = followerOf(b, 1, 0);
     for (let round = 1; round <= 1000; round += 1) {
@@ -311,12 +311,12 @@ describe("§5.2 (c): nobody wins", () => {
 });
 
 describe("§5.2: at most one leader in a term", () => {
-  test("a leader that hears another of its own term stops loudly", () => {
+  test("a leader throws on a heartbeat from another leader of its term", () => {
     const { state, nowMs } = leader();
     expect(() => receiveFrom(state, c, 1, heartbeat(1), nowMs)).toThrow(InvariantBroken);
   });
 
-  test("a follower that hears two leaders of one term stops loudly", () => {
+  test("a follower throws on heartbeats from two leaders of one term", () => {
     const state = followerOf(b, 1, 0);
     expect(() => receiveFrom(state, c, 1, heartbeat(1), 10)).toThrow("electionSafety");
   });

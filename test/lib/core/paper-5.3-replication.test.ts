@@ -1,4 +1,4 @@
-/** §5.3 and Figure 2, AppendEntries: a test a rule, of the receiver and of the leader. */
+/** §5.3 and Figure 2, AppendEntries: one test per rule, of the receiver and of the leader. */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../src/lib/core/effect.ts";
 import {
@@ -65,7 +65,7 @@ describe("Figure 2, AppendEntries, receiver", () => {
     ["has no entry at prev", [1], at(3, 2), at(1, 1)],
     ["has an entry of another term there", [1, 1, 1], at(3, 2), at(3, 1)],
     ["has a run of a newer term there: the hint skips all of it", [1, 3, 3, 3], at(4, 2), at(1, 1)],
-  ])("2: it is refused where the follower %s", (_, own, prev, hint) => {
+  ])("2: a request is refused when the follower %s", (_, own, prev, hint) => {
     const state = followerOf(b, 5, 0, { entries: logOf(...own) });
     const effects = receiveFrom(state, b, 5, appendEntries(prev, [command(prev.index + 1, 5)]), 10);
     expect(messages(effects)).toMatchObject([{ body: appendRefusal(prev.index, hint) }]);
@@ -80,14 +80,14 @@ describe("Figure 2, AppendEntries, receiver", () => {
     expect(effects).toContainEqual(expect.objectContaining({ type: "persist", entries: [command(2, 4)] }));
   });
 
-  test("3: an entry that is there already is kept, and so is what follows it: a late request takes nothing away", () => {
+  test("3: a delayed request for entries that are already in the log truncates nothing", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 5, 5) });
     const effects = receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 5)]), 10);
     expect(terms(state)).toEqual([1, 5, 5]);
     expect(messages(effects)).toMatchObject([{ body: appendAck(2) }]);
   });
 
-  test("3: what is committed is never removed: the server stops loudly", () => {
+  test("3: a request that would overwrite a committed entry throws", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 1) });
     receiveFrom(state, b, 5, appendEntries(at(2, 1), [], 2), 10);
     expect(() => receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 5)]), 11)).toThrow("committedIsKept");
@@ -100,7 +100,7 @@ describe("Figure 2, AppendEntries, receiver", () => {
     expect(held(effects)).toMatchObject([{ to: "b", body: appendAck(2) }]);
   });
 
-  test("4: a repeated request waits for the first one's write", () => {
+  test("4: a repeated request is not acknowledged until the first one's write completes", () => {
     const state = followerOf(b, 5, 0);
     const request = appendEntries(NO_LOG, [command(1, 5)]);
     receiveFrom(state, b, 5, request, 10);
@@ -126,7 +126,7 @@ describe("Figure 2, AppendEntries, receiver", () => {
 });
 
 describe("verifiedIndex", () => {
-  test("a heartbeat's commitIndex counts for nothing where no AppendEntries of the term has verified the log", () => {
+  test("a follower commits on a heartbeat only as far as AppendEntries of this term has verified its log", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 1) });
     receiveFrom(state, b, 5, heartbeat(2, 2), 10);
     expect(state.commitIndex).toBe(0);
@@ -135,7 +135,7 @@ describe("verifiedIndex", () => {
     expect(state.commitIndex).toBe(1);
   });
 
-  test("what another term has verified counts for nothing in this one (scenario 23)", () => {
+  test("is reset in a new term, so the new leader's heartbeat commits nothing (scenario 23)", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 5) });
     receiveFrom(state, b, 5, appendEntries(at(2, 5)), 10);
     expect(state.verifiedIndex).toBe(2);
@@ -144,15 +144,15 @@ describe("verifiedIndex", () => {
     expect(messages(effects)).toMatchObject([{ body: heartbeatAck(1, 0) }]);
   });
 
-  test("a heartbeat is answered with no more than is on disk", () => {
+  test("a heartbeat's answer reports only durable entries as matched", () => {
     const state = followerOf(b, 5, 0);
     receiveFrom(state, b, 5, appendEntries(NO_LOG, [command(1, 5)]), 10);
     expect(messages(receiveFrom(state, b, 5, heartbeat(2), 11))).toMatchObject([{ body: heartbeatAck(2, 1, 0) }]);
   });
 });
 
-describe("the disk's answers (scenario 13)", () => {
-  test("an answer to a write that was since overwritten says nothing of what stands there now, be it the same entry again", () => {
+describe("write completions and truncation (scenario 13)", () => {
+  test("the completion of an overwritten write does not advance durableIndex", () => {
     const log = recoveredLog(NO_LOG, configurationOfVoters([a]), []);
     append(log, [command(1, 1)]);
     recordPendingWrite(log, 1);
@@ -170,7 +170,7 @@ describe("the disk's answers (scenario 13)", () => {
     expect(log.durableIndex).toBe(1);
   });
 
-  test("the first of three writes, the third of which brings the same entry again, does not make it durable", () => {
+  test("an entry that is written, overwritten and written again is not durable when the first write completes", () => {
     const log = recoveredLog(NO_LOG, configurationOfVoters([a]), []);
     [1, 2, 1].forEach((term, place) => {
       if (place > 0) truncateFrom(log, 1);
@@ -181,7 +181,7 @@ describe("the disk's answers (scenario 13)", () => {
     expect(log.durableIndex).toBe(0);
   });
 
-  test("a configuration goes with its entry", () => {
+  test("truncating a configuration entry restores the previous configuration", () => {
     const log = recoveredLog(NO_LOG, configurationOfVoters([a]), []);
     append(log, [{ type: "configuration", index: 1, term: 1, configuration: configurationOfVoters([a, b]) }]);
     expect(configurationOf(log).voters).toEqual([a, b]);
@@ -206,14 +206,14 @@ describe("§5.3: the leader", () => {
     expect(state.commitIndex).toBe(1);
   });
 
-  test("alone, it commits once its disk has it", () => {
+  test("commits in a single-server cluster once the entry is durable", () => {
     const { state, nowMs } = leader({ voters: [a] });
     const effects = persisted(state, nowMs);
     expect(state.commitIndex).toBe(1);
     expect(applied(effects)).toEqual([1]);
   });
 
-  test("counts no ack of another incarnation (scenario 8), of a non-member, or beyond its own log", () => {
+  test("ignores an acknowledgement from another incarnation (scenario 8), from a non-member, or beyond its own log", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, member("b", "b-disk-2"), 1, appendAck(1), nowMs);
@@ -222,7 +222,7 @@ describe("§5.3: the leader", () => {
     expect(state.commitIndex).toBe(0);
   });
 
-  test("§5.4.2: counts replicas for entries of its own term only; those before are committed with them", () => {
+  test("§5.4.2: commits by counting replicas only for entries of its own term, which commits the earlier entries too", () => {
     const { state, nowMs } = leader({ entries: logOf(2), hardState: { term: 3, votedFor: null } });
     persisted(state, nowMs);
     receiveFrom(state, b, 4, appendAck(1), nowMs);
@@ -231,7 +231,7 @@ describe("§5.3: the leader", () => {
     expect(applied(receiveFrom(state, b, 4, appendAck(2), nowMs))).toEqual([1, 2]);
   });
 
-  test("goes back behind a conflict by the follower's hint, never below what has matched", () => {
+  test("moves nextIndex back to the follower's conflict hint, but never below matchIndex", () => {
     const { state, nowMs } = leader({ entries: logOf(1, 2, 2, 4), hardState: { term: 5, votedFor: null } });
     const again = sentMessages(receiveFrom(state, b, 6, appendRefusal(4, at(4, 1)), nowMs));
     expect(again).toMatchObject([{ to: "b", body: { type: "appendEntries", prev: at(1, 1) } }]);
@@ -239,7 +239,7 @@ describe("§5.3: the leader", () => {
     expect(sentMessages(receiveFrom(state, b, 6, appendRefusal(4, NO_LOG), nowMs))).toEqual([]);
   });
 
-  test("a follower that has lost what it had acknowledged is told of, counts for what is left, and gets the rest again", () => {
+  test("reports a follower that has lost acknowledged entries, and sends those entries again", () => {
     const { state, nowMs } = leader({ entries: logOf(1, 1, 1), hardState: { term: 1, votedFor: null } });
     const { term } = state;
     persisted(state, nowMs);
@@ -261,7 +261,7 @@ describe("§5.3: the leader", () => {
     expect(state.commitIndex).toBe(5);
   });
 
-  test("sends on before answers come, but never more than a bounded number of requests", () => {
+  test("pipelines AppendEntries up to the limit of requests in flight", () => {
     const { state, nowMs } = leader();
     receiveFrom(state, b, 1, appendAck(1), nowMs);
     let toB = 0;
@@ -271,13 +271,13 @@ describe("§5.3: the leader", () => {
     expect(sentMessages(receiveFrom(state, b, 1, appendAck(2), nowMs)).filter(({ to }) => to === "b")).toHaveLength(1);
   });
 
-  test("sends one request at a time to a follower that has not matched yet, unless that has just voted for it", () => {
+  test("pipelines to a follower that voted for it, and sends one request at a time to other unmatched followers", () => {
     const { state, nowMs } = leader();
     expect(sentMessages(propose(state, nowMs, "x"))).toMatchObject([{ to: "b", body: { entries: [{ index: 2 }] } }]);
     expect(sentMessages(propose(state, nowMs, "y"))).toMatchObject([{ to: "b", body: { entries: [{ index: 3 }] } }]);
   });
 
-  test("asks one that has voted for it, and lacks entries all the same, from where it lacks them", () => {
+  test("resends once from the conflict hint when a follower that voted for it lacks entries", () => {
     const { state, nowMs } = leader({ entries: logOf(1, 1, 1), hardState: { term: 1, votedFor: null } });
     const term = state.term;
     propose(state, nowMs, "x");
@@ -286,7 +286,7 @@ describe("§5.3: the leader", () => {
     expect(sentMessages(receiveFrom(state, b, term, appendRefusal(4, at(1, 1)), nowMs))).toEqual([]);
   });
 
-  test("notices by a heartbeat's answer that the last request was lost", () => {
+  test("resends entries when a heartbeat's answer shows that the last request was lost", () => {
     const { state, nowMs } = leader();
     receiveFrom(state, b, 1, appendAck(1), nowMs);
     propose(state, nowMs, "lost");
@@ -296,7 +296,7 @@ describe("§5.3: the leader", () => {
     expect(again).toMatchObject([{ to: "b", body: { prev: at(1, 1), entries: [{ index: 2 }] } }]);
   });
 
-  test("sends it again at a pace of its own, however many rounds reads add: a follower without space takes nothing for long", () => {
+  test("resends lost entries at most every half interval, however many heartbeat rounds reads add", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -306,7 +306,7 @@ describe("§5.3: the leader", () => {
     expect(againAfterMs).toEqual([50, 100, 150, 200]);
   });
 
-  test("and that only the ack was lost: it is counted, and nothing is sent again", () => {
+  test("counts the match in a heartbeat's answer and resends nothing when only the acknowledgement was lost", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     on(state, { type: "wake" }, nowMs + 100);
@@ -314,7 +314,7 @@ describe("§5.3: the leader", () => {
     expect(state.commitIndex).toBe(1);
   });
 
-  test("or that it is there, but not on its disk yet: its answer is waited for, and nothing is sent again", () => {
+  test("resends nothing when a heartbeat's answer shows that the follower is still writing the entries", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
     expect(sentMessages(receiveFrom(state, b, 1, heartbeatAck(2, 1, 0), nowMs + 101))).toEqual([]);
@@ -327,7 +327,7 @@ describe("§5.3: the leader", () => {
     expect(sentMessages(propose(state, nowMs + 102, "x")).map(({ to }) => to)).toEqual(["b"]);
   });
 
-  test("answers each command with its place, and tells followers that it is not the leader", () => {
+  test("answers each proposal with its index and term, while a follower answers notLeader", () => {
     const { state, nowMs } = leader();
     expect(answers(propose(state, nowMs, "x", "y"))).toEqual(["accepted at 2:t1", "accepted at 3:t1"]);
     expect(answers(propose(follower(), 1, "x"))).toEqual(["notLeader"]);
@@ -342,7 +342,7 @@ describe("§5.3: the leader", () => {
     expect(answers(propose(state, nowMs, "x"))).toEqual([`accepted at ${UNCOMMITTED_ENTRIES_MAX + 1}:t1`]);
   });
 
-  test("knows what is uncommitted to the byte: nothing, once all is committed, whoever appended it", () => {
+  test("counts zero uncommitted bytes once everything is committed, including entries of earlier leaders", () => {
     const { state, nowMs } = leader({ entries: logOf(1, 1), hardState: { term: 1, votedFor: null } });
     propose(state, nowMs, "x");
     persisted(state, nowMs);

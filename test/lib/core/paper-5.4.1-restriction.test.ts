@@ -1,4 +1,4 @@
-/** §5.4.1 of the Raft paper, a test a sentence: whose log is good enough to lead. */
+/** §5.4.1 of the Raft paper, one test per sentence: whose log is good enough to lead. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { isUpToDate } from "../../../src/lib/core/log.ts";
@@ -26,12 +26,12 @@ describe("§5.4.1: the voter denies its vote if its own log is more up-to-date",
     ["ends in the same term and is shorter", { index: 4, term: 3 }, false],
     ["ends in an earlier term, though it is longer", { index: 99, term: 2 }, false],
     ["is empty", { index: 0, term: 0 }, false],
-  ])("a candidate whose log %s", (_, last, granted) => {
+  ])("the vote follows this rule for a candidate whose log %s", (_, last, granted) => {
     const effects = receiveFrom(follower({ last: OWN }), b, 7, voteRequest(last), 10);
     expect(held(effects)).toMatchObject([{ to: "b", body: { type: "voteResponse", granted } }]);
   });
 
-  test("a vote that was denied for the log is still free for another", () => {
+  test("a voter that refused one candidate for its log can still vote for another in that term", () => {
     const state = follower({ last: OWN });
     receiveFrom(state, b, 7, voteRequest({ index: 4, term: 3 }), 10);
     expect(state).toMatchObject({ term: 7, votedFor: null });
@@ -39,7 +39,7 @@ describe("§5.4.1: the voter denies its vote if its own log is more up-to-date",
     expect(state.votedFor).toEqual(c);
   });
 
-  test("a PreVote looks at the log in the same way", () => {
+  test("a PreVote compares logs in the same way", () => {
     const request = (index: number): unknown =>
       sentMessages(receiveFrom(follower({ last: OWN }), b, 0, preVoteRequest(1, { index, term: 3 }), 10))[0]?.body;
     expect(request(4)).toMatchObject({ granted: false });
@@ -47,8 +47,8 @@ describe("§5.4.1: the voter denies its vote if its own log is more up-to-date",
   });
 });
 
-describe("§5.4.1: the request tells where the candidate's log ends", () => {
-  test("in a PreVote and in a campaign", () => {
+describe("§5.4.1: RequestVote carries information about the candidate's log", () => {
+  test("the request after a successful PreVote has the index and term of the last entry", () => {
     const { state, nowMs } = preCandidate({ last: OWN });
     expect(
       sentMessages(receiveFrom(state, c, 0, { type: "preVoteResponse", nextTerm: 1, granted: true }, nowMs)),
@@ -57,10 +57,10 @@ describe("§5.4.1: the request tells where the candidate's log ends", () => {
   });
 });
 
-describe("§5.4.1: up-to-date is an order", () => {
+describe("§5.4.1: up-to-date is a total order", () => {
   const position = fc.record({ index: fc.nat(4), term: fc.nat(4) });
 
-  test("of any two logs one is at least as up-to-date, and both only if they end alike", () => {
+  test("of any two logs one is at least as up-to-date, and both are only if their last index and term are equal", () => {
     fc.assert(
       fc.property(position, position, (one, other) => {
         const there = isUpToDate(one, other);
@@ -71,7 +71,7 @@ describe("§5.4.1: up-to-date is an order", () => {
     );
   });
 
-  test("it is handed on: as up-to-date as one that is as up-to-date as a third", () => {
+  test("the comparison is transitive", () => {
     fc.assert(
       fc.property(position, position, position, (one, two, three) => {
         fc.pre(isUpToDate(one, two) && isUpToDate(two, three));

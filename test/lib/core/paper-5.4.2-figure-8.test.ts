@@ -51,7 +51,7 @@ function matchIndexOf(lab: Lab, id: string): number | undefined {
   return role.name === "leader" ? role.progress.get(id)?.matchIndex : undefined;
 }
 
-test("scenario 4: on a majority, and not committed; another leader overwrites it (d)", () => {
+test("scenario 4, Figure 8 (d): an entry of an older term on a majority is not committed, and another leader overwrites it", () => {
   const lab = figure8();
   sendOldEntryTo(lab, "n3");
   acknowledgeOldEntryBy(lab, "n2");
@@ -75,7 +75,7 @@ test("scenario 4: on a majority, and not committed; another leader overwrites it
   expect(entryAt(lab.state("n3").log, 1)).toMatchObject({ term: 3 });
 });
 
-test("scenario 4: with an entry of its own term on a majority, the older one is committed as well, and stays (e)", () => {
+test("scenario 4, Figure 8 (e): an entry of the leader's term on a majority commits the older entry too, and both survive", () => {
   const lab = figure8();
   lab.run(400);
   expect(lab.log.committed.map(({ term }) => term)).toEqual([2, 4]);

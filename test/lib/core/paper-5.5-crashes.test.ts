@@ -38,7 +38,7 @@ function ledByN1(): Lab {
 }
 
 describe("§5.5: a follower crashes", () => {
-  test("the leader retries for as long as it is down, and it has all soon after it is back", () => {
+  test("the leader retries while the follower is down, and the follower catches up soon after its restart", () => {
     const lab = ledByN1();
     lab.crash("n3");
     lab.propose("n1", "a", "b");
@@ -50,7 +50,7 @@ describe("§5.5: a follower crashes", () => {
     expect(lab.node("n3").applied).toEqual(lab.node("n1").applied);
   });
 
-  test("restarted, it applies what is committed, and serves reads, though nothing new is ever written", () => {
+  test("the restarted follower applies the committed entries and serves reads without any new write", () => {
     const lab = ledByN1();
     lab.propose("n1", "a", "b");
     lab.run(400);
@@ -65,7 +65,7 @@ describe("§5.5: a follower crashes", () => {
     expect(lab.answerTo(read)).toBe("read at 3");
   });
 
-  test("whoever has forgotten what it had verified is asked once, in every round until it answers, and no more after that", () => {
+  test("the leader sends the restarted follower one empty AppendEntries per round until it answers", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -81,7 +81,7 @@ describe("§5.5: a follower crashes", () => {
     expect(requested(receiveFrom(state, b, 1, heartbeatAck(4, 1), nowMs + 301))).toEqual([]);
   });
 
-  test("whoever was asked that, and whose answer was lost, says the same in a heartbeat's, and gets what is new", () => {
+  test("if the answer to that empty AppendEntries is lost, the leader resumes replication on a heartbeat's answer", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -97,7 +97,7 @@ describe("§5.5: a follower crashes", () => {
     ]);
   });
 
-  test("between its write and its answer: the same request again is answered, and the log does not change", () => {
+  test("a follower that crashes between its write and its answer catches up with its log unchanged", () => {
     const lab = new Lab({ ids: THREE, seed: 1, promptDisk: true });
     lab.connectAll();
     lab.run(400);
@@ -129,15 +129,15 @@ describe("§5.5: RPCs are idempotent", () => {
     expect({ log: state.log, commitIndex: state.commitIndex }).toEqual({ log, commitIndex });
   });
 
-  test("a heartbeat that comes twice is answered twice, and changes nothing but the wait", () => {
+  test("a duplicated heartbeat gets the same answer twice", () => {
     const state = followerOf(b, 5, 0);
     const first = messages(receiveFrom(state, b, 5, heartbeat(2), 10));
     expect(messages(receiveFrom(state, b, 5, heartbeat(2), 10))).toEqual(first);
   });
 });
 
-describe("thesis 3.8: what outlives a restart, and what does not", () => {
-  test("term, vote and log do; commitIndex, lastApplied and all of the leader's knowledge begin anew (Figure 2, State)", () => {
+describe("thesis 3.8: state across a restart", () => {
+  test("term, vote and log survive, and commitIndex, lastApplied and the role are reset (Figure 2, State)", () => {
     const votedFor = b;
     const state = started({ hardState: { term: 4, votedFor }, entries: logOf(1, 4) });
     expect(state).toMatchObject({ term: 4, votedFor, commitIndex: 0, appliedIndex: 0, verifiedIndex: 0 });
@@ -161,7 +161,7 @@ describe("thesis 3.8: what outlives a restart, and what does not", () => {
     ]);
   });
 
-  test("a term is on disk before a server acts in it: a restart never takes it back", () => {
+  test("a server persists a newer term when it learns of it", () => {
     const state = followerOf(b, 5, 0);
     expect(written(receiveFrom(state, b, 6, heartbeat(1), 10))).toEqual([{ term: 6, votedFor: null }]);
   });

@@ -1,5 +1,5 @@
 /**
- * §6: cluster membership changes, a test a rule. Whole changes, the leader that is not in C_new, and removed servers (the
+ * §6: cluster membership changes, one test per rule. Whole changes, the leader that is not in C_new, and removed servers (the
  * second and third issue) are in thesis-4-membership and thesis-4.2.3-disruption.
  */
 import { describe, expect, test } from "vitest";
@@ -106,7 +106,7 @@ describe("§6: joint consensus", () => {
     expect(configurationOf(state.log)).toEqual({ voters: [a, d, e], outgoing: [], learners: [], leaseMs: 0 });
   });
 
-  test('"any server from either configuration may serve as leader": one whom the new leaves out finishes the change', () => {
+  test('"any server from either configuration may serve as leader": a successor finishes the change when the removed leader crashes', () => {
     const lab = new Lab({ ids: ["n1", "n2", "n3", "n4"], seed: 1 });
     lab.connectAll();
     lab.run(400);
@@ -121,7 +121,7 @@ describe("§6: joint consensus", () => {
   });
 });
 
-describe("§6: which configuration", () => {
+describe("§6: the configuration in effect", () => {
   test('"a server always uses the latest configuration in its log, regardless of whether the entry is committed"', () => {
     const state = followerOf(b, 1, 0);
     const entries = [command(1, 1), configurationEntry(2, 1, [a, b, c, d, e])];
@@ -135,7 +135,7 @@ describe("§6: which configuration", () => {
     expect(state.role.name).toBe("candidate");
   });
 
-  test("the latest configuration is the one before, once its entry was truncated", () => {
+  test("a server returns to the previous configuration when the latest one is truncated", () => {
     const state = followerOf(b, 1, 0);
     receiveFrom(state, b, 1, appendEntries(NO_LOG, [command(1, 1), configurationEntry(2, 1, [a, b, c, d, e])]), 10);
     expect(members(state)).toBe("a,b,c,d,e");
@@ -148,7 +148,7 @@ describe("§6: which configuration", () => {
   });
 });
 
-describe("§6: a server that is left out waits for no timeout once it knows that this is final", () => {
+describe("§6: a removed server no longer campaigns once it knows that its removal is committed", () => {
   const joint: Entry = {
     ...{ type: "configuration", index: 1, term: 1 },
     configuration: { voters: [b, c], outgoing: [a, b, c], learners: [], leaseMs: 0 },
@@ -178,7 +178,7 @@ describe("§6: a server that is left out waits for no timeout once it knows that
         receiveFrom(state, b, 1, { type: "installSnapshot", last, configuration, ...chunk }, 20);
       },
     ],
-  ])("%s", (_, learns) => {
+  ])("when it learns that %s", (_, learns) => {
     const state = followerOf(b, 1, 0, { self: a, voters: [a, b, c] });
     learns(state);
     persisted(state, 30);
@@ -188,7 +188,7 @@ describe("§6: a server that is left out waits for no timeout once it knows that
   });
 });
 
-describe("§6: a server that seeks leadership gives up once a snapshot that is on disk at last says that it may not", () => {
+describe("§6: a campaigning server receives a snapshot", () => {
   const leavesOut: SnapshotMeta = {
     last: { index: 2, term: 1 },
     configuration: configurationOfVoters([b, c]),
@@ -200,7 +200,7 @@ describe("§6: a server that seeks leadership gives up once a snapshot that is o
   ] as const;
 
   for (const [name, seeking] of campaigners) {
-    test(`a ${name}, by one of more than it has`, () => {
+    test(`a ${name} steps down if the snapshot is ahead of its log and excludes it`, () => {
       const { state, nowMs } = seeking({ self: a, voters: [a, b, c] });
       expect(state.role.name).toBe(name);
       const effects = on(state, { type: "snapshotReceived", snapshot: leavesOut }, nowMs);
@@ -209,7 +209,7 @@ describe("§6: a server that seeks leadership gives up once a snapshot that is o
       expect(state.role.name).toBe("follower");
     });
 
-    test(`a ${name}, by one that shows its own removal to be final`, () => {
+    test(`a ${name} steps down if the snapshot shows that its removal is committed`, () => {
       const { index, term } = leavesOut.last;
       const entries: Entry[] = [
         command(1, 1),
@@ -221,7 +221,7 @@ describe("§6: a server that seeks leadership gives up once a snapshot that is o
       expect(state).toMatchObject({ commitIndex: index, role: { name: "follower" } });
     });
 
-    test(`a ${name} that may seek it goes on`, () => {
+    test(`a ${name} keeps campaigning if the snapshot lists it as a voter`, () => {
       const { state, nowMs } = seeking({ self: a, voters: [a, b, c] });
       const configuration = configurationOfVoters([a, b, c]);
       on(state, { type: "snapshotReceived", snapshot: { ...leavesOut, configuration } }, nowMs);
@@ -230,7 +230,7 @@ describe("§6: a server that seeks leadership gives up once a snapshot that is o
   }
 });
 
-describe("§6, first issue: new servers hold nothing", () => {
+describe("§6, first issue: new servers have no log entries", () => {
   /** `a` leads b and c; d is being added; all but d have everything. */
   function adding(commands: number): { state: ServerState; nowMs: number; lastIndex: number } {
     const { state, nowMs } = leader();
@@ -277,7 +277,7 @@ describe("§6, first issue: new servers hold nothing", () => {
     expect(members(state)).toBe("a,b,c and a,b,c,d");
   });
 
-  test("one whose log does not hold yet that it is a member is not promoted, however close: it might take itself for a voter without its disk", () => {
+  test("a learner is not promoted until its log has the entry that added it", () => {
     const { state, nowMs, lastIndex } = adding(3);
     receiveFrom(state, d, 1, appendAck(lastIndex - 1), nowMs);
     expect(members(state)).toBe("a,b,c learning d");
@@ -285,19 +285,19 @@ describe("§6, first issue: new servers hold nothing", () => {
     expect(members(state)).toBe("a,b,c and a,b,c,d");
   });
 
-  test("one that says nothing is never promoted, however short the log", () => {
+  test("a learner that never answers is never promoted, however short the log", () => {
     const { state, nowMs } = adding(0);
     for (let waitedMs = 100; waitedMs <= 900; waitedMs += 100) on(state, { type: "wake" }, nowMs + waitedMs);
     expect(members(state)).toBe("a,b,c learning d");
   });
 
-  test("one that cannot catch up is given up by removing it: no majority was ever asked of it", () => {
+  test("a learner that cannot catch up is removed without a joint configuration", () => {
     const { state, nowMs, lastIndex } = adding(0);
     expect(answers(change(state, { type: "remove", id: "d" }, nowMs))).toEqual([`accepted at ${lastIndex + 1}:t1`]);
     expect(configurationIn(state)).toEqual({ voters: [a, b, c], outgoing: [], learners: [], leaseMs: 0 });
   });
 
-  test("another incarnation is replaced by the same change: out as a voter, in as a learner", () => {
+  test("adding a new incarnation of a voter removes the old one and adds a learner in the same change", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);

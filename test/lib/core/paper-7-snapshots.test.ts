@@ -1,5 +1,5 @@
 /**
- * §7 and Figure 13: log compaction, a test a rule. How chunks are put together on disk is in test/lib/driver/snapshots,
+ * §7 and Figure 13: log compaction, one test per rule. How chunks are put together on disk is in test/lib/driver/snapshots,
  * how they get lost and are resumed in the scripts snapshot.txt and snapshot-conflict.txt.
  */
 import { describe, expect, test } from "vitest";
@@ -47,14 +47,14 @@ const typesOf = (effects: readonly Effect[]): string[] => effects.map(({ type })
 const installedUpTo = (lastIndex: number) => ({ type: "snapshotAck", lastIndex, offset: 0, installed: true });
 
 describe("Figure 13, InstallSnapshot, receiver", () => {
-  test("1: a chunk of an older term is not kept, and makes nobody a leader", () => {
+  test("1: a chunk of an older term is not saved, and its sender is not taken as leader", () => {
     const state = followerOf(b, 5, 0);
     expect(typesOf(receiveFrom(state, c, 4, chunk(at(9, 4)), 10))).not.toContain("saveSnapshotChunk");
     expect(state).toMatchObject({ term: 5, role: { leader: b } });
     expect(messages(receiveFrom(state, c, 4, heartbeat(1), 10))).toMatchObject([{ to: "c", term: 5 }]);
   });
 
-  test("2-4: a chunk is handed on to be kept, and answered, once it is, by how much is there", () => {
+  test("2-4: a chunk is saved, and then acknowledged with the offset reached", () => {
     const state = followerOf(b, 5, 0);
     const effects = receiveFrom(state, b, 5, chunk(at(9, 4)), 10);
     expect(typesOf(effects)).toContain("saveSnapshotChunk");
@@ -66,13 +66,13 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(state).toMatchObject({ commitIndex: 0, verifiedIndex: 0 });
   });
 
-  test("a chunk is a sign of life: whoever receives one waits anew", () => {
+  test("a chunk counts as contact with the leader", () => {
     const state = followerOf(b, 5, 0);
     receiveFrom(state, b, 5, chunk(at(9, 4)), 400);
     expect(state.leaderContactAtMs).toBe(400);
   });
 
-  test("5: a snapshot that ends before the latest one counts for nothing", () => {
+  test("5: a snapshot older than the latest one is ignored", () => {
     const state = followerOf(b, 5, 0);
     received(state, at(9, 4));
     on(state, { type: "snapshotSaved", snapshot: meta(at(7, 4)) }, 11);
@@ -90,7 +90,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(state).toMatchObject({ commitIndex: 3, verifiedIndex: 3 });
   });
 
-  test("6: also where that entry came while the last chunk was being written", () => {
+  test("6: the log is also retained if the matching entry arrived while the last chunk was being written", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1) });
     receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 4), command(3, 4), command(4, 5)]), 10);
     persisted(state, 10);
@@ -120,7 +120,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect([...next, ...persisted(state, 12)]).toContainEqual({ type: "apply", entries: [command(5, 5)] });
   });
 
-  test("8: one that came behind another, and was taken up in its place, has taken the state as far as it goes", () => {
+  test("8: when a second snapshot is restored in place of the first, applying resumes after the second one's last index", () => {
     const state = followerOf(b, 5, 0);
     received(state, at(4, 4));
     persisted(state, 11);
@@ -136,7 +136,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(persisted(state, 16)).toContainEqual({ type: "apply", entries: [command(7, 5)] });
   });
 
-  test("6: what it holds is committed, whoever leads by the time that it is here", () => {
+  test("6: a received snapshot commits the entries that it covers, even when no leader is known", () => {
     const state = follower({ entries: logOf(1, 4, 4, 5), hardState: { term: 5, votedFor: null } });
     on(state, { type: "snapshotReceived", snapshot: meta(at(3, 4)) }, 10);
     expect(state).toMatchObject({ commitIndex: 3, snapshot: { last: at(3, 4) } });
@@ -150,7 +150,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(held(effects)).toMatchObject([{ to: "b", body: installedUpTo(4) }]);
   });
 
-  test("a write of the old log that ends afterwards makes nothing of the new one durable", () => {
+  test("a write to the discarded log that completes late makes no entry of the new log durable", () => {
     const state = followerOf(b, 5, 0);
     receiveFrom(state, b, 5, appendEntries(at(0, 0), [command(1, 5), command(2, 5)]), 10);
     const { writeId } = state;
@@ -183,7 +183,7 @@ describe("§7: the leader", () => {
     expect(state.log.entries[0]?.index).toBe(101);
   });
 
-  test("keeps fewer for them where the entries are large", () => {
+  test("keeps fewer trailing entries when the entries are large", () => {
     const { state, nowMs } = withCommitted(1);
     const proposals = Array.from({ length: 30 }, (_, requestId) => ({ requestId, command: new Uint8Array(2 ** 20) }));
     for (const count of [31, 61]) {
@@ -196,7 +196,7 @@ describe("§7: the leader", () => {
     expect(state.log).toMatchObject({ base: at(30, 1), durableIndex: 61 });
   });
 
-  test("keeps a log that is shorter than that margin whole", () => {
+  test("does not compact a log that is shorter than the trailing margin", () => {
     const { state, nowMs } = withCommitted(50);
     expect(typesOf(on(state, { type: "snapshotSaved", snapshot: meta(at(50, 1)) }, nowMs))).not.toContain("compactLog");
     expect(state.log.base.index).toBe(0);
@@ -230,7 +230,7 @@ describe("§7: the leader", () => {
     expect(sentMessages(effects).map(({ to }) => to)).toEqual(["b"]);
   });
 
-  test("sends a chunk again once three rounds were answered without news of it, from where the follower stands", () => {
+  test("resends a chunk from the follower's offset after three heartbeat rounds without progress", () => {
     const { state, nowMs, last } = laggard();
     receiveFrom(state, c, 1, { type: "snapshotAck", lastIndex: last.index, offset: 5, installed: false }, nowMs);
     const sent: (readonly [number, Effect[]])[] = [];
@@ -246,14 +246,14 @@ describe("§7: the leader", () => {
     ]);
   });
 
-  test("sends none again for the rounds that reads add", () => {
+  test("does not resend a chunk sooner because reads add heartbeat rounds", () => {
     const { state, nowMs } = laggard();
     const effects = Array.from({ length: 200 }, (_, ms) => readRound(state, nowMs + ms)).flat();
     expect(typesOf(effects)).not.toContain("sendSnapshot");
     expect(typesOf(readRound(state, nowMs + 200))).toContain("sendSnapshot");
   });
 
-  test("begins with the newer snapshot, if there is one by then", () => {
+  test("restarts a stalled transfer with the newer snapshot if there is one", () => {
     const { state, nowMs, last } = laggard();
     const index = last.index + 1;
     on(state, { type: "propose", proposals: [{ requestId: 1, command: new Uint8Array(1) }] }, nowMs);

@@ -1,5 +1,5 @@
 /**
- * §8: client interaction, a test a rule. Linearizable reads are in thesis-6.4-reads; whom a client is sent to, and when it is
+ * §8: client interaction, one test per rule. Linearizable reads are in thesis-6.4-reads; whom a client is sent to, and when it is
  * answered, in test/lib/driver/clients; that a command which is sent again is executed once (thesis 6.3), in test/lib/driver/apply.
  */
 import { describe, expect, test } from "vitest";
@@ -20,7 +20,7 @@ describe("§8: a leader", () => {
     );
   });
 
-  test("by its no-op alone it finds out what of its predecessors is committed: no client need write anything", () => {
+  test("commits its predecessor's entries through its no-op, without any client write", () => {
     const lab = new Lab({ ids: THREE, seed: 1, promptDisk: true });
     lab.connectAll();
     lab.run(400);
@@ -34,7 +34,7 @@ describe("§8: a leader", () => {
     expect(lab.node(lab.leading()[0] ?? "").applied).toHaveLength(3);
   });
 
-  test("what no majority had is neither promised nor kept: a later leader's no-op takes its place", () => {
+  test("overwrites with its no-op an entry that its predecessor did not replicate to a majority", () => {
     const lab = new Lab({ ids: THREE, seed: 1, promptDisk: true });
     lab.connectAll();
     lab.run(400);
@@ -50,11 +50,11 @@ describe("§8: a leader", () => {
   });
 });
 
-describe("§8: who is asked and does not lead", () => {
+describe("§8: proposals that are not committed", () => {
   test.each([
     ["a follower of another", () => followerOf(b, 1, 0)],
     ["a server that knows no leader", () => follower()],
-  ])("%s refuses, and nothing of it is in any log", (_, make) => {
+  ])("%s refuses a proposal with notLeader and appends nothing", (_, make) => {
     const state = make();
     expect(answers(on(state, { type: "propose", proposals: [proposal, proposal] }, 10))).toEqual([
       "notLeader",
@@ -63,7 +63,7 @@ describe("§8: who is asked and does not lead", () => {
     expect(state.log.entries).toEqual([]);
   });
 
-  test("commands of an older leader that are refused later were in a log, and may yet be committed: accepted is no promise", () => {
+  test('a leader answers "accepted" when it appends a command, before the command is committed', () => {
     const { state, nowMs } = leader();
     expect(answers(on(state, { type: "propose", proposals: [proposal] }, nowMs))).toEqual(["accepted at 2:t1"]);
     expect(state.commitIndex).toBe(0);

@@ -64,7 +64,7 @@ const propose = (state: ServerState, nowMs: number, ...texts: string[]): Effect[
   );
 
 describe("Figure 2, State, volatile on all servers", () => {
-  test("lastApplied: every committed entry is handed to the state machine once, in order, whatever comes again", () => {
+  test("lastApplied: each committed entry is applied once and in order, even when requests are repeated", () => {
     const state = followerOf(b, 5, 0);
     const seen: number[] = [];
     const request = (prev: number, count: number, commit: number) =>
@@ -88,12 +88,12 @@ describe("Figure 2, State, volatile on all servers", () => {
     expect(state).toMatchObject({ commitIndex: 5, applyingIndex: 5, appliedIndex: 2 });
   });
 
-  test("commitIndex begins at 0, and at 0 knows nothing of what the log holds", () => {
+  test("commitIndex starts at 0, whatever the log holds", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 1, 5) });
     expect(state).toMatchObject({ commitIndex: 0, appliedIndex: 0 });
   });
 
-  test("verifiedIndex: one who campaigns in a new term has verified nothing in it", () => {
+  test("verifiedIndex is reset to 0 when a server campaigns in a new term", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 5) });
     receiveFrom(state, b, 5, appendEntries(at(2, 5)), 10);
     receiveFrom(state, b, 5, timeoutNow, 11);
@@ -114,7 +114,7 @@ describe("Figure 2, State, volatile on leaders", () => {
     );
   });
 
-  test("they begin anew with each election: what was known in an earlier lead counts for nothing", () => {
+  test("the progress of each follower is reinitialized after each election", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -126,7 +126,7 @@ describe("Figure 2, State, volatile on leaders", () => {
     expect(progressOf(state, "c")).toMatchObject({ matchIndex: 0, nextIndex: 2 });
   });
 
-  test('matchIndex: "increases monotonically": an earlier answer that comes late takes nothing back', () => {
+  test('matchIndex: "increases monotonically": a delayed answer does not lower it', () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -191,7 +191,7 @@ describe("Figure 2, Rules for leaders", () => {
     expect(progressOf(state, "b")).toMatchObject({ matchIndex: 4, nextIndex: 5, mode: "stream" });
   });
 
-  test('"if there exists an N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm": the highest', () => {
+  test('"if there exists an N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm": commit the highest N', () => {
     const { state, nowMs } = leader({ voters: [a, b, c, d, e] });
     propose(state, nowMs, "2", "3", "4", "5");
     persisted(state, nowMs);

@@ -49,7 +49,7 @@ function settled() {
 const LIMIT_MS = TIMING.electionTimeoutMaxMs;
 
 describe("priority", () => {
-  test("the highest of those that have caught up is asked to take over, once the leader is an election timeout old", () => {
+  test("after one election timeout, the leader transfers to the caught-up server with the highest priority", () => {
     const state = settled();
     expect(
       beat(state, LIMIT_MS - 2 * TIMING.heartbeatMs, [
@@ -69,7 +69,7 @@ describe("priority", () => {
     ["a little behind what is committed gets leadership", 1, [{ to: "c" }]],
     ["behind by less than an election timeout gets it, too", 4, [{ to: "c" }]],
     ["farther behind does not, since clients would wait for it in vain", 7, []],
-  ])("while clients write, one that is always %s", (_, beatsBehind, expected) => {
+  ])("while clients write, a server of higher priority that is always %s", (_, beatsBehind, expected) => {
     const state = settled();
     const command = new Uint8Array(1);
     const successors = [];
@@ -89,7 +89,7 @@ describe("priority", () => {
     expect(successors).toMatchObject(expected);
   });
 
-  test("none is asked of the same priority, or of a lower one", () => {
+  test("the leader does not transfer to a server of equal or lower priority", () => {
     expect(
       beat(settled(), 3 * LIMIT_MS, [
         [b, 1],
@@ -98,7 +98,7 @@ describe("priority", () => {
     ).toEqual([]);
   });
 
-  test("none is asked that has not been heard lately", () => {
+  test("the leader does not transfer to a server that has not answered recently", () => {
     const state = settled();
     beat(state, 2 * TIMING.heartbeatMs, [
       [b, 0],
@@ -107,7 +107,7 @@ describe("priority", () => {
     expect(beat(state, 3 * LIMIT_MS, [[b, 0]])).toEqual([]);
   });
 
-  test("one that does not take leadership is not asked again at once, and the leader goes on", () => {
+  test("after a failed transfer the leader keeps leading, and waits before it tries again", () => {
     const state = settled();
     expect(
       beat(state, 4 * LIMIT_MS, [
@@ -124,7 +124,7 @@ describe("priority", () => {
     ).toEqual(["c"]);
   });
 
-  test("leadership comes to rest with the server of the highest priority, and returns to it after a crash", () => {
+  test("leadership settles on the server with the highest priority, and returns to it after a crash", () => {
     const priorities = { n2: 1, n3: 7 };
     for (let seed = 0; seed < 10; seed += 1) {
       const lab = new Lab({ ids: ["n1", "n2", "n3"], seed, priorities });
@@ -141,7 +141,7 @@ describe("priority", () => {
     }
   });
 
-  test("a server that has not caught up is not asked, however high its priority", () => {
+  test("the leader does not transfer to a server that has not caught up, however high its priority", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);

@@ -1,6 +1,7 @@
 /**
- * Invariants over random clusters and random histories. The lab asks the invariants, election safety, one durable vote a term, and
- * durability before promises after each step, and its error begins with its seed; fast-check adds the history, shrunk.
+ * Invariants over random clusters and random histories. After each step the lab checks the invariants, including
+ * election safety and one durable vote per term. Its errors begin with the seed, and fast-check adds the shrunk
+ * history.
  */
 import { isDeepStrictEqual } from "node:util";
 import fc from "fast-check";
@@ -21,8 +22,8 @@ const isJointEntry = (entry: Entry): boolean => entry.type === "configuration" &
 /** A failure is shrunk for so long; what is left then is reported. */
 const BOUNDED = { interruptAfterTimeLimit: 20_000 };
 
-describe("whatever is delivered, lost, repeated, reordered, cut, crashed and restarted", () => {
-  test("no invariant of elections or of the log is broken, no promise is made that is not durable, no read is stale, and no two leases overlap", {
+describe("with random message loss, duplication, reordering, partitions, crashes and restarts", () => {
+  test("election and log invariants hold, answers follow durable writes, no read is stale, and no two leases overlap", {
     tags: ["long"],
   }, () => {
     const seen = { leaders: 0, terms: 0, lost: 0, committed: 0, reads: 0, joint: 0, leases: 0, delayed: 0 };
@@ -52,8 +53,8 @@ describe("whatever is delivered, lost, repeated, reordered, cut, crashed and res
   });
 });
 
-describe("a server that needs what the log no longer holds", () => {
-  test("whatever becomes of the chunks, no invariant is broken, and once the faults end it has what the others have", () => {
+describe("a follower that needs a snapshot", () => {
+  test("breaks no invariant under random faults, and catches up once the faults end", () => {
     const seen = { installed: 0, chunks: 0 };
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 20 }), actionsOf(120), (seed, actions) => {
@@ -150,7 +151,7 @@ const CALM_MS = 3000;
 const OFFERS_MS = 6000;
 
 describe("liveness", () => {
-  test("once the faults end, all follow one leader in a few election timeouts, all logs agree, and nothing changes any more", {
+  test("once the faults end, one leader is elected within a few election timeouts, all logs agree, and leadership stays stable", {
     tags: ["long"],
   }, () => {
     fc.assert(
@@ -177,7 +178,7 @@ describe("liveness", () => {
     );
   });
 
-  test("a cluster that starts in peace has a leader within a few messages and writes", () => {
+  test("a cluster that starts without faults elects a leader within 200 ms", () => {
     for (let seed = 0; seed < 50; seed += 1) {
       for (const size of [1, 2, 3, 5, 7]) {
         const ids = Array.from({ length: size }, (_, place) => `n${place + 1}`);

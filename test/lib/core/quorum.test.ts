@@ -1,4 +1,4 @@
-/** Majorities against naive twins. */
+/** The quorum functions, compared with naive implementations. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { isLost, isQuorum, isVoter, majority, quorumReached, rank } from "../../../src/lib/core/quorum.ts";
@@ -46,7 +46,7 @@ describe("a majority", () => {
     expect(majority(voters)).toBe(least);
   });
 
-  test("is more yes than no; non-members do not count", () => {
+  test("is reached when more voters grant than do not, ignoring non-members", () => {
     fc.assert(
       fc.property(configuration, someIds, (voters, granted) => {
         fc.pre(voters.voters.length > 0);
@@ -69,7 +69,7 @@ describe("a majority", () => {
     );
   });
 
-  test("is lost just when all who have not refused are none", () => {
+  test("is lost exactly when the voters that have not refused are too few to form one", () => {
     fc.assert(
       fc.property(configuration, someIds, (voters, refused) => {
         fc.pre(voters.voters.length > 0);
@@ -80,8 +80,8 @@ describe("a majority", () => {
   });
 });
 
-describe("what a majority has reached", () => {
-  test("is the highest value that so many have reached, tried one by one", () => {
+describe("quorumReached", () => {
+  test("returns the highest value that a majority has reached, as a brute-force search does", () => {
     const values = fc.array(fc.oneof(fc.nat(5), fc.constant(Number.NEGATIVE_INFINITY)), { minLength: 9, maxLength: 9 });
     fc.assert(
       fc.property(configuration, values, (voters, reached) => {

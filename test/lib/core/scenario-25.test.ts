@@ -1,6 +1,6 @@
 /**
- * A broken promise, twice removed: L1 lives and holds a lease; L2 is elected all the same, and dies; L3 is
- * elected: no lease of L3 may overlap that of L1. The lab watches the leases.
+ * Leader L1 is alive and holds a lease. L2 is elected anyway and crashes, and then L3 is elected. No lease of L3 may
+ * overlap the lease of L1. The lab checks the leases.
  */
 import { expect, test } from "vitest";
 import { Lab } from "./lab.ts";
@@ -43,7 +43,7 @@ function runUntilNextLease(lab: Lab): void {
   expect(lab.runUntil(holds, 3000)).toBe(true);
 }
 
-test("25: a TimeoutNow that arrives after its transfer was given up elects L2, and L3 after it: no lease overlaps", () => {
+test("scenario 25: no leases overlap when a delayed TimeoutNow elects a second leader, which transfers to a third", () => {
   const lab = unseatedInSecret();
   electByTransfer(lab, "n2", "n3");
   lab.crash("n2");
@@ -52,7 +52,7 @@ test("25: a TimeoutNow that arrives after its transfer was given up elects L2, a
   expect(lab.leases.delayed).toBeGreaterThan(0);
 });
 
-test("25: the same where the voters restart, and do not know any more whom they acknowledged", () => {
+test("scenario 25: no leases overlap when the voters restart and forget which leader they acknowledged", () => {
   const lab = unseatedInSecret();
   lab.crash("n2");
   lab.network.take(() => true);
@@ -64,7 +64,7 @@ test("25: the same where the voters restart, and do not know any more whom they 
   expect(lab.leases.delayed).toBeGreaterThan(0);
 });
 
-test("25: the old leader may hand over and be heard no more: its successor leads at once, and has its lease when the old one is over", () => {
+test("scenario 25: after a transfer the successor leads at once, and its lease starts when the old lease has ended", () => {
   const lab = new Lab({ ids: ["n1", "n2", "n3"], seed: 1, leaseMs: LEASE_MS });
   lab.connectAll();
   lab.run(900);

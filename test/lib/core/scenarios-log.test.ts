@@ -15,7 +15,7 @@ describe("scenario 5: lazy fsync", () => {
   const seeds = Array.from({ length: 12 }, (_, place) => place + 1);
 
   test.each(seeds)(
-    "what was acknowledged survives a power cut of one and a change of those who hear each other (seed %i)",
+    "acknowledged entries survive a power cut on one server and a change of the partition (seed %i)",
     (seed) => {
       const lab = ledByN1({ ids: FIVE, seed });
       part(lab, ["n1", "n2"], ["n3", "n4", "n5"]);
@@ -37,40 +37,37 @@ describe("scenario 5: lazy fsync", () => {
 });
 
 describe("scenario 12: a snapshot over a conflicting log", () => {
-  test.each([4, 5, 9])(
-    "takes the place of all of it, where it holds an entry of another term at the snapshot's end (of %i)",
-    (length) => {
-      const disk = { term: 1, votedFor: null };
-      const lab = new Lab({
-        ids: THREE,
-        seed: 1,
-        disks: { n1: disk, n2: disk, n3: disk },
-        lasts: { n3: { index: length, term: 1 } },
-      });
-      lab.connect("n1", "n2");
-      lab.run(400);
-      lab.propose("n1", "a", "b", "c");
-      lab.run(400);
-      for (const id of ["n1", "n2"]) {
-        lab.snapshot(id);
-        lab.restart(id);
-        lab.connect(id);
-      }
-      const end = lab.node("n1").snapshot?.last;
-      expect(end).toEqual({ index: 4, term: 2 });
-      expect(entryAt(lab.state("n3").log, 4)?.term).toBe(1);
-      lab.run(2000);
-      const lines = lab.lines.length;
-      lab.connect("n3");
-      lab.run(3000);
-      expect(lab.lines.slice(lines).filter((line) => line.includes("n3 takes up snapshot"))).toHaveLength(1);
-      expect(appliedBy(lab, "n3")).toEqual(texts(lab));
-    },
-  );
+  test.each([4, 5, 9])("replaces a log of %i entries that has another term at the snapshot's last index", (length) => {
+    const disk = { term: 1, votedFor: null };
+    const lab = new Lab({
+      ids: THREE,
+      seed: 1,
+      disks: { n1: disk, n2: disk, n3: disk },
+      lasts: { n3: { index: length, term: 1 } },
+    });
+    lab.connect("n1", "n2");
+    lab.run(400);
+    lab.propose("n1", "a", "b", "c");
+    lab.run(400);
+    for (const id of ["n1", "n2"]) {
+      lab.snapshot(id);
+      lab.restart(id);
+      lab.connect(id);
+    }
+    const end = lab.node("n1").snapshot?.last;
+    expect(end).toEqual({ index: 4, term: 2 });
+    expect(entryAt(lab.state("n3").log, 4)?.term).toBe(1);
+    lab.run(2000);
+    const lines = lab.lines.length;
+    lab.connect("n3");
+    lab.run(3000);
+    expect(lab.lines.slice(lines).filter((line) => line.includes("n3 takes up snapshot"))).toHaveLength(1);
+    expect(appliedBy(lab, "n3")).toEqual(texts(lab));
+  });
 });
 
 describe("scenario 13: stale acknowledgements", () => {
-  test("a request of an older term that comes after a vote in a newer one is neither taken nor acknowledged", () => {
+  test("AppendEntries of an older term that arrives after a vote in a newer term is neither stored nor acknowledged", () => {
     const lab = ledByN1({ promptDisk: true });
     lab.propose("n1", "late");
     const late = lab.network.take(flightsOf("n1>n3", "appendEntries"));
@@ -87,7 +84,7 @@ describe("scenario 13: stale acknowledgements", () => {
     expect(texts(lab).join()).not.toContain("late");
   });
 
-  test("an answer of the disk to a write that was overwritten meanwhile makes nothing durable", () => {
+  test("the completion of an overwritten write makes nothing durable and sends no acknowledgement", () => {
     const disk = { term: 1, votedFor: null };
     const lab = new Lab({ ids: THREE, seed: 1, disks: { n1: disk, n2: disk, n3: disk } });
     lab.connectAll();
@@ -110,7 +107,7 @@ describe("scenario 13: stale acknowledgements", () => {
 });
 
 describe("scenario 14: commit or apply before durable", () => {
-  test("a single voter commits and applies only what its disk has, and forgets what it had not", () => {
+  test("a single voter commits and applies only durable entries, and loses the others in a restart", () => {
     const lab = new Lab({ ids: ["n1"], seed: 1 });
     lab.connectAll();
     lab.run(100);
@@ -142,7 +139,7 @@ describe("scenario 14: commit or apply before durable", () => {
   });
 });
 
-test("scenario 18: a snapshot that is slow to install never begins again, and the follower follows all the while", () => {
+test("scenario 18: a slow snapshot transfer never restarts from the beginning, and causes no election", () => {
   const lab = ledByN1();
   part(lab, ["n3"], ["n1", "n2"]);
   lab.propose("n1", "a", "b");
@@ -177,7 +174,7 @@ test("scenario 18: a snapshot that is slow to install never begins again, and th
   expect(lab.state("n3").term).toBe(term);
 });
 
-test("scenario 23: what an earlier term has verified lets nobody commit in this one", () => {
+test("scenario 23: a follower does not commit on a new leader's heartbeat what it verified in an earlier term", () => {
   const lab = ledByN1({ ids: FIVE, promptDisk: true });
   lab.propose("n1", "b", "c", "d");
   lab.run(200);

@@ -31,7 +31,7 @@ test("scenario 3: a leader changes no members before an entry of its own term is
 });
 
 describe("scenario 7: membership, partition and kills", () => {
-  test("members that are dead cannot be removed by those who are too few: neither one by one nor all", () => {
+  test("a minority cannot remove the crashed majority, and no acknowledged entry is lost", () => {
     const lab = ledByN1({ ids: FIVE });
     lab.transfer("n1", "n5");
     lab.run(500);
@@ -90,7 +90,7 @@ describe("scenario 7: membership, partition and kills", () => {
 });
 
 describe("scenario 8: a voter with an empty disk", () => {
-  test("does not help one who lacks what was acknowledged to leadership", () => {
+  test("does not help to elect a server that lacks acknowledged entries", () => {
     const lab = ledByN1();
     part(lab, ["n3"], ["n1", "n2"]);
     lab.propose("n1", "acknowledged");
@@ -105,7 +105,7 @@ describe("scenario 8: a voter with an empty disk", () => {
     expect(lab.state("n3").ignored.otherIncarnation).toBeGreaterThan(0);
   });
 
-  test("confirms neither an entry nor a read of a leader that was deposed by its former self's vote", () => {
+  test("confirms neither an entry nor a read for a leader that its previous incarnation voted out", () => {
     const lab = ledByN1({ promptDisk: true });
     part(lab, ["n1"], ["n2", "n3"]);
     elect(lab, "n3", ["n2"]);
@@ -128,7 +128,7 @@ describe("scenario 8: a voter with an empty disk", () => {
   });
 });
 
-test("scenario 16: leadership is not handed to a learner, which could not win and would leave the cluster without one", () => {
+test("scenario 16: a transfer to a learner is refused, and the leader keeps accepting commands", () => {
   const lab = ledByN1({ ids: [...THREE, "n4"], voters: THREE, promptDisk: true });
   part(lab, ["n2", "n3"], ["n1"]);
   lab.add("n1", "n4");

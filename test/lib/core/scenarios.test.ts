@@ -50,8 +50,8 @@ test("scenario 1: a vote given in a term is not erased when its leader's heartbe
   ]);
 });
 
-describe("scenario 2: a vote outlives a crash, or was never told", () => {
-  test("power is cut before the sync: the vote had not left", () => {
+describe("scenario 2: a vote either survives a crash or was never sent", () => {
+  test("after a power cut before the sync, the vote was not sent and the server may vote for another candidate", () => {
     const lab = twoCandidates({ promptDisk: false });
     lab.deliver(flightsOf("n1>n2", "voteRequest"));
     expect(lab.state("n2").votedFor).toEqual(memberOf("n1"));
@@ -65,7 +65,7 @@ describe("scenario 2: a vote outlives a crash, or was never told", () => {
     expect(lab.leading()).toEqual(["n3"]);
   });
 
-  test("power is cut after the sync: the vote stands, and another is refused", () => {
+  test("after a power cut after the sync, the server keeps its vote and refuses another candidate", () => {
     const lab = twoCandidates();
     lab.deliver(flightsOf("n1>n2", "voteRequest"));
     lab.restart("n2");
@@ -77,7 +77,7 @@ describe("scenario 2: a vote outlives a crash, or was never told", () => {
   });
 });
 
-test("scenario 8: a voter that has lost its disk is another member: its vote helps nobody, and it does not campaign", () => {
+test("scenario 8: a voter that has lost its disk is a new incarnation, whose vote is not counted and which does not campaign", () => {
   const lab = new Lab({ ids: THREE, seed: 1, lasts: { n1: { index: 9, term: 0 }, n2: { index: 9, term: 0 } } });
   lab.connectAll();
   lab.run(3000);
@@ -97,7 +97,7 @@ test("scenario 8: a voter that has lost its disk is another member: its vote hel
 });
 
 describe("scenario 9: one broken link", () => {
-  test("between a follower and the leader, both of which reach the third: leader and term stay", () => {
+  test("leader and term do not change when the leader and one follower cannot reach each other", () => {
     const lab = ledByN1();
     lab.network.cut("n1", "n3");
     lab.network.cut("n3", "n1");
@@ -106,7 +106,7 @@ describe("scenario 9: one broken link", () => {
     expect(THREE.map((id) => lab.state(id).term)).toEqual([1, 1, 1]);
   });
 
-  test("from the leader to a follower only", () => {
+  test("leader and term do not change when only messages from the leader to one follower are lost", () => {
     const lab = ledByN1();
     lab.network.cut("n1", "n3");
     lab.run(60_000);
@@ -131,7 +131,7 @@ describe("scenario 9: one broken link", () => {
     expect(lab.changes.slice(changes).filter((line) => !line.includes("n1:"))).toEqual([]);
   });
 
-  test("a leader that can receive and not send is replaced, and then follows nobody but disturbs nobody", () => {
+  test("a leader that can receive but not send is replaced, and follows its successor without disrupting it", () => {
     const lab = ledByN1();
     lab.network.cut("n1", "n2");
     lab.network.cut("n1", "n3");
@@ -153,22 +153,25 @@ describe("scenario 10: PreVote never locks a majority out", () => {
   ];
   const pairs = logs.flatMap((ofA) => logs.filter(({ term }) => term <= 1).map((ofC) => [ofA, ofC] as const));
 
-  test.each(pairs)("A is at t5 with log %o, C returns at t1 with log %o, B is dead: somebody wins", (ofA, ofC) => {
-    const lab = new Lab({
-      ids: THREE,
-      seed: 1,
-      disks: { n1: { term: 5, votedFor: null }, n2: { term: 5, votedFor: null }, n3: { term: 1, votedFor: null } },
-      lasts: { n1: ofA, n3: ofC },
-    });
-    lab.crash("n2");
-    lab.connect("n1");
-    lab.run(2000);
-    lab.connect("n3");
-    expect(lab.runUntil(() => lab.leading().length === 1, 3000)).toBe(true);
-    expect(lab.state(lab.leading()[0] ?? "").term).toBe(6);
-  });
+  test.each(pairs)(
+    "a leader is elected when A is in term 5 with log %o, C returns in term 1 with log %o, and B is down",
+    (ofA, ofC) => {
+      const lab = new Lab({
+        ids: THREE,
+        seed: 1,
+        disks: { n1: { term: 5, votedFor: null }, n2: { term: 5, votedFor: null }, n3: { term: 1, votedFor: null } },
+        lasts: { n1: ofA, n3: ofC },
+      });
+      lab.crash("n2");
+      lab.connect("n1");
+      lab.run(2000);
+      lab.connect("n3");
+      expect(lab.runUntil(() => lab.leading().length === 1, 3000)).toBe(true);
+      expect(lab.state(lab.leading()[0] ?? "").term).toBe(6);
+    },
+  );
 
-  test("a pre-candidate forgets its leader: two of three elect another when that one has died", () => {
+  test("a pre-candidate forgets its crashed leader, so one of the two remaining servers passes the PreVote", () => {
     const lab = ledByN1();
     lab.crash("n1");
     lab.expire("n2");
@@ -193,7 +196,7 @@ test("scenario 13: duplicated vote replies elect nobody", () => {
   expect(lab.leading()).toEqual(["n1"]);
 });
 
-test("scenario 15: with the same last term, the shorter log gets no vote: whoever asks first, the longest leads", () => {
+test("scenario 15: when the last terms are equal, the server with the shorter log is never elected", () => {
   for (let seed = 1; seed <= 20; seed += 1) {
     const disk = { term: 3, votedFor: null };
     const lab = new Lab({
@@ -209,7 +212,7 @@ test("scenario 15: with the same last term, the shorter log gets no vote: whoeve
   }
 });
 
-test("scenario 17: a burst of what was held back for seconds changes no term and unseats nobody", () => {
+test("scenario 17: a burst of messages delayed for seconds changes neither the term nor the leader", () => {
   const lab = ledByN1();
   for (const id of ["n1", "n2"]) {
     lab.network.freeze(id, "n3");
@@ -227,7 +230,7 @@ test("scenario 17: a burst of what was held back for seconds changes no term and
   expect(lab.state("n3")).toMatchObject({ term: 1, role: { name: "follower", leader: memberOf("n1") } });
 });
 
-test("scenario 17: a burst of what a deposed leader said, and of what it was answered, brings it no followers back", () => {
+test("scenario 17: a burst of delayed messages from and to a deposed leader does not restore its leadership", () => {
   const lab = ledByN1();
   for (const id of ["n2", "n3"]) {
     lab.network.freeze("n1", id);
@@ -260,7 +263,7 @@ test("scenario 20: ten minutes with 1% loss and pauses of a follower change no l
   expect(lab.changes.slice(changes)).toEqual([]);
 });
 
-test("scenario 24: a candidate's own vote that a crash takes back has helped nobody to lead", () => {
+test("scenario 24: a candidate that crashes before its own vote is durable never led, and may vote for another in that term", () => {
   const lab = twoCandidates({ promptDisk: false });
   lab.deliver(flightsOf("n1>n2", "voteRequest"));
   lab.persist("n2");
@@ -277,8 +280,8 @@ test("scenario 24: a candidate's own vote that a crash takes back has helped nob
   expect(lab.invariants.leaders.get(1)).toEqual(memberOf("n3"));
 });
 
-describe("25: a TimeoutNow that comes too late", () => {
-  test("in the term of its leader, after the wish was given up: an election, and one leader after it", () => {
+describe("scenario 25: a delayed TimeoutNow", () => {
+  test("starts an election with a single winner if it arrives in the same term after the transfer was abandoned", () => {
     const lab = ledByN1();
     lab.network.freeze("n1", "n3");
     lab.transfer("n1", "n3");
@@ -293,7 +296,7 @@ describe("25: a TimeoutNow that comes too late", () => {
     expect(THREE.map((id) => lab.state(id).term)).toEqual([2, 2, 2]);
   });
 
-  test("in the term of another leader, or at a successor that was restarted meanwhile: nothing", () => {
+  test("is ignored in a later term, and by a successor that has restarted", () => {
     const lab = ledByN1();
     lab.transfer("n1", "n3");
     const [late] = lab.network.take(flightsOf("n1>n3", "timeoutNow"));

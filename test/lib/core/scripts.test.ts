@@ -7,7 +7,7 @@ const folder = new URL("scripts/", import.meta.url);
 const update = process.env.UPDATE_GOLDEN === "1";
 const files = readdirSync(folder).filter((name) => name.endsWith(".txt"));
 
-describe("scripted scenarios leave their golden traces", () => {
+describe("a scripted scenario produces its golden trace", () => {
   test.each(files)("%s", (file) => {
     const url = new URL(file, folder);
     const text = readFileSync(url, "utf8");
@@ -26,7 +26,7 @@ describe("the script language", () => {
     expect(() => runBlocks(parseBlocks("cluster n1\ncrash n2\n"))).toThrow("no node n2");
   });
 
-  test("a changed trace is a difference", () => {
+  test("prints the actual trace in place of an edited expected trace", () => {
     const text = "cluster n1\nconnect n1\n----\nn1 is connected\n";
     expect(printBlocks(runBlocks(parseBlocks(text)))).toBe(text);
     expect(printBlocks(runBlocks(parseBlocks(text.replace("n1 is", "n2 is"))))).toBe(text);

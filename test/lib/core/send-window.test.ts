@@ -44,7 +44,7 @@ test("a heartbeat that waited behind entries shrinks the window in proportion", 
   expect(windowOfB(state)?.limitBytes).toBeGreaterThan(WINDOW_BYTES_MAX / 10);
 });
 
-test("a late acknowledgement of entries does not shrink it, because the disk may be the cause", () => {
+test("a late acknowledgement of entries does not shrink the window, because the disk may be the cause", () => {
   const { state, heartbeatAtMs, matchIndex, lastSent } = busyLeader();
   receiveFrom(state, b, 1, heartbeatAck(2, lastSent, matchIndex), heartbeatAtMs + 1);
   receiveFrom(state, b, 1, appendAck(lastSent), heartbeatAtMs + 8 * TIMING.heartbeatMs);

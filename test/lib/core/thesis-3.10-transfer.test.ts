@@ -1,4 +1,4 @@
-/** §3.10 of Ongaro's thesis, a test a sentence: handing over leadership. */
+/** §3.10 of Ongaro's thesis, one test per sentence: handing over leadership. */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../src/lib/core/effect.ts";
 import type { ServerState } from "../../../src/lib/core/state.ts";
@@ -35,7 +35,7 @@ const handOver = (state: ServerState, to: NodeId | null, nowMs: number): Effect[
   on(state, { type: "transferLeadership", requestId: 7, to }, nowMs);
 
 describe("thesis 3.10: the leader", () => {
-  test("tells the successor, and only the successor, to campaign, and answers the one who asked for it", () => {
+  test("sends TimeoutNow to the successor only, and answers that the transfer has started", () => {
     const { state, nowMs } = leader();
     receiveFrom(state, c, 1, appendAck(1), nowMs);
     const effects = handOver(state, "c", nowMs);
@@ -43,7 +43,7 @@ describe("thesis 3.10: the leader", () => {
     expect(effects).toContainEqual({ type: "answer", requestId: 7, answer: { type: "started" } });
   });
 
-  test("just elected and free to choose, takes one that voted for it: the others may be down", () => {
+  test("chooses a server that voted for it when it was just elected and no successor is named", () => {
     const { state, nowMs } = candidate();
     persisted(state, nowMs);
     receiveFrom(state, c, 1, voteGranted, nowMs);
@@ -51,7 +51,7 @@ describe("thesis 3.10: the leader", () => {
     expect(state.role).toMatchObject({ name: "leader", transfer: { to: "c" } });
   });
 
-  test("leads on until another has won, and gives the wish up after an election timeout", () => {
+  test("stays leader during a transfer, and abandons the transfer after an election timeout", () => {
     const { state, nowMs } = leader();
     handOver(state, "c", nowMs);
     expect(state.role).toMatchObject({ name: "leader", transfer: { to: "c" } });
@@ -60,7 +60,7 @@ describe("thesis 3.10: the leader", () => {
     expect(state.role).toMatchObject({ name: "leader", transfer: null });
   });
 
-  test("sends the rest first: the successor is told only once it has the whole log", () => {
+  test("sends TimeoutNow only once the successor has the whole log", () => {
     const { state, nowMs } = leader();
     expect(sentMessages(handOver(state, "c", nowMs))).toEqual([]);
     on(state, { type: "wake" }, nowMs + 100);
@@ -74,7 +74,7 @@ describe("thesis 3.10: the leader", () => {
     expect(sentMessages(receiveFrom(state, c, 1, appendAck(1), nowMs + 104))).toEqual([]);
   });
 
-  test("takes no command and no change of members while it hands over, and takes them again once that is given up", () => {
+  test("refuses commands and membership changes during a transfer, and accepts commands again once it is abandoned", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -89,7 +89,7 @@ describe("thesis 3.10: the leader", () => {
     expect(answers(on(state, propose, nowMs + 501))).toEqual(["accepted at 2:t1"]);
   });
 
-  test("votes for the successor when asked, though it leads itself", () => {
+  test("grants the successor's vote request and steps down", () => {
     const { state, nowMs } = leader();
     handOver(state, "c", nowMs);
     const effects = receiveFrom(state, c, 2, voteRequest({ index: 1, term: 1 }, true), nowMs + 5);
@@ -97,14 +97,14 @@ describe("thesis 3.10: the leader", () => {
     expect(state).toMatchObject({ term: 2, votedFor: c, role: { name: "follower" } });
   });
 
-  test("chooses the voter that it has heard of last, where none is named", () => {
+  test("chooses the voter that answered most recently when no successor is named", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
     receiveFrom(state, c, 1, heartbeatAck(2, 1), nowMs + 101);
     expect(sentMessages(handOver(state, null, nowMs + 102))).toMatchObject([{ to: "c" }]);
   });
 
-  test("chooses none that has to be caught up first, where another has the log", () => {
+  test("prefers a voter that has the whole log to one that must catch up", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, c, 1, appendAck(1), nowMs);
@@ -115,19 +115,19 @@ describe("thesis 3.10: the leader", () => {
     expect(sentMessages(handOver(state, null, nowMs + 202))).toMatchObject([{ to: "c", body: timeoutNow }]);
   });
 
-  test("chooses nobody whom it has not heard of within the least timeout", () => {
+  test("refuses to transfer when no voter has answered within the minimum election timeout", () => {
     const { state, nowMs } = leader();
     const effects = handOver(state, null, nowMs + TIMING.electionTimeoutMinMs);
     expect(answers(effects)).toEqual(["nobodyToTakeOver"]);
     expect(sentMessages(effects)).toEqual([]);
   });
 
-  test("has nobody to hand over to where it is alone", () => {
+  test("refuses to transfer in a single-server cluster", () => {
     const { state, nowMs } = leader({ voters: [a] });
     expect(answers(handOver(state, null, nowMs))).toEqual(["nobodyToTakeOver"]);
   });
 
-  test("refuses what cannot be: itself, and whom it does not know", () => {
+  test("starts no transfer to itself or to an unknown member", () => {
     const { state, nowMs } = leader();
     expect(answers(handOver(state, "a", nowMs))).toEqual(["done"]);
     expect(answers(handOver(state, "x", nowMs))).toEqual(["unknownMember"]);
@@ -138,7 +138,7 @@ describe("thesis 3.10: the leader", () => {
     ["follower", () => followerOf(b, 1, 0)],
     ["pre-candidate", () => preCandidate().state],
     ["candidate", () => candidate().state],
-  ])("only it can hand over: a %s refuses", (_, make) => {
+  ])("is the only server that can transfer: a %s answers notLeader", (_, make) => {
     const effects = handOver(make(), "c", 2000);
     expect(answers(effects)).toEqual(["notLeader"]);
     expect(sentMessages(effects)).toEqual([]);
@@ -146,7 +146,7 @@ describe("thesis 3.10: the leader", () => {
 });
 
 describe("thesis 3.10: the successor", () => {
-  test("campaigns at once, without asking first, and says that it was told to", () => {
+  test("campaigns at once without PreVote, and sets the transfer flag in its vote request", () => {
     const state = followerOf(b, 1, 0);
     const effects = receiveFrom(state, b, 1, timeoutNow, 10);
     expect(state).toMatchObject({ term: 2, votedFor: a, role: { name: "candidate" } });
@@ -155,25 +155,25 @@ describe("thesis 3.10: the successor", () => {
     expect(causes(effects)).toEqual(["timeoutNow"]);
   });
 
-  test("asks again in the same way", () => {
+  test("keeps the transfer flag when it repeats the vote request", () => {
     const state = followerOf(b, 1, 0);
     receiveFrom(state, b, 1, timeoutNow, 10);
     expect(sentMessages(on(state, { type: "wake" }, 110))).toMatchObject([{ body: voteRequest(NO_LOG, true) }]);
   });
 
-  test("does not listen to one who is not its leader", () => {
+  test("ignores TimeoutNow from a server that is not its leader", () => {
     const state = followerOf(b, 1, 0);
     receiveFrom(state, c, 1, timeoutNow, 10);
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: b } });
   });
 
-  test("does not listen to a leader of an older term", () => {
+  test("ignores TimeoutNow of an older term", () => {
     const state = followerOf(b, 2, 0);
     receiveFrom(state, b, 1, timeoutNow, 10);
     expect(state).toMatchObject({ term: 2, role: { name: "follower", leader: b } });
   });
 
-  test("does not listen where it knows no leader, or seeks leadership already", () => {
+  test("ignores TimeoutNow when it knows no leader or is already campaigning", () => {
     for (const state of [follower(), preCandidate().state]) {
       receiveFrom(state, b, 0, timeoutNow, 1);
       expect(state.term).toBe(0);
@@ -183,20 +183,20 @@ describe("thesis 3.10: the successor", () => {
     expect(state.term).toBe(1);
   });
 
-  test("does not listen to one of a newer term that it has not heard lead", () => {
+  test("adopts the term but does not campaign on TimeoutNow from an unknown leader of a newer term", () => {
     const state = followerOf(b, 1, 0);
     receiveFrom(state, c, 5, timeoutNow, 10);
     expect(state).toMatchObject({ term: 5, role: { name: "follower", leader: null } });
   });
 
-  test("is no successor where it has no vote", () => {
+  test("ignores TimeoutNow when it is not a voter", () => {
     const state = follower({ self: member("a", "a-disk-2") });
     receiveFrom(state, b, 1, heartbeat(1), 5);
     receiveFrom(state, b, 1, timeoutNow, 10);
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: b } });
   });
 
-  test("told twice, it campaigns once", () => {
+  test("campaigns once when TimeoutNow arrives twice", () => {
     const state = followerOf(b, 1, 0);
     receiveFrom(state, b, 1, timeoutNow, 10);
     receiveFrom(state, b, 1, timeoutNow, 11);

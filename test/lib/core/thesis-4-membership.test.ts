@@ -22,7 +22,7 @@ function led(options: Partial<LabOptions> = {}): Lab {
 const members = (lab: Lab, id: string): string => configurationText(configurationOf(lab.state(id).log));
 
 describe("§6: a change of voters", () => {
-  test("goes by way of a learner and of a joint configuration, and ends with the new one alone", () => {
+  test("adds a learner, enters a joint configuration, and ends in the new configuration", () => {
     const lab = led();
     expect(lab.answerTo(lab.add("n1", "n4"))).toContain("accepted");
     expect(members(lab, "n1")).toBe("n1,n2,n3 learning n4");
@@ -31,13 +31,13 @@ describe("§6: a change of voters", () => {
     expect(FOUR.map((id) => members(lab, id))).toEqual(FOUR.map(() => "n1,n2,n3,n4"));
   });
 
-  test("one at a time", () => {
+  test("is refused while another change is under way", () => {
     const lab = led();
     lab.add("n1", "n4");
     expect(lab.answerTo(lab.remove("n1", "n2"))).toBe("changeUnderWay");
   });
 
-  test("refuses what makes no sense, and does nothing of it", () => {
+  test("is refused for adding a member twice, for removing an unknown member, and on a follower", () => {
     const lab = led();
     expect(lab.answerTo(lab.add("n1", "n2"))).toBe("alreadyMember");
     expect(lab.answerTo(lab.remove("n1", "n4"))).toBe("unknownMember");
@@ -48,13 +48,13 @@ describe("§6: a change of voters", () => {
   test.each<MemberChange>([
     { type: "add", member: member("a", "a-disk-2") },
     { type: "remove", id: "a" },
-  ])("never takes the last voter away (%o)", (change) => {
+  ])("is refused if it would remove the last voter (%o)", (change) => {
     const { state, nowMs } = leader({ voters: [a] });
     persisted(state, nowMs);
     expect(answers(on(state, { type: "changeMembers", requestId: 1, change }, nowMs))).toEqual(["lastVoter"]);
   });
 
-  test("takes nobody away who is needed: of those that stay, a majority has to answer", () => {
+  test("is refused unless a majority of the remaining voters is answering", () => {
     const lab = led();
     lab.crash("n3");
     lab.run(2000);
@@ -77,7 +77,7 @@ describe("§6: a change of voters", () => {
     expect(lab.state("n1").commitIndex).toBe(commitIndex);
   });
 
-  test("what another incarnation has is not counted for the voter whose id it bears (scenario 8)", () => {
+  test("does not count a new incarnation's acknowledgement for the old voter with the same id (scenario 8)", () => {
     const { state, nowMs } = leader({ voters: [a, b, c, d] });
     persisted(state, nowMs);
     for (const voter of [b, c]) receiveFrom(state, voter, state.term, appendAck(1), nowMs);
@@ -92,7 +92,7 @@ describe("§6: a change of voters", () => {
     expect(state.commitIndex).toBe(2);
   });
 
-  test("a learner counts for nothing: neither for commits nor for a leader's hold", () => {
+  test("does not count a learner towards commits or CheckQuorum", () => {
     const lab = led();
     lab.add("n1", "n4");
     for (const id of ["n2", "n3"]) {
@@ -115,7 +115,7 @@ describe("§6: a change of voters", () => {
 });
 
 describe("scenario 3: no change before the leader has committed in its own term", () => {
-  test("it is refused until then, and taken afterwards", () => {
+  test("a membership change is refused before the leader's first commit, and accepted after it", () => {
     const lab = new Lab({ ids: FOUR, voters: FOUR.slice(0, 3), seed: 1 });
     lab.connectAll();
     expect(lab.runUntil(() => lab.leading().length === 1, 1000)).toBe(true);
@@ -138,7 +138,7 @@ describe("thesis 4.2.2: a leader that removes itself", () => {
     expect(lab.node(leader).applied.at(-1)).toMatchObject({ type: "command" });
   });
 
-  test("has another take over at once, which nobody has to miss it for", () => {
+  test("hands over to a successor without waiting for an election timeout", () => {
     const lab = led();
     lab.remove("n1", "n1");
     expect(lab.runUntil(() => lab.changes.join().includes("(removed)"), 1000)).toBe(true);
@@ -147,7 +147,7 @@ describe("thesis 4.2.2: a leader that removes itself", () => {
     expect(lab.nowMs - removedMs).toBeLessThan(100);
   });
 
-  test("restarted as the only one that has the new configuration, it still campaigns, or nobody ever could", () => {
+  test("still campaigns after a restart if it alone has the new configuration, so that the change completes", () => {
     const lab = new Lab({ ids: ["n1", "n2"], seed: 1, promptDisk: true });
     lab.connectAll();
     lab.run(100);
@@ -163,7 +163,7 @@ describe("thesis 4.2.2: a leader that removes itself", () => {
 });
 
 describe("thesis 4.1", () => {
-  test("a server votes though it has not heard that it is a voter: the candidate cannot do without", () => {
+  test("a server votes before it learns that it is a voter, because the candidate may need its vote", () => {
     const lab = new Lab({ ids: ["n1", "n2"], voters: ["n1"], seed: 1, promptDisk: true });
     lab.connectAll();
     lab.run(50);

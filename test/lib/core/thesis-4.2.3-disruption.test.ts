@@ -1,4 +1,4 @@
-/** §4.2.3 of Ongaro's thesis, a test a sentence: a living leader is protected from servers that cannot know that it lives. */
+/** §4.2.3 of Ongaro's thesis, one test per sentence: a live leader is protected from disruptive servers. */
 import { describe, expect, test } from "vitest";
 import {
   a,
@@ -33,7 +33,7 @@ describe("thesis 4.2.3: stickiness", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: b } });
   });
 
-  test("after it, the request is considered", () => {
+  test("a server grants a vote request once the minimum election timeout has passed without a heartbeat", () => {
     const state = followerOf(b, 1, 0);
     expect(held(receiveFrom(state, c, 2, voteRequest(), 500))).toMatchObject([{ to: "c", term: 2, body: voteGranted }]);
   });
@@ -45,7 +45,7 @@ describe("thesis 4.2.3: stickiness", () => {
     expect(state.term).toBe(1);
   });
 
-  test("stickiness of the leader itself: it is not unseated by a vote request", () => {
+  test("a leader ignores a vote request of a newer term", () => {
     const { state, nowMs } = leader();
     expect(receiveFrom(state, c, 2, voteRequest(), nowMs + 10)).toEqual([]);
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
@@ -63,14 +63,14 @@ describe("thesis 4.2.3: stickiness", () => {
     expect(state).toMatchObject({ term: 5, role: { name: "follower", leader: null } });
   });
 
-  test("who has no leader to protect considers every request: a follower without one, a pre-candidate, a candidate", () => {
+  test("a follower without a leader, a pre-candidate and a candidate all grant a vote request of a newer term", () => {
     for (const state of [follower(), preCandidate().state, candidate().state]) {
       receiveFrom(state, c, 9, voteRequest(), 1);
       expect(state).toMatchObject({ term: 9, votedFor: c });
     }
   });
 
-  test("who has lost its connection has no leader to protect when it is back", () => {
+  test("a follower that has reconnected has forgotten its leader, and grants a vote request", () => {
     const state = followerOf(b, 1, 0);
     on(state, { type: "disconnected" }, 10);
     on(state, { type: "connected" }, 11);
@@ -78,7 +78,7 @@ describe("thesis 4.2.3: stickiness", () => {
     expect(state).toMatchObject({ term: 2, votedFor: c });
   });
 
-  test("an election that the leader asked for is let through", () => {
+  test("a vote request with the transfer flag is granted despite a live leader", () => {
     const state = followerOf(b, 1, 0);
     expect(held(receiveFrom(state, c, 2, voteRequest({ index: 0, term: 0 }, true), 10))).toMatchObject([
       { body: voteGranted },
@@ -88,20 +88,20 @@ describe("thesis 4.2.3: stickiness", () => {
     expect(old).toMatchObject({ term: 2, votedFor: c, role: { name: "follower" } });
   });
 
-  test("a server that is no member disturbs nobody who hears a leader: its requests meet silence", () => {
+  test("a follower with a live leader ignores a non-member's vote request", () => {
     const state = followerOf(b, 1, 0);
     expect(messages(receiveFrom(state, member("x"), 99, voteRequest({ index: 9, term: 9 }), 10))).toEqual([]);
     expect(state).toMatchObject({ term: 1, ignored: { notMember: 1 }, role: { leader: b } });
   });
 
-  test("nor does it by its answers, whatever their term", () => {
+  test("a leader ignores a non-member's responses, whatever their term", () => {
     const { state, nowMs } = leader();
     const bodies = [heartbeatAck(1), appendAck(1), appendRefusal(0), voteGranted, preVoteGranted(2)];
     for (const body of bodies) expect(messages(receiveFrom(state, member("x"), 99, body, nowMs + 10))).toEqual([]);
     expect(state).toMatchObject({ term: 1, commitIndex: 0, role: { name: "leader" } });
   });
 
-  test("but one that is not known yet may ask and may lead: this server may not have heard of the change", () => {
+  test("a server whose leader is silent votes for and follows an unknown server, which may be a new member", () => {
     const state = followerOf(b, 1, 0);
     const x = member("x");
     expect(held(receiveFrom(state, x, 2, voteRequest(), 5000))).toMatchObject([{ to: "x", body: voteGranted }]);
@@ -111,13 +111,13 @@ describe("thesis 4.2.3: stickiness", () => {
 });
 
 describe("without a connection", () => {
-  test("a leader leads no longer", () => {
+  test("a leader steps down", () => {
     const { state, nowMs } = leader();
     on(state, { type: "disconnected" }, nowMs + 1);
     expect(state).toMatchObject({ term: 1, votedFor: a, role: { name: "follower", leader: null } });
   });
 
-  test("nobody is followed, nothing is said, and no deadline is waited for", () => {
+  test("a follower sends nothing and sets no timer", () => {
     const state = followerOf(b, 1, 0);
     const effects = on(state, { type: "disconnected" }, 10);
     expect(messages(effects)).toEqual([]);
@@ -125,7 +125,7 @@ describe("without a connection", () => {
     expect(on(state, { type: "wake" }, 60_000)).toEqual([]);
   });
 
-  test("what still comes in counts for nothing", () => {
+  test("a follower forgets its leader and ignores messages that still arrive", () => {
     const state = followerOf(b, 1, 0);
     on(state, { type: "disconnected" }, 10);
     expect(receiveFrom(state, c, 9, voteRequest(), 20)).toEqual([]);
@@ -133,7 +133,7 @@ describe("without a connection", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: null } });
   });
 
-  test("a candidate whose vote becomes durable only then does not lead by it", () => {
+  test("a candidate does not become leader when its vote becomes durable", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteGranted, nowMs);
     on(state, { type: "disconnected" }, nowMs + 1);
@@ -146,7 +146,7 @@ describe("a server whose disk has failed, or that is closed", () => {
   test.each([
     ["persistFailed", "diskFailed"],
     ["stop", "closed"],
-  ] as const)("%s: it stops, whatever it was, and nothing is said or done by it again", (type, cause) => {
+  ] as const)("stops on %s in any role, and ignores all later events", (type, cause) => {
     for (const state of [follower(), candidate().state, leader().state]) {
       expect(causes(on(state, { type }, 5000))).toEqual([cause]);
       expect(state.role.name).toBe("stopped");

@@ -1,4 +1,4 @@
-/** §6.2 of Ongaro's thesis, a test a sentence: a leader that no majority answers is none (CheckQuorum). */
+/** §6.2 of Ongaro's thesis, one test per sentence: a leader steps down when no majority answers it (CheckQuorum). */
 import { describe, expect, test } from "vitest";
 import { quorumContactMs } from "../../../src/lib/core/leader.ts";
 import type { ServerState } from "../../../src/lib/core/state.ts";
@@ -47,24 +47,24 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(state).toMatchObject({ term: 1, votedFor: a, role: { name: "follower", leader: null } });
   });
 
-  test("it says why", () => {
+  test("a leader that steps down reports the cause lostQuorum", () => {
     const { state, nowMs } = leader();
     expect(causes(on(state, { type: "wake" }, nowMs + LIMIT_MS + 1))).toEqual(["lostQuorum"]);
   });
 
-  test("CheckQuorum: a minority's answers do not keep it up", () => {
+  test("a leader steps down when only a minority answers", () => {
     const { state, nowMs } = leader({ voters: FIVE });
     lead(state, nowMs + 2 * LIMIT_MS, [b]);
     expect(state.role.name).toBe("follower");
   });
 
-  test("CheckQuorum: many answers of one voter are no majority", () => {
+  test("a leader steps down when one voter of five answers many times", () => {
     const { state, nowMs } = leader({ voters: FIVE });
     lead(state, nowMs + 2 * LIMIT_MS, [b, b, b, b]);
     expect(state.role.name).toBe("follower");
   });
 
-  test("a majority's answers keep it up, for as long as they come", () => {
+  test("a leader stays leader as long as a majority answers", () => {
     const { state, nowMs } = leader({ voters: FIVE });
     lead(state, nowMs + 100 * LIMIT_MS, [b, e]);
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
@@ -78,7 +78,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("answers of other incarnations and of non-members do not keep it up", () => {
+  test("a leader steps down when only other incarnations and non-members answer", () => {
     const { state, nowMs } = leader();
     lead(state, nowMs + 2 * LIMIT_MS, [member("b", "b-disk-2"), member("c", "c-disk-2"), member("x")]);
     expect(state.role.name).toBe("follower");
@@ -94,7 +94,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(quorumContactMs(state, state.role, nowMs + 901)).toBe(nowMs + 100);
   });
 
-  test("late answers to early rounds do not put the leader back", () => {
+  test("a late answer to an earlier round does not move the time of quorum contact back", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
     receiveFrom(state, b, 1, heartbeatAck(2), nowMs + 150);
@@ -103,7 +103,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(quorumContactMs(state, state.role, nowMs + 160)).toBe(nowMs + 100);
   });
 
-  test("an answer to a round that was never sent counts for nothing", () => {
+  test("an answer to a round that was never sent is ignored", () => {
     const { state, nowMs } = leader();
     lead(state, nowMs + 500);
     receiveFrom(state, b, 1, heartbeatAck(99), nowMs + 500);
@@ -111,7 +111,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(state.role.name).toBe("follower");
   });
 
-  test("answers kept back through a pause do not revive its leadership: what they prove is too old", () => {
+  test("a leader steps down after a long pause, even if answers to an old round then arrive", () => {
     const { state, nowMs } = leader();
     const lateMs = nowMs + 5 * LIMIT_MS;
     receiveFrom(state, b, 1, heartbeatAck(1), lateMs);
@@ -120,7 +120,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(state.role.name).toBe("follower");
   });
 
-  test("it leads its term never again: the next lead has a newer one", () => {
+  test("a leader that has stepped down does not resume its term, and campaigns for the next one", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + LIMIT_MS + 1);
     receiveFrom(state, b, 1, heartbeatAck(1), nowMs + LIMIT_MS + 2);
@@ -130,14 +130,14 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(sentMessages(effects)).toMatchObject([{ body: { type: "preVoteRequest", nextTerm: 2 } }]);
   });
 
-  test("its memory of rounds is bounded", () => {
+  test("a leader remembers a bounded number of heartbeat rounds", () => {
     const { state, nowMs } = leader();
     lead(state, nowMs + 100 * LIMIT_MS, [b]);
     if (state.role.name !== "leader") throw new Error("not a leader");
     expect(state.role.rounds.length).toBeLessThanOrEqual(LIMIT_MS / TIMING.heartbeatMs + 2);
   });
 
-  test("while it leads, it sends one round a heartbeat's time", () => {
+  test("a leader sends one round per heartbeat interval", () => {
     const { state, nowMs } = leader();
     expect(sentMessages(on(state, { type: "wake" }, nowMs + 50))).toEqual([]);
     expect(sentMessages(on(state, { type: "wake" }, nowMs + 100))).toMatchObject([{ to: null, body: heartbeat(2) }]);

@@ -1,4 +1,4 @@
-/** §8 and thesis 6.4: linearizable reads by ReadIndex, a test a rule. */
+/** §8 and thesis 6.4: linearizable reads by ReadIndex, one test per rule. */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../src/lib/core/effect.ts";
 import type { ServerState } from "../../../src/lib/core/state.ts";
@@ -33,7 +33,7 @@ function settled(): { readonly state: ServerState; readonly nowMs: number } {
 }
 
 describe("thesis 6.4: the leader", () => {
-  test("answers once a majority has answered a round that was sent after the read came", () => {
+  test("serves a read once a majority has answered a heartbeat round sent after the read arrived", () => {
     const { state, nowMs } = settled();
     const effects = read(state, nowMs, 7);
     expect(answers(effects)).toEqual([]);
@@ -49,7 +49,7 @@ describe("thesis 6.4: the leader", () => {
       expect(answers(receiveFrom(state, from, 1, heartbeatAck(2, 1), nowMs))).toEqual([]);
   });
 
-  test("takes no answer to a round of an older term for one of its own, though that round was its own as well", () => {
+  test("does not confirm a read with an answer to its own heartbeat of an older term", () => {
     const late = follower({ self: c, hardState: { term: 2, votedFor: null } });
     const [answer] = messages(receiveFrom(late, a, 1, heartbeat(40), 10));
     const { state, nowMs } = leader({ hardState: { term: 1, votedFor: null } });
@@ -71,7 +71,7 @@ describe("thesis 6.4: the leader", () => {
     expect(answers(receiveFrom(state, b, 1, heartbeatAck(3, 1), nowMs + 104))).toEqual(["read at 1"]);
   });
 
-  test("reads that come while a round is out share the next", () => {
+  test("confirms all reads that arrive during a round with the next round", () => {
     const { state, nowMs } = settled();
     read(state, nowMs, 7);
     expect(sentMessages(read(state, nowMs, 8, 9))).toEqual([]);
@@ -81,7 +81,7 @@ describe("thesis 6.4: the leader", () => {
     expect(answers(receiveFrom(state, c, 1, heartbeatAck(3, 1), nowMs))).toEqual(["read at 1", "read at 1"]);
   });
 
-  test("deposed, it never serves what waited", () => {
+  test("never serves a pending read after it is deposed", () => {
     const { state, nowMs } = settled();
     read(state, nowMs, 7);
     receiveFrom(state, c, 2, heartbeatAck(2), nowMs);
@@ -89,7 +89,7 @@ describe("thesis 6.4: the leader", () => {
     expect(answers(receiveFrom(state, b, 1, heartbeatAck(2, 1), nowMs))).toEqual([]);
   });
 
-  test("alone, it answers at once", () => {
+  test("serves a read at once in a single-server cluster", () => {
     const { state, nowMs } = leader({ voters: [a] });
     persisted(state, nowMs);
     expect(answers(read(state, nowMs, 7))).toEqual(["read at 1"]);
@@ -97,7 +97,7 @@ describe("thesis 6.4: the leader", () => {
 });
 
 describe("thesis 6.4: a follower", () => {
-  test("asks its leader, which tells it the index after a round", () => {
+  test("gets the read index from the leader after a heartbeat round", () => {
     const { state, nowMs } = settled();
     receiveFrom(state, c, 1, { type: "readIndexRequest", requestId: 7 }, nowMs);
     const effects = receiveFrom(state, b, 1, heartbeatAck(2, 1), nowMs);
@@ -106,7 +106,7 @@ describe("thesis 6.4: a follower", () => {
     ]);
   });
 
-  test("passes the question on, and the answer back", () => {
+  test("forwards a read to its leader and answers with the leader's index", () => {
     const state = followerOf(b, 1, 0);
     expect(sentMessages(read(state, 10, 7))).toMatchObject([
       { to: "b", body: { type: "readIndexRequest", requestId: 7 } },
@@ -115,7 +115,7 @@ describe("thesis 6.4: a follower", () => {
     expect(effects).toContainEqual({ type: "answer", requestId: 7, answer: { type: "readAt", index: 4 } });
   });
 
-  test("refuses where it knows no leader", () => {
+  test("refuses a read when it knows no leader", () => {
     expect(answers(read(follower(), 1, 7))).toEqual(["notLeader"]);
   });
 });

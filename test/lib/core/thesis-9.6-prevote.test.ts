@@ -1,4 +1,4 @@
-/** §9.6 of Ongaro's thesis, a test a sentence: ask before you campaign. */
+/** §9.6 of Ongaro's thesis, one test per sentence: a server runs a PreVote before it campaigns. */
 import { describe, expect, test } from "vitest";
 import { deadlineMs } from "../../../src/lib/core/turn.ts";
 import {
@@ -34,8 +34,8 @@ const LOT_MAX = 2 ** 32;
 const ANSWER_GRANTED = { type: "preVoteResponse", granted: true };
 const ANSWER_REFUSED = { type: "preVoteResponse", granted: false };
 
-describe("thesis 9.6: PreVote, the one who asks", () => {
-  test("PreVote: it raises its term only once it has learnt that a majority would vote for it", () => {
+describe("thesis 9.6: PreVote, the pre-candidate", () => {
+  test("increments its term only after a majority has granted the PreVote", () => {
     const { state, nowMs } = preCandidate({ voters: FIVE });
     expect(state).toMatchObject({ term: 0, votedFor: null });
     receiveFrom(state, b, 0, preVoteGranted(1), nowMs);
@@ -44,7 +44,7 @@ describe("thesis 9.6: PreVote, the one who asks", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "candidate" } });
   });
 
-  test("PreVote: asking writes nothing, and asks for the next term in the name of the present one", () => {
+  test("writes nothing, and sends its request in the current term with the next term in the body", () => {
     const state = follower({ hardState: { term: 4, votedFor: b } });
     const { effects } = expire(state);
     expect(written(effects)).toEqual([]);
@@ -54,13 +54,13 @@ describe("thesis 9.6: PreVote, the one who asks", () => {
     expect(state.votedFor).toEqual(b);
   });
 
-  test("PreVote: a server cut off from the others never raises its term, however long it asks", () => {
+  test("never increments its term while it is cut off from the others", () => {
     const state = followerOf(b, 3, 0);
     for (let wakes = 0; wakes < 1000; wakes += 1) expire(state);
     expect(state).toMatchObject({ term: 3, role: { name: "preCandidate" } });
   });
 
-  test("it forgets its leader as it begins to ask", () => {
+  test("forgets its leader when it starts the PreVote", () => {
     const state = followerOf(b, 3, 0);
     const { nowMs } = expire(state);
     expect(sentMessages(receiveFrom(state, c, 3, preVoteRequest(4, NO_LOG, LOT_MAX), nowMs))).toMatchObject([
@@ -68,14 +68,14 @@ describe("thesis 9.6: PreVote, the one who asks", () => {
     ]);
   });
 
-  test("it follows a leader that it hears after all", () => {
+  test("becomes a follower again on a heartbeat from the leader", () => {
     const state = followerOf(b, 3, 0);
     const { nowMs } = expire(state);
     receiveFrom(state, b, 3, heartbeat(9), nowMs);
     expect(state).toMatchObject({ term: 3, role: { name: "follower", leader: b } });
   });
 
-  test("answers are counted by named voter", () => {
+  test("counts each voter once, and ignores non-members and other incarnations", () => {
     const { state, nowMs } = preCandidate({ voters: FIVE });
     for (let copy = 0; copy < 5; copy += 1) receiveFrom(state, b, 0, preVoteGranted(1), nowMs);
     receiveFrom(state, member("x"), 0, preVoteGranted(1), nowMs);
@@ -83,7 +83,7 @@ describe("thesis 9.6: PreVote, the one who asks", () => {
     expect(state).toMatchObject({ term: 0, role: { name: "preCandidate" } });
   });
 
-  test("an answer to an earlier question counts for nothing", () => {
+  test("ignores a grant for a term other than the one it asked for", () => {
     const { state, nowMs } = preCandidate({ hardState: { term: 4, votedFor: null } });
     receiveFrom(state, b, 3, preVoteGranted(4), nowMs);
     receiveFrom(state, b, 4, preVoteGranted(6), nowMs);
@@ -92,13 +92,13 @@ describe("thesis 9.6: PreVote, the one who asks", () => {
     expect(state).toMatchObject({ term: 5, role: { name: "candidate" } });
   });
 
-  test("an answer counts for nothing to one who does not ask", () => {
+  test("is the only role that counts grants: a follower ignores them", () => {
     const state = follower();
     for (const voter of [b, c]) receiveFrom(state, voter, 0, preVoteGranted(1), 10);
     expect(state).toMatchObject({ term: 0, role: { name: "follower" } });
   });
 
-  test("refused by so many that no majority is left, it waits a whole timeout", () => {
+  test("becomes a follower and waits a full election timeout when a majority refuses", () => {
     const { state, nowMs } = preCandidate();
     receiveFrom(state, b, 0, preVoteRefused(1), nowMs);
     expect(state.role.name).toBe("preCandidate");
@@ -107,53 +107,53 @@ describe("thesis 9.6: PreVote, the one who asks", () => {
     expect(deadlineMs(state)).toBeGreaterThanOrEqual(nowMs + TIMING.electionTimeoutMinMs);
   });
 
-  test("who refused at first may grant when asked again", () => {
+  test("counts a grant from a voter that refused earlier", () => {
     const { state, nowMs } = preCandidate();
     receiveFrom(state, b, 0, preVoteRefused(1), nowMs);
     receiveFrom(state, b, 0, preVoteGranted(1), nowMs + 100);
     expect(state.role.name).toBe("candidate");
   });
 
-  test("a refusal tells it a newer term, and it takes that up", () => {
+  test("adopts the newer term of a refusal", () => {
     const { state, nowMs } = preCandidate();
     receiveFrom(state, b, 7, preVoteRefused(1), nowMs);
     expect(state).toMatchObject({ term: 7, votedFor: null, role: { name: "follower" } });
   });
 
-  test("a server without others need not ask", () => {
+  test("skips the PreVote in a single-server cluster", () => {
     const state = follower({ voters: [a] });
     expire(state);
     expect(state).toMatchObject({ term: 1, role: { name: "candidate" } });
   });
 });
 
-describe("thesis 9.6: PreVote, the one who is asked", () => {
-  test("it would vote if it has no leader and the asker's log is as good as its own", () => {
+describe("thesis 9.6: PreVote, the receiver", () => {
+  test("grants if it has no leader and the requester's log is as up-to-date as its own", () => {
     expect(sentMessages(receiveFrom(follower(), b, 0, preVoteRequest(1), 10))).toMatchObject([
       { to: "b", body: ANSWER_GRANTED },
     ]);
   });
 
-  test("it would not vote while it has heard a leader within the least election timeout", () => {
+  test("refuses if it has heard from a leader within the minimum election timeout", () => {
     const state = followerOf(b, 1, 0);
     expect(sentMessages(receiveFrom(state, c, 1, preVoteRequest(2), 499))).toMatchObject([{ body: ANSWER_REFUSED }]);
     expect(sentMessages(receiveFrom(state, c, 1, preVoteRequest(2), 500))).toMatchObject([{ body: ANSWER_GRANTED }]);
   });
 
-  test("a leader would not vote for another", () => {
+  test("refuses if it is the leader", () => {
     const { state, nowMs } = leader();
     expect(sentMessages(receiveFrom(state, c, 1, preVoteRequest(2), nowMs))).toMatchObject([{ body: ANSWER_REFUSED }]);
     expect(state.role.name).toBe("leader");
   });
 
-  test("it would not vote in a term that it has reached itself, whether it voted in it or not", () => {
+  test("refuses for a term that it has already reached, even if it has not voted in it", () => {
     const state = follower({ hardState: { term: 4, votedFor: null } });
     expect(sentMessages(receiveFrom(state, b, 3, preVoteRequest(4), 10))).toMatchObject([
       { term: 4, body: ANSWER_REFUSED },
     ]);
   });
 
-  test("it would not vote as a server that has no vote", () => {
+  test("refuses if it is not a voter", () => {
     const state = follower({ self: member("a", "a-disk-2") });
     expect(sentMessages(receiveFrom(state, b, 0, preVoteRequest(1), 10))).toMatchObject([{ body: ANSWER_REFUSED }]);
   });
@@ -165,7 +165,7 @@ describe("thesis 9.6: PreVote, the one who is asked", () => {
     expect(state).toEqual(before);
   });
 
-  test("it may grant to any number: only votes are promised", () => {
+  test("may grant to several pre-candidates for the same term", () => {
     const state = follower();
     for (const requester of [b, c]) {
       const [answer] = sentMessages(receiveFrom(state, requester, 0, preVoteRequest(1), 10));
@@ -173,11 +173,11 @@ describe("thesis 9.6: PreVote, the one who is asked", () => {
     }
   });
 
-  test("it repeats the question in its answer", () => {
+  test("echoes the requested term in its answer", () => {
     expect(sentMessages(receiveFrom(follower(), b, 5, preVoteRequest(6), 10))[0]?.body).toMatchObject({ nextTerm: 6 });
   });
 
-  test("a term in its answer that is not yet on disk waits for the disk", () => {
+  test("holds its answer back until its current term is durable", () => {
     const state = follower();
     receiveFrom(state, b, 3, voteRequest(), 10);
     expect(held(receiveFrom(state, c, 3, preVoteRequest(4), 11))).toMatchObject([{ to: "c", term: 3 }]);
@@ -186,10 +186,10 @@ describe("thesis 9.6: PreVote, the one who is asked", () => {
   });
 });
 
-describe("two who ask each other at the same time, beyond the thesis: one goes on, so that they do not split the votes of one term", () => {
+describe("simultaneous PreVotes (an extension): one pre-candidate yields, to avoid a split vote", () => {
   const LONGER = { index: 2, term: 1 };
 
-  test("the larger tiebreaker goes on: the other grants it, asks no more, and counts no answers", () => {
+  test("a pre-candidate grants a request with a larger tiebreaker, becomes a follower, and ignores later grants", () => {
     const { state, nowMs } = preCandidate({ voters: FIVE });
     expect(sentMessages(receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs))).toMatchObject([
       { body: ANSWER_GRANTED },
@@ -199,7 +199,7 @@ describe("two who ask each other at the same time, beyond the thesis: one goes o
     expect(state.role.name).toBe("follower");
   });
 
-  test("the smaller tiebreaker is refused, and who refuses it goes on", () => {
+  test("a pre-candidate refuses a request with a smaller tiebreaker and continues", () => {
     const { state, nowMs } = preCandidate();
     expect(sentMessages(receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, 0), nowMs))).toMatchObject([
       { body: ANSWER_REFUSED },
@@ -208,7 +208,7 @@ describe("two who ask each other at the same time, beyond the thesis: one goes o
     expect(state.role.name).toBe("candidate");
   });
 
-  test("who gave way asks anew within two heartbeats, should the other have died", () => {
+  test("a pre-candidate that yielded retries within two heartbeat intervals, in case the other has crashed", () => {
     const { state, nowMs } = preCandidate();
     receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs);
     expect(deadlineMs(state)).toBeGreaterThanOrEqual(nowMs + TIMING.heartbeatMs);
@@ -217,13 +217,13 @@ describe("two who ask each other at the same time, beyond the thesis: one goes o
     expect(state.role.name).toBe("preCandidate");
   });
 
-  test("nobody gives way to a server that has no vote: it could not win", () => {
+  test("a pre-candidate does not yield to a non-voter", () => {
     const { state, nowMs } = preCandidate();
     receiveFrom(state, d, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs);
     expect(state.role.name).toBe("preCandidate");
   });
 
-  test("a longer log, or a newer term, comes before any tiebreaker: a shorter log could not win", () => {
+  test("a longer log or a newer term takes precedence over the tiebreaker", () => {
     for (const request of [preVoteRequest(1, LONGER, 0), preVoteRequest(2, NO_LOG, 0)]) {
       const { state, nowMs } = preCandidate({ last: NO_LOG });
       expect(sentMessages(receiveFrom(state, b, 0, request, nowMs))).toMatchObject([{ body: ANSWER_GRANTED }]);
@@ -237,12 +237,12 @@ describe("two who ask each other at the same time, beyond the thesis: one goes o
   });
 });
 
-describe("a start without a wait: PreVote cannot harm, so who has just connected asks early", () => {
+describe("a server that has just connected starts a PreVote without waiting for an election timeout", () => {
   test.each([
     [a, 0],
     [b, 10],
     [c, 20],
-  ])("%o asks after its rank times the step", (self, waitMs) => {
+  ])("%o starts after its rank times earlyStartStepMs", (self, waitMs) => {
     const state = follower({ self });
     expect(deadlineMs(state)).toBe(waitMs);
     on(state, { type: "wake" }, waitMs);

@@ -1,10 +1,10 @@
-/** The waits and the rng. */
+/** Validation of the timing options, and the random number generator. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { nextBetween, nextRandom } from "../../../src/lib/core/random.ts";
 import { DEFAULT_TIMING, type TimingProblem, timingProblem, WAIT_MS_MAX } from "../../../src/lib/core/types.ts";
 
-describe("timing", () => {
+describe("timingProblem", () => {
   test.each<readonly [TimingProblem | null, Partial<typeof DEFAULT_TIMING>]>([
     [null, {}],
     [null, { electionTimeoutMinMs: 12, electionTimeoutMaxMs: 24, heartbeatMs: 3 }],
@@ -18,13 +18,13 @@ describe("timing", () => {
     ["timeoutsReversed", { electionTimeoutMinMs: 1000 }],
     ["timeoutsReversed", { electionTimeoutMinMs: 2000 }],
     ["heartbeatTooSlow", { heartbeatMs: 167 }],
-  ])("%s for the default with %o", (problem, change) => {
+  ])("returns %s for the default timing with %o", (problem, change) => {
     expect(timingProblem({ ...DEFAULT_TIMING, ...change })).toBe(problem);
   });
 });
 
 describe("the rng", () => {
-  test("give the same for the same seed, and stay within [low, high)", () => {
+  test("gives the same values for the same seed, all within [low, high)", () => {
     fc.assert(
       fc.property(fc.integer(), fc.nat(1000), fc.integer({ min: 1, max: 1000 }), (seed, low, width) => {
         const [one, other] = [{ seed }, { seed }];
@@ -38,7 +38,7 @@ describe("the rng", () => {
     );
   });
 
-  test("fall evenly", () => {
+  test("distributes its values evenly", () => {
     const random = { seed: 42 };
     const counts = new Array<number>(10).fill(0);
     for (let draw = 0; draw < 10_000; draw += 1) {
