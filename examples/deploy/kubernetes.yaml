@@ -90,8 +90,10 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 6
           # There is no CPU limit, because a throttled leader misses its heartbeats.
+          # The memory fits the default quota of 1 GiB. docs/production.md has a table for other sizes.
           resources:
-            requests: { cpu: 500m, memory: 1Gi }
+            requests: { cpu: 500m, memory: 4Gi }
+            limits: { memory: 4Gi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
