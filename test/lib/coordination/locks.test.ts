@@ -56,7 +56,7 @@ test(
 );
 
 test(
-  "14. a waiter's lease ends while it waits, then the holder releases: the waiter is not told that it holds",
+  "14. a waiter whose lease ends while it waits is not granted the lock when the holder releases it",
   simulated(async (sim) => {
     const first = hold(sim.client(), "job");
     await sim.until(() => first.grant);
@@ -77,7 +77,7 @@ test(
 );
 
 test(
-  "14. a grant that waited in the socket of a paused waiter until its lease had ended is not handed over",
+  "14. a paused waiter does not act on a grant that it reads after its lease has ended",
   simulated(async (sim) => {
     const first = hold(sim.client(), "job");
     await sim.until(() => first.grant);
@@ -141,7 +141,7 @@ test.each([5000, 30_000, 180_000])(
 );
 
 test(
-  "17. a client reconnects twice quickly: the clean-up of its first attempt does not remove the new claim",
+  "17. when a client reconnects twice quickly, the clean-up of its first attempt does not remove its new claim",
   simulated(async (sim) => {
     const client = sim.client();
     await client.locks.request("warm", () => {});
@@ -163,7 +163,7 @@ test(
 );
 
 test(
-  "18. a client is killed after each message of acquiring: no orphan stays",
+  "18. a client that is killed at any point of acquiring a lock leaves no claim behind",
   simulated(async (sim) => {
     for (let messages = 1; messages <= 6; messages++) {
       const blocker = hold(sim.client(), "job");
@@ -260,7 +260,7 @@ test.each(["signal", "close"])(
 );
 
 test(
-  "19. a failed release does not hide the work's own error, and is made up for",
+  "19. a failed release does not hide the work's own error, and is retried",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 60_000 });
     const failure = new Error("the work failed");
@@ -296,7 +296,7 @@ test(
 );
 
 test(
-  "work that outlasts drainMs loses its claim first, and work may close its own client",
+  "work that outlasts drainMs sees its lost signal before the successor starts, and work may close its own client",
   simulated(async (sim) => {
     const stop = new AbortController();
     let lost: AbortSignal | undefined;
@@ -326,7 +326,7 @@ test(
 );
 
 test(
-  "observers see each leader with its value, and that there is none",
+  "observers see each leader with its value, and null when there is no leader",
   simulated(async (sim) => {
     const seen: unknown[] = [];
     const observer = sim.client();

@@ -1,4 +1,4 @@
-/** What clients meet when a node of a simulated cluster is short of memory. */
+/** What clients see when a node of a simulated cluster is short of memory. */
 import { expect, test } from "vitest";
 import { CALM_MS, REPORT_WAIT_MS } from "../../../src/lib/driver/memory/alarm-decision.ts";
 import { type Client, hold, present, type Simulation, simulated, TTL_MS } from "./simulated.ts";

@@ -1,4 +1,4 @@
-/** What a client makes of the things that happened to its `once` and its ephemeral keys while it was cut off. */
+/** How a client recovers its `once` calls and its ephemeral keys after it was cut off. */
 import { expect, test } from "vitest";
 import { deferred, simulated, TTL_MS } from "./simulated.ts";
 

@@ -12,7 +12,7 @@ function timeout(sim: Simulation, ms: number): AbortSignal {
 }
 
 test(
-  "connect has a cause to report after 500 ms, if nobody leads a cluster of its name",
+  "when the cluster has no leader, connect times out with the cause NO_LEADER",
   simulated(async (sim) => {
     sim.stopAll();
     await sim.sleep(100);
@@ -27,7 +27,7 @@ test(
 );
 
 test(
-  "a request for a lock says whether the lock was busy or the cluster was away",
+  "a lock request that times out says whether the lock was busy or the cluster was unreachable",
   simulated(async (sim) => {
     const holder = hold(sim.client({ ttlMs: 60_000 }), "job");
     await sim.until(() => holder.grant);

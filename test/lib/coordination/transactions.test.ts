@@ -38,7 +38,7 @@ test(
 );
 
 test(
-  "21. the answer is lost and the call retried: the same outcome is reported, and it ran once",
+  "21. a transaction whose answer is lost is retried, runs once, and reports its first outcome",
   simulated(async (sim) => {
     const [client, other] = [sim.client(), sim.client()];
     await client.kv.put("warm", "x");
@@ -117,7 +117,7 @@ test(
 );
 
 test(
-  "each limit refuses by name",
+  "a call that exceeds a limit gets LIMIT_EXCEEDED with the name of that limit",
   simulated(async (sim) => {
     const client = sim.client();
     const { kv } = client;
@@ -208,7 +208,7 @@ test(
 );
 
 test(
-  "names, keys and values stay text",
+  "lock names, keys and values with special characters come back unchanged",
   simulated(async (sim) => {
     const client = sim.client();
     for (const name of ["\ufeffbom", "a.* >\r\nPUB x", "__proto__", "发票/😀"]) {

@@ -98,7 +98,7 @@ test(
 );
 
 test(
-  "5. a watcher that is left with a deposed leader, or whose answers vanish, moves on within five seconds",
+  "5. a watcher whose leader hangs and is replaced resumes at the new leader within five seconds",
   simulated(async (sim) => {
     const [writer, watcher] = [sim.client(), sim.client()];
     const seen = follow(watcher, "a/");

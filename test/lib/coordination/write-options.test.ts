@@ -67,7 +67,7 @@ describe.each<[string, (client: Client, use: (kv: Kv) => Promise<void>) => Promi
 });
 
 test(
-  "list heeds its second argument, also if the first is no prefix",
+  "list applies the options in its second argument when the first is not a prefix string",
   simulated(async (sim) => {
     const { kv } = sim.client();
     for (const key of ["a", "b1", "b2"]) await kv.put(key, "x");

@@ -1,4 +1,4 @@
-/** What a client's request goes through: the log here and there, the commit, the machine, and only then the answer. */
+/** The path of a client's request: replication, commit, the state machine, and only then the answer. */
 import { describe, expect, test } from "vitest";
 import {
   candidate,
@@ -35,7 +35,7 @@ describe("proposals that arrive in one turn", () => {
     expect(rig.machine.journal).toEqual(Array.from({ length: 50 }, (_, i) => `c${i}`));
   });
 
-  test("that gather during a write go with the next, as one", async () => {
+  test("and find a write in progress are batched into the next write", async () => {
     const rig = await readyLeader();
     rig.propose("a");
     rig.clock.settle();
@@ -50,8 +50,8 @@ describe("proposals that arrive in one turn", () => {
   });
 });
 
-describe("an answer to a command", () => {
-  test("is given only once the command is committed and applied", async () => {
+describe("a command", () => {
+  test("is answered only once it is committed and applied", async () => {
     const rig = await readyLeader();
     const requested = rig.propose("a");
     rig.clock.settle();
@@ -66,7 +66,7 @@ describe("an answer to a command", () => {
     expect(requested.answers).toEqual([{ type: "ok", index: 2, result: utf8("a@2") }]);
   });
 
-  test("is that it may yet commit where leadership is lost first", async () => {
+  test("gets UNCERTAIN if leadership is lost before it commits", async () => {
     const rig = await readyLeader();
     const requested = rig.propose("a");
     rig.clock.settle();
@@ -76,7 +76,7 @@ describe("an answer to a command", () => {
     expect(requested.answers).toMatchObject([{ code: "UNCERTAIN", mayHaveExecuted: true, leader: "n3" }]);
   });
 
-  test("does not wait for a disk that is stalled where the connection is lost", async () => {
+  test("gets UNCERTAIN at once when the connection is lost, even while the disk is stalled", async () => {
     const rig = await readyLeader();
     const requested = rig.propose("a");
     rig.clock.settle();
@@ -87,7 +87,7 @@ describe("an answer to a command", () => {
     expect(rig.clientListener.isOpen).toBe(false);
   });
 
-  test("of a follower is that it does not lead, and who does", async () => {
+  test("that is sent to a follower gets NOT_LEADER with the leader's id", async () => {
     const rig = await follower();
     const requested = rig.propose("a");
     rig.clock.settle();
@@ -95,7 +95,7 @@ describe("an answer to a command", () => {
     expect(rig.state.log.entries).toEqual([]);
   });
 
-  test("that is too large is refused before it comes near the log", async () => {
+  test("that is too large gets TOO_LARGE and is not appended", async () => {
     const rig = await readyLeader();
     const command = new Uint8Array(300 * 1024);
     const requested = rig.request({ type: "propose", clientId: 0, sequence: 0, command });
@@ -104,7 +104,7 @@ describe("an answer to a command", () => {
     expect(rig.state.log.entries).toHaveLength(1);
   });
 
-  test("is given to all when the node closes: what had been accepted may yet commit, the rest surely does not", async () => {
+  test("gets UNCERTAIN when the node closes if it was accepted, and NODE_STOPPED otherwise", async () => {
     const rig = await readyLeader();
     const accepted = rig.propose("a");
     rig.clock.settle();
@@ -117,7 +117,7 @@ describe("an answer to a command", () => {
   });
 });
 
-test("more than a slow machine can execute is refused, so that what is accepted is answered while its client waits", async () => {
+test("a leader with a slow state machine refuses excess commands with OVERLOADED, and answers accepted ones within 3 s", async () => {
   const rig = await settledLeader({ size: 1 });
   rig.storage.onAppend = () => rig.clock.afterInput(() => void rig.storage.sync());
   rig.machine.onApply = () => rig.clock.freeze(10);
@@ -143,7 +143,7 @@ test("more than a slow machine can execute is refused, so that what is accepted 
   expect(Math.max(...waitedMs)).toBeLessThan(3_000);
 });
 
-describe("nothing is applied before it is durable here", () => {
+describe("an entry is not applied before it is durable on this node", () => {
   test("on a leader whose followers were quicker than its own disk", async () => {
     const rig = await readyLeader();
     rig.acknowledge("n3", 1, 1);
@@ -168,7 +168,7 @@ describe("nothing is applied before it is durable here", () => {
     expect(rig.sentOf("appendAck").map(({ body }) => body.matchIndex)).toEqual([1]);
   });
 
-  test("on a single voter: it acknowledges what its disk has, not what it was asked (scenario 14)", async () => {
+  test("on a single voter, which answers the client only after the sync (scenario 14)", async () => {
     const rig = await settledLeader({ size: 1 });
     const requested = rig.propose("a");
     rig.clock.settle();
@@ -194,7 +194,7 @@ describe("a read", () => {
     expect(answers).toEqual([{ type: "ok", index: 1, result: utf8("0") }]);
   });
 
-  test("of several in one turn costs one round", async () => {
+  test("shares one heartbeat round with the other reads of its turn", async () => {
     const rig = await readyLeader();
     const rounds = rig.sentOf("heartbeat").length;
     const all = Array.from({ length: 20 }, () => read(rig, "linearizable"));
@@ -204,13 +204,13 @@ describe("a read", () => {
     expect(all.map(({ answers }) => answers.length)).toEqual(all.map(() => 1));
   });
 
-  test("that may be stale is answered at once, by whoever is asked", async () => {
+  test("with stale consistency is answered at once by a follower", async () => {
     const rig = await follower();
     expect(read(rig, "stale").answers).toMatchObject([{ type: "ok", result: utf8("0") }]);
     expect(rig.sentOf("readIndexRequest")).toEqual([]);
   });
 
-  test("of a follower asks its leader, and waits until what the leader names is applied here", async () => {
+  test("on a follower waits until the leader's read index is applied locally", async () => {
     const rig = await follower();
     const { answers } = read(rig, "linearizable");
     rig.clock.settle();
@@ -223,7 +223,7 @@ describe("a read", () => {
     expect(answers).toMatchObject([{ type: "ok", index: 1 }]);
   });
 
-  test("of one run is not allowed by the answer to one of a former run", async () => {
+  test("is not confirmed by the answer to a read from before a restart", async () => {
     const [first, second] = [await follower({ seed: 1 }), await follower({ seed: 2 })];
     for (const rig of [first, second]) {
       read(rig, "linearizable");
@@ -236,7 +236,7 @@ describe("a read", () => {
     expect(answers).toEqual([]);
   });
 
-  test("is refused while those that wait hold too many bytes, and taken again once they are answered", async () => {
+  test("is refused while pending reads hold too many bytes, and accepted again once they are answered", async () => {
     const rig = await readyLeader();
     const query = new Uint8Array(256 * 1024);
     const request = () => rig.request({ type: "read", consistency: "linearizable", query });
@@ -250,7 +250,7 @@ describe("a read", () => {
     expect(request().answers).toEqual([]);
   });
 
-  test("that nobody confirms is given up in time, and is surely not executed", async () => {
+  test("that is never confirmed fails with NOT_LEADER after about ten seconds", async () => {
     const rig = await follower();
     const { answers } = read(rig, "linearizable");
     rig.clock.settle();
@@ -283,7 +283,7 @@ test.each(["linearizable", "stale"] as const)(
 );
 
 describe("the client listener", () => {
-  test("opens with leadership and shuts with its loss", async () => {
+  test("opens with leadership and closes when leadership is lost", async () => {
     const rig = await leader();
     expect(rig.clientListener.journal).toEqual(["open"]);
     rig.receiveHeartbeat("n3", 2);
@@ -292,13 +292,13 @@ describe("the client listener", () => {
     expect(rig.clientListener.journal).toEqual(["open", "shut"]);
   });
 
-  test("is never open at a node that does not lead", async () => {
+  test("stays closed on a follower", async () => {
     const rig = await follower();
     rig.clock.pass(3 * TIMING.electionTimeoutMaxMs);
     expect(rig.clientListener.journal).toEqual([]);
   });
 
-  test("opens before leadership: who asks a candidate is served by the leader that it becomes", async () => {
+  test("opens on a candidate, which serves the waiting requests once it is elected", async () => {
     const rig = await candidate();
     rig.sync();
     const answers = rig.clientListener.knock({ type: "register" });
@@ -316,7 +316,7 @@ describe("the client listener", () => {
     expect(rig.clientListener.journal).toEqual(["open"]);
   });
 
-  test("of a candidate that another has beaten: a command was surely not executed, a read is asked of the leader", async () => {
+  test("of a defeated candidate refuses a waiting command with NOT_LEADER and forwards a waiting read to the leader", async () => {
     const rig = await candidate();
     rig.sync();
     const command = rig.clientListener.knock({ type: "register" });
@@ -330,7 +330,7 @@ describe("the client listener", () => {
     expect(read).toMatchObject([{ type: "ok", result: utf8("0") }]);
   });
 
-  test("of a candidate that waits for votes for long: who is told that nothing was executed was told the truth", async () => {
+  test("of a candidate refuses a command that has waited too long, and does not append it after winning", async () => {
     const rig = await candidate();
     rig.sync();
     if (rig.state.role.name === "candidate") rig.state.role.electionDeadlineMs = 60_000;
@@ -341,7 +341,7 @@ describe("the client listener", () => {
     expect(rig.state.log.entries).toMatchObject([{ type: "noOp" }]);
   });
 
-  test("is shut before the successor hears that it is one, and open again where that does not take leadership", async () => {
+  test("closes before TimeoutNow is sent, and reopens if the transfer fails", async () => {
     const rig = await readyLeader();
     let atHandOver: boolean | null = null;
     rig.transport.onSend = ({ body }) => {
@@ -356,7 +356,7 @@ describe("the client listener", () => {
     expect([rig.role, rig.clientListener.journal]).toEqual(["leader", ["open", "shut", "open"]]);
   });
 
-  test("stays shut at a leader that has heard of the successor's term, though that is not durable yet", async () => {
+  test("stays closed once the leader has seen the successor's term, even before that term is durable", async () => {
     const rig = await readyLeader();
     rig.driver.transferLeadership("n2").catch(() => undefined);
     rig.clock.settle();
@@ -366,13 +366,13 @@ describe("the client listener", () => {
     expect(rig.clientListener.journal).toEqual(["open", "shut"]);
   });
 
-  test("shuts when the leader stops", async () => {
+  test("closes when the leader stops", async () => {
     const rig = await readyLeader();
     await rig.driver.close();
     expect(rig.clientListener.journal).toEqual(["open", "shut"]);
   });
 
-  test("leads to the log and back", async () => {
+  test("passes a request to the log and returns its answer", async () => {
     const rig = await settledLeader({ size: 1 });
     const answers = rig.clientListener.knock({ type: "register" });
     rig.clock.settle();
@@ -381,8 +381,8 @@ describe("the client listener", () => {
   });
 });
 
-describe("snapshots of a node's own", () => {
-  test("are taken as entries are applied, and the core hears of them", async () => {
+describe("local snapshots", () => {
+  test("are taken every snapshotEvery entries and reported to the core", async () => {
     const rig = await settledLeader({ size: 1, snapshotEvery: 5 });
     for (let i = 0; i < 6; i++) {
       rig.propose(`c${i}`);
@@ -395,7 +395,7 @@ describe("snapshots of a node's own", () => {
     expect(rig.state.snapshot?.last).toEqual({ index: 5, term: 1 });
   });
 
-  test("that the machine does not give cost nothing at first; then commands are refused, and the node goes on", async () => {
+  test("that keep failing make the leader refuse commands with OVERLOADED until one succeeds", async () => {
     const rig = await settledLeader({ size: 1, snapshotEvery: 5 });
     const { snapshot } = rig.machine;
     Object.assign(rig.machine, { snapshot: () => "no bytes" });

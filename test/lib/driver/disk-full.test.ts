@@ -43,7 +43,7 @@ function lead(rig: Rig, rounds: number): void {
 }
 
 describe("a leader whose disk is full", () => {
-  test("refuses commands, each as surely not executed, and proposes none", async () => {
+  test("refuses commands with OVERLOADED and appends none", async () => {
     const rig = await readyLeader();
     rig.storage.full = true;
     const requested = rig.propose("a");
@@ -62,7 +62,7 @@ describe("a leader whose disk is full", () => {
     expect(rig.stopped).toEqual([]);
   });
 
-  test("looks for space at the period of heartbeats, and takes commands once there is some", async () => {
+  test("checks for space every heartbeat interval, and accepts commands again once there is some", async () => {
     const rig = await readyLeader();
     rig.storage.full = true;
     lead(rig, 1);
@@ -85,7 +85,7 @@ describe("a leader whose disk is full", () => {
     expect(rig.logged.map(({ message }) => message).filter((message) => message.includes("disk"))).toHaveLength(2);
   });
 
-  test("answers what it had taken only once that is on its disk, whoever else has it", async () => {
+  test("answers an accepted command only once it is on its own disk, even if all followers have it", async () => {
     const rig = await readyLeader();
     const requested = rig.propose("a");
     rig.clock.settle();
@@ -102,7 +102,7 @@ describe("a leader whose disk is full", () => {
     expect(rig.machine.journal).toEqual(["a"]);
   });
 
-  test("does not refuse a command that it has taken, and that comes again", async () => {
+  test("does not refuse the retry of a command that it has already accepted", async () => {
     const rig = await readyLeader();
     const request: ClientRequest = {
       type: "propose",
@@ -121,7 +121,7 @@ describe("a leader whose disk is full", () => {
     expect([requested.answers, again.answers]).toMatchObject([[{ code: "UNCERTAIN" }], [{ code: "UNCERTAIN" }]]);
   });
 
-  test("does not refuse a command that it has executed, and that comes again: its outcome is known", async () => {
+  test("answers the retry of an executed command with its result", async () => {
     const rig = await readyLeader();
     const sendRequest = (request: ClientRequest): ClientResponse[] => {
       const { answers } = rig.request(request);
@@ -140,7 +140,7 @@ describe("a leader whose disk is full", () => {
     expect(rig.request({ ...request, sequence: 2 }).answers).toMatchObject([OVERLOADED]);
   });
 
-  test("lets what a snapshot has freed be freed, once, although no entry comes", async () => {
+  test("issues one empty write after a snapshot, so that the storage frees the compacted log", async () => {
     const { state, clock, storage } = await readyLeader();
     const handlers = { release: () => {}, persisted: () => {}, withheld: () => {}, failed: () => {}, broken: () => {} };
     const persister = new Persister(storage, { term: 1, votedFor: null }, handlers);
@@ -187,7 +187,7 @@ describe("the leadership of a node whose disk is full", () => {
   }
   const offered = (rig: Rig): string[] => rig.sentOf("timeoutNow").map(({ to }) => to ?? "");
 
-  test("is offered to one that is caught up after an election timeout, and not before", async () => {
+  test("is offered to a caught-up follower after an election timeout, and not before", async () => {
     const rig = await fullLeader();
     pass(rig, timeouts(1));
     expect(offered(rig)).toEqual([]);
@@ -195,14 +195,14 @@ describe("the leadership of a node whose disk is full", () => {
     expect(offered(rig)).toEqual(["n2"]);
   });
 
-  test("is offered to each in its turn while nobody takes it, ever more seldom, and kept", async () => {
+  test("is offered to each follower in turn at growing intervals, and is kept while none takes it", async () => {
     const rig = await fullLeader();
     pass(rig, timeouts(1 + 2 + 4 + 8) + 10);
     expect(offered(rig)).toEqual(["n2", "n3", "n2", "n3"]);
     expect(rig.role).toBe("leader");
   });
 
-  test("is offered to nobody who lacks something of the log", async () => {
+  test("is not offered to a follower that lacks entries", async () => {
     const rig = await fullLeader();
     lead(rig, timeouts(2)); // n3 does not answer
     expect(offered(rig)).toEqual(["n2"]);
@@ -215,7 +215,7 @@ describe("the leadership of a node whose disk is full", () => {
     expect(offered(behind)).toEqual([]);
   });
 
-  test("is not taken by one whose disk is full, too", async () => {
+  test("is not taken by a follower whose disk is also full", async () => {
     for (const isFull of [true, false]) {
       const rig = await follower();
       rig.storage.full = isFull;
@@ -225,7 +225,7 @@ describe("the leadership of a node whose disk is full", () => {
   });
 });
 
-describe("a disk that the log itself has filled", () => {
+describe("a leader whose log has filled the disk", () => {
   /** Has applied a command behind the no-op, and is about to take a snapshot, which waits for `goOn`. */
   async function fullLeader() {
     const rig = await readyLeader();
@@ -242,7 +242,7 @@ describe("a disk that the log itself has filled", () => {
     return { rig, goOn };
   }
 
-  test("is given a snapshot at once, and nothing else is written meanwhile; then the log begins behind it", async () => {
+  test("takes a snapshot at once, writes nothing else meanwhile, and then compacts the log", async () => {
     const { rig, goOn } = await fullLeader();
     lead(rig, 5);
     expect(rig.storage.spaceChecks).toBe(0);
@@ -257,7 +257,7 @@ describe("a disk that the log itself has filled", () => {
     expect(rig.storage.spaceChecks).toBeGreaterThan(0);
   });
 
-  test("is given one snapshot for what is applied, also where that finds no space", async () => {
+  test("tries only one snapshot for the same applied index, even if that snapshot finds no space", async () => {
     const { rig, goOn } = await fullLeader();
     rig.storage.snapshots.full = true;
     goOn();
@@ -273,7 +273,7 @@ describe("a disk that the log itself has filled", () => {
 });
 
 describe("a follower whose disk is full", () => {
-  test("takes no entries and acknowledges none, and still answers heartbeats", async () => {
+  test("stores and acknowledges no entries, but still answers heartbeats", async () => {
     const rig = await follower();
     rig.storage.full = true;
     const writes = rig.storage.appended.length;
@@ -284,7 +284,7 @@ describe("a follower whose disk is full", () => {
     expect([rig.storage.appended.length, rig.state.log.durableIndex]).toEqual([writes, 0]);
   });
 
-  test("takes them when they are sent again and there is space", async () => {
+  test("stores the entries when they are sent again and there is space", async () => {
     const rig = await follower();
     rig.storage.full = true;
     append(rig, 1);
@@ -295,7 +295,7 @@ describe("a follower whose disk is full", () => {
     expect(rig.sentOf("appendAck").map(({ body }) => body.matchIndex)).toEqual([1]);
   });
 
-  test("does not acknowledge what it had taken in and found no space for, until it has", async () => {
+  test("acknowledges entries whose write found no space only after a retry has stored them", async () => {
     const rig = await follower();
     append(rig, 1);
     rig.storage.refuse();
@@ -311,7 +311,7 @@ describe("a follower whose disk is full", () => {
     expect(rig.storage.log).toEqual(["1@1"]);
   });
 
-  test("votes, durably, while entries wait for space", async () => {
+  test("persists and sends a vote while entries wait for space", async () => {
     const rig = await follower();
     append(rig, 1);
     rig.storage.refuse();
@@ -345,7 +345,7 @@ describe("a follower whose disk is full", () => {
   });
 });
 
-describe("entries that are withheld for want of space", () => {
+describe("while entries are withheld for lack of disk space", () => {
   const message = (body: Message["body"]): Message => ({ from: member("n1"), to: "n2", term: 1, body });
   const write = (writeId: number, overrides: Partial<PersistEffect>): PersistEffect => ({
     type: "persist",
@@ -378,7 +378,7 @@ describe("entries that are withheld for want of space", () => {
     return { storage, persister, released };
   }
 
-  test("hold back all that promises them, and nothing else, however often there is no space", () => {
+  test("their acknowledgements wait, but votes and heartbeat answers are still sent", () => {
     const { storage, persister, released } = bench();
     const ack = message({ type: "appendAck", matchIndex: 1 });
     const installed = message({ type: "snapshotAck", lastIndex: 1, offset: 0, installed: true });
@@ -411,7 +411,7 @@ describe("entries that are withheld for want of space", () => {
     expect([storage.log, storage.durable]).toEqual([["1@1"], { term: 2, votedFor: null }]);
   });
 
-  test("are none where only a vote found no space, and that was written since", () => {
+  test("nothing stays withheld if only a vote found no space and a later write stored the hard state", () => {
     const { storage, persister, released } = bench();
     persister.add(write(1, { hardState: { term: 1, votedFor: null } }));
     persister.flush();
@@ -423,7 +423,7 @@ describe("entries that are withheld for want of space", () => {
     expect([persister.withholds, released]).toEqual([false, ["withheld", "persisted 2"]]);
   });
 
-  test("are all that is kept, however many heartbeats are answered meanwhile", () => {
+  test("the empty writes of heartbeat answers do not accumulate", () => {
     const { storage, persister, released } = bench();
     persister.add(write(1, { entries: [commandAt(1, 1)] }));
     persister.flush();
@@ -440,7 +440,7 @@ describe("entries that are withheld for want of space", () => {
     expect([storage.log, released.at(-1), [...lookedAt]]).toEqual([["1@1"], "persisted 100", [100]]);
   });
 
-  test("are replaced by those that came after them", () => {
+  test("later entries replace withheld entries of the same index", () => {
     const { storage, persister } = bench();
     persister.add(write(1, { entries: [commandAt(1, 1), commandAt(2, 1)] }));
     persister.flush();

@@ -15,8 +15,8 @@ import {
 
 const { electionTimeoutMaxMs, heartbeatMs } = TIMING;
 
-describe("time", () => {
-  test("is sampled after the inbox is taken, so nothing is heard before it arrived", async () => {
+describe("the clock of a drain", () => {
+  test("is read after the inbox is taken, so no message gets a time before its arrival", async () => {
     const rig = await follower();
     let arrivedAtMs = Number.NaN;
     rig.clock.onReading = () => {
@@ -31,7 +31,7 @@ describe("time", () => {
     expect(rig.state.leaderContactAtMs).toBe(arrivedAtMs);
   });
 
-  test("is one and the same for all events of a drain", async () => {
+  test("is read once for all events of the drain", async () => {
     const rig = await follower();
     let readings = 0;
     rig.clock.onReading = () => {
@@ -44,8 +44,8 @@ describe("time", () => {
   });
 });
 
-describe("a timer that fires late, after a pause", () => {
-  test("hears the heartbeats that waited meanwhile, and does not campaign", async () => {
+describe("when its timer fires late after a pause", () => {
+  test("a follower first handles the heartbeats that arrived meanwhile, and does not campaign", async () => {
     const rig = await follower();
     rig.clock.freeze(2 * electionTimeoutMaxMs);
     rig.clock.fireDue();
@@ -55,7 +55,7 @@ describe("a timer that fires late, after a pause", () => {
     expect(rig.sentOf("preVoteRequest")).toEqual([]);
   });
 
-  test("looks at the clock last, also when a drain had been asked for before it fired", async () => {
+  test("a follower handles waiting heartbeats first even if a drain was already scheduled", async () => {
     const rig = await follower();
     rig.clock.freeze(2 * electionTimeoutMaxMs);
     rig.arrive("n3", 1, heartbeatAck(1));
@@ -66,7 +66,7 @@ describe("a timer that fires late, after a pause", () => {
     expect(rig.sentOf("preVoteRequest")).toEqual([]);
   });
 
-  test("does not campaign either where a timer fired right before the pause whose deadline had moved away", async () => {
+  test("a follower does not campaign because of an obsolete timer that fired just before the pause", async () => {
     const rig = await follower();
     rig.clock.fireDue();
     expect([rig.clock.waiting, rig.clock.nextAlarmMs]).toEqual([0, rig.state.wakeAtMs]);
@@ -80,7 +80,7 @@ describe("a timer that fires late, after a pause", () => {
     expect(rig.sentOf("preVoteRequest")).toEqual([]);
   });
 
-  test("and campaigns after such a pause when nothing had arrived", async () => {
+  test("a follower campaigns if no heartbeat arrived, also after an obsolete timer fired just before the pause", async () => {
     const rig = await follower();
     rig.clock.fireDue();
     rig.clock.freeze(2 * electionTimeoutMaxMs);
@@ -90,7 +90,7 @@ describe("a timer that fires late, after a pause", () => {
     expect(rig.role).toBe("preCandidate");
   });
 
-  test("campaigns when nothing had arrived", async () => {
+  test("a follower campaigns if no heartbeat arrived", async () => {
     const rig = await follower();
     rig.clock.freeze(2 * electionTimeoutMaxMs);
     rig.clock.fireDue();
@@ -100,7 +100,7 @@ describe("a timer that fires late, after a pause", () => {
     expect(rig.announced.at(-1)?.cause).toBe("electionTimeout");
   });
 
-  test("keeps a leader that hears the acks of a round sent before the pause, once they are read", async () => {
+  test("a leader first handles the acknowledgements that arrived meanwhile, and stays leader", async () => {
     const rig = await settledLeader({ size: 3 });
     rig.clock.pass(heartbeatMs);
     rig.clock.freeze(electionTimeoutMaxMs - heartbeatMs / 2);
@@ -111,7 +111,7 @@ describe("a timer that fires late, after a pause", () => {
   });
 });
 
-describe("what a drain has applied", () => {
+describe("applying committed entries", () => {
   /** Drains, each of which is put off until the input has been read. */
   function drainsOf(rig: Awaited<ReturnType<typeof follower>>, work: () => void): number {
     const requested = vi.spyOn(rig.clock, "afterInput");
@@ -121,7 +121,7 @@ describe("what a drain has applied", () => {
     return drains;
   }
 
-  test("is told within it: a commit takes no other turn for that", async () => {
+  test("answers the client in the same drain as the commit", async () => {
     const rig = await readyLeader();
     const requested = rig.propose("x");
     rig.clock.settle();
@@ -131,7 +131,7 @@ describe("what a drain has applied", () => {
     expect(requested.answers).toHaveLength(1);
   });
 
-  test("goes on in another one where there is much more, so that what arrives meanwhile is heard in between", async () => {
+  test("is spread over several drains when there are many, so that messages are handled in between", async () => {
     const count = 20_000;
     const rig = await follower();
     const entries = Array.from({ length: count }, (_, place) => ({
@@ -153,7 +153,7 @@ describe("what a drain has applied", () => {
   });
 });
 
-test("a slow machine keeps nobody waiting: what arrives is heard while it has much to apply", async () => {
+test("a slow state machine with a long backlog yields to the event loop every few commands", async () => {
   const count = 500;
   const rig = await settledLeader({ size: 1 });
   rig.machine.onApply = () => rig.clock.freeze(1);
@@ -173,13 +173,13 @@ test("a slow machine keeps nobody waiting: what arrives is heard while it has mu
   expect(atOnce).toBeLessThan(30);
 });
 
-describe("what leaves, and when", () => {
-  test("a request for votes leaves before the candidate's own vote is synced", async () => {
+describe("the order of syncs and sends", () => {
+  test("a vote request is sent before the candidate's own vote is synced", async () => {
     const rig = await candidate();
     expect(rig.journal).toEqual(["send preVoteRequest", "send voteRequest", "append 1"]);
   });
 
-  test("an answer leaves after the sync of what it rests on", async () => {
+  test("a vote is sent after its sync", async () => {
     const rig = await startedNode();
     rig.requestVote("n2", 1);
     expect(rig.journal).toEqual(["append 1"]);
@@ -188,7 +188,7 @@ describe("what leaves, and when", () => {
     expect(rig.sentOf("voteResponse")[0]).toMatchObject({ to: "n2", term: 1, body: { granted: true } });
   });
 
-  test("an answer that rests on nothing new leaves at once", async () => {
+  test("an answer that needs no write is sent at once", async () => {
     const rig = await follower();
     const appended = rig.storage.appended.length;
     rig.receiveHeartbeat("n2", 1, 2);
@@ -196,7 +196,7 @@ describe("what leaves, and when", () => {
     expect(rig.storage.appended).toHaveLength(appended);
   });
 
-  test("the core learns of a write only after its sync: a candidate with a quorum does not lead on its own unsynced vote", async () => {
+  test("a candidate with a quorum does not become leader until its own vote is synced", async () => {
     const rig = await candidate();
     rig.grant("n2", 1);
     rig.grant("n3", 1);
@@ -232,8 +232,8 @@ describe("what leaves, and when", () => {
   });
 });
 
-describe("the timer", () => {
-  test("is one, and never later than the deadline of the core", async () => {
+describe("the driver's timer", () => {
+  test("is the only timer, and is never later than the core's deadline", async () => {
     const rig = await startedNode();
     const check = (): void => {
       expect(rig.clock.alarms).toBe(1);
@@ -259,7 +259,7 @@ describe("the timer", () => {
     expect(rig.sentOf("heartbeat").length).toBeGreaterThan(40);
   });
 
-  test("is replaced, not joined by another, when the deadline comes nearer", async () => {
+  test("is replaced when the deadline moves closer", async () => {
     const rig = await follower();
     rig.clock.pass(1);
     const alarmMs = rig.clock.nextAlarmMs;
@@ -269,7 +269,7 @@ describe("the timer", () => {
     expect(rig.clock.alarms).toBe(1);
   });
 
-  test("is not set anew for each heartbeat that moves the deadline away, and wakes nobody while they come", async () => {
+  test("is not reset by every heartbeat, and does not fire while heartbeats arrive", async () => {
     const rig = await follower();
     const alarms = new Set<number>();
     for (let round = 2; round < 102; round++) {
@@ -284,7 +284,7 @@ describe("the timer", () => {
 });
 
 describe("a node that loses NATS", () => {
-  test("steps down at once, says why, and neither campaigns nor sends until it is back", async () => {
+  test("steps down at once with the cause disconnected, and neither campaigns nor sends until it reconnects", async () => {
     const rig = await leader();
     rig.transport.handlers.onDisconnected("connection refused");
     rig.clock.settle();
@@ -296,7 +296,7 @@ describe("a node that loses NATS", () => {
     expect(rig.clock.alarms).toBe(0);
   });
 
-  test("asks again as soon as it is back", async () => {
+  test("starts a PreVote as soon as it reconnects", async () => {
     const rig = await leader();
     rig.transport.handlers.onDisconnected("connection refused");
     rig.clock.pass(electionTimeoutMaxMs);

@@ -40,14 +40,14 @@ describe("the feature level", () => {
     ["a member runs version 0.1", NEW, undefined],
     ["a member postpones it", NEW, POSTPONED],
     ["the leader postpones it", POSTPONED, NEW],
-  ])("stays while %s", async (_, own, other) => {
+  ])("is not raised while %s", async (_, own, other) => {
     const rig = await readyLeader({ preferences: own });
     report(rig, "n2", NEW);
     report(rig, "n3", other);
     expect(levelOf(rig)).toBe(1);
   });
 
-  test("stays when a member that had reported it goes back to version 0.1", async () => {
+  test("is not raised when a member that had reported it goes back to version 0.1", async () => {
     const rig = await readyLeader({ preferences: NEW });
     report(rig, "n2", NEW);
     report(rig, "n2");
@@ -55,7 +55,7 @@ describe("the feature level", () => {
     expect(levelOf(rig)).toBe(1);
   });
 
-  test("waits for learners too", async () => {
+  test("is not raised until the learners have reported it too", async () => {
     const rig = await readyLeader({ preferences: NEW });
     rig.driver.admit(member("n4"), 1);
     rig.clock.settle();

@@ -46,7 +46,7 @@ function start(id: string, aim: FormationAim, ...clusters: readonly Partial<Form
   return { received, refusal, warn: log.warn, onWait };
 }
 
-test("a member with an empty folder is told that its data is gone, and that join is the way back", async () => {
+test("a member with an empty folder is told that its data is gone and that it must join again", async () => {
   const error = await start("pod-2", "form", {}).refusal;
   expect(error).toMatchObject({
     code: "CLUSTER_FULL",
@@ -67,7 +67,7 @@ test("a node that never was a member is told to join, unless one program runs th
 test.each([
   ["the eighth voter", "new", { members: pods(0, 7) }],
   ["the eighth voter, counting learners", "new", { members: pods(0, 3), learners: pods(3, 7) }],
-])("a join that makes %s is warned of, once", async (_, id, cluster) => {
+])("a join that adds %s logs one warning", async (_, id, cluster) => {
   const { received, warn, onWait } = start(id, "join", cluster, { members: pods(0, 8) });
   await received;
   expect(warn.mock.calls).toEqual([

@@ -35,7 +35,7 @@ function heldMs(rig: Rig) {
 }
 
 describe("heartbeats", () => {
-  test("come three times a lease where heartbeatMs is longer than that", async () => {
+  test("are sent three times per lease when heartbeatMs is longer than a third of the lease", async () => {
     const rig = await readyLeader({ leaseMs: 15 });
     const before = rig.sentOf("heartbeat").length;
     rig.clock.pass(20);
@@ -93,7 +93,7 @@ describe("the lease duration", () => {
       return rig;
     }
 
-    test("a voter marks its vote as early for the larger one", async () => {
+    test("a voter marks its vote as early for the longer duration", async () => {
       const rig = await followerInChange();
       rig.clock.pass(60);
       rig.receive("n3", 2, { type: "voteRequest", last: { index: 1, term: 1 }, transfer: true });
@@ -102,7 +102,7 @@ describe("the lease duration", () => {
       expect(rig.sentOf("voteResponse").at(-1)?.body.early).toBe(true);
     });
 
-    test("a successor waits for the larger one", async () => {
+    test("a successor waits for the longer duration before it takes a lease", async () => {
       const rig = await followerInChange();
       rig.receive("n2", 1, { type: "timeoutNow" });
       rig.sync();

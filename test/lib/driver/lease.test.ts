@@ -1,4 +1,4 @@
-/** The driver and the lease: told at once, its end before all else, and not believed over a sleep of the machine. */
+/** The driver reports the lease at once, reports its end before anything else, and drops it after a suspension. */
 import { describe, expect, test } from "vitest";
 import { heartbeatAck, type Rig, settledLeader, TIMING } from "./rig.ts";
 
@@ -12,7 +12,7 @@ async function leaseholder(): Promise<Rig> {
 }
 
 describe("the lease", () => {
-  test("is told at once, by the clock of the driver, and again with each renewal", async () => {
+  test("is reported at once in the driver's time, and again on each renewal", async () => {
     const rig = await leaseholder();
     expect(rig.leases[0]?.untilMs).toBeGreaterThan(rig.clock.now);
     expect(rig.leases[0]?.untilMs).toBeLessThanOrEqual(rig.clock.now + LEASE_MS);
@@ -21,7 +21,7 @@ describe("the lease", () => {
     expect(rig.leases).toHaveLength(2);
   });
 
-  test("is over before the vote leaves that ends leadership", async () => {
+  test("ends before the leader sends its vote for a successor", async () => {
     const rig = await leaseholder();
     rig.journal.length = 0;
     rig.receive("n3", 2, { type: "voteRequest", last: { index: 9, term: 1 }, transfer: true });
@@ -30,7 +30,7 @@ describe("the lease", () => {
     expect(rig.journal).toContain("send voteResponse");
   });
 
-  test("is over before a close lets go of anything", async () => {
+  test("ends before close() releases anything", async () => {
     const rig = await leaseholder();
     rig.journal.length = 0;
     await rig.driver.close();
@@ -38,7 +38,7 @@ describe("the lease", () => {
     expect(rig.leases.at(-1)).toBeNull();
   });
 
-  test("is over when the machine has slept, and comes again with a round that was sent since", async () => {
+  test("ends when the host was suspended, and returns with a heartbeat round sent afterwards", async () => {
     const rig = await leaseholder();
     rig.clock.sleep(60_000);
     rig.receive("n3", 1, heartbeatAck(1));
@@ -49,7 +49,7 @@ describe("the lease", () => {
     expect(rig.role).toBe("leader");
   });
 
-  test("outlives a thread that is kept from its core, wherever that happens in a drain", async () => {
+  test("survives a short stall of the thread at any point of a drain", async () => {
     const rig = await leaseholder();
     for (let place = 0; place < 8; place += 1) {
       let readings = 0;
@@ -62,7 +62,7 @@ describe("the lease", () => {
     expect(rig.leases).not.toContain(null);
   });
 
-  test("does not mind a wall clock that goes back, or on by less than the margin", async () => {
+  test("survives a wall clock that jumps back, or forward by less than the margin", async () => {
     const rig = await leaseholder();
     rig.clock.sleep(-3_600_000);
     rig.receive("n3", 1, heartbeatAck(1));

@@ -1,4 +1,7 @@
-/** What of the log the disk is given: each write's entries replace all from their first on, a new beginning all before it. */
+/**
+ * How log writes are merged. A write replaces all entries from its first index on, and a log reset drops all earlier
+ * ones.
+ */
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Entry } from "../../../src/lib/core/entry.ts";
@@ -51,28 +54,28 @@ function batchOf(...effects: PersistEffect[]) {
 }
 
 describe("the writes of one drain", () => {
-  test("that follow each other are one run of entries", () =>
+  test("are merged into one run of entries when they are consecutive", () =>
     expect(batchOf(write(1, entriesOf(1, 1, 2)), write(2, entriesOf(1, 3, 1)))?.log).toEqual(["1@1", "2@1", "3@1"]));
 
-  test("where a later one begins within an earlier one, it replaces the rest", () =>
+  test("keep only the start of an earlier write when a later one begins inside it", () =>
     expect(batchOf(write(1, entriesOf(1, 4, 3)), write(2, entriesOf(2, 5, 1)))?.log).toEqual(["4@1", "5@2"]));
 
-  test("where a later one begins before an earlier one, nothing of that is left", () =>
+  test("drop an earlier write when a later one begins before it", () =>
     expect(batchOf(write(1, entriesOf(1, 4, 3)), write(2, entriesOf(2, 3, 2)))?.log).toEqual(["3@2", "4@2"]));
 
-  test("a new beginning leaves nothing of what came before, and keeps what comes after", () => {
+  test("drop the entries before a log reset and keep those after it", () => {
     const restart = { index: 9, term: 3 };
     const batch = batchOf(write(1, entriesOf(1, 4, 3)), write(2, [], restart), write(3, entriesOf(3, 10, 2)));
     expect(batch).toEqual({ log: ["10@3", "11@3"], restartFrom: restart });
   });
 
-  test("of two new beginnings the later one counts", () =>
+  test("keep only the later of two log resets", () =>
     expect(batchOf(write(1, [], { index: 5, term: 1 }), write(2, [], { index: 8, term: 2 }))).toEqual({
       log: [],
       restartFrom: { index: 8, term: 2 },
     }));
 
-  test("a new beginning alone is written, though it holds neither entry nor term", () =>
+  test("include a log reset that comes without entries or hard state", () =>
     expect(batchOf(write(1, [], { index: 5, term: 1 }))?.restartFrom).toEqual({ index: 5, term: 1 }));
 });
 
@@ -137,7 +140,7 @@ function effectOf(act: Act, writeId: number, log: NaiveLog): PersistEffect | nul
   return write(writeId, entriesOf(writeId, index + 1, act.count), { index, term: writeId });
 }
 
-test("however writes gather, once all are synced the disk holds what writing each by itself gives", () => {
+test("the disk ends up with the same log however the writes are batched", () => {
   fc.assert(
     fc.property(fc.array(act, { maxLength: 40 }), (acts) => {
       const { storage, persister, confirmed } = bench();

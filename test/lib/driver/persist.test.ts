@@ -46,8 +46,8 @@ class Fixture {
   }
 }
 
-describe("the way to the disk", () => {
-  test("nothing is released or confirmed before the sync, and both after it", () => {
+describe("the persister", () => {
+  test("releases messages and confirms a write only after the sync", () => {
     const fixture = new Fixture();
     fixture.drain(write(1));
     expect(fixture.storage.writing).toBe(true);
@@ -56,7 +56,7 @@ describe("the way to the disk", () => {
     expect([fixture.released, fixture.confirmed]).toEqual([[1], [1]]);
   });
 
-  test("the observer is notified of what is durable only, in order with what is released", () => {
+  test("notifies an observer only once the state is durable, in order with the released messages", () => {
     const fixture = new Fixture();
     fixture.persister.add(write(1));
     fixture.persister.notifyWhenDurable(() => fixture.released.push(-1));
@@ -68,7 +68,7 @@ describe("the way to the disk", () => {
     expect(fixture.released).toEqual([1, -1, 2, -2]);
   });
 
-  test("the observer is notified at once where only entries are being written, and in order where it already waits", () => {
+  test("notifies an observer at once if only entries are being written, unless an earlier observer is waiting", () => {
     const fixture = new Fixture();
     const entries = [{ type: "noOp", index: 1, term: 1 }] as const;
     fixture.drain({ ...write(1, null), entries });
@@ -84,7 +84,7 @@ describe("the way to the disk", () => {
     expect(fixture.released).toEqual([-1, 1, 2, -2, 3, -3]);
   });
 
-  test("the writes of one drain go to disk as one, with the last state", () => {
+  test("merges the writes of one drain into one, with the last hard state", () => {
     const fixture = new Fixture();
     fixture.drain(write(1), write(2), write(3));
     expect(fixture.storage.appended).toEqual([
@@ -96,7 +96,7 @@ describe("the way to the disk", () => {
     expect(fixture.persister.syncs).toBe(1);
   });
 
-  test("of writes that go to disk as one, a later one replaces what stands from its first entry on", () => {
+  test("lets a later write in a batch replace the entries from its first index on", () => {
     const noOp = (index: number, term: number) => ({ type: "noOp", index, term }) as const;
     const fixture = new Fixture();
     fixture.drain(
@@ -115,7 +115,7 @@ describe("the way to the disk", () => {
     ]);
   });
 
-  test("all that gathers during a write goes with one further write", () => {
+  test("batches everything that arrives during a write into one further write", () => {
     const fixture = new Fixture();
     fixture.drain(write(1));
     for (let writeId = 2; writeId <= 40; writeId++) fixture.drain(write(writeId));
@@ -129,7 +129,7 @@ describe("the way to the disk", () => {
     expect(fixture.persister.syncs).toBe(2);
   });
 
-  test("an answer without a state to write waits for the writes before it, and costs no sync of its own", () => {
+  test("holds an answer without a state change until earlier writes complete, and adds no sync for it", () => {
     const fixture = new Fixture();
     fixture.drain(write(1));
     fixture.drain(write(2, null));
@@ -140,7 +140,7 @@ describe("the way to the disk", () => {
     expect(fixture.storage.appended).toHaveLength(1);
   });
 
-  test("a state that comes before an answer without one is written, not forgotten", () => {
+  test("writes the hard state of a batch whose last write has none", () => {
     const fixture = new Fixture();
     fixture.drain(write(1), write(2, null));
     expect(fixture.storage.appended).toEqual([
@@ -149,7 +149,7 @@ describe("the way to the disk", () => {
     expect(fixture.released).toEqual([]);
   });
 
-  test("after a failed write nothing is released, confirmed or written, however often it is asked", () => {
+  test("releases, confirms and writes nothing after a failed write", () => {
     const fixture = new Fixture();
     fixture.drain(write(1));
     fixture.drain(write(2), write(3, null));
@@ -161,7 +161,7 @@ describe("the way to the disk", () => {
     expect(fixture.storage.appended).toHaveLength(1);
   });
 
-  test("once stopped it neither writes on nor releases, also when the write under way ends", () => {
+  test("writes and releases nothing once stopped, even when the pending write completes", () => {
     const fixture = new Fixture();
     fixture.drain(write(1));
     fixture.drain(write(2));
@@ -173,7 +173,7 @@ describe("the way to the disk", () => {
     expect(fixture.failures).toEqual([]);
   });
 
-  test("whatever the order of drains and syncs, what left is durable, in order, each once", () => {
+  test("releases each message once, in order and only when durable, for any order of drains and syncs", () => {
     const drain = fc.array(fc.boolean(), { minLength: 1, maxLength: 4 });
     fc.assert(
       fc.property(fc.array(fc.option(drain), { maxLength: 40 }), (acts) => {

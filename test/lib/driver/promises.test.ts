@@ -1,4 +1,4 @@
-/** What leaves a node binds it: over crashes and restarts, whatever the disk had not kept. */
+/** A node's votes and terms are durable before they are sent, so they hold across crashes and restarts. */
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Message } from "../../../src/lib/core/message.ts";
@@ -13,8 +13,8 @@ const afterCrash = (rig: Rig): Promise<Rig> => startedNode({ hardState: rig.stor
 const granted = (rig: Rig): NodeId[] =>
   rig.sentOf("voteResponse").flatMap(({ to, body }) => (body.granted && to !== null ? [to] : []));
 
-describe("scenario 2: a vote that is not durable", () => {
-  test("never left: power is cut before the sync, the vote is forgotten, and another may have it", async () => {
+describe("scenario 2: the durability of a vote", () => {
+  test("after a power cut before the sync, the vote was not sent and another candidate may get it", async () => {
     const first = await startedNode();
     first.requestVote("n2", 1);
     expect(granted(first)).toEqual([]);
@@ -24,7 +24,7 @@ describe("scenario 2: a vote that is not durable", () => {
     expect([granted(first), granted(second)]).toEqual([[], ["n3"]]);
   });
 
-  test("that left is kept: power is cut after the sync, and the other is refused in that term", async () => {
+  test("after a power cut after the sync, the vote is kept and another candidate is refused in that term", async () => {
     const first = await startedNode();
     first.requestVote("n2", 1);
     first.sync();
@@ -36,7 +36,7 @@ describe("scenario 2: a vote that is not durable", () => {
     expect(granted(second)).toEqual(["n2"]);
   });
 
-  test("and a term that is not durable is told to nobody", async () => {
+  test("no message carries a term before that term is durable", async () => {
     const rig = await startedNode();
     rig.requestVote("n2", 3);
     rig.requestVote("n3", 2);
@@ -48,7 +48,7 @@ describe("scenario 2: a vote that is not durable", () => {
     ]);
   });
 
-  test("is kept by a graceful restart as well", async () => {
+  test("the vote is kept across a graceful restart", async () => {
     const first = await startedNode();
     first.requestVote("n2", 1);
     first.sync();
@@ -140,7 +140,7 @@ function perform(rig: Rig, act: Act, leaders: Map<Term, NodeId>): void {
   if (act.do === "sync" && rig.storage.sync()) rig.clock.settle();
 }
 
-test("whatever happens, each promise that left is on disk, and over all runs there is one vote a term", async () => {
+test("under random events and crashes, every vote sent is on disk, and the node votes once per term", async () => {
   const tally = { votes: 0, led: 0 };
   await fc.assert(
     fc.asyncProperty(fc.array(act, { minLength: 60, maxLength: 160 }), fc.integer(), async (acts, seed) => {
@@ -179,7 +179,7 @@ describe("scenario 24: the candidate's own vote", () => {
     return { rig, n3 };
   }
 
-  test("counts only once it is durable: a crash before that gives the term away, and only the other leads it", async () => {
+  test("does not count before it is durable, so after a crash another candidate wins that term alone", async () => {
     const { rig, n3 } = await campaign();
     expect(n3.driver.report()).toMatchObject({ role: "preCandidate", term: 0, votedFor: null });
     const again = await rig.start("n3", rig.crash(n3));
@@ -194,7 +194,7 @@ describe("scenario 24: the candidate's own vote", () => {
     expect(rig.led).toEqual([{ id: "n1", term: 1 }]);
   });
 
-  test("that is durable is remembered: the term was won, and after the crash nobody else gets it", async () => {
+  test("survives a crash once it is durable, so no other node wins that term", async () => {
     const { rig, n3 } = await campaign();
     rig.sync(n3);
     expect(rig.led).toEqual([{ id: "n3", term: 1 }]);
@@ -211,8 +211,8 @@ describe("scenario 24: the candidate's own vote", () => {
   });
 });
 
-describe("scenario 22: one id, two machines", () => {
-  test("two nodes on copies of one folder both stop with DUPLICATE_ID, and give it back", async () => {
+describe("scenario 22: duplicate node ids", () => {
+  test("two nodes on copies of one folder both stop with DUPLICATE_ID and close their storage", async () => {
     const rig = new NetworkRig({ size: 3, delayMs: 1 });
     await rig.start("n2", undefined, true);
     const copied: Disk = newDisk({ term: 4, votedFor: member("n2") });
@@ -227,7 +227,7 @@ describe("scenario 22: one id, two machines", () => {
     }
   });
 
-  test("the votes of both are one: of five, two duplicate nodes and a third do not elect a leader", async () => {
+  test("two duplicate nodes count as one voter, so they and a third node of five elect no leader", async () => {
     const rig = new NetworkRig({ size: 5, delayMs: 1 });
     const original = await rig.start("n1", undefined, true);
     const copy = await rig.start("n1", undefined, true);

@@ -91,7 +91,7 @@ class Cluster {
   }
 }
 
-test("what was acknowledged, under loss and the crash of a leader, all nodes apply once and in one order", async () => {
+test("all nodes apply the acknowledged commands once and in the same order, despite message loss and a leader crash", async () => {
   const cluster = new Cluster();
   await cluster.start();
   await cluster.elect();
@@ -139,7 +139,7 @@ async function laggard(cluster: Cluster) {
 const chunksWritten = ({ storage }: Instance): number[] =>
   storage.snapshots.journal.filter((line) => line.startsWith("write")).map((line) => Number(line.match(/\d+/)?.[0]));
 
-describe("a follower that needs what the log no longer holds", () => {
+describe("a follower that needs entries that were compacted", () => {
   test("gets a snapshot in chunks, then the log, and converges", async () => {
     const cluster = new Cluster({ snapshotEvery: 4_500, chunkBytes: 64 * 1024 });
     const { id, restart } = await laggard(cluster);
@@ -152,7 +152,7 @@ describe("a follower that needs what the log no longer holds", () => {
     expect(instance.machine.journal).toHaveLength(5 + 700 + TRAILING + 100);
   });
 
-  test("scenario 18: also under loss, and never begins the same snapshot again", async () => {
+  test("scenario 18: gets the snapshot despite a slow disk and message loss, without restarting the transfer", async () => {
     const cluster = new Cluster({ snapshotEvery: 4_500, chunkBytes: 64 * 1024 });
     const { id, restart, leader } = await laggard(cluster);
     const { term } = leader.state;
@@ -175,7 +175,7 @@ describe("a follower that needs what the log no longer holds", () => {
     expect(leader.state.term).toBe(term);
   });
 
-  test("scenario 12: whose last entry contradicts the snapshot's loses its whole log, and converges after one", async () => {
+  test("scenario 12: discards a log that conflicts with the snapshot, and converges after one restore", async () => {
     const cluster = new Cluster({ snapshotEvery: 4_500, chunkBytes: 64 * 1024 });
     await cluster.start();
     const old = await cluster.elect();

@@ -13,7 +13,7 @@ import {
   TIMING,
 } from "./rig.ts";
 
-test("a new node reports who it is, and that it knows nobody", async () => {
+test("a new node reports its identity and configuration, and no leader", async () => {
   const rig = await startedNode();
   rig.clock.freeze(30);
   expect(rig.driver.report()).toEqual({
@@ -90,7 +90,7 @@ test("an election that was lost is not counted as won", async () => {
   expect(rig.driver.report()).toMatchObject({ role: "follower", leader: "n2", electionsWon: 0 });
 });
 
-test("messages of non-members and of a member's former disk are counted apart", async () => {
+test("messages from non-members and from other incarnations are counted separately", async () => {
   const rig = await follower();
   rig.receive("n9", 1, heartbeatAck(1));
   const former = { id: "n3", incarnation: "n3-former-disk" };
@@ -116,7 +116,7 @@ test("a report is a value: it is cloneable, and does not change with the node", 
   expect(report).toEqual(copy);
 });
 
-test("a leader reports how far its log goes, is committed and is applied", async () => {
+test("a leader reports its last, commit and applied indexes", async () => {
   const rig = await readyLeader();
   expect(rig.driver.report()).toMatchObject({ lastIndex: 1, commitIndex: 1, appliedIndex: 1 });
   rig.propose("a");

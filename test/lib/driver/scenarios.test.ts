@@ -73,7 +73,7 @@ describe("scenario 14: commit or apply before durable", () => {
     expect(await readByAll(cluster)).toEqual(["3"]);
   });
 
-  test("nor does any of three, one of which was away and has a slow disk", async () => {
+  test("no node of three serves a stale read after a restart, even one that was down and has a slow disk", async () => {
     const cluster = await started(THREE);
     const leader = await leaderOf(cluster);
     const [away] = [...cluster.instances.values()].filter(({ id }) => id !== leader.id);
@@ -89,7 +89,7 @@ describe("scenario 14: commit or apply before durable", () => {
     expect(await readByAll(cluster)).toEqual(["3"]);
   });
 
-  test("a crash between two snapshots, or in the middle of one, makes no entry count twice or not at all", async () => {
+  test("restarts between or during snapshots apply every entry exactly once", async () => {
     const cluster = await started(THREE, 3);
     const texts: string[] = [];
     for (let instance = 0; instance < 8; instance += 1) {
@@ -105,7 +105,7 @@ describe("scenario 14: commit or apply before durable", () => {
 });
 
 describe("scenario 16: a full disk", () => {
-  test("stops the leader that has it, tells its clients that they cannot know, and the others go on", async () => {
+  test("stops the leader, whose client learns that the outcome is uncertain, and the other nodes continue", async () => {
     const cluster = await started(THREE);
     const full = await leaderOf(cluster);
     await acknowledged(cluster, full, ["before"]);
@@ -124,7 +124,7 @@ describe("scenario 16: a full disk", () => {
     expect(second).toEqual(first);
   });
 
-  test("of a follower leaves leader and term as they are", async () => {
+  test("stops a follower, and changes neither the leader nor the term", async () => {
     const cluster = await started(THREE);
     const leader = await leaderOf(cluster);
     const { term } = leader.state;

@@ -22,7 +22,7 @@ describe("a disk that fails", () => {
     expect(rig.logged).toContainEqual({ level: "error", message: "no space left" });
   });
 
-  test("gives back folder and connection, and hears nobody any more", async () => {
+  test("makes the node close its storage and transport and ignore all later messages", async () => {
     const rig = await candidate();
     rig.storage.fail();
     await letGo(rig);
@@ -34,7 +34,7 @@ describe("a disk that fails", () => {
     expect(rig.clock.alarms).toBe(0);
   });
 
-  test("is STORAGE_FAILED also where the disk gives a plain error, which is kept as the cause", async () => {
+  test("with a plain error gives STORAGE_FAILED with that error as the cause", async () => {
     const rig = await candidate();
     const error = new Error("EIO: i/o error, fdatasync");
     rig.storage.fail(error);
@@ -45,7 +45,7 @@ describe("a disk that fails", () => {
 });
 
 describe("a broken invariant", () => {
-  test("stops the node with INVARIANT_BROKEN, loudly", async () => {
+  test("stops the node with INVARIANT_BROKEN and logs an error", async () => {
     const rig = await leader();
     rig.receiveHeartbeat("n2", 1);
     await letGo(rig);
@@ -55,7 +55,7 @@ describe("a broken invariant", () => {
     expect(rig.announced.at(-1)?.to.role).toBe("stopped");
   });
 
-  test("lets nothing of its drain reach the disk or leave after it", async () => {
+  test("prevents all writes and sends of the same drain", async () => {
     const rig = await follower();
     const before = [...rig.journal];
     rig.arrive("n2", 2, heartbeat(1));
@@ -67,7 +67,7 @@ describe("a broken invariant", () => {
     expect(rig.journal).toEqual([...before, "transport closed", "storage closed"]);
   });
 
-  test("is also what is thrown on the way to the disk: it ends the node, and not the process", async () => {
+  test("is reported for an exception from the storage's append, which stops the node and not the process", async () => {
     const rig = await startedNode();
     rig.storage.onAppend = () => {
       throw new RangeError("the entry 7 does not follow the entry 3");
@@ -79,7 +79,7 @@ describe("a broken invariant", () => {
     expect(rig.sent).toEqual([]);
   });
 
-  test("is also what is thrown once a write is done, by whoever is told of it", async () => {
+  test("is reported for an exception from an observer that is notified after a write", async () => {
     const rig = await startedNode();
     rig.receiveHeartbeat("n2", 1);
     rig.onAnnounce = () => {
@@ -93,7 +93,7 @@ describe("a broken invariant", () => {
     expect(rig.storage.appended).toHaveLength(1);
   });
 
-  test("also what an earlier drain has left waiting for a write is not sent when that write ends", async () => {
+  test("drops the messages that an earlier drain left waiting for a write", async () => {
     const rig = await startedNode();
     rig.receiveHeartbeat("n2", 1);
     rig.receiveHeartbeat("n2", 1, 2);
@@ -106,8 +106,8 @@ describe("a broken invariant", () => {
   });
 });
 
-describe("a node that hears its own id from elsewhere", () => {
-  test("stops with DUPLICATE_ID, told once however often it is heard", async () => {
+describe("a node that receives its own id from another node", () => {
+  test("stops with DUPLICATE_ID and reports it once", async () => {
     const rig = await follower();
     rig.transport.handlers.onDuplicateId();
     rig.transport.handlers.onDuplicateId();
@@ -117,7 +117,7 @@ describe("a node that hears its own id from elsewhere", () => {
     expect([rig.transport.closed, rig.storage.closed]).toEqual([1, 1]);
   });
 
-  test("while it starts says that, and not that the connection which it has closed was not answered", async () => {
+  test("during its start fails with DUPLICATE_ID, not with the resulting connection error", async () => {
     const rig = new Rig();
     rig.transport.start = async (_, handlers) => {
       handlers.onDuplicateId();
@@ -127,7 +127,7 @@ describe("a node that hears its own id from elsewhere", () => {
     await letGo(rig);
   });
 
-  test("gives no vote that was on its way to the disk", async () => {
+  test("does not send a vote that was still being written", async () => {
     const rig = await startedNode();
     rig.requestVote("n2", 1);
     rig.transport.handlers.onDuplicateId();
@@ -138,8 +138,8 @@ describe("a node that hears its own id from elsewhere", () => {
   });
 });
 
-describe("closing", () => {
-  test("is told once and done once, however often it is asked for", async () => {
+describe("closing the driver", () => {
+  test("happens once and is reported once, however often close() is called", async () => {
     const rig = await leader();
     await Promise.all([rig.driver.close(), rig.driver.close()]);
     await rig.driver.close();
@@ -149,7 +149,7 @@ describe("closing", () => {
     expect(rig.clock.alarms).toBe(0);
   });
 
-  test("may be asked for by whoever is told of a change", async () => {
+  test("works from within a role change callback", async () => {
     const rig = await leader();
     rig.onAnnounce = () => void rig.driver.close();
     rig.transport.handlers.onDisconnected("gone");
@@ -159,7 +159,7 @@ describe("closing", () => {
     expect(rig.announced.filter(({ to }) => to.role === "stopped")).toHaveLength(1);
   });
 
-  test("tells only once connection and folder are given back", async () => {
+  test("is reported only after the transport and the storage are closed", async () => {
     const rig = await follower();
     const closing = rig.driver.close();
     expect(rig.stopped).toEqual([]);
@@ -168,7 +168,7 @@ describe("closing", () => {
     expect(rig.stopped).toEqual([null]);
   });
 
-  test("during a write begins no other, though more was waiting, and releases nothing", async () => {
+  test("during a write starts no further write and sends no waiting message", async () => {
     const rig = await startedNode();
     rig.requestVote("n2", 1);
     rig.requestVote("n3", 2);
@@ -179,7 +179,7 @@ describe("closing", () => {
     expect(rig.sent).toEqual([]);
   });
 
-  test("leaves what is in the inbox unheard", async () => {
+  test("drops the messages in the inbox", async () => {
     const rig = await follower();
     rig.arrive("n3", 9, { type: "voteRequest", last: { index: 0, term: 0 }, transfer: true });
     const closing = rig.driver.close();
@@ -188,14 +188,14 @@ describe("closing", () => {
     expect(rig.state.term).toBe(1);
   });
 
-  test("takes nothing more into the inbox", async () => {
+  test("makes it ignore new messages", async () => {
     const rig = await follower();
     await rig.driver.close();
     rig.arrive("n2", 1, heartbeat(2));
     expect(rig.clock.waiting).toBe(0);
   });
 
-  test("gives back the folder, and tells, also where the connection does not close", async () => {
+  test("closes the storage and reports the stop even if the transport fails to close", async () => {
     const rig = await follower();
     rig.transport.closeError = new Error("connection lost");
     await rig.driver.close();
@@ -204,7 +204,7 @@ describe("closing", () => {
     expect(rig.logged.at(-1)?.level).toBe("warn");
   });
 
-  test("tells also where the folder does not close", async () => {
+  test("reports the stop even if the storage fails to close", async () => {
     const rig = await follower();
     rig.storage.closeError = new Error("EIO");
     await rig.driver.close();

@@ -46,8 +46,8 @@ async function answered({ rig }: Cluster, answers: readonly ClientResponse[]): P
   return answers[0];
 }
 
-describe("thesis 6.3: a command that is asked again of another leader", () => {
-  test("is executed once, where the first leader died after it was committed and before anybody was told", async () => {
+describe("thesis 6.3: a command that is retried at a new leader", () => {
+  test("is executed once if the old leader crashed after replicating it and before answering", async () => {
     const cluster = await started();
     const clientId = await registered(cluster);
     const first = await leaderOf(cluster);
@@ -66,7 +66,7 @@ describe("thesis 6.3: a command that is asked again of another leader", () => {
     for (const { machine } of cluster.instances.values()) expect(machine.journal).toEqual(["pay"]);
   });
 
-  test("is executed then, where the first never came further than that leader", async () => {
+  test("is executed by the new leader if the old one never replicated it", async () => {
     const cluster = await started();
     const clientId = await registered(cluster);
     const first = await leaderOf(cluster);
@@ -79,7 +79,7 @@ describe("thesis 6.3: a command that is asked again of another leader", () => {
     for (const { machine } of cluster.instances.values()) expect(machine.journal).toEqual(["pay"]);
   });
 
-  test("gives every node the same answer, also one that was restarted and executes all anew", async () => {
+  test("is not executed again after all nodes restart and replay their logs", async () => {
     const cluster = await started();
     const clientId = await registered(cluster);
     for (const text of ["a", "b"]) {

@@ -1,6 +1,6 @@
 /**
- * The power is cut after every single operation, the unsynced part of the disk is lost in many ways, and what is recovered
- * must be one of the states that were appended, never older than the last acknowledged, and good to go on with.
+ * The power is cut after every single operation, and unsynced data is lost in many ways. The recovered state must be
+ * one that was appended, no older than the last acknowledged one, and must accept further writes.
  */
 import { describe, expect, test } from "vitest";
 import { type Choose, MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
@@ -150,7 +150,7 @@ describe("after a crash", () => {
     },
   );
 
-  test("of the process alone, what the next one recovers survives a later loss of power", async () => {
+  test("of the process alone, the recovered state survives a later power cut", async () => {
     const operations = await countOperations();
     for (let stop = 1; stop <= operations; stop++) {
       for (let seed = 0; seed < repeats(2, 6); seed++) {
@@ -169,7 +169,7 @@ describe("after a crash", () => {
     }
   });
 
-  test("a sync that failed anywhere leaves a state that was appended", async () => {
+  test("caused by an I/O error in any operation, the state is one that was appended", async () => {
     const operations = await countOperations();
     for (let failing = 1; failing <= operations; failing++) {
       const where = `operation ${failing} failed`;

@@ -1,4 +1,4 @@
-/** The same on a real disk: the file system, and the lock between threads and processes. */
+/** The storage on a real disk: the file system, and the lock between threads and processes. */
 import { type ChildProcess, type ForkOptions, fork, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -72,7 +72,7 @@ async function leaveSocket(path: string): Promise<void> {
 
 describe("a write", () => {
   test.each([1, 256 * 1024, 256 * 1024 + 1, 1024 * 1024])(
-    "of %d bytes is whole, and where it belongs",
+    "of %d bytes is written completely at its offset",
     async (bytes) => {
       const path = join(scratch, "file");
       const file = await realFileSystem.open(path, "create");
@@ -87,7 +87,7 @@ describe("a write", () => {
     },
   );
 
-  test("lets go first what its turn has said: nothing is written within the call", async () => {
+  test("starts only after the microtasks that were already queued", async () => {
     const path = join(scratch, "file");
     const file = await realFileSystem.open(path, "create");
     const order: string[] = [];
@@ -97,7 +97,7 @@ describe("a write", () => {
     await file.close();
   });
 
-  test("that the kernel refuses is an error with its code", async () => {
+  test("that the kernel refuses rejects with the kernel's error code", async () => {
     const path = join(scratch, "file");
     const file = await realFileSystem.open(path, "create");
     await file.close();
@@ -107,7 +107,7 @@ describe("a write", () => {
 });
 
 describe("on a real disk", () => {
-  test("a log goes through many rolls and restarts", async () => {
+  test("the hard state and the formation survive many segment rolls and restarts", async () => {
     const at = { folder, segmentBytes: 1024 };
     let term = 0;
     for (let restart = 0; restart < 4; restart++) {
@@ -153,7 +153,7 @@ describe("on a real disk", () => {
     expect(await readFile(file, "utf8")).toBe("mine");
   });
 
-  test("files do what the port says", async () => {
+  test("the file system creates, writes, reads, renames and removes files as its port specifies", async () => {
     await realFileSystem.makeFolder(folder);
     await realFileSystem.makeFolder(folder);
     const path = join(folder, "file");
@@ -175,11 +175,14 @@ describe("on a real disk", () => {
   });
 });
 
-test.runIf(process.platform === "linux")("no folder is made for ever where the file system makes none", async () => {
-  await expect(realFileSystem.makeFolder("/proc/graft-test/n1")).rejects.toThrow("ENOENT");
-});
+test.runIf(process.platform === "linux")(
+  "makeFolder fails instead of looping where the file system cannot create folders",
+  async () => {
+    await expect(realFileSystem.makeFolder("/proc/graft-test/n1")).rejects.toThrow("ENOENT");
+  },
+);
 
-test("a data folder that cannot be says why: a link that leads nowhere, a file in the way", async () => {
+test("makeFolder reports a dangling link or a file in the path by its error code", async () => {
   await symlink(join(scratch, "unmounted"), join(scratch, "link"));
   await expect(realFileSystem.makeFolder(join(scratch, "link", "n1"))).rejects.toThrow(/ENOENT.*link'$/);
   await writeFile(join(scratch, "file"), "");
@@ -187,7 +190,7 @@ test("a data folder that cannot be says why: a link that leads nowhere, a file i
   await expect(realFileSystem.makeFolder(join(scratch, "file", "n1"))).rejects.toThrow("ENOTDIR");
 });
 
-test("a folder that is locked is synced although it could not be opened again", async () => {
+test("a locked folder can be synced even after its path has gone", async () => {
   await realFileSystem.makeFolder(folder);
   const lock = await realFileSystem.lock(folder);
   await rename(folder, join(scratch, "elsewhere"));
@@ -196,10 +199,10 @@ test("a folder that is locked is synced although it could not be opened again", 
   await expect(realFileSystem.syncFolder(folder)).rejects.toThrow("ENOENT");
 });
 
-describe("a data folder has one holder at a time", () => {
+describe("the lock of a data folder", () => {
   const inUse = () => ({ code: "DATA_FOLDER_IN_USE", values: { folder } });
 
-  test("in one process, by whatever path it is reached", async () => {
+  test("refuses a second open in the same process, even through a symlink", async () => {
     const storage = await open(realFileSystem, { folder });
     expect(await refusal(open(realFileSystem, { folder }))).toEqual(inUse());
     const otherPath = join(scratch, "link");
@@ -209,7 +212,7 @@ describe("a data folder has one holder at a time", () => {
     await (await open(realFileSystem, { folder: otherPath })).close();
   });
 
-  test("against a worker thread, until that is terminated", async () => {
+  test("is held by a worker thread until the thread is terminated", async () => {
     const { worker, message } = await startWorker();
     expect(message).toBe("held");
     expect(await refusal(open(realFileSystem, { folder }))).toEqual(inUse());
@@ -218,7 +221,7 @@ describe("a data folder has one holder at a time", () => {
     await (await open(realFileSystem, { folder })).close();
   });
 
-  test("against another process, until that is killed", async () => {
+  test("is held by another process until the process is killed", async () => {
     const { child, message } = await startProcess();
     expect(message).toBe("held");
     expect(await refusal(open(realFileSystem, { folder }))).toEqual(inUse());
@@ -228,28 +231,31 @@ describe("a data folder has one holder at a time", () => {
     await storage.close();
   });
 
-  test.skipIf(!hasNetworksApart)("against a container with a network of its own, until that is killed", async () => {
-    const { child, message } = await startProcess(apart);
-    expect(message).toBe("held");
-    expect(await refusal(open(realFileSystem, { folder }))).toEqual(inUse());
-    await kill(child);
-    const storage = await open(realFileSystem, { folder });
-    expect((await startProcess(apart)).message).toBe("DATA_FOLDER_IN_USE");
-    await storage.close();
-    expect(await readdir(folder)).toEqual(["segment-0.log", "segment-1.log"]);
-  });
+  test.skipIf(!hasNetworksApart)(
+    "is held by a process in another network namespace until the process is killed",
+    async () => {
+      const { child, message } = await startProcess(apart);
+      expect(message).toBe("held");
+      expect(await refusal(open(realFileSystem, { folder }))).toEqual(inUse());
+      await kill(child);
+      const storage = await open(realFileSystem, { folder });
+      expect((await startProcess(apart)).message).toBe("DATA_FOLDER_IN_USE");
+      await storage.close();
+      expect(await readdir(folder)).toEqual(["segment-0.log", "segment-1.log"]);
+    },
+  );
 
-  test("and each folder has a lock of its own", async () => {
+  test("does not affect another folder", async () => {
     const first = await open(realFileSystem, { folder });
     const second = await open(realFileSystem, { folder: join(scratch, "n2") });
     await Promise.all([first.close(), second.close()]);
   });
 });
 
-describe.runIf(process.platform === "linux")("a lock that is seen within the folder", () => {
+describe.runIf(process.platform === "linux")("the lock socket inside a data folder", () => {
   beforeEach(() => mkdir(folder, { recursive: true }));
 
-  test("has one holder, and goes with it, however long the folder's path is", async () => {
+  test("has one holder and is removed on release, however long the folder's path is", async () => {
     const far = join(folder, "far".repeat(50));
     await mkdir(far);
     for (const path of [folder, far]) {
@@ -264,14 +270,14 @@ describe.runIf(process.platform === "linux")("a lock that is seen within the fol
     expect(await readdir(far)).toEqual([]);
   });
 
-  test("is done without where no socket can be: there is still the one by name", async () => {
+  test("is skipped where no socket can be created, and the named lock still excludes a second holder", async () => {
     const lock = await realFileSystem.lock("/proc/self");
     expect(lock).not.toBeNull();
     expect(await realFileSystem.lock("/proc/self")).toBeNull();
     await lock?.release();
   });
 
-  test("is never given to two, however many clear away at once what a dead holder has left", async () => {
+  test("is never granted twice when several callers clean up after a dead holder at once", async () => {
     const left = join(scratch, "left.sock");
     await leaveSocket(left);
     for (let round = 0; round < 20; round++) {
@@ -288,7 +294,7 @@ describe.runIf(process.platform === "linux")("a lock that is seen within the fol
 });
 
 describe("a lock that is a socket file", () => {
-  test("has one holder, and goes with it", async () => {
+  test("has one holder, and can be taken again after its release", async () => {
     const path = join(scratch, "lock.sock");
     const lock = await lockBySocketFile(path);
     expect(lock).not.toBeNull();

@@ -1,4 +1,4 @@
-/** Digests of what was applied: equal for equal entries, and reported only where a block was applied as a whole. */
+/** Digests of applied entries. Equal entries give equal digests, and only complete blocks are reported. */
 import { describe, expect, test } from "vitest";
 import type { Entry } from "../../../../src/lib/core/entry.ts";
 import { AppliedBlocks } from "../../../../src/lib/driver/apply/applied-blocks.ts";
@@ -29,12 +29,12 @@ describe("blocks of applied entries", () => {
     ]);
   });
 
-  test("are equal on a node that has begun later, from the first whole one on", () => {
+  test("have the same digest on a node that started later, from its first complete block on", () => {
     const [, second] = toldOf(run(1, 512));
     expect(toldOf(run(100, 512), 99)).toEqual([second]);
   });
 
-  test("are not reported where a snapshot stands for a part of them", () => {
+  test("are not reported when a snapshot replaced some of their entries", () => {
     expect(toldOf([...run(1, 100), ...run(200, 512)]).map(({ from }) => from)).toEqual([257]);
   });
 
@@ -43,14 +43,14 @@ describe("blocks of applied entries", () => {
     ["a term", entry(7, "x", 2)],
     ["a length", entry(7, "")],
     ["a kind", { type: "noOp", index: 7, term: 1 } as const],
-  ])("differ by %s", (_, other) => {
+  ])("have different digests if one entry differs in %s", (_, other) => {
     const [whole] = toldOf(run(1, 256));
     const [changed] = toldOf(run(1, 256).map((one) => (one.index === 7 ? other : one)));
     expect(changed?.digest).toMatch(/^[0-9a-f]{16}$/);
     expect(changed?.digest).not.toBe(whole?.digest);
   });
 
-  test("differ by the order of two commands", () => {
+  test("have different digests if two commands are swapped", () => {
     const swapped = run(1, 256).map((one) => (one.index === 7 ? entry(7, "a") : one.index === 8 ? entry(8, "b") : one));
     const back = run(1, 256).map((one) => (one.index === 7 ? entry(7, "b") : one.index === 8 ? entry(8, "a") : one));
     expect(toldOf(swapped)[0]?.digest).not.toBe(toldOf(back)[0]?.digest);

@@ -42,7 +42,7 @@ test.each([
   }
 });
 
-test("an envelope 7 with a session or a namespace, or a cut one, is not understood", () => {
+test("an envelope 7 that has a session or a namespace, or is truncated, gives INVALID_REQUEST", () => {
   const replica = new Replica();
   for (const entry of [alarmEntry("n2").with(8, 1), alarmEntry("n2").with(25, 1), Uint8Array.of(7, 0)])
     expect(apply(replica, entry)).toMatchObject({ code: "INVALID_REQUEST" });

@@ -94,7 +94,7 @@ test("a session with large results waits until its client has confirmed some", (
   expect([outcomes.indexOf("OUT_OF_ORDER"), submit(10, 2)]).toEqual([9, 12]);
 });
 
-test("a command for the store never reaches the state machine, nor the other way round", () => {
+test("store commands reach only the store, and state machine commands only the state machine", () => {
   const { machine, store, submit } = rig();
   submit(1, 1, PUT, "store");
   expect([machine.text, store.state.keys.size]).toEqual(["", 1]);

@@ -60,13 +60,13 @@ function rig() {
 }
 
 describe("a session", () => {
-  test("begins by an entry, whose index is the client's id", () => {
+  test("is created by a registration entry, whose index is the client's id", () => {
     const { apply } = rig();
     expect(apply({ type: "register" }, 7)).toEqual({ index: 7, result: "" });
     expect(apply(propose(7, 1, "a"), 8)).toEqual({ index: 8, result: "#1" });
   });
 
-  test("is never made by being used", () => {
+  test("is not created by a command with an unknown client id, which gets SESSION_EXPIRED", () => {
     const { apply, machine, sessions } = rig();
     for (const sequence of [1, 2])
       expect(apply(propose(7, sequence, "a"), 8)).toEqual({ code: "SESSION_EXPIRED", mayHaveExecuted: true });
@@ -81,7 +81,7 @@ describe("a session", () => {
     expect(machine.lines).toEqual(["2:a"]);
   });
 
-  test("tells what became of a command without an entry, and of one that it has not executed nothing", () => {
+  test("reports the outcome of an executed command without a new entry, and null for one not yet executed", () => {
     const { apply, sessions } = rig();
     apply({ type: "register" }, 1);
     const done = apply(propose(1, 2, "b"), 3);
@@ -91,7 +91,7 @@ describe("a session", () => {
     expect([sessions.outcomeOf(1, 3), sessions.outcomeOf(2, 1), sessions.outcomeOf(0, 0)]).toEqual([null, null, null]);
   });
 
-  test("shuts out a sequence that the client has left behind, executed or not", () => {
+  test("refuses a sequence number below the latest one, even if it was never executed", () => {
     const { apply, machine } = rig();
     apply({ type: "register" }, 1);
     apply(propose(1, 3, "c"), 2);
@@ -99,7 +99,7 @@ describe("a session", () => {
     expect(machine.lines).toEqual(["2:c"]);
   });
 
-  test("expires when enough others have been used since it was, and no other does", () => {
+  test("expires when it is the least recently used one and the session limit is exceeded", () => {
     const { apply, sessions } = rig();
     for (let index = 1; index <= SESSIONS_MAX; index += 1) apply({ type: "register" }, index);
     apply(propose(1, 1, "alive"), SESSIONS_MAX + 1);
@@ -113,7 +113,7 @@ describe("a session", () => {
   test.each([
     ["executed", 1],
     ["left behind", 0],
-  ])("is used by each command, be it a retry of one that was %s", (_, past) => {
+  ])("counts as recently used after a retry of a command that was %s", (_, past) => {
     const { apply } = rig();
     for (let index = 1; index <= SESSIONS_MAX; index += 1) apply({ type: "register" }, index);
     const last = SESSIONS_MAX + 1;
@@ -125,7 +125,7 @@ describe("a session", () => {
     expect(apply(propose(2, 2, "x"), 3 * last + 3)).toMatchObject({ code: "SESSION_EXPIRED" });
   });
 
-  test("expires on a node that has its state from a snapshot when it does on the others", async () => {
+  test("expires at the same entry on a node restored from a snapshot as on the others", async () => {
     const [one, restored] = [rig(), rig()];
     for (let index = 1; index <= SESSIONS_MAX; index += 1) one.apply({ type: "register" }, index);
     // All are used but the third: the first, then the others from the last on.
@@ -150,7 +150,7 @@ describe("a session", () => {
         expect(apply(propose(client, 3, "x"), 4 * SESSIONS_MAX + client)).toHaveProperty(isThere ? "result" : "code");
   });
 
-  test("expires when the answers to others take too much, on a node that has its state from a snapshot as well", async () => {
+  test("expires when the cached results exceed their byte limit, also on a node restored from a snapshot", async () => {
     const large = new Uint8Array(RESULTS_BYTES_MAX / 4);
     const machine = { apply: () => large, query: () => large, snapshot: () => [], restore: async () => undefined };
     const [one, restored] = [new Sessions(machine, new Store()), new Sessions(machine, new Store())];
@@ -171,7 +171,7 @@ describe("a session", () => {
     ["a client's id", 2 ** 53, 1],
     ["a sequence", 1, 2 ** 53],
     ["a sequence", 1, 0],
-  ])("is not touched by %s that can be none", (_, clientId, sequence) => {
+  ])("refuses a command with %s that is out of range", (_, clientId, sequence) => {
     const { sessions, machine } = rig();
     sessions.apply(encodeEnvelope({ type: "register" }), 1);
     const envelope = Buffer.alloc(18, 2);
@@ -181,14 +181,14 @@ describe("a session", () => {
     expect(machine.lines).toEqual([]);
   });
 
-  test("is not needed: a command without one is executed each time", () => {
+  test("is optional: a command without one is executed each time it is sent", () => {
     const { apply, machine } = rig();
     apply(propose(0, 0, "a"), 1);
     apply(propose(0, 0, "a"), 2);
     expect(machine.lines).toEqual(["1:a", "2:a"]);
   });
 
-  test("keeps a result of its own, whatever becomes of the machine's buffer", () => {
+  test("keeps a copy of the result, so the state machine may reuse its buffer", () => {
     const buffer = Buffer.from("first");
     const machine = Object.assign(new Recorder(), { apply: () => buffer });
     const sessions = new Sessions(machine, new Store());
@@ -227,7 +227,7 @@ function registered() {
 }
 
 describe("exactly once", () => {
-  test("whatever is repeated and comes late, the machine sees each command once, and in order", () => {
+  test("the state machine sees each command once and in order, despite duplicated and delayed copies", () => {
     fc.assert(
       fc.property(history, (steps) => {
         const [noisy, plain] = [registered(), registered()];
@@ -240,7 +240,7 @@ describe("exactly once", () => {
     );
   });
 
-  test("a snapshot and its restoration, at any point and however cut, change no answer and no state", async () => {
+  test("restoring a snapshot at any point, in chunks of any size, changes no answer and no state", async () => {
     await fc.assert(
       fc.asyncProperty(history, fc.nat(40), fc.integer({ min: 1, max: 30 }), async (steps, when, cut) => {
         const through = registered();
@@ -261,8 +261,8 @@ describe("exactly once", () => {
   });
 });
 
-describe("a snapshot", () => {
-  test("is of the moment when it is asked for", async () => {
+describe("a snapshot of the sessions", () => {
+  test("holds the state at the time of the call, not later changes", async () => {
     const { apply, sessions } = registered();
     const expected = await joined(sessions.snapshot());
     const chunks = sessions.snapshot();
@@ -271,7 +271,7 @@ describe("a snapshot", () => {
     expect(await joined(chunks)).toEqual(expected);
   });
 
-  test("gives the sessions some at a time: their results may be more than can be copied between two heartbeats", async () => {
+  test("is written in chunks of bounded size when the cached results are large", async () => {
     const machine = Object.assign(new Recorder(), { apply: () => new Uint8Array(20_000) });
     const sessions = new Sessions(machine, new Store());
     for (let index = 1; index <= 20; index += 1) sessions.apply(encodeEnvelope({ type: "register" }), index);
@@ -282,7 +282,7 @@ describe("a snapshot", () => {
     expect(lengths.length).toBeLessThan(10);
   });
 
-  test("is put together once, in however many pieces it comes: a large one would hold the node for minutes", async () => {
+  test("is restored without repeated copying, however small its chunks are", async () => {
     const { sessions } = registered();
     const bytes = await joined(sessions.snapshot());
     const concat = vi.spyOn(Buffer, "concat");
@@ -292,7 +292,7 @@ describe("a snapshot", () => {
     expect(copied).toBeLessThan(3 * bytes.length);
   });
 
-  test("that ends within the sessions, or is of another version, is refused", async () => {
+  test("is refused with SNAPSHOT_UNREADABLE if it is truncated or of another version", async () => {
     const { sessions } = registered();
     const bytes = await joined(sessions.snapshot());
     const refused = { code: "SNAPSHOT_UNREADABLE" };
@@ -303,7 +303,7 @@ describe("a snapshot", () => {
   });
 });
 
-test("an entry of no known kind has the same answer everywhere, and reaches no machine", () => {
+test("an entry of an unknown kind gives an error and does not reach the state machine", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 30 }), (noise) => {
       fc.pre(![3, 4, 5, 6].includes(noise[0] ?? 0) && !(noise[0] === 1 && noise.length === 1));
@@ -316,7 +316,7 @@ test("an entry of no known kind has the same answer everywhere, and reaches no m
 });
 
 describe("envelopes", () => {
-  test("are copies of their own, however many are made after them, and of whatever size", () => {
+  test("keep their bytes when many more of any size are encoded after them", () => {
     const commands = Array.from({ length: 2000 }, (_, at) => new Uint8Array((at * 37) % 9000).fill(at));
     const envelopes = commands.map((command) => {
       const given = command.slice();
@@ -332,10 +332,13 @@ describe("envelopes", () => {
 test.each([
   ["outside of a session", 0, 0],
   ["in a session", 7, 1],
-])("a command %s is copied as it is taken: what becomes of its bytes changes no entry", (_, clientId, sequence) => {
-  const command = new Uint8Array([1, 2, 3]);
-  const envelope = encodeEnvelope({ type: "propose", clientId, sequence, command });
-  const before = [...envelope];
-  command.fill(9);
-  expect([...envelope]).toEqual(before);
-});
+])(
+  "a command %s is copied into its envelope, so later changes to its bytes do not change the entry",
+  (_, clientId, sequence) => {
+    const command = new Uint8Array([1, 2, 3]);
+    const envelope = encodeEnvelope({ type: "propose", clientId, sequence, command });
+    const before = [...envelope];
+    command.fill(9);
+    expect([...envelope]).toEqual(before);
+  },
+);

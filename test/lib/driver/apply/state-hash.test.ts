@@ -27,7 +27,7 @@ async function hashOf(rig: Rig, meanwhile = (): void => undefined): Promise<Stat
   return computed[0] as StateHash;
 }
 
-test("the hash tells states apart, and is that of the index it names", async () => {
+test("the state hash is equal for equal states, differs for others, and comes with its applied index", async () => {
   const [one, same, other] = await Promise.all([after("a", "b"), after("a", "b"), after("a", "c")]);
   const hash = await hashOf(one);
   expect(hash).toEqual({ appliedIndex: one.state.appliedIndex, hash: expect.stringMatching(/^[0-9a-f]{64}$/) });
@@ -35,7 +35,7 @@ test("the hash tells states apart, and is that of the index it names", async () 
   expect((await hashOf(other)).hash).not.toBe(hash.hash);
 });
 
-test("sessions are part of it: the same machine with another client's registration is another state", async () => {
+test("the state hash covers the sessions as well as the state machine", async () => {
   const [one, other] = await Promise.all([after("a"), after("a")]);
   other.request({ type: "register" });
   other.clock.settle();
@@ -44,7 +44,7 @@ test("sessions are part of it: the same machine with another client's registrati
   expect((await hashOf(other)).hash).not.toBe((await hashOf(one)).hash);
 });
 
-test("it is of the moment it was asked for, whatever is applied meanwhile: the node goes on in between", async () => {
+test("the state hash is of the state at the time of the call, while the node keeps applying entries", async () => {
   const large = "a".repeat(200_000);
   const rig = await after(large, "a");
   const { appliedIndex } = rig.state;

@@ -45,14 +45,14 @@ async function* stream(chunks: readonly Uint8Array[]): AsyncIterable<Uint8Array>
 }
 
 describe("committed entries", () => {
-  test("reach the machine in their order, those that are not commands only counted", () => {
+  test("reach the state machine in order, and those that are not commands only advance the applied index", () => {
     host.apply([noOp(1), command(2), command(3)]);
     host.apply([noOp(4, 2), command(5, "c5", 2)]);
     expect(machine.journal).toEqual(["c2", "c3", "c5"]);
     expect(host.appliedIndex).toBe(5);
   });
 
-  test("bring their outcome to who proposed them, and let reads of their index go", () => {
+  test("answer their proposers and release the reads that wait for their index", () => {
     const answers: ClientResponse[] = [];
     let served = 0;
     proposals.answer(
@@ -79,7 +79,7 @@ describe("committed entries", () => {
   });
 });
 
-describe("a slow machine", () => {
+describe("a slow state machine", () => {
   const all = Array.from({ length: 100 }, (_, at) => command(at + 1));
 
   test.each([
@@ -87,7 +87,7 @@ describe("a slow machine", () => {
     ["0.1 ms", 0.1, 100],
     ["a second", 1000, 1],
   ])(
-    "works for some 10 ms in a turn, at %s a command; the rest is applied in the next ones, in order",
+    "runs for about 10 ms per turn at %s per command, and applies the rest in order in later turns",
     (_, ms, first) => {
       machine.onApply = () => clock.freeze(ms);
       host.apply(all.slice(0, 50));
@@ -98,7 +98,7 @@ describe("a slow machine", () => {
     },
   );
 
-  test("that is to take up a snapshot does not go on before that, nor with what the snapshot holds", async () => {
+  test("pauses for a pending snapshot restore, and then skips the entries that the snapshot covers", async () => {
     machine.onApply = () => clock.freeze(1000);
     host.apply([command(1, "a"), command(2, "b"), command(3)]);
     host.awaitRestore();
@@ -110,8 +110,8 @@ describe("a slow machine", () => {
   });
 });
 
-describe("while a snapshot is taken up", () => {
-  test("entries wait, and those that it holds are not applied again", async () => {
+describe("while a snapshot is being restored", () => {
+  test("entries wait, and those that the snapshot covers are not applied again", async () => {
     host.awaitRestore();
     host.apply([command(2, "again"), command(3)]);
     expect([machine.journal, host.appliedIndex]).toEqual([[], 0]);
@@ -120,7 +120,7 @@ describe("while a snapshot is taken up", () => {
     expect(host.appliedIndex).toBe(3);
   });
 
-  test("and another is to follow, entries wait for that one as well", async () => {
+  test("entries also wait for a second pending restore", async () => {
     host.awaitRestore();
     host.awaitRestore();
     host.apply([command(4)]);
@@ -131,18 +131,18 @@ describe("while a snapshot is taken up", () => {
   });
 });
 
-test("entries that a snapshot held are not applied again, though they come after it was taken up", async () => {
+test("entries that a snapshot covers are not applied again when they arrive after the restore", async () => {
   host.awaitRestore();
   await host.restore(3, stream(await snapshotOf("a", "b", "c")));
   host.apply([command(2, "again"), command(3, "again"), command(4)]);
   expect([machine.journal, host.appliedIndex]).toEqual([["a", "b", "c", "c4"], 4]);
 });
 
-describe("an exception in the machine", () => {
+describe("an exception in the state machine", () => {
   test.each([
     ["a plain one", new Error("division by zero")],
     ["an operating error of the machine's own", new GraftError("INVALID_OPTION", "division by zero")],
-  ])("(%s) is APPLY_FAILED and names the entry; nothing behind it is applied", (_kind, error) => {
+  ])("(%s) gives APPLY_FAILED with the entry's index, and no later entry is applied", (_kind, error) => {
     machine.onApply = (_command, index) => {
       if (index === 2) throw error;
     };
@@ -159,7 +159,7 @@ describe("an exception in the machine", () => {
   test.each([
     ["", 0],
     [", in a session as well", 1],
-  ])("is also a result that is no bytes%s: it would come out as other bytes than were meant", (_, clientId) => {
+  ])("is raised as APPLY_FAILED when apply() returns something other than bytes%s", (_, clientId) => {
     Object.assign(machine, { apply: () => "12" });
     const entry = encodeEnvelope({ type: "propose", clientId, sequence: 1, command: utf8("x") });
     host.apply([{ type: "command", index: 1, term: 1, command: encodeEnvelope({ type: "register" }) }]);
@@ -171,7 +171,7 @@ describe("an exception in the machine", () => {
     );
   });
 
-  test("stops the node, and the client is told that it may have been executed", async () => {
+  test("stops the node, and the client gets UNCERTAIN", async () => {
     const rig = await settledLeader({ size: 1 });
     rig.machine.onApply = () => {
       throw new Error("division by zero");
@@ -185,7 +185,7 @@ describe("an exception in the machine", () => {
     expect(asked.answers).toMatchObject([{ code: "UNCERTAIN", mayHaveExecuted: true }]);
   });
 
-  test("on a query is the client's: INVALID_REQUEST, and nothing is changed", () => {
+  test("during a query gives the client INVALID_REQUEST, and the state machine keeps working", () => {
     expect(host.query(utf8("nonsense"))).toMatchObject({ code: "INVALID_REQUEST", mayHaveExecuted: false });
     host.apply([command(1)]);
     expect(host.query(utf8("count"))).toEqual({ type: "ok", index: 1, result: utf8("1") });
@@ -197,7 +197,7 @@ describe("an exception in the machine", () => {
   });
 });
 
-test("a snapshot is the state of its moment, though it is read while more is applied", async () => {
+test("a snapshot holds the state at the time of the call, even if more entries are applied while it is read", async () => {
   host.apply([command(1, "a"), command(2, "b")]);
   const chunks = host.snapshot();
   host.apply([command(3, "c")]);

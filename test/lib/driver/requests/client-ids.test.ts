@@ -25,7 +25,7 @@ const put = (clientId: number, sequence: number, text: string) =>
   ({ type: "propose", clientId, sequence, command: utf8(text) }) as const;
 
 describe("a client that outlives its cluster", () => {
-  test("is no client of the next one, and takes nothing from those that are", async () => {
+  test("gets SESSION_EXPIRED from the next cluster, and does not affect that cluster's clients", async () => {
     const old = registered(await clusterOf("first"));
     const next = await clusterOf("second");
     const young = registered(next);
@@ -87,13 +87,13 @@ describe("a client that outlives a restore from a backup", () => {
 });
 
 describe("a client's id", () => {
-  test.each(["0", "f"])("is a safe integer that names its own session, whatever is drawn (%s...)", (digit) => {
+  test.each(["0", "f"])("is a safe integer that maps to its own session, for any random seed (%s...)", (digit) => {
     const ids = new ClientIds("c", () => digit.repeat(32));
     expect(Number.isSafeInteger(ids.draw())).toBe(true);
     expect(ids.sessionIdOf(ids.draw())).toBe(ids.draw());
   });
 
-  test("below all of this cluster's is nobody's: an index, as older nodes gave out, or another cluster's", () => {
+  test("that is below this cluster's range maps to no session", () => {
     const ids = new ClientIds("c", () => "");
     expect([1, 7].map((id) => ids.sessionIdOf(id))).toEqual([null, null]);
   });

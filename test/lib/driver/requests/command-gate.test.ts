@@ -115,7 +115,7 @@ describe("a new command", () => {
     expect(call(rig, "take")).toMatchObject(notEnabled("take", "n4"));
   });
 
-  test("is to be retried while a new leader waits for a member, and refused once that member counts as down", async () => {
+  test("gets a retryable error while a new leader waits for a member, and is refused once that member counts as down", async () => {
     const rig = await readyLeader(options());
     announce(rig, "n2", NEW);
     expect(call(rig, "take")).toMatchObject(TRY_AGAIN);
@@ -123,13 +123,13 @@ describe("a new command", () => {
     expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
   });
 
-  test("is to be retried while the leader has not applied the entries of earlier terms", async () => {
+  test("gets a retryable error while the leader has not applied the entries of earlier terms", async () => {
     const rig = await settledLeader(options());
     silenceOfN3(rig);
     expect(call(rig, "take")).toMatchObject(TRY_AGAIN);
   });
 
-  test("is not held by a candidate, which has heard no announcement", async () => {
+  test("gets a retryable error from a candidate, which has received no announcements", async () => {
     expect(call(await candidate(options()), "take")).toMatchObject(TRY_AGAIN);
   });
 });
@@ -164,7 +164,7 @@ describe("a command that the leader does not know", () => {
 });
 
 describe("a command that is in use", () => {
-  test("is what all members have announced, which the leader records once without any client", async () => {
+  test("is one that all members have announced, and the leader logs that once without a client request", async () => {
     const given = options();
     const rig = await readyLeader(given);
     announce(rig, "n2", NEW);
@@ -175,7 +175,7 @@ describe("a command that is in use", () => {
     expect([given.typedMachine.unused, logged(rig, "inUse")]).toEqual([["take"], 1]);
   });
 
-  test("is logged by a new leader that has heard nobody, and while a member is down", async () => {
+  test("is logged by a new leader that has no announcements yet, and while a member is down", async () => {
     const rig = await readyLeader(options(NEW));
     expect(call(rig, "take")).toBe("logged");
     silenceOfN3(rig);

@@ -41,8 +41,8 @@ async function results(...outcomes: Outcome[]): Promise<(string | null)[]> {
 
 const lastIndex = ({ state }: Rig): number => state.log.base.index + state.log.entries.length;
 
-describe("a member that is added", () => {
-  test("is waited for until it votes: as learner, and while the change is joint, it is not done", async () => {
+describe("adding a member", () => {
+  test("completes only when the final configuration is committed, not at the learner or joint stage", async () => {
     const rig = await readyLeader({ size: 1 });
     const outcome = request(rig, add("n2"));
     rig.sync();
@@ -59,7 +59,7 @@ describe("a member that is added", () => {
     expect(await results(outcome)).toEqual(["done"]);
   });
 
-  test("and removed before it could vote is told of as UNKNOWN_NODE", async () => {
+  test("fails with UNKNOWN_NODE if the learner is removed before its promotion", async () => {
     const rig = await readyLeader({ size: 1 });
     const added = request(rig, add("n2"));
     rig.sync();
@@ -69,8 +69,8 @@ describe("a member that is added", () => {
   });
 });
 
-describe("a member that is removed", () => {
-  test("is gone when the new configuration is committed, and not while the old one must still agree", async () => {
+describe("removing a member", () => {
+  test("completes when the final configuration is committed, not at the joint stage", async () => {
     const rig = await readyLeader();
     const outcome = request(rig, remove("n3"));
     rig.sync();
@@ -82,7 +82,7 @@ describe("a member that is removed", () => {
     expect(await results(outcome)).toEqual(["done"]);
   });
 
-  test("may be the leader itself: it is done, though leadership goes with it", async () => {
+  test("completes when the leader removes itself and steps down", async () => {
     const rig = await readyLeader();
     const outcome = request(rig, remove("n1"));
     rig.sync();
@@ -94,7 +94,7 @@ describe("a member that is removed", () => {
   });
 });
 
-describe("a change is refused, and nothing is changed", () => {
+describe("a membership change is refused and appends nothing", () => {
   test.each([
     ["by a follower", () => follower(), remove("n3"), "NOT_LEADER"],
     ["of a member that is there already", () => readyLeader(), add("n2"), "ALREADY_MEMBER"],
@@ -123,14 +123,14 @@ describe("a change is refused, and nothing is changed", () => {
     expect(rig.clock.alarms).toBeLessThanOrEqual(1);
   });
 
-  test("that is to be done within no number of ms: such a timer would hold up all others of the thread", async () => {
+  test("with a timeout of NaN", async () => {
     const rig = await readyLeader();
     const before = lastIndex(rig);
     expect(await results(request(rig, remove("n3"), Number.NaN))).toEqual(["INVALID_OPTION"]);
     expect(lastIndex(rig)).toBe(before);
   });
 
-  test("a second one while the first is open", async () => {
+  test("while another change is under way", async () => {
     const rig = await readyLeader();
     const first = request(rig, remove("n3"));
     const before = lastIndex(rig);
@@ -151,8 +151,8 @@ describe("a change is refused, and nothing is changed", () => {
   });
 });
 
-describe("a leader too new to change members", () => {
-  test("keeps the change until it has committed in its term", async () => {
+describe("a new leader that has not yet committed in its term", () => {
+  test("holds a membership change until its first commit", async () => {
     const rig = await settledLeader();
     const outcome = request(rig, remove("n3"));
     expect(lastIndex(rig)).toBe(1);
@@ -161,7 +161,7 @@ describe("a leader too new to change members", () => {
     expect(await results(outcome)).toEqual([null]);
   });
 
-  test("that loses leadership before, has changed nothing", async () => {
+  test("fails a held change with NOT_LEADER when it loses leadership", async () => {
     const rig = await settledLeader();
     const outcome = request(rig, remove("n3"));
     rig.receiveHeartbeat("n2", 2);
@@ -169,7 +169,7 @@ describe("a leader too new to change members", () => {
     expect(await results(outcome)).toEqual(["NOT_LEADER"]);
   });
 
-  test("that never comes to it, has changed nothing", async () => {
+  test("fails a held change with TIMED_OUT when it does not commit in time", async () => {
     const rig = await leader({ size: 5 });
     const outcome = request(rig, remove("n3"), 50);
     for (let round = 1; round <= 6; round++) {
@@ -181,7 +181,7 @@ describe("a leader too new to change members", () => {
 });
 
 describe("a change that is in the log", () => {
-  test("may yet commit when leadership is lost", async () => {
+  test("fails with UNCERTAIN when leadership is lost", async () => {
     const rig = await readyLeader();
     const outcome = request(rig, remove("n3"));
     rig.receiveHeartbeat("n2", 2);
@@ -190,7 +190,7 @@ describe("a change that is in the log", () => {
     expect(await results(outcome)).toEqual(["UNCERTAIN"]);
   });
 
-  test("may yet commit when the node is closed, or the time is up", async () => {
+  test("fails with UNCERTAIN when the node closes or the timeout expires", async () => {
     const closed = await readyLeader();
     const first = request(closed, remove("n3"));
     await closed.driver.close();
@@ -205,7 +205,7 @@ describe("a change that is in the log", () => {
 describe("a linearizable read through a node that was removed", () => {
   const read = { type: "read", consistency: "linearizable", query: utf8("x") } as const;
 
-  test("is refused at once where it knows: a leader that has removed itself, and hears the next one", async () => {
+  test("is refused at once by a former leader that knows of its removal", async () => {
     const rig = await readyLeader();
     request(rig, remove("n1"));
     for (let stage = 0; stage < 2; stage++) {
@@ -219,7 +219,7 @@ describe("a linearizable read through a node that was removed", () => {
     expect(requested.answers).toMatchObject([{ type: "error", code: "NOT_LEADER", mayHaveExecuted: false }]);
   });
 
-  test("is refused in time where it does not: it gets an index, and never the entries up to there", async () => {
+  test("is refused after ten seconds if the node gets a read index but never the entries", async () => {
     const rig = await follower();
     const requested = rig.request(read);
     rig.clock.settle();
@@ -231,7 +231,7 @@ describe("a linearizable read through a node that was removed", () => {
     expect(requested.answers).toMatchObject([{ type: "error", code: "NOT_LEADER", mayHaveExecuted: false }]);
   });
 
-  test("is not taken by the leader, which sends it no entries", async () => {
+  test("gets no read index from the leader", async () => {
     const rig = await readyLeader();
     rig.receive("n9", 1, { type: "readIndexRequest", requestId: 5 });
     for (const id of ["n2", "n3"]) rig.receive(id, 1, heartbeatAck(rig.sentOf("heartbeat").length));

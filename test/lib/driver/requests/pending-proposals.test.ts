@@ -44,13 +44,13 @@ describe("a command", () => {
     expect(pending.waiting).toBe(0);
   });
 
-  test("whose place another term's entry has taken was surely not executed, and is not given the other's outcome", () => {
+  test("gets NOT_LEADER, not the other entry's result, when an entry of another term takes its index", () => {
     pending.answer(openCommand(), accepted(5, 1), null);
     pending.executed(5, 2, OK);
     expect(reported()).toEqual([{ code: "NOT_LEADER", may: false }]);
   });
 
-  test("that was accepted when leadership is lost may yet commit, and is not said to be refused", () => {
+  test("that was accepted when leadership is lost gets UNCERTAIN", () => {
     pending.answer(openCommand(), accepted(5), null);
     pending.leadershipLost("n2");
     expect(answers).toMatchObject([{ code: "UNCERTAIN", mayHaveExecuted: true, leader: "n2" }]);
@@ -62,13 +62,13 @@ describe("a command", () => {
     ["notLeader", "NOT_LEADER"],
     ["overloaded", "OVERLOADED"],
     ["transferring", "OVERLOADED"],
-  ] as const)("that the core refuses (%s) was surely not executed: %s", (refusal, code) => {
+  ] as const)("that the core refuses (%s) is reported as not executed: %s", (refusal, code) => {
     pending.answer(openCommand(), { type: "refused", refusal }, "n3");
     expect(answers).toMatchObject([{ code, mayHaveExecuted: false, leader: "n3" }]);
     expect(pending.waiting).toBe(0);
   });
 
-  test("that the core has not seen when leadership is lost is still the core's to refuse", () => {
+  test("that the core has not seen when leadership is lost waits for the core's refusal", () => {
     const requestId = openCommand();
     pending.leadershipLost("n2");
     expect(answers).toEqual([]);
@@ -77,13 +77,13 @@ describe("a command", () => {
   });
 });
 
-describe("a command of a session that comes again", () => {
+describe("a retry of a session's command", () => {
   const again = (clientId: number, sequence: number) => {
     const received: ClientResponse[] = [];
     return { joined: pending.joins(commandOf(clientId, sequence), (response) => received.push(response)), received };
   };
 
-  test("while it waits gets the same answer, whatever that is, and is not asked for anew", () => {
+  test("shares the answer of the pending original and is not proposed again", () => {
     const requested = openCommand(commandOf(7, 3));
     const early = again(7, 3);
     pending.answer(requested, accepted(5), null);
@@ -94,7 +94,7 @@ describe("a command of a session that comes again", () => {
     expect([answers, early.received, late.received]).toMatchObject([[uncertain], [uncertain], [uncertain]]);
   });
 
-  test("again and again is told soon that nothing is known, and costs neither memory nor stack", () => {
+  test("gets UNCERTAIN once more than 16 retries wait, so that memory stays bounded", () => {
     pending.answer(openCommand(commandOf(7, 3)), accepted(5), null);
     const reported: ClientResponse[] = [];
     for (let nth = 0; nth < 100_000; nth += 1)
@@ -107,14 +107,14 @@ describe("a command of a session that comes again", () => {
     expect(reported.slice(-16)).toEqual(Array.from({ length: 16 }, () => OK));
   });
 
-  test("that the core has not seen when the node stops is refused, to all who asked", () => {
+  test("gets NODE_STOPPED like the original if the node stops before the core has seen it", () => {
     openCommand(commandOf(7, 3));
     const { received } = again(7, 3);
     pending.close();
     expect([answers, received]).toMatchObject([[{ code: "NODE_STOPPED" }], [{ code: "NODE_STOPPED" }]]);
   });
 
-  test("after its answer is a request of its own, however that came about", () => {
+  test("is a new request once the original has been answered in any way", () => {
     pending.answer(openCommand(commandOf(7, 3)), accepted(5), null);
     pending.executed(5, 1, OK);
     pending.answer(openCommand(commandOf(8, 1)), { type: "refused", refusal: "overloaded" }, null);
@@ -131,14 +131,14 @@ describe("a command of a session that comes again", () => {
       expect(again(clientId, sequence).joined).toBe(false);
   });
 
-  test("is another where session or sequence is, or where there is no session", () => {
+  test("matches only a command with the same session and sequence number", () => {
     pending.answer(openCommand(commandOf(7, 3)), accepted(5), null);
     pending.answer(openCommand(commandOf(0, 0)), accepted(6), null);
     expect([again(7, 4).joined, again(8, 3).joined, again(0, 0).joined]).toEqual([false, false, false]);
     expect(pending.joins({ type: "register" }, () => undefined)).toBe(false);
   });
 
-  test("is still known when one before it is answered", () => {
+  test("still matches its original after an earlier command is answered", () => {
     pending.answer(openCommand(commandOf(7, 3)), accepted(5), null);
     pending.answer(openCommand(commandOf(7, 4)), accepted(6), null);
     pending.executed(5, 1, OK);
@@ -147,7 +147,7 @@ describe("a command of a session that comes again", () => {
 });
 
 describe("a read", () => {
-  test("is served once all up to its index is applied", () => {
+  test("is served once its read index is applied", () => {
     pending.answer(openRead(), readAt(5), null);
     pending.applied(4);
     expect(served).toBe(0);
@@ -156,7 +156,7 @@ describe("a read", () => {
     expect(served).toBe(1);
   });
 
-  test("is served at once where that is applied already", () => {
+  test("is served at once if its read index is already applied", () => {
     pending.answer(openRead(), readAt(3), null);
     expect(served).toBe(1);
     expect(pending.waiting).toBe(0);
@@ -170,14 +170,14 @@ describe("a read", () => {
     expect(served).toBe(0);
   });
 
-  test("that was confirmed before leadership was lost is served all the same: it is of a time when this node led", () => {
+  test("that was confirmed before leadership was lost is still served", () => {
     pending.answer(openRead(), readAt(5), null);
     pending.leadershipLost("n2");
     pending.applied(5);
     expect([served, answers]).toEqual([1, []]);
   });
 
-  test("that nobody has answered for ten seconds is given up, not a moment before, and younger ones are not", () => {
+  test("fails after exactly ten seconds without confirmation, while younger reads keep waiting", () => {
     openRead(1_000);
     openRead(1_001);
     pending.expire(10_999);
@@ -188,7 +188,7 @@ describe("a read", () => {
     expect(answers).toHaveLength(2);
   });
 
-  test("that is asked anew by whoever hears of the loss is not refused in the same breath", () => {
+  test("that is retried from the callback of a leadership loss is not refused by the same loss", () => {
     const again = (): void => void pending.openRead(0, keep, () => undefined);
     pending.openRead(0, again, () => undefined);
     pending.leadershipLost(null);
@@ -198,7 +198,7 @@ describe("a read", () => {
 });
 
 describe("when the node stops", () => {
-  test("what was accepted may yet commit, what was not is surely not executed, and nobody is left without an answer", () => {
+  test("accepted commands get UNCERTAIN, and all other pending requests are reported as not executed", () => {
     pending.answer(openCommand(), accepted(5), null);
     openCommand();
     openRead();
@@ -213,7 +213,7 @@ describe("when the node stops", () => {
     expect(pending.waiting).toBe(0);
   });
 
-  test("what comes later finds nobody", () => {
+  test("later answers and results are ignored", () => {
     const requestId = openCommand();
     pending.close();
     pending.answer(requestId, accepted(5), null);
@@ -222,7 +222,7 @@ describe("when the node stops", () => {
   });
 });
 
-test("answers to requests of others pass by", () => {
+test("an answer with an unknown request id is ignored", () => {
   pending.answer(99, accepted(5), null);
   pending.executed(5, 1, OK);
   expect([answers, pending.waiting]).toEqual([[], 0]);

@@ -15,8 +15,8 @@ const open = (to: string | null = "n2") => {
   return { clock, transfers, ...transfers.open(to, TIMEOUT_MS) };
 };
 
-describe("who waits for a hand-over", () => {
-  test("is done when leadership is lost after it has begun", async () => {
+describe("a pending leadership transfer", () => {
+  test("resolves when leadership is lost after the transfer has started", async () => {
     const { transfers, requestId, done, clock } = open();
     transfers.answer(requestId, { type: "started" });
     transfers.leadershipLost();
@@ -24,7 +24,7 @@ describe("who waits for a hand-over", () => {
     expect(clock.alarms).toBe(0);
   });
 
-  test("is done at once when leadership is where it is wanted", async () => {
+  test("resolves at once when the target is already the leader", async () => {
     const { transfers, requestId, done } = open();
     transfers.answer(requestId, { type: "done" });
     await expect(done).resolves.toBeUndefined();
@@ -35,20 +35,20 @@ describe("who waits for a hand-over", () => {
     ["unknownMember", "UNKNOWN_NODE"],
     ["notAVoter", "NOT_A_VOTER"],
     ["nobodyToTakeOver", "TIMED_OUT"],
-  ] as const)("is refused with the core's refusal: %s gives %s", async (refusal, code) => {
+  ] as const)("rejects when the core refuses: %s gives %s", async (refusal, code) => {
     const { transfers, requestId, done, clock } = open("n7");
     transfers.answer(requestId, refused(refusal));
     await expect(done).rejects.toMatchObject({ code });
     expect(clock.alarms).toBe(0);
   });
 
-  test("is told which node is unknown", async () => {
+  test("to an unknown node rejects with that node's id", async () => {
     const { transfers, requestId, done } = open("n7");
     transfers.answer(requestId, refused("unknownMember"));
     await expect(done).rejects.toMatchObject({ values: { node: "n7" } });
   });
 
-  test("is timed out when the successor does not take over, not a moment before", async () => {
+  test("rejects with TIMED_OUT at its timeout, and not before, if the successor does not take over", async () => {
     const { clock, transfers, requestId, done } = open();
     transfers.answer(requestId, { type: "started" });
     let settled = false;
@@ -60,7 +60,7 @@ describe("who waits for a hand-over", () => {
     await expect(done).rejects.toMatchObject({ code: "TIMED_OUT", values: { timeoutMs: TIMEOUT_MS } });
   });
 
-  test("is timed out with the name of the successor, and what may ail it", async () => {
+  test("names the successor in its timeout error", async () => {
     const { clock, transfers, requestId, done } = open("n2");
     transfers.answer(requestId, { type: "started" });
     clock.pass(TIMEOUT_MS);
@@ -70,7 +70,7 @@ describe("who waits for a hand-over", () => {
     });
   });
 
-  test("is answered once: what comes later finds nobody", async () => {
+  test("settles once and ignores later answers", async () => {
     const { clock, transfers, requestId, done } = open();
     transfers.answer(requestId, refused("notLeader"));
     transfers.answer(requestId, { type: "done" });
@@ -79,14 +79,14 @@ describe("who waits for a hand-over", () => {
     await expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
   });
 
-  test("is not told that it is done by a change of roles before the core has answered", async () => {
+  test("does not resolve on a role change before the core has answered", async () => {
     const { transfers, requestId, done } = open();
     transfers.leadershipLost();
     transfers.answer(requestId, refused("notLeader"));
     await expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
   });
 
-  test("is done when PendingTransfers closes after it has begun, and refused otherwise", async () => {
+  test("resolves on close if it has started, and rejects with NOT_LEADER otherwise", async () => {
     const { transfers, requestId, done } = open();
     const unanswered = transfers.open("n3", TIMEOUT_MS).done;
     transfers.answer(requestId, { type: "started" });
@@ -96,8 +96,8 @@ describe("who waits for a hand-over", () => {
   });
 });
 
-describe("a transfer asked of a node", () => {
-  test("is done once another leads", async () => {
+describe("transferLeadership", () => {
+  test("resolves when the leader steps down for the successor", async () => {
     const rig = await readyLeader();
     const done = rig.driver.transferLeadership("n2");
     rig.clock.settle();
@@ -107,7 +107,7 @@ describe("a transfer asked of a node", () => {
     await expect(done).resolves.toBeUndefined();
   });
 
-  test("of a follower is refused, also when it learns of a leader in the same drain", async () => {
+  test("rejects on a follower, even if it learns of a leader in the same drain", async () => {
     const rig = await startedNode();
     rig.arrive("n2", 1, heartbeat(1));
     const done = rig.driver.transferLeadership(null);
@@ -115,7 +115,7 @@ describe("a transfer asked of a node", () => {
     await expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
   });
 
-  test("to a successor that stays silent is timed out, and the node leads on", async () => {
+  test("times out if the successor stays silent, and the node stays leader", async () => {
     const rig = await leader({ size: 5 });
     const done = rig.driver.transferLeadership("n4");
     done.catch(() => undefined);
@@ -127,7 +127,7 @@ describe("a transfer asked of a node", () => {
     expect(rig.role).toBe("leader");
   });
 
-  test("that is under way ends with the node: it leads no more", async () => {
+  test("resolves if the leader closes during the transfer", async () => {
     const rig = await leader();
     const done = rig.driver.transferLeadership("n2");
     rig.clock.settle();
@@ -136,7 +136,7 @@ describe("a transfer asked of a node", () => {
     expect(rig.clock.alarms).toBe(0);
   });
 
-  test("and not yet looked at when the node closes is refused, not forgotten", async () => {
+  test("rejects with NOT_LEADER if the node closes before the core has seen the request", async () => {
     const rig = await follower();
     const done = rig.driver.transferLeadership("n2");
     const refused = expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
@@ -144,7 +144,7 @@ describe("a transfer asked of a node", () => {
     await refused;
   });
 
-  test("of a closed node is refused", async () => {
+  test("rejects on a closed node", async () => {
     const rig = await leader();
     await rig.driver.close();
     await expect(rig.driver.transferLeadership(null)).rejects.toMatchObject({ code: "NOT_LEADER" });

@@ -139,8 +139,8 @@ const chunkOf = (data: Uint8Array, from: number, to: number, index = 500): Insta
   data: data.slice(from, to),
 });
 
-describe("a snapshot of one's own", () => {
-  test("is taken every so many entries, and not before", async () => {
+describe("a local snapshot", () => {
+  test("is taken after the configured number of entries, and not before", async () => {
     const fixture = new Fixture({ every: 10 });
     fixture.applyTo(9);
     await settled();
@@ -195,7 +195,7 @@ describe("a snapshot of one's own", () => {
     expect(fixture.store.latest?.last.index).toBe(16);
   });
 
-  test("is the state of its index, whatever is applied while it is written; and only one is written at a time", async () => {
+  test("holds the state at its index while more entries are applied, and only one is written at a time", async () => {
     const fixture = new Fixture({ every: 10 });
     let open: () => void = () => undefined;
     fixture.store.writeGate = new Promise((resolve) => {
@@ -217,7 +217,7 @@ describe("a snapshot of one's own", () => {
     expect(fixture.store.latest?.last.index).toBe(36);
   });
 
-  test("is the state of its index, too, where a generator copies it: its body runs when it is first read from", async () => {
+  test("holds the state at its index when snapshot() is a lazy generator", async () => {
     const fixture = new Fixture({ every: 10 });
     const { machine } = fixture;
     Object.assign(machine, {
@@ -234,7 +234,7 @@ describe("a snapshot of one's own", () => {
     expect([fixture.store.latest?.last.index, other.journal]).toEqual([10, machine.journal.slice(0, 10)]);
   });
 
-  test("that has come too late to be written lets go of what the machine holds for it, whatever is wrong with it", async () => {
+  test("that a received one has superseded closes the state machine's iterator and ignores its errors", async () => {
     const fixture = new Fixture({ every: 10 });
     const requested: string[] = [];
     const whole = async function* () {
@@ -260,7 +260,7 @@ describe("a snapshot of one's own", () => {
     expect([fixture.failures, fixture.missed, fixture.store.latest?.last.index]).toEqual([[], [], 501]);
   });
 
-  test("of a large state is written in turns, between which the node goes on", async () => {
+  test("of a large state is written over many turns of the event loop", async () => {
     const fixture = new Fixture({ every: 10 });
     Object.assign(fixture.machine, { snapshot: () => Array.from({ length: 8 }, () => new Uint8Array(CHUNK_BYTES)) });
     fixture.applyTo(10);
@@ -269,7 +269,7 @@ describe("a snapshot of one's own", () => {
     expect(turns).toBeGreaterThan(8);
   });
 
-  test("is put off while the last one goes out, however many entries come, so that a slow receiver comes to its end", async () => {
+  test("is postponed while the previous one is being sent, so that a slow receiver can finish", async () => {
     const fixture = new Fixture({ every: 10, store: await storeWith(10, new Uint8Array(20)), chunkBytes: 1 });
     fixture.lead();
     fixture.applyTo(10);
@@ -285,7 +285,7 @@ describe("a snapshot of one's own", () => {
     expect(fixture.store.latest?.last.index).toBe(90);
   });
 
-  test("is not put off by a receiver that gets no further", async () => {
+  test("is not postponed by a receiver that makes no progress", async () => {
     const fixture = new Fixture({ every: 10, store: await storeWith(10, new Uint8Array(9)) });
     fixture.lead();
     fixture.applyTo(12);
@@ -306,7 +306,7 @@ describe("a snapshot of one's own", () => {
     expect(fixture.events).toEqual([]);
   });
 
-  test("that finds no space is given up, and tried again after some more entries, but not at each", async () => {
+  test("that finds no space is aborted, and retried after a few more entries", async () => {
     const fixture = new Fixture({ every: 16 });
     fixture.store.full = true;
     fixture.applyTo(16);
@@ -336,23 +336,20 @@ describe("a snapshot of one's own", () => {
       },
       "no such field",
     ],
-  ])(
-    "that %s is given up and told of; the last one stays, the node goes on, and it is tried again",
-    async (_, give, reason) => {
-      const fixture = new Fixture({ every: 16, store: await storeWith(1, utf8("good")) });
-      const { snapshot } = fixture.machine;
-      Object.assign(fixture.machine, { snapshot: give });
-      fixture.applyTo(17);
-      await settled();
-      expect(fixture.missed).toMatchObject([{ code: "SNAPSHOT_FAILED", values: { reason } }]);
-      expect([fixture.failures, fixture.events, fixture.store.latest?.last.index]).toEqual([[], [], 1]);
-      expect(fixture.store.journal.at(-1)).toBe("abort 17");
-      Object.assign(fixture.machine, { snapshot });
-      fixture.applyTo(19);
-      await settled();
-      expect(fixture.store.latest?.last.index).toBe(19);
-    },
-  );
+  ])("that %s is aborted, reported and retried later, and the previous one is kept", async (_, give, reason) => {
+    const fixture = new Fixture({ every: 16, store: await storeWith(1, utf8("good")) });
+    const { snapshot } = fixture.machine;
+    Object.assign(fixture.machine, { snapshot: give });
+    fixture.applyTo(17);
+    await settled();
+    expect(fixture.missed).toMatchObject([{ code: "SNAPSHOT_FAILED", values: { reason } }]);
+    expect([fixture.failures, fixture.events, fixture.store.latest?.last.index]).toEqual([[], [], 1]);
+    expect(fixture.store.journal.at(-1)).toBe("abort 17");
+    Object.assign(fixture.machine, { snapshot });
+    fixture.applyTo(19);
+    await settled();
+    expect(fixture.store.latest?.last.index).toBe(19);
+  });
 
   test("that found no space is taken as soon as there is some", async () => {
     const fixture = new Fixture({ every: 16 });
@@ -368,7 +365,7 @@ describe("a snapshot of one's own", () => {
     expect(fixture.store.journal.filter((line) => line.startsWith("begin"))).toEqual(["begin 16", "begin 16"]);
   });
 
-  test("waits while one arrives, and is taken again once the log has overtaken that one", async () => {
+  test("is not taken while one is being received, until the applied index reaches that one", async () => {
     const fixture = new Fixture({ every: 10 });
     fixture.manager.saveChunk(chunkOf(new Uint8Array(10), 0, 4, 50));
     fixture.applyTo(40);
@@ -381,8 +378,8 @@ describe("a snapshot of one's own", () => {
   });
 });
 
-describe("a snapshot that arrives and finds no space", () => {
-  test("is given up without an answer, told of once, and taken from its beginning once there is some", async () => {
+describe("a received snapshot that finds no space", () => {
+  test("is aborted without an answer, reported once, and received from the start when there is space", async () => {
     const fixture = new Fixture();
     const data = await snapshotBytes();
     fixture.manager.saveChunk(chunkOf(data, 0, 4));
@@ -405,8 +402,8 @@ describe("a snapshot that arrives and finds no space", () => {
   });
 });
 
-describe("a chunk that is asked for", () => {
-  test("is sent from where it is wanted, at most a chunk of it, with what the receiver must know", async () => {
+describe("a requested snapshot chunk", () => {
+  test("is sent from the requested offset with the snapshot's metadata, up to the chunk size", async () => {
     const data = new Uint8Array(CHUNK_BYTES + 10).map((_, i) => i);
     const fixture = new Fixture({ store: await storeWith(7, data) });
     fixture.lead();
@@ -420,7 +417,7 @@ describe("a chunk that is asked for", () => {
     ]);
   });
 
-  test("is followed by others before it is answered, so that a far node does not wait a round trip for each", async () => {
+  test("is followed by more chunks without waiting for acknowledgements", async () => {
     const fixture = new Fixture({ store: await storeWith(7, new Uint8Array(20)), chunkBytes: 1 });
     fixture.lead();
     const sentOnceItHas = async (offset: number): Promise<number[]> => {
@@ -451,7 +448,7 @@ describe("a chunk that is asked for", () => {
   test.each([
     ["has stopped", (state: ServerState) => (state.role = { name: "stopped" })],
     ["has gone to another term", (state: ServerState) => (state.term = 2)],
-  ])("is not sent any more where the node %s by the time it is read", async (_what, change) => {
+  ])("is not sent if the node %s by the time the chunk is read", async (_what, change) => {
     const fixture = new Fixture({ store: await storeWith(7, new Uint8Array(4)) });
     fixture.lead();
     fixture.manager.sendChunks("n2", { index: 7, term: 1 }, 0);
@@ -461,10 +458,10 @@ describe("a chunk that is asked for", () => {
   });
 });
 
-describe("chunks that arrive", () => {
+describe("received snapshot chunks", () => {
   const data = new Uint8Array(10).map((_, i) => i);
 
-  test("are put together in order, and the last one makes it the latest, durably, before it is told", async () => {
+  test("are written in order, and the last one commits the snapshot before the core is notified", async () => {
     const fixture = new Fixture();
     fixture.manager.saveChunk(chunkOf(data, 0, 4));
     await settled();
@@ -478,7 +475,7 @@ describe("chunks that arrive", () => {
     expect(await fixture.store.read(0, 100)).toEqual(data);
   });
 
-  test("of an older snapshot, heard before a newer one was here, does not take its place: the log may begin behind that", async () => {
+  test("of an older snapshot do not replace a newer snapshot that is complete", async () => {
     const fixture = new Fixture({ entries: 0 });
     const data = Uint8Array.from({ length: 10 }, (_, i) => i);
     fixture.manager.saveChunk(chunkOf(data, 0, 10, 500));
@@ -489,7 +486,7 @@ describe("chunks that arrive", () => {
     expect(fixture.failures).toEqual([]);
   });
 
-  test("out of order or once more are not written, and are answered with where to go on", async () => {
+  test("that are out of order or duplicated are not written, and are answered with the expected offset", async () => {
     const fixture = new Fixture();
     fixture.manager.saveChunk(chunkOf(data, 0, 4));
     for (const [from, to] of [
@@ -504,14 +501,14 @@ describe("chunks that arrive", () => {
     expect(fixture.store.journal).toEqual(["begin 500", "write 0+4"]);
   });
 
-  test("of a snapshot of which there is nothing yet are answered with zero unless they begin it", async () => {
+  test("from the middle of an unknown snapshot are answered with offset zero", async () => {
     const fixture = new Fixture();
     fixture.manager.saveChunk(chunkOf(data, 4, 8));
     await settled();
     expect(fixture.offset).toBe(0);
   });
 
-  test("of a newer snapshot replace those of an older one, from their own beginning", async () => {
+  test("of a newer snapshot replace a partly received older one", async () => {
     const fixture = new Fixture();
     fixture.manager.saveChunk(chunkOf(data, 0, 4, 500));
     fixture.manager.saveChunk(chunkOf(data, 0, 7, 600));
@@ -523,7 +520,7 @@ describe("chunks that arrive", () => {
     expect(fixture.failures).toEqual([]);
   });
 
-  test("of an older one that come late do not take the place of what has arrived of the newer", async () => {
+  test("of an older snapshot do not disturb a partly received newer one", async () => {
     const fixture = new Fixture();
     fixture.manager.saveChunk(chunkOf(data, 0, 7, 600));
     fixture.manager.saveChunk(chunkOf(data, 4, 8, 500));
@@ -532,7 +529,7 @@ describe("chunks that arrive", () => {
     expect(fixture.store.latest?.last.index).toBe(600);
   });
 
-  test("of two leaders are not put together, though their snapshots end at the same place", async () => {
+  test("from two leaders are not combined, even if both snapshots end at the same index", async () => {
     const fixture = new Fixture();
     fixture.manager.saveChunk(chunkOf(data, 0, 4));
     await settled();
@@ -546,7 +543,7 @@ describe("chunks that arrive", () => {
     expect(await fixture.store.read(0, 100)).toEqual(other);
   });
 
-  test("once more after the last one are told the same, and begin nothing", async () => {
+  test("that repeat the last chunk get the same answer and start no new snapshot", async () => {
     const fixture = new Fixture();
     for (const [from, to] of [
       [0, 4],
@@ -563,7 +560,7 @@ describe("chunks that arrive", () => {
     expect(fixture.store.journal.filter((line) => line.startsWith("begin"))).toEqual(["begin 500"]);
   });
 
-  test("of an empty snapshot are one, which is the last", async () => {
+  test("complete an empty snapshot with a single empty chunk", async () => {
     const fixture = new Fixture();
     fixture.manager.saveChunk(chunkOf(new Uint8Array(), 0, 0));
     await settled();
@@ -571,8 +568,8 @@ describe("chunks that arrive", () => {
   });
 });
 
-describe("a snapshot that is taken up", () => {
-  test("and that the machine does not take is no fault of the disk's", async () => {
+describe("restoring a snapshot", () => {
+  test("fails with SNAPSHOT_UNREADABLE if the state machine's restore() rejects", async () => {
     const fixture = new Fixture({ store: await storeWith(2, await snapshotBytes()) });
     fixture.machine.restoreGate = Promise.reject(new Error("no such field"));
     fixture.manager.restore();
@@ -580,7 +577,7 @@ describe("a snapshot that is taken up", () => {
     expect(fixture.failures).toMatchObject([{ code: "SNAPSHOT_UNREADABLE", values: { reason: "no such field" } }]);
   });
 
-  test("replaces the machine's state, and then all up to its end is applied", async () => {
+  test("replaces the state machine's state, and then applies the entries that waited", async () => {
     const fixture = new Fixture({ store: await storeWith(2, await snapshotBytes()) });
     fixture.manager.restore();
     fixture.host.apply([command(3)]);
@@ -590,7 +587,7 @@ describe("a snapshot that is taken up", () => {
     expect(fixture.events).toEqual([{ type: "applied", index: 3 }]);
   });
 
-  test("is read to its end before another may take its place", async () => {
+  test("reads it to the end before a newer snapshot may replace it", async () => {
     const fixture = new Fixture({ store: await storeWith(2, await snapshotBytes()) });
     fixture.manager.restore();
     fixture.manager.saveChunk(chunkOf(new Uint8Array(3), 0, 3));
@@ -600,7 +597,7 @@ describe("a snapshot that is taken up", () => {
     expect(fixture.failures).toEqual([]);
   });
 
-  test("and cannot be read stops the node", async () => {
+  test("stops the node if the snapshot cannot be decoded", async () => {
     const fixture = new Fixture({ store: await storeWith(2, utf8("no snapshot at all")) });
     fixture.manager.restore();
     await settled();
