@@ -43,7 +43,7 @@ test("the subjects are the documented ones", () => {
 });
 
 describe("over a broker", () => {
-  test("what one says the others hear, until they let go", async () => {
+  test("a formation message reaches the other nodes until they close their transport", async () => {
     const broker = await startBroker();
     onTestFinished(() => broker.close());
     const [n1, n2] = [await node(broker.url, "n1"), await node(broker.url, "n2")];
@@ -59,7 +59,7 @@ describe("over a broker", () => {
     expect(n2.messages).toHaveLength(1);
   });
 
-  test("a word in another's name, and one that is none, are dropped, and logged once", async () => {
+  test("a message with a wrong sender and an undecodable one are dropped, and each problem is logged once", async () => {
     const broker = await startBroker();
     onTestFinished(() => broker.close());
     const [n1, n2] = [await node(broker.url, "n1"), await node(broker.url, "n2")];
@@ -73,7 +73,7 @@ describe("over a broker", () => {
   });
 });
 
-test("a node whose words the server refuses does not wait for others for ever", async () => {
+test("formation fails with NATS_REFUSED when the server refuses the node's messages", async () => {
   const link = new MemoryNats(realClock).connect();
   const clock = new VirtualClock();
   const watchers: LinkWatcher[] = [];

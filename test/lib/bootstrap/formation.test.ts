@@ -44,8 +44,8 @@ const clusterIds = (lab: FormationLab): string[] => [
   ...new Set(lab.formed.map(({ formation }) => formation.clusterId)),
 ];
 
-describe("formation under an adversary", () => {
-  test("no node is of two clusters, and a cluster has one set of members, whatever is lost, doubled, late, or crashes", () => {
+describe("formation under random faults", () => {
+  test("no node joins two clusters and each cluster has one member set, despite lost, duplicated or late messages and crashes", () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 2, max: NODES_MAX }),
@@ -63,7 +63,7 @@ describe("formation under an adversary", () => {
     );
   });
 
-  test("four starters of a cluster of three: once all are well, three of them are one cluster and the fourth is told so", () => {
+  test("when four nodes start a cluster of three, three form it once the faults end and the fourth learns that it is full", () => {
     fc.assert(
       fc.property(schedule(calmAction), (actions) => {
         const lab = runFormation(4, 3, actions);
@@ -81,7 +81,7 @@ describe("formation under an adversary", () => {
     );
   });
 
-  test("nobody is stuck without saying on whom it waits", () => {
+  test("every node that is still forming reports what it waits for", () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 2, max: NODES_MAX }),
@@ -102,7 +102,7 @@ describe("formation under an adversary", () => {
 });
 
 describe("formation, step by step", () => {
-  test("the lowest id proposes, and the cluster is of exactly those who said yes", () => {
+  test("the node with the lowest id proposes, and the nodes that accept become the cluster", () => {
     const lab = runFormation(3, 3, []);
     lab.calm(1_000);
     expect(outcomes(lab)).toEqual(["formed", "formed", "formed"]);
@@ -110,7 +110,7 @@ describe("formation, step by step", () => {
     expect(lab.formed[0]?.formation.configuration.voters.map(({ id }) => id)).toEqual(["n1", "n2", "n3"]);
   });
 
-  test("who hears a lower one that is free leaves it to that", () => {
+  test("a node waits for a free node with a lower id to propose", () => {
     const lab = runFormation(3, 3, []);
     const second = lab.at(1);
     while (second.inbox.length > 0) lab.do({ type: "deliver", to: 1, which: 0, keep: false });
@@ -118,7 +118,7 @@ describe("formation, step by step", () => {
     expect(second.waits).toEqual({ type: "proposer", proposer: "n1", bound: false, heard: true });
   });
 
-  test("a cluster of one needs nobody, but gives others time to say that there is a cluster", () => {
+  test("a cluster of one forms alone, after waiting for an existing cluster to announce itself", () => {
     const lab = runFormation(1, 1, []);
     lab.calm(ANNOUNCE_PERIOD_MS);
     expect(outcomes(lab)).toEqual(["none"]);
@@ -136,13 +136,13 @@ describe("formation, step by step", () => {
     expect(clusterIds(lab)).toHaveLength(1);
   });
 
-  test("too few wait, and say for how many", () => {
+  test("too few nodes wait, and report the known nodes and the required size", () => {
     const lab = runFormation(2, 3, []);
     lab.calm(1_000);
     expect(lab.at(0).waits).toEqual({ type: "members", known: ["n1", "n2"], size: 3 });
   });
 
-  test("a proposer that crashes between yes and formed leaves the others in doubt, by its name; back, it completes", () => {
+  test("when the proposer crashes after the others accepted, they wait for it by name, and it completes after a restart", () => {
     const lab = runFormation(4, 3, []);
     proposedByFirst(lab);
     lab.do({ type: "crash", node: 0, written: true });
@@ -174,7 +174,7 @@ describe("formation, step by step", () => {
     expect([lab.at(1).disk.type, lab.at(1).state?.saving]).toEqual(["free", null]);
   });
 
-  test("a yes binds also over a restart of who gave it, and nobody but the proposer lifts it", () => {
+  test("an acceptance survives a restart, and only the proposer can release it", () => {
     const lab = runFormation(4, 3, []);
     proposedByFirst(lab);
     lab.do({ type: "crash", node: 0, written: true });
@@ -196,7 +196,7 @@ describe("formation, step by step", () => {
     expect(lab.at(1).disk).toEqual(disk);
   });
 
-  test("who was told of the cluster in vain hears of it when it asks", () => {
+  test("a node that missed the announcement of the formed cluster learns of it by asking", () => {
     const lab = runFormation(4, 3, []);
     proposedByFirst(lab);
     for (const at of [1, 2]) lab.do({ type: "wake", node: at, afterMs: 300 });
@@ -208,7 +208,7 @@ describe("formation, step by step", () => {
     expect(outcomes(lab)).toEqual(["formed", "formed", "formed", "full"]);
   });
 
-  test("a proposer gives way to a lower one as soon as it hears of it", () => {
+  test("a proposer accepts the proposal of a node with a lower id", () => {
     const lab = runFormation(4, 3, []);
     lab.do({ type: "crash", node: 0, written: false });
     const second = lab.at(1);
@@ -226,7 +226,7 @@ describe("formation, step by step", () => {
     expect(second.state?.saving).toEqual({ type: "bound", proposal });
   });
 
-  test("a member that never answers is given up, and who waits takes its place", () => {
+  test("a proposed member that never answers is replaced by a waiting node", () => {
     const lab = runFormation(4, 3, []);
     lab.calm(0);
     for (const each of lab.nodes) lab.do({ type: "wake", node: lab.nodes.indexOf(each), afterMs: 250 });
@@ -238,7 +238,7 @@ describe("formation, step by step", () => {
     expect(lab.at(1).outcome?.type).toBe("full");
   });
 
-  test("the yes of another folder counts for nothing", () => {
+  test("an acceptance from another incarnation is not counted", () => {
     const lab = runFormation(2, 2, []);
     lab.do({ type: "crash", node: 1, written: false });
     for (let round = 0; round < 3; round += 1) {
@@ -257,7 +257,7 @@ describe("formation, step by step", () => {
     }
   });
 
-  test("another folder under one's own id ends the start", () => {
+  test("a node stops with duplicateId when another incarnation uses its id", () => {
     const lab = runFormation(2, 3, []);
     const foreign = {
       from: { id: "n1", incarnation: "other" },
@@ -270,7 +270,7 @@ describe("formation, step by step", () => {
     expect(lab.at(0).outcome).toEqual({ type: "duplicateId" });
   });
 
-  test("nodes that ask for another size do not come together, and say so", () => {
+  test("a node reports another node that asks for a different cluster size", () => {
     const lab = runFormation(1, 2, []);
     const foreign = { from: { id: "n2", incarnation: "n2-1" }, size: 3, leaseMs: 300, body: { type: "free" } } as const;
     lab.at(0).inbox = [foreign];
@@ -279,7 +279,7 @@ describe("formation, step by step", () => {
   });
 });
 
-describe("joining a cluster that there is", () => {
+describe("joining an existing cluster", () => {
   /** n1 to n3 are formed; n4 and n5 are down. */
   function formed(): FormationLab {
     const lab = runFormation(5, 3, []);
@@ -291,7 +291,7 @@ describe("joining a cluster that there is", () => {
   const waitsOf = (lab: FormationLab, at: number) => lab.at(at).waits;
   const N4 = { id: "n4", incarnation: "n4-1" };
 
-  test("it asks until the members have committed that it is a learner, and is of their cluster only then", () => {
+  test("a node repeats its request, and belongs to the cluster only once it is committed as a learner", () => {
     const lab = formed();
     lab.start(lab.at(3), "join");
     lab.calm(1_000);
@@ -306,7 +306,7 @@ describe("joining a cluster that there is", () => {
     expect(clusterIds(lab)).toHaveLength(1);
   });
 
-  test("a request that was recorded is not heard once the members have changed; a new one is", () => {
+  test("a replayed request is ignored after the membership has changed, and a new request is accepted", () => {
     const lab = formed();
     const configuration = lab.formed[0]?.formation.configuration;
     if (configuration === undefined) throw new Error("there is a cluster");
@@ -329,7 +329,7 @@ describe("joining a cluster that there is", () => {
     expect(lab.requested).toContainEqual(N4);
   });
 
-  test("it forms none, and takes no part in forming one", () => {
+  test("a joining node neither forms a cluster nor takes part in forming one", () => {
     const lab = new FormationLab(3, 2);
     lab.start(lab.at(0), "join");
     lab.start(lab.at(1));
@@ -341,7 +341,7 @@ describe("joining a cluster that there is", () => {
     expect(lab.formed[0]?.formation.configuration.voters.map(({ id }) => id)).toEqual(["n2", "n3"]);
   });
 
-  test("who runs under its id tells it so, and goes on", () => {
+  test("a running member answers a join under its own id and keeps running, and the joining node stops with duplicateId", () => {
     const lab = formed();
     const [second] = [lab.at(1)];
     const body = { type: "joining", changeIndex: 0 } as const;
@@ -357,7 +357,7 @@ describe("joining a cluster that there is", () => {
     expect(twin.at(1).outcome).toEqual({ type: "duplicateId" });
   });
 
-  test("a cluster whose members a supervisor names admits nobody who asks", () => {
+  test("a supervised cluster refuses join requests", () => {
     const lab = formed();
     for (const at of [0, 1, 2]) {
       lab.do({ type: "crash", node: at, written: false });
@@ -370,7 +370,7 @@ describe("joining a cluster that there is", () => {
   });
 });
 
-describe("a member that is one no more", () => {
+describe("removal from the cluster", () => {
   const members = ["n1", "n2", "n3"].map((id) => ({ id, incarnation: `${id}-1` }));
   const all = configurationOfVoters(members, 300);
   const [rest, N3] = [members.slice(0, 2), members.slice(2)];
@@ -386,7 +386,7 @@ describe("a member that is one no more", () => {
   }
   const outcomesOf = (lab: FormationLab) => lab.nodes.map(({ outcome }) => outcome?.type);
 
-  test.each(["while it runs", "when it comes back"])("hears so %s", (when) => {
+  test.each(["while it runs", "when it comes back"])("a removed node learns of its removal %s", (when) => {
     const lab = committed(7, { voters: rest });
     if (when === "when it comes back") {
       lab.do({ type: "crash", node: 2, written: false });
@@ -399,7 +399,7 @@ describe("a member that is one no more", () => {
     expect(outcomesOf(lab)).toEqual(["formed", "formed", "removed"]);
   });
 
-  test("hears it only when the change is done: until then its vote may be needed", () => {
+  test("a node learns of its removal only after the joint configuration has ended", () => {
     const lab = committed(7, { voters: rest, outgoing: members });
     lab.calm(2 * MEMBER_ANNOUNCE_PERIOD_MS);
     expect(outcomesOf(lab)).toEqual(["formed", "formed", "formed"]);
@@ -409,7 +409,7 @@ describe("a member that is one no more", () => {
     expect(outcomesOf(lab)).toEqual(["formed", "formed", "removed"]);
   });
 
-  test("is not who has come since: one that lags behind knows of a time before", () => {
+  test("a recently added node is not removed by a lagging member's older configuration", () => {
     const lab = committed(7, {});
     lab.at(0).knows = { index: 5, configuration: { ...all, voters: rest } };
     lab.at(2).knows = { index: 7, configuration: { ...all, voters: rest, learners: N3 } };
@@ -420,7 +420,7 @@ describe("a member that is one no more", () => {
     expect(outcomesOf(lab)).not.toContain("removed");
   });
 
-  test("is none because a non-member says so", () => {
+  test("a node believes a member's announcement of its removal, but not a non-member's", () => {
     const lab = committed(0, {});
     const [clusterId = ""] = clusterIds(lab);
     const body = { type: "formed", clusterId, members: rest, learners: [], isClosed: false, changeIndex: 9 } as const;
@@ -434,7 +434,7 @@ describe("a member that is one no more", () => {
     expect(sentBy({ id: "n1", incarnation: "n1-1" })).toBe("removed");
   });
 
-  test("who does not know the other either makes no endless talk of it", () => {
+  test("two nodes that each exclude the other do not exchange messages endlessly", () => {
     const lab = committed(7, { voters: rest });
     lab.at(2).knows = { index: 6, configuration: { ...all, voters: N3 } };
     lab.calm(2 * MEMBER_ANNOUNCE_PERIOD_MS);

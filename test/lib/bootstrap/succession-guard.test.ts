@@ -116,7 +116,7 @@ describe("a restored cluster", () => {
     expect(successor).toMatchObject(refused("CLUSTER_EXISTS", { members: "x" }));
   });
 
-  test("that runs lets its members restart although an old node answers", async () => {
+  test("that is running lets its members restart even if an old node answers", async () => {
     const { start, pass } = network();
     const running = start("n1", NEW);
     await pass(100);
@@ -134,7 +134,7 @@ describe("an old member", () => {
     [OLD, NEW],
     [OLD, NEWER],
     [NEW, NEWER],
-  ])("of %s does not start beside %s, even with a majority", async (old, successor) => {
+  ])("of %s does not start beside its successor %s, even with a majority", async (old, successor) => {
     const { start, pass } = network();
     const running = start("n1", successor);
     await pass(100);

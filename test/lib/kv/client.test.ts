@@ -164,7 +164,7 @@ describe("the client", () => {
     expect(await client.delete("a/é")).toBeNull();
   });
 
-  test("deletes what is as expected, and nothing else", async () => {
+  test("deletes a key with compareAndDelete only if the revision matches", async () => {
     const client = new Cluster().client();
     const first = await client.put("lock", bytes("me"));
     const second = await client.put("lock", bytes("you"));
@@ -174,7 +174,7 @@ describe("the client", () => {
     expect(await deletes(second)).toEqual({ done: false, revision: null });
   });
 
-  test("registers when it first changes something, and only then", async () => {
+  test("registers a session on its first write, and not for reads", async () => {
     const cluster = new Cluster();
     const client = cluster.client();
     await client.get("a");
@@ -182,7 +182,7 @@ describe("the client", () => {
     expect(cluster.sent).toEqual(["read", "register", "1/1", "1/2"]);
   });
 
-  test("takes a command as it is at the call: its bytes may be written anew while it waits", async () => {
+  test("copies a command at the call, so the caller may reuse the buffer", async () => {
     const cluster = new Cluster();
     const client = cluster.commands();
     const put = (key: string): Uint8Array => encodeCommand({ type: "put", key, value: bytes(key) });
@@ -196,7 +196,7 @@ describe("the client", () => {
     expect(items.map(({ key, value }) => [key, text(value)])).toEqual(["a", "b", "c"].map((key) => [key, key]));
   });
 
-  test("with several sessions has so many changes under way, each in a session that is free", async () => {
+  test("with a session pool sends each write in a free session, up to the pool's size", async () => {
     const cluster = new Cluster();
     const client = cluster.pool(2);
     await client.put("a", bytes("1"));
@@ -215,7 +215,7 @@ describe("the client", () => {
     expect(cluster.sent.indexOf("1/3")).toBeGreaterThan(cluster.sent.lastIndexOf("1/2"));
   });
 
-  test("asks a new leader at once, under the same sequence: the old one may have heard it", async () => {
+  test("resends a write to a new leader at once, with the same sequence number", async () => {
     const cluster = new Cluster();
     cluster.fates = ["done", "leaderChanged", "leaderChanged"];
     const beganMs = cluster.clock.now;
@@ -226,7 +226,7 @@ describe("the client", () => {
     await expect(cluster.client().put("a", bytes("1"))).rejects.toMatchObject({ code: "UNCERTAIN" });
   });
 
-  test("waits no longer than there is no leader, and forgets that it has waited", async () => {
+  test("retries as soon as a leader is announced, and then stops listening for one", async () => {
     const cluster = new Cluster();
     cluster.fates = ["noResponders", "noResponders"];
     const put = cluster.client().put("a", bytes("1"));
@@ -236,7 +236,7 @@ describe("the client", () => {
     expect([cluster.sent.length, cluster.awaitLeader.size]).toEqual([4, 0]);
   });
 
-  test("repeats a change under one sequence, and it is made once", async () => {
+  test("retries a write with the same sequence number, so that it is executed once", async () => {
     const cluster = new Cluster();
     cluster.fates = ["done", "answerLost", "noResponders", "lost", { code: "NOT_LEADER", may: false }];
     const revision = await cluster.settled(cluster.client(20_000).put("a", bytes("1")));
@@ -250,13 +250,13 @@ describe("the client", () => {
     ["the connection is away", ["notSent"]],
     ["the cluster is overloaded", [{ code: "OVERLOADED", may: false }]],
     ["the leader is lost", [{ code: "NODE_STOPPED", may: false }]],
-  ])("goes on trying to register and to change while %s", async (_, fates) => {
+  ])("keeps retrying its registration and its write while %s", async (_, fates) => {
     const cluster = new Cluster();
     cluster.fates = [...fates, ...fates, "done", ...fates];
     expect(await cluster.settled(cluster.client().put("a", bytes("1")))).toBe(2);
   });
 
-  test("goes on without an end, where that is asked for, and the change is made once", async () => {
+  test("retries without a deadline when the timeout is infinite, and the write is executed once", async () => {
     const cluster = new Cluster();
     cluster.fates = ["done", "answerLost", ...Array<Fate>(4).fill("lost"), "noResponders"];
     const revision = await cluster.settled(cluster.client(Number.POSITIVE_INFINITY).put("a", bytes("1")));
@@ -264,7 +264,7 @@ describe("the client", () => {
     expect(cluster.clock.now).toBeGreaterThan(10_000);
   });
 
-  test("makes a new session when its own expired and nothing is in doubt", async () => {
+  test("registers a new session when its session has expired and no write is uncertain", async () => {
     const cluster = new Cluster();
     const client = cluster.client();
     await client.put("a", bytes("1"));
@@ -273,7 +273,7 @@ describe("the client", () => {
     expect(cluster.sent).toEqual(["register", "1/1", "1/2", "register", "4/1"]);
   });
 
-  test("does not repeat under a new session what may have been executed under the old one", async () => {
+  test("fails with UNCERTAIN instead of resending in a new session a write that may have been executed", async () => {
     const cluster = new Cluster();
     const client = cluster.client();
     await client.put("a", bytes("1"));
@@ -286,7 +286,7 @@ describe("the client", () => {
 const SURELY_NOT = { code: "NO_LEADER" };
 const always = (fate: Fate): Fate[] => Array.from({ length: 1_000 }, () => fate);
 
-describe("what a caller is told at the deadline", () => {
+describe("the error of a call that does not succeed", () => {
   test.each<[string, Fate[], string]>([
     ["nobody ever led", always("noResponders"), "NO_LEADER"],
     ["it never left", always("notSent"), "TIMED_OUT"],
@@ -299,13 +299,13 @@ describe("what a caller is told at the deadline", () => {
       "UNCERTAIN",
     ],
     ["the leader itself does not know", always({ code: "UNCERTAIN", may: true }), "UNCERTAIN"],
-  ])("where %s", async (_, fates, code) => {
+  ])("has the matching code when %s", async (_, fates, code) => {
     const cluster = new Cluster();
     cluster.fates = ["done", ...fates];
     await expect(cluster.settled(cluster.client(2_500).put("a", bytes("1")))).rejects.toMatchObject({ code });
   });
 
-  test("nothing is waited for where the client is closed", async () => {
+  test("is CLIENT_CLOSED on a closed client, or UNCERTAIN for a write that was sent", async () => {
     const cluster = new Cluster();
     cluster.fates = ["closed", "done", "closed", "closed"];
     const client = cluster.client();
@@ -314,19 +314,19 @@ describe("what a caller is told at the deadline", () => {
     await expect(client.get("a")).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
   });
 
-  test("a registration in doubt leaves nothing in doubt", async () => {
+  test("is NO_LEADER, not UNCERTAIN, when only the registration went unanswered", async () => {
     const cluster = new Cluster();
     cluster.fates = ["lost", ...always("noResponders")];
     await expect(cluster.settled(cluster.client(2_500).put("a", bytes("1")))).rejects.toMatchObject(SURELY_NOT);
   });
 
-  test("a read is never in doubt", async () => {
+  test("is TIMED_OUT, not UNCERTAIN, for an unanswered read", async () => {
     const cluster = new Cluster();
     cluster.fates = always("lost");
     await expect(cluster.settled(cluster.client(2_500).get("a"))).rejects.toMatchObject({ code: "TIMED_OUT" });
   });
 
-  test("a change that waited for another one beyond its own deadline was never sent", async () => {
+  test("is TIMED_OUT for a write that was queued behind another and never sent", async () => {
     const cluster = new Cluster();
     cluster.fates = ["done", ...always("lost")];
     const client = cluster.pool(1, 2_500);
@@ -337,7 +337,7 @@ describe("what a caller is told at the deadline", () => {
   });
 });
 
-test("the sequence after one that was given up shuts it out", async () => {
+test("a write that the client gave up is refused if it arrives after the client's next write", async () => {
   const cluster = new Cluster();
   const client = cluster.client(1_500);
   await client.put("a", bytes("1"));
@@ -359,7 +359,7 @@ test.each([
   expect(cluster.sent).toEqual([]);
 });
 
-test("where the cluster runs another machine, a change may have been executed, and a read was none", async () => {
+test("against another kind of state machine, a write gives UNCERTAIN and a read gives INVALID_REQUEST", async () => {
   const answer = async () => ({ index: 1, result: bytes("5") });
   const client = new KvClient({ execute: answer, query: answer });
   await expect(client.put("a", bytes("1"))).rejects.toMatchObject({ code: "UNCERTAIN" });
@@ -385,13 +385,13 @@ test.each<[string, (client: KvClient) => Promise<unknown>]>([
     "a number for the value expected",
     (client) => client.compareAndSet("a", { type: "value", value: untyped(1) }, bytes("1")),
   ],
-])("%s is refused before anything is sent, rather than taken for something else", async (_, call) => {
+])("an invalid argument (%s) is refused before anything is sent", async (_, call) => {
   const cluster = new Cluster();
   await expect(call(cluster.client())).rejects.toMatchObject({ code: "INVALID_OPTION" });
   expect(cluster.sent).toEqual([]);
 });
 
-test("a command or query that is a text is refused, for whatever machine", async () => {
+test("a raw command or query that is a string is refused before anything is sent", async () => {
   const cluster = new Cluster();
   await expect(cluster.commands().execute(untyped("+1"))).rejects.toMatchObject({ code: "INVALID_OPTION" });
   await expect(cluster.commands().query(untyped(""), "stale")).rejects.toMatchObject({ code: "INVALID_OPTION" });
@@ -406,7 +406,7 @@ test("a value that is too large is refused before anything is sent, with both si
   expect(cluster.sent).toEqual([]);
 });
 
-test("a command or query that is too large, for whatever machine, is refused with both sizes", async () => {
+test("a raw command or query that is too large is refused with its size and the limit", async () => {
   const cluster = new Cluster();
   const large = new Uint8Array(COMMAND_BYTES_MAX + 1);
   const refusal = { code: "TOO_LARGE", values: { bytes: COMMAND_BYTES_MAX + 1, allowedBytes: COMMAND_BYTES_MAX } };

@@ -15,7 +15,7 @@ function bufferBytes(): number {
   return process.memoryUsage().arrayBuffers;
 }
 
-test("a value that stays among others that change holds no page alone once a snapshot has been read", () => {
+test("taking a snapshot frees the pages that a few long-lived values kept alive", () => {
   const machine = new KvMachine();
   const before = bufferBytes();
   for (let index = 1; index <= 200 * 100; index += 1) {

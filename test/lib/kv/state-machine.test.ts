@@ -73,7 +73,7 @@ class Twin {
   }
 }
 
-describe("the machine", () => {
+describe("the key-value state machine", () => {
   test("does what a plain map would do, and lists in the order of the keys' bytes", () => {
     fc.assert(
       fc.property(commands, (history) => {
@@ -91,7 +91,7 @@ describe("the machine", () => {
     );
   });
 
-  test("answers a command that it does not understand, and changes nothing", () => {
+  test("answers an undecodable command with invalid, and changes nothing", () => {
     const machine = machineAfter([{ type: "put", key: "a", value: bytes("1") }]);
     const before = machine.hash();
     fc.assert(
@@ -108,11 +108,11 @@ describe("the machine", () => {
     ["a key that is too long", { type: "delete", key: "k".repeat(1025) }],
     ["a key that is not UTF-8", { type: "delete", key: "\xff" }],
     ["a value that is too long", { type: "put", key: "k", value: new Uint8Array(VALUE_BYTES_MAX + 1) }],
-  ] as const)("does not understand %s", (_, one) => {
+  ] as const)("does not decode a command with %s", (_, one) => {
     expect(decodeCommand(encodeCommand(one))).toBeNull();
   });
 
-  test("understands no command with something behind it", () => {
+  test("does not decode a command with trailing bytes", () => {
     expect(decodeCommand(Buffer.concat([encodeCommand({ type: "delete", key: "k" }), Uint8Array.of(0)]))).toBeNull();
   });
 
@@ -133,7 +133,7 @@ describe("the machine", () => {
     expect(seen).toEqual(["p1", "p2", "p3"]);
   });
 
-  test("ends a page before it grows too large, yet one key fits always", () => {
+  test("ends a page at the size limit, but always returns at least one key", () => {
     const large = new Uint8Array(VALUE_BYTES_MAX);
     const machine = machineAfter(["a", "b"].map((name) => ({ type: "put", key: name, value: large })));
     const page = list(machine);
@@ -145,7 +145,7 @@ describe("a stored value", () => {
   const found = (machine: KvMachine, name: string) =>
     decodeResult(machine.query(encodeQuery({ type: "get", key: name })));
 
-  test("is not that of the command's bytes, whether it is new or written over another", () => {
+  test("is a copy of the command's bytes, whether it is new or overwrites another", () => {
     const machine = new KvMachine();
     for (const [at, text] of ["first", "other", "longer"].entries()) {
       const encoded = encodeCommand({ type: "put", key: "a", value: bytes(text) });
@@ -155,7 +155,7 @@ describe("a stored value", () => {
     }
   });
 
-  test("is given to callers in memory of its own: one that is handed over to a worker takes no other with it", () => {
+  test("is returned in its own buffer, so transferring it to a worker detaches no other value", () => {
     const machine = machineAfter(["a", "b"].map((name) => ({ type: "put", key: name, value: bytes(name) }) as const));
     const [one, other] = [found(machine, "a"), found(machine, "b")];
     const [first, second] = list(machine).items;
@@ -167,7 +167,7 @@ describe("a stored value", () => {
     expect(found(machine, "a")).toMatchObject({ value: bytes("a") });
   });
 
-  test("written over in a machine that was restored leaves the snapshots of both machines as they were", async () => {
+  test("that is overwritten after a restore does not change earlier snapshots of either state machine", async () => {
     const machine = machineAfter([{ type: "put", key: "a", value: bytes("one") }]);
     const before = machine.snapshot();
     const other = new KvMachine();
@@ -234,7 +234,7 @@ describe("a snapshot", () => {
 });
 
 describe("decoding", () => {
-  test("is total: noise is a value or null, never an exception", () => {
+  test("returns a value or null for random bytes, and never throws", () => {
     const versioned = fc.uint8Array({ maxLength: 60 }).map((noise) => Uint8Array.of(1, ...noise));
     fc.assert(
       fc.property(fc.oneof(fc.uint8Array(), versioned), (noise) => {

@@ -18,7 +18,7 @@ function expectTree(tree: Tree<number>, items: readonly [string, number][], from
   });
 }
 
-test("a tree holds what a map would, and whatever was frozen stays as it was", () => {
+test("a tree behaves like a sorted map, and its frozen versions never change", () => {
   const name = fc.constantFrom(...NAMES);
   // Runs of writes and of deletions make the tree grow by several levels, and empty whole branches.
   const run = fc.record({ isSet: fc.boolean(), names: fc.array(name, { maxLength: 60, size: "max" }), from: name });
@@ -43,7 +43,7 @@ test("a tree holds what a map would, and whatever was frozen stays as it was", (
   );
 });
 
-test("a frozen tree can change as well, and the original does not see it", () => {
+test("changes to a frozen copy of a tree do not affect the original", () => {
   const tree = new Tree<number>(3);
   for (const [at, name] of ["a", "b", "c", "d"].entries()) tree.set(name, at);
   const other = tree.frozen();

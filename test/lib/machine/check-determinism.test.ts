@@ -37,7 +37,7 @@ test.each([
   ["clock", "state.sum"],
   ["count", "result"],
   ["order", "state.byName"],
-] as const)("the command %s is found out at %s", async (name, path) => {
+] as const)("the nondeterministic command %s is detected at %s", async (name, path) => {
   const values = { step: `log[1] (${name})`, path };
   await expect(checkDeterminism(definition, [["add", 1], [name]])).rejects.toMatchObject({
     code: "NOT_DETERMINISTIC",
@@ -45,7 +45,7 @@ test.each([
   });
 });
 
-test("a random initial state is found out", async () => {
+test("a random initial state is detected", async () => {
   const random = defineMachine({ initial: () => ({ id: Math.random() }), commands: {} });
   await expect(checkDeterminism(random, [])).rejects.toMatchObject({ values: { step: "initial", path: "state.id" } });
 });

@@ -123,11 +123,11 @@ describe("a value that JSON would change", () => {
     expect(() => running(() => 1, { since: new Date(0) })).toThrow("state.since is a Date");
   });
 
-  test("does not include a plain object of another realm", async () => {
+  test("is told apart from a plain object of another realm, which is accepted", async () => {
     expect(await running(() => runInNewContext("({ list: [1] })")).commands.run()).toEqual({ list: [1] });
   });
 
-  test("includes a part of the state that a command has moved too deep", async () => {
+  test("is refused when a command nests existing state too deeply", async () => {
     const { commands } = running((state) => void Object.assign(state, { a: [state.a] }), { a: nested(DEPTH_MAX - 2) });
     await commands.run();
     await expect(commands.run()).rejects.toMatchObject(rejected("notJson"));
@@ -222,7 +222,7 @@ describe("a schema", () => {
   });
 });
 
-test("names are in use once they are applied or recorded, also after a snapshot", async () => {
+test("a command counts as in use once it is applied or recorded, also after a snapshot", async () => {
   const definition = defineMachine({ initial: () => ({}), commands: { a() {}, b() {}, c() {} } });
   const { commands, machine } = local(definition);
   await commands.a();

@@ -83,7 +83,7 @@ test.each([false, true])("the formation file is needed only until the node is fo
   expect(await check()).toHaveLength(formed ? 0 : 1);
 });
 
-test("the storage's own changes are no loss, and neither are other files", async () => {
+test("the storage's own changes and unrelated files do not cause DATA_FOLDER_LOST", async () => {
   const { storage, folder, check } = await filled();
   let isWriting = true;
   const checking = (async () => {
@@ -102,7 +102,7 @@ test("the storage's own changes are no loss, and neither are other files", async
   expect(await check()).toEqual([]);
 });
 
-test("nothing is created, renamed or removed in the folder that has taken the place of a lost one", async () => {
+test("nothing is created, renamed or removed in a folder that has replaced the lost one", async () => {
   const { storage, target, folder } = await watched();
   const sink = await storage.snapshots.begin({ index: 1, term: 1 }, formation.configuration);
   fs.renameSync(target, `${target}.old`);

@@ -1,4 +1,4 @@
-/** What a node has said yes to must not be forgotten, nor invented. */
+/** The formation file, which durably records the proposal that a node has accepted. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Choose, MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
@@ -35,8 +35,8 @@ async function change(fileSystem: MemoryFileSystem, mangle: (text: string) => st
   await file.write(Buffer.from(text), 0);
 }
 
-describe("the record of a formation", () => {
-  test("is free in a new folder, and then what was saved last; the log does not mind it", async () => {
+describe("the formation record", () => {
+  test("is free in a new folder, returns the last saved value, and is independent of the log", async () => {
     const fileSystem = await folder();
     const file = await opened(fileSystem);
     expect(file.record).toEqual(FREE);
@@ -50,7 +50,7 @@ describe("the record of a formation", () => {
     expect((await opened(fileSystem)).record).toEqual(BOUND);
   });
 
-  test("survives a loss of power from the moment that it was saved, whole, at whatever point the next is cut off", async () => {
+  test("is the old or the new record, never a mixture, after a power cut at any point of a save", async () => {
     await fc.assert(
       fc.asyncProperty(fc.nat({ max: 12 }), fc.infiniteStream(fc.nat()), async (at, choices) => {
         const fileSystem = await folder();
@@ -76,7 +76,7 @@ describe("the record of a formation", () => {
     );
   });
 
-  test("that was read is durable before anybody hears of it, though its writer was killed before the sync", async () => {
+  test("is made durable when it is read, even if its writer was killed before the sync", async () => {
     const fileSystem = await folder();
     const file = await opened(fileSystem);
     await file.save(BOUND);
@@ -88,7 +88,7 @@ describe("the record of a formation", () => {
     expect((await opened(fileSystem)).record).toEqual(record);
   });
 
-  test("is written no more after a write that failed", async () => {
+  test("refuses all saves after a failed one", async () => {
     const fileSystem = await folder();
     const file = await opened(fileSystem);
     fileSystem.failOperation = ({ type }) => (type === "sync" ? new Error("EIO") : null);
@@ -102,7 +102,7 @@ describe("the record of a formation", () => {
     ["another checksum", (text) => text.replace(/"checksum":\d+/, '"checksum":1')],
     ["cut short", (text) => text.slice(0, 40)],
     ["nothing", () => ""],
-  ])("is refused where it is damaged: %s", async (_, mangle) => {
+  ])("is refused with LOG_DAMAGED if it is damaged: %s", async (_, mangle) => {
     const fileSystem = await folder();
     await (await opened(fileSystem)).save(BOUND);
     await change(fileSystem, mangle);

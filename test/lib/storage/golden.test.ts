@@ -83,13 +83,13 @@ async function fill(disk: MemoryFileSystem): Promise<void> {
 }
 
 describe("a folder of version 2", () => {
-  test("is written byte for byte as ever", async () => {
+  test("is written byte for byte like the fixture", async () => {
     const disk = new MemoryFileSystem();
     await fill(disk);
     expect(await folderOf(disk)).toEqual(FIXTURE);
   });
 
-  test("is read as it was written", async () => {
+  test("is read back from the fixture", async () => {
     const disk = await diskOf(FIXTURE);
     const storage = await open(disk);
     expect(storage.recovered).toEqual({
@@ -134,11 +134,11 @@ describe.each([2, 3])("a folder at feature level %i", (level) => {
     return disk;
   }
 
-  test("is written byte for byte as ever", async () => {
+  test("is written byte for byte like the fixture", async () => {
     expect(await folderOf(await written(level, "both"))).toEqual(fixture());
   });
 
-  test("is read as it was written", async () => {
+  test("is read back from the fixture", async () => {
     const storage = await open(await diskOf(fixture()));
     expect([storage.recovered.entries, storage.snapshots.latest]).toEqual([log, snapshot]);
   });

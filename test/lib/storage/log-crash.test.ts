@@ -184,14 +184,14 @@ async function expectRecovers(disk: MemoryFileSystem, ran: Run, where: string): 
   return recovered;
 }
 
-describe("a log with entries, after a crash", () => {
+describe("the recovered log", () => {
   const fates: [string, (seed: number) => Choose][] = [
     ["all that was not synced is lost", () => loseAll],
     ["any part of it survives", chooser],
     ["its first bytes survive", (seed) => keepPrefix(seed * 67 + 25)],
   ];
   test.each(fates)(
-    "at any operation, when %s, holds what one of its batches left",
+    "is the log after one of the batches when the power is cut at any operation and %s",
     { tags: ["long"] },
     async (_, fate) => {
       const operations = await countOperations();
@@ -214,7 +214,7 @@ describe("a log with entries, after a crash", () => {
     },
   );
 
-  test("of the process alone, holds it, and still does after a loss of power", async () => {
+  test("is the log after one of the batches when the process is killed, and survives a later power cut", async () => {
     const operations = await countOperations();
     for (let stop = 1; stop <= operations; stop++) {
       const where = `killed after operation ${stop}`;
@@ -229,7 +229,7 @@ describe("a log with entries, after a crash", () => {
     }
   });
 
-  test("when any one operation had failed, holds what one of its batches left", { tags: ["long"] }, async () => {
+  test("is the log after one of the batches when any one operation has failed", { tags: ["long"] }, async () => {
     const operations = await countOperations();
     for (let failing = 1; failing <= operations; failing++) {
       const disk = new MemoryFileSystem();
@@ -239,7 +239,7 @@ describe("a log with entries, after a crash", () => {
     }
   });
 
-  test("of a disk that was full at any one operation, misses nothing, and all had gone on", {
+  test("is complete when any one operation found the disk full and was retried", {
     tags: ["long"],
   }, async () => {
     const operations = await countOperations();

@@ -1,4 +1,4 @@
-/** The log's entries against a naive twin: an array, and how much of it was acknowledged. */
+/** Compares the log's entries with a naive model: an array, and how much of it was acknowledged. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
@@ -74,7 +74,7 @@ async function compact(storage: Wal, twin: Twin, step: Step & { type: "compact" 
   return { base, entries: twin.entries.filter((entry) => entry.index > at) };
 }
 
-test("after any sequence of appends, overwrites, snapshots, restarts and crashes, the log holds what its twin holds", async () => {
+test("after any sequence of appends, overwrites, snapshots, restarts and crashes, the log matches a naive model", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(stepOf, { maxLength: 40 }), async (steps) => {
       const disk = new MemoryFileSystem();

@@ -1,4 +1,4 @@
-/** Entries: kept, replaced, forgotten, begun anew; in as many segments as they need. */
+/** How entries are stored, replaced, compacted and reset, across many segments. */
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
 import type { Entry } from "../../../src/lib/core/entry.ts";
@@ -56,7 +56,7 @@ async function diskWith(entries: number): Promise<MemoryFileSystem> {
 }
 
 describe("entries", () => {
-  test("of every type come back, in their order, through many segments", async () => {
+  test("of every type are recovered in order from many segments", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     const configuration = { voters: [member("n1")], outgoing: [member("n2")], learners: [member("n3")], leaseMs: 250 };
@@ -81,7 +81,7 @@ describe("entries", () => {
     expect((await reopen(disk)).entries).toEqual([...commands(1, 1, 7), ...commands(2, 8, 9)]);
   });
 
-  test("that replace all there was leave no gap where the segment of the first ones is let go", async () => {
+  test("that replace the whole log leave no gap when the old segment is released", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 4, 0)));
@@ -93,7 +93,7 @@ describe("entries", () => {
     expect((await chainOf(disk)).length).toBe(1);
   });
 
-  test("larger than any segment fit", async () => {
+  test("that are larger than a segment are stored and recovered", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 3, 1024 * 1024)));
@@ -115,7 +115,7 @@ describe("entries", () => {
     await append(storage, write(...commands(1, 4, 4)));
   });
 
-  test("and votes in one batch are never apart, however it is torn", async () => {
+  test("and the vote of one batch are recovered together or not at all, however the write is torn", async () => {
     for (let seed = 0; seed < 60; seed++) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk, { segmentBytes: 8192 });
@@ -133,8 +133,8 @@ describe("entries", () => {
   });
 });
 
-describe("what is forgotten", () => {
-  test("is gone with the next append, and its segments are used again or removed", async () => {
+describe("log compaction", () => {
+  test("takes effect with the next append, and reuses or removes the freed segments", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     let files = 0;
@@ -155,7 +155,7 @@ describe("what is forgotten", () => {
     expect(await reopen(disk)).toMatchObject({ base: { index: 595, term: 1 }, entries: commands(1, 596, 600) });
   });
 
-  test("takes its space along where one batch needed a segment beyond the usual size", async () => {
+  test("frees an oversized segment that one large batch needed", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     let last = 0;
@@ -178,7 +178,7 @@ describe("what is forgotten", () => {
     await storage.close();
   });
 
-  test("stays until the entry at its base is the one that the snapshot ends with", async () => {
+  test("waits until the log's entry at the new base matches the snapshot's last entry", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 10)));
@@ -191,7 +191,7 @@ describe("what is forgotten", () => {
     expect(await reopenCopy(disk)).toMatchObject({ base: { index: 5, term: 2 }, entries: commands(2, 6, 8) });
   });
 
-  test("leaves what was recovered, so that its memory is free", async () => {
+  test("drops the compacted entries from the recovered state, to free their memory", async () => {
     const disk = await diskWith(20);
     const storage = await open(disk);
     storage.forget({ index: 15, term: 1 });
@@ -208,8 +208,8 @@ async function reopenCopy(disk: MemoryFileSystem) {
   return reopen(copy);
 }
 
-describe("a restart behind a snapshot", () => {
-  test("drops the whole log, also what stands behind the position", async () => {
+describe("a log reset to a snapshot", () => {
+  test("drops the whole log, including entries after the snapshot's index", async () => {
     const disk = await diskWith(60);
     const storage = await open(disk);
     const last = { index: 30, term: 4 };
@@ -221,7 +221,7 @@ describe("a restart behind a snapshot", () => {
     expect((await chainOf(disk)).length).toBeLessThan(3);
   });
 
-  test("counts although the power went before the log was told (SCENARIO 12)", async () => {
+  test("takes effect even if the power was cut before the log recorded it (SCENARIO 12)", async () => {
     const disk = await diskWith(30);
     const storage = await open(disk);
     await takeSnapshot(storage, { index: 30, term: 4 });
@@ -236,7 +236,7 @@ describe("a restart behind a snapshot", () => {
 });
 
 describe("damage (SCENARIO 6)", () => {
-  test("of any sealed segment is refused with the file and the batch, and nothing is changed", async () => {
+  test("in a sealed segment gives LOG_DAMAGED with the file and the batch's offset", async () => {
     const disk = await diskWith(30);
     const chain = await chainOf(disk);
     expect(chain.length).toBeGreaterThan(3);
@@ -254,7 +254,7 @@ describe("damage (SCENARIO 6)", () => {
     expect((await reopen(disk)).entries.length).toBe(30);
   });
 
-  test("is a segment that is missing, be it the first, one in the middle, or the last", async () => {
+  test("is reported when the first, a middle or the last segment is missing", async () => {
     const chain = await chainOf(await diskWith(30));
     for (const path of chain) {
       const disk = await diskWith(30);
@@ -263,7 +263,7 @@ describe("damage (SCENARIO 6)", () => {
     }
   });
 
-  test("of the header of the last segment never brings the one before it back", async () => {
+  test("to the last segment's header gives LOG_DAMAGED, not a fallback to the previous segment", async () => {
     const disk = await diskWith(30);
     const last = (await chainOf(disk)).at(-1) ?? "";
     for (const at of [0, 12, 17, 31, 33]) {
@@ -273,7 +273,7 @@ describe("damage (SCENARIO 6)", () => {
     }
   });
 
-  test("of a seal alone costs nothing: it is written again", async () => {
+  test("to a seal alone is repaired, and no entry is lost", async () => {
     const disk = await diskWith(30);
     const path = (await chainOf(disk)).at(-2) ?? "";
     const seal = [...findBatches(disk.contents(path), 0)].at(-1);
@@ -283,10 +283,10 @@ describe("damage (SCENARIO 6)", () => {
   });
 });
 
-describe("a disk that is full", () => {
+describe("disk space", () => {
   const noSpace = (): Error => Object.assign(new Error("ENOSPC: no space left"), { code: "ENOSPC" });
 
-  test("while the next segment is made fails nothing: `full` says so, and votes still fit", async () => {
+  test("when the next segment finds no space, `full` is set and votes are still stored", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 2048, segmentBytesMax: 2048 });
     disk.failOperation = ({ type }) => (type === "create" ? noSpace() : null);
@@ -305,7 +305,7 @@ describe("a disk that is full", () => {
     expect(await reopen(disk)).toMatchObject({ hardState: { term: 7 }, entries: commands(1, 1, index) });
   });
 
-  test("and has space again is found out when asked", async () => {
+  test("recheckSpace clears `full` once there is space again", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     disk.failOperation = ({ type }) => (type === "create" ? noSpace() : null);
@@ -319,7 +319,7 @@ describe("a disk that is full", () => {
     expect(storage.full).toBe(false);
   });
 
-  test("is one where no more files may be opened, for as long as that lasts", async () => {
+  test("the limit of open files counts as a full disk until files can be opened again", async () => {
     for (const code of ["EMFILE", "ENFILE"]) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk);
@@ -335,7 +335,7 @@ describe("a disk that is full", () => {
     }
   });
 
-  test("and fails in another way when asked for space is full no longer: the next write says what it is", async () => {
+  test("when recheckSpace meets an I/O error, `full` is cleared and the next write gives STORAGE_FAILED", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     disk.failOperation = ({ type }) => (type === "create" ? noSpace() : null);
@@ -348,7 +348,7 @@ describe("a disk that is full", () => {
     expect((await refusal(append(storage, vote(9, null)))).code).toBe("STORAGE_FAILED");
   });
 
-  test("leaves space for votes however many commands come", async () => {
+  test("a full disk keeps space for votes, however many commands arrive", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 16_384, segmentBytesMax: 16_384 });
     disk.failOperation = ({ type }) => (type === "create" ? noSpace() : null);
@@ -369,7 +369,7 @@ describe("a disk that is full", () => {
     expect([hardState.term, entries.length]).toEqual([8, index + 9]);
   });
 
-  test("leaves nothing of a segment that did not fit", async () => {
+  test("a new segment that did not fit is removed", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     disk.failOperation = ({ type, path }) => (type === "write" && path.endsWith(".new") ? noSpace() : null);
@@ -378,7 +378,7 @@ describe("a disk that is full", () => {
     expect((await disk.list(FOLDER)).filter((name) => name.endsWith(".new"))).toEqual([]);
   });
 
-  test("says so when it refuses to overwrite, and takes the same batch later", async () => {
+  test("a write that finds no space gives DISK_FULL, and the same batch is stored later", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096 });
     await append(storage, write(...commands(1, 1, 3)));
@@ -393,7 +393,7 @@ describe("a disk that is full", () => {
     expect((await reopen(disk)).entries).toEqual(commands(1, 1, 6));
   });
 
-  test("in a roll that found none never brings what was refused before what was written since", async () => {
+  test("a batch that was refused during a segment roll never overrides later writes", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096 });
     await append(storage, vote(1, "n1"));
@@ -415,7 +415,7 @@ describe("a disk that is full", () => {
     expect((await reopen(disk)).hardState).toEqual(vote(2, "n2").hardState);
   });
 
-  test("that does not even let go of what it refused in a roll takes nothing until it does, and loses nothing", async () => {
+  test("while a batch refused during a roll cannot be erased, nothing else is written, and nothing is lost", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096, segmentBytesMax: 4096 });
     await append(storage, { ...vote(1, "n1"), entries: commands(1, 1, 50) });
@@ -439,7 +439,7 @@ describe("a disk that is full", () => {
     expect(await reopen(disk)).toMatchObject({ hardState: vote(3, "n3").hardState, entries: commands(1, 1, 50) });
   });
 
-  test("that refused what had landed whole is not taken for damage where a roll took its place and was cut short", async () => {
+  test("a refused batch that reached the disk is not taken for damage after an interrupted roll", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096 });
     await append(storage, write(...commands(1, 1, 3)));
@@ -462,7 +462,7 @@ describe("a disk that is full", () => {
     }
   });
 
-  test("that fails in another way while a segment is made in the background stops the store", async () => {
+  test("EIO, or ENOSPC in a sync, while a segment is prepared in the background stops the storage", async () => {
     for (const [failing, code] of [
       ["write", "EIO"],
       ["sync", "EIO"],
@@ -489,7 +489,7 @@ describe("a disk that is full", () => {
     }
   });
 
-  test("is one write and one sync for each append of entries, all the same", async () => {
+  test("each append of entries is one write and one sync, with no extra operation to check for space", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 65536 });
     await append(storage, { ...NOTHING, formation });

@@ -22,7 +22,7 @@ const snapshot = async (disk: MemoryFileSystem): Promise<string[]> =>
   (await disk.list(FOLDER)).map((name) => `${name} ${disk.contents(`${FOLDER}/${name}`).toString("base64")}`);
 
 describe("a new folder", () => {
-  test("has an identity that is durable before it is handed out", async () => {
+  test("gets an identity that is durable before open returns", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     expect(storage.recovered).toEqual({
@@ -38,7 +38,7 @@ describe("a new folder", () => {
     expect(again.identity.incarnation).toBe(INCARNATION);
   });
 
-  test("may hold files that are not ours, which stay", async () => {
+  test("may hold unrelated files, which are left alone", async () => {
     const disk = new MemoryFileSystem();
     await disk.makeFolder(FOLDER);
     await (await disk.open(`${FOLDER}/notes.txt`, "create")).write(Buffer.from("mine"), 0);
@@ -61,7 +61,7 @@ describe("a folder is refused", () => {
   test.each([
     { clusterName: "other", nodeId: "n1" },
     { clusterName: "zy_cluster", nodeId: "n2" },
-  ])("by node $nodeId of cluster $clusterName, unchanged, and stays free for its owner", async (another) => {
+  ])("to node $nodeId of cluster $clusterName, and stays unchanged and usable by its owner", async (another) => {
     const disk = await diskWith(2);
     await disk.open(`${FOLDER}/segment-1.log.new`, "create");
     const before = await snapshot(disk);
@@ -78,7 +78,7 @@ describe("a folder is refused", () => {
   });
 
   test.each(["makeFolder", "open", "write", "sync", "syncFolder"])(
-    "when it cannot be used (%s), with the reason, and stays free",
+    "with the reason when %s fails, and is not left locked",
     async (type) => {
       const disk = await diskWith(2);
       disk.failOperation = (operation) => (operation.type === type ? ioError("EACCES") : null);
@@ -89,7 +89,7 @@ describe("a folder is refused", () => {
     },
   );
 
-  test("when there is no space to make it, as one that cannot be used: no node goes on that could wait for some", async () => {
+  test("with DATA_FOLDER_UNREADABLE when there is no space to initialize it", async () => {
     const disk = new MemoryFileSystem();
     disk.failOperation = ({ type }) => (type === "write" ? Object.assign(new Error("full"), { code: "ENOSPC" }) : null);
     const values = { folder: FOLDER, reason: "full" };
@@ -98,7 +98,7 @@ describe("a folder is refused", () => {
     expect((await reopen(disk)).hardState.term).toBe(0);
   });
 
-  test.each([1, 3])("when the format version %d wrote a segment, unchanged", async (version) => {
+  test.each([1, 3])("and left unchanged when a segment has format version %d", async (version) => {
     const disk = await diskWith(2);
     const header = encodeSegmentHeader(9, 4096);
     header.writeUInt32LE(version, 8);
@@ -111,7 +111,7 @@ describe("a folder is refused", () => {
     expect(await snapshot(disk)).toEqual(before);
   });
 
-  test("when a whole batch holds a record that this version must not skip, unchanged", async () => {
+  test("and left unchanged when a batch holds an unknown record that must not be skipped", async () => {
     const disk = await diskWith(2);
     const last = [...findBatches(disk.contents(SEGMENT_0), 0)].at(-1);
     const position = last?.end ?? 0;
@@ -132,7 +132,7 @@ describe("a folder is refused", () => {
 });
 
 describe("damage", () => {
-  test("of any byte before the last batch is refused, with the file and where the batch begins, and nothing is changed", async () => {
+  test("to any byte before the last batch gives LOG_DAMAGED with the file and the batch's offset, and changes nothing", async () => {
     const disk = await diskWith(3);
     const batches = [...findBatches(disk.contents(SEGMENT_0), 0)];
     expect(batches.length).toBe(4);
@@ -151,7 +151,7 @@ describe("damage", () => {
     expect((await reopen(disk)).hardState.term).toBe(3);
   });
 
-  test("of the header of the segment in use never makes a new folder, nor brings an older segment back", async () => {
+  test("to the active segment's header gives LOG_DAMAGED, not an empty folder or an older segment", async () => {
     for (const terms of [1, 60]) {
       const disk = await diskWith(terms, 1024);
       const names = [SEGMENT_0, SEGMENT_1];
@@ -168,7 +168,7 @@ describe("damage", () => {
     }
   });
 
-  test("of a segment whose roll was cut before its predecessor retired does not bring that back once it was opened", async () => {
+  test("to the new segment of an interrupted roll gives LOG_DAMAGED once the folder has been reopened", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 1024 });
     disk.onOperation = ({ type, path }) => {
@@ -186,7 +186,7 @@ describe("damage", () => {
     expect(await refusal(open(disk))).toEqual({ code: "LOG_DAMAGED", values: { file: SEGMENT_1, offset: 0 } });
   });
 
-  test("is a segment that was shortened, or removed", async () => {
+  test("is reported when a segment was truncated or removed", async () => {
     const disk = await diskWith(3);
     const kept = disk.contents(SEGMENT_0).subarray(0, 2000);
     await disk.remove(SEGMENT_0);
@@ -196,7 +196,7 @@ describe("damage", () => {
     expect((await refusal(open(disk))).code).toBe("LOG_DAMAGED");
   });
 
-  test("of the spare segment is none: it is made again or written over", async () => {
+  test("to the spare segment is harmless, because the segment is recreated or overwritten", async () => {
     const disk = await diskWith(3);
     disk.corrupt(SEGMENT_1, 0, Buffer.alloc(4096, 0xa5));
     expect((await reopen(disk)).hardState.term).toBe(3);
@@ -209,7 +209,7 @@ describe("damage", () => {
 });
 
 describe("a torn tail", () => {
-  test("of every length is cut, counted and gone for good", async () => {
+  test("of any length is discarded, counted in tornBytes, and erased durably", async () => {
     const whole = await diskWith(3);
     const last = [...findBatches(whole.contents(SEGMENT_0), 0)].at(-1);
     const { position, end } = last ?? { position: 0, end: 0 };
@@ -238,7 +238,7 @@ describe("a torn tail", () => {
     }
   });
 
-  test("whose head was lost and whose end was not is wiped as well", async () => {
+  test("is erased even if only its end reached the disk", async () => {
     const disk = await diskWith(3);
     const end = [...findBatches(disk.contents(SEGMENT_0), 0)].at(-1)?.end ?? 0;
     disk.corrupt(SEGMENT_0, end + 100, Buffer.alloc(50, 7));

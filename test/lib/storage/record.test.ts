@@ -60,14 +60,14 @@ describe("records", () => {
     );
   });
 
-  test("cut anywhere but between two are malformed", () => {
+  test("are malformed when they are truncated inside a record", () => {
     const bytes = encodeRecords({ ...nothing, hardState: vote(7, "n2").hardState });
     for (let length = 1; length < bytes.length; length++) {
       expect(decodeRecords(bytes.subarray(0, length)), `cut to ${length}`).toEqual({ ok: false, problem: "malformed" });
     }
   });
 
-  test("never make a value out of arbitrary bytes that does not encode again", () => {
+  test("that are decoded from random bytes survive another round trip", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const decoded = decodeRecords(Buffer.from(bytes));
@@ -86,7 +86,7 @@ describe("records", () => {
     expect(decodeRecords(bytes)).toEqual({ ok: false, problem: "malformed" });
   });
 
-  test("of an unknown kind are named, unless a newer version marked them as skippable", () => {
+  test("of an unknown kind are refused with that kind, unless they are marked as skippable", () => {
     const known = encodeRecords({ ...nothing, hardState: { term: 3, votedFor: null } });
     const record = (kind: number): Buffer => Buffer.from([kind, 2, 0, 0, 0, 9, 9]);
     expect(decodeRecords(Buffer.concat([known, record(77)]))).toEqual({ ok: false, problem: "unknownKind", kind: 77 });
@@ -97,7 +97,7 @@ describe("records", () => {
   });
 });
 
-describe("the state", () => {
+describe("the recovered state", () => {
   const identity = { clusterName: "c", nodeId: "n1", incarnation: "i" };
   const state = { identity, formation: null, hardState: { term: 0, votedFor: null } };
 
@@ -107,7 +107,7 @@ describe("the state", () => {
     expect(applyBatch(formed, vote(4, "n3"))).toEqual({ identity, formation, hardState: vote(4, "n3").hardState });
   });
 
-  test("begins only with records that hold an identity and a hard state", () => {
+  test("starts only from a checkpoint that has both an identity and a hard state", () => {
     expect(checkpointState({ ...nothing, identity })).toBeNull();
     expect(checkpointState({ ...nothing, hardState: state.hardState })).toBeNull();
     expect(checkpointState({ ...nothing, ...state })).toEqual(state);

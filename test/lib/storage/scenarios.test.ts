@@ -44,7 +44,7 @@ describe("scenario 2: vote not durable", () => {
     expect((await reopen(disk)).hardState).toEqual(vote(6, "A").hardState);
   });
 
-  test("however much of the write was lost, term and vote are never apart", async () => {
+  test("term and vote are recovered together, however much of the write was lost", async () => {
     const before = vote(5, "C").hardState;
     const after = vote(6, "A").hardState;
     const seen = new Set<HardState | null>();
@@ -63,7 +63,7 @@ describe("scenario 2: vote not durable", () => {
 });
 
 describe("scenario 5: lazy fsync", () => {
-  test("every entry that was acknowledged is there after a loss of power, whatever else is", async () => {
+  test("every acknowledged entry survives a power cut at any point", async () => {
     for (let seed = 0; seed < 40; seed++) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk);
@@ -105,7 +105,7 @@ describe("scenario 6: minority corruption", () => {
     expect(disk.contents(SEGMENT_0).equals(before)).toBe(true);
   });
 
-  test("so does one with a flipped bit in its snapshot: what that held may be nowhere else", async () => {
+  test("a node with a flipped bit in its snapshot refuses to start, and keeps the file", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 5)));
@@ -140,7 +140,7 @@ describe("scenario 21: a segment's previous generation", () => {
     return { storage, term };
   }
 
-  test("whole batches of an older run behind the last one are not read when the power is cut", async () => {
+  test("old batches that follow the last new one in a reused segment are not read after a power cut", async () => {
     for (let seed = 0; seed < 60; seed++) {
       const disk = new MemoryFileSystem();
       const { storage, term } = await reused(disk);
@@ -157,7 +157,7 @@ describe("scenario 21: a segment's previous generation", () => {
     }
   });
 
-  test("a batch of a former run right behind the last one is not read, though the mark between them never landed", async () => {
+  test("an old batch right after the last new one is not read, even if the end mark between them was lost", async () => {
     let met = 0;
     for (let length = 1; length <= 60; length++) {
       const disk = new MemoryFileSystem();
@@ -183,7 +183,7 @@ describe("scenario 21: a segment's previous generation", () => {
     expect(await reopen(disk)).toMatchObject({ tornBytes: 0, hardState: vote(term, "B").hardState });
   });
 
-  test("a roll of which only the header landed does not bring the former checkpoint back to life", async () => {
+  test("a roll that wrote only its header does not revive the segment's old checkpoint", async () => {
     for (let kept = 0; kept <= 40; kept++) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk, { segmentBytes: 1024 });
@@ -204,7 +204,7 @@ describe("scenario 21: a segment's previous generation", () => {
     }
   });
 
-  test("the remains of a roll that was cut short do not pass for a later roll", async () => {
+  test("the remains of an interrupted roll are not taken for a later roll", async () => {
     const disk = new MemoryFileSystem();
     const { storage, term: reusedAt } = await reused(disk);
     let term = reusedAt;
@@ -233,7 +233,7 @@ describe("scenario 21: a segment's previous generation", () => {
 });
 
 describe("scenario 21, with entries", () => {
-  test("the entries of a segment's previous generation are not read behind the last batch of its new one", async () => {
+  test("old entries in a reused segment are not read after the last new batch", async () => {
     for (let seed = 0; seed < 30; seed++) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk, { segmentBytes: 1024, segmentBytesMax: 1024 });
@@ -263,8 +263,8 @@ describe("scenario 21, with entries", () => {
   });
 });
 
-describe("scenario 22: one id, two machines", () => {
-  test("a copied folder keeps its incarnation, so that the two can find each other out", async () => {
+describe("scenario 22: duplicate node ids", () => {
+  test("a copied folder keeps its incarnation, so that the duplicate nodes can detect each other", async () => {
     const original = await open(new MemoryFileSystem());
     const disk = new MemoryFileSystem();
     const storage = await open(disk);

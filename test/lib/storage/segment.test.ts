@@ -26,7 +26,7 @@ describe("a segment's header", () => {
     });
   });
 
-  test("with any bit flipped is none", () => {
+  test("is invalid with any bit flipped", () => {
     for (let bit = 0; bit < 32 * 8; bit++) {
       const header = encodeSegmentHeader(3, 4096);
       header.writeUInt8(header.readUInt8(bit >> 3) ^ (1 << (bit & 7)), bit >> 3);
@@ -42,7 +42,7 @@ describe("a batch", () => {
     expect(batch?.records.toString()).toBe(RECORDS.toString());
   });
 
-  test("with any bit flipped is none", () => {
+  test("is invalid with any bit flipped", () => {
     for (let bit = 0; bit < (32 + RECORDS.length) * 8; bit++) {
       const segment = segmentWith(64);
       const at = 64 + (bit >> 3);
@@ -51,14 +51,14 @@ describe("a batch", () => {
     }
   });
 
-  test("copied to another place in the segment is none", () => {
+  test("is invalid when it is copied to another offset of the segment", () => {
     const segment = segmentWith(64);
     segment.copyWithin(400, 64, 300);
     expect(batchAt(segment, 400)).toBeNull();
     expect([...findBatches(segment, 0)].map(({ position }) => position)).toEqual([64]);
   });
 
-  test("that reaches beyond the segment is none", () => {
+  test("is invalid when it extends beyond the segment", () => {
     const whole = segmentWith(64);
     expect(batchAt(whole.subarray(0, 64 + 32 + RECORDS.length), 64)).not.toBeNull();
     expect(batchAt(whole.subarray(0, 64 + 32 + RECORDS.length - 1), 64)).toBeNull();
@@ -76,7 +76,7 @@ describe("a batch", () => {
 });
 
 describe("a torn batch", () => {
-  test("counts whole where its length can be read, and as what is left of its head otherwise", () => {
+  test("is counted at its full length if that can be read, and otherwise by the bytes that remain", () => {
     const whole = segmentWith(64);
     for (let kept = 0; kept < 32 + RECORDS.length; kept++) {
       const segment = Buffer.alloc(1024);
@@ -89,7 +89,7 @@ describe("a torn batch", () => {
     }
   });
 
-  test("at the very end of a segment is counted within it", () => {
+  test("at the very end of a segment is counted only up to that end", () => {
     const segment = Buffer.alloc(100);
     segment.fill(7, 90);
     expect(tornBytesAt(segment, 90, 1)).toBe(10);

@@ -1,4 +1,4 @@
-/** Snapshots as files, and what the log does with them. */
+/** Snapshot files, and how the log is recovered with them. */
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
 import type { Storage } from "../../../src/lib/ports/storage.ts";
@@ -72,7 +72,7 @@ describe("a snapshot", () => {
     await again.close();
   });
 
-  test("that is not finished does not count, and is gone when the next one begins", async () => {
+  test("that is unfinished is ignored after a restart, and removed when the next one begins", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 9)));
@@ -89,7 +89,7 @@ describe("a snapshot", () => {
     await again.close();
   });
 
-  test("is synced as it grows, even in one chunk: the log's own syncs never wait for all of it", async () => {
+  test("is synced every 4 MiB, even within one chunk, so that the log's syncs never wait for all of it", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     const unsynced = [0];
@@ -106,7 +106,7 @@ describe("a snapshot", () => {
     await again.close();
   });
 
-  test("is whole though its bytes change while the disk takes them: a machine may give its own memory", async () => {
+  test("is intact even if the caller's buffer changes during the write", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     const sink = await storage.snapshots.begin(at(3), configuration);
@@ -121,7 +121,7 @@ describe("a snapshot", () => {
     await again.close();
   });
 
-  test("for which there is no space is given up, and the one before it stays", async () => {
+  test("that finds no space fails with DISK_FULL, and the previous one is kept", async () => {
     for (const failing of ["create", "write", "rename"]) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk);
@@ -144,7 +144,7 @@ describe("a snapshot", () => {
     }
   });
 
-  test("for which no more files may be opened is given up, too, and the next one is taken", async () => {
+  test("that hits the limit of open files fails with DISK_FULL, and the next one succeeds", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     const list = disk.list.bind(disk);
@@ -159,7 +159,7 @@ describe("a snapshot", () => {
     await storage.close();
   });
 
-  test("that was given up takes no space", async () => {
+  test("that was aborted leaves no file", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     const sink = await storage.snapshots.begin(at(3), configuration);
@@ -170,7 +170,7 @@ describe("a snapshot", () => {
     await storage.close();
   });
 
-  test("that is being committed when its folder is closed comes to its end before another may open that", async () => {
+  test("that is being committed during close() is finished before the folder is unlocked", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 9)));
@@ -187,7 +187,7 @@ describe("a snapshot", () => {
     await again.close();
   });
 
-  test("that begins while its folder is closed leaves nothing there, and none begins later", async () => {
+  test("that begins during close() leaves no file, and none can begin afterwards", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     const creation = holdSnapshot(disk, "create");
@@ -203,14 +203,14 @@ describe("a snapshot", () => {
     expect(await disk.list(FOLDER)).toEqual(["segment-0.log", "segment-1.log"]);
   });
 
-  test("whose sync says that the disk is full has failed like any other", async () => {
+  test("whose sync gives ENOSPC fails with STORAGE_FAILED", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     disk.failOperation = ({ type }) => (type === "sync" ? Object.assign(new Error("full"), { code: "ENOSPC" }) : null);
     expect((await refusal(take(storage, 3, ["new"]))).code).toBe("STORAGE_FAILED");
   });
 
-  test("that is gone, while the log was cut on the strength of it, is damage", async () => {
+  test("that is missing after the log was compacted gives LOG_DAMAGED", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 9)));
@@ -256,7 +256,7 @@ describe("a snapshot", () => {
       }
   });
 
-  test("that was damaged is refused with its file, at every byte", async () => {
+  test("with any byte damaged gives LOG_DAMAGED with its file name", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 3)));
@@ -274,7 +274,7 @@ describe("a snapshot", () => {
 });
 
 describe("a log with a snapshot", () => {
-  test("that ends before it, or holds another entry there, begins anew behind it, and goes on so", async () => {
+  test("is reset to the snapshot if it ends before it or conflicts with it, and accepts later entries", async () => {
     for (const entries of [[], commands(1, 1, 4), commands(1, 1, 9)]) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk);
@@ -289,7 +289,7 @@ describe("a log with a snapshot", () => {
     }
   });
 
-  test("forgets what the snapshot holds when it rolls, and keeps its segments small", async () => {
+  test("drops the compacted entries when it rolls, and stays small", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     for (let index = 1; index <= 400; index++) {

@@ -1,4 +1,4 @@
-/** The log against its naive twin: a list of all that was appended, and how much of it was acknowledged. */
+/** Compares the log with a naive model: a list of everything appended, and how much of it was acknowledged. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
@@ -88,7 +88,7 @@ async function crashDuringAppend(disk: MemoryFileSystem, storage: Storage, twin:
   disk.onOperation = null;
 }
 
-test("after any sequence of appends, restarts, kills and crashes, the log holds what its twin holds", async () => {
+test("after any sequence of appends, restarts, kills and crashes, the hard state and formation match a naive model", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(stepOf, { maxLength: 60 }), async (steps) => {
       const disk = new MemoryFileSystem();

@@ -80,7 +80,7 @@ describe("an append", () => {
     expect((await disk.list(FOLDER)).length).toBe(2);
   });
 
-  test("calls back later, and allows the next append from there", async () => {
+  test("calls back asynchronously, and the callback may start the next append", async () => {
     const storage = await open(new MemoryFileSystem());
     const order: string[] = [];
     await new Promise<void>((finished) => {
@@ -94,7 +94,7 @@ describe("an append", () => {
     expect(order).toEqual(["first begun", "first done", "second begun"]);
   });
 
-  test("while another is in flight, or after close, is a mistake of the caller", async () => {
+  test("throws while another is in flight, and after close", async () => {
     const storage = await open(new MemoryFileSystem());
     const first = append(storage, vote(1, null));
     expect(() => storage.append(vote(2, null), () => undefined)).toThrow("still being written");
@@ -125,7 +125,7 @@ describe("an append", () => {
   });
 });
 
-describe("a disk that fails", () => {
+describe("a disk error", () => {
   const failing = async (type: string, code: string, batch: StorageBatch) => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
@@ -146,7 +146,7 @@ describe("a disk that fails", () => {
     return { disk, storage, first, second, requestedOnce, requested };
   };
 
-  test("at a sync stops the store for good, and is never asked again", async () => {
+  test("in a sync fails the storage permanently, with no further disk operation", async () => {
     const { first, second, requestedOnce, requested } = await failing("sync", "EIO", vote(2, "n2"));
     expect(first).toEqual({ code: "STORAGE_FAILED", values: { reason: "EIO: i/o error" } });
     expect(second).toEqual(first);
@@ -154,20 +154,20 @@ describe("a disk that fails", () => {
     expect(requested).toBe(requestedOnce);
   });
 
-  test("at a write stops the store for good", async () => {
+  test("in a write fails the storage permanently", async () => {
     const { first, second, requestedOnce, requested } = await failing("write", "EIO", vote(2, "n2"));
     expect(first).toEqual({ code: "STORAGE_FAILED", values: { reason: "EIO: i/o error" } });
     expect(second).toEqual(first);
     expect(requested).toBe(requestedOnce);
   });
 
-  test("at a sync stops the store for good though it says that the disk is full", async () => {
+  test("in a sync fails the storage permanently even if it is ENOSPC", async () => {
     const { first, second } = await failing("sync", "ENOSPC", vote(2, "n2"));
     expect(first).toEqual({ code: "STORAGE_FAILED", values: { reason: "ENOSPC: i/o error" } });
     expect(second).toEqual(first);
   });
 
-  test("at a sync is not believed when its bytes can still be read: they are written again before they count", async () => {
+  test("in a sync leaves bytes that the next open rewrites and syncs before it trusts them", async () => {
     const { disk, storage } = await failing("sync", "EIO", vote(2, "n2"));
     await storage.close();
     const shown = (await reopen(disk)).hardState;

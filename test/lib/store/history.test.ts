@@ -7,7 +7,7 @@ import { ChangeKind } from "../../../src/lib/wire/store-codec.ts";
 const text = (maxLength: number) => fc.string({ unit: fc.constantFrom("a", "b", "c"), maxLength });
 const put = (key: string) => ({ kind: ChangeKind.PUT, key, value: new Uint8Array() });
 
-test("the steps that match some prefixes are those that a look at every step finds", () => {
+test("the history finds the same changes for a set of prefixes as a full scan", () => {
   const steps = fc.array(fc.array(text(4), { minLength: 1, maxLength: 2 }), { minLength: 1100, maxLength: 1300 });
   fc.assert(
     fc.property(

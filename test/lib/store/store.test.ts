@@ -89,7 +89,7 @@ test("a store that is restored from a snapshot goes on exactly like one that app
   );
 });
 
-test("no bytes make the store throw, and a refused command changes nothing", () => {
+test("random or damaged commands never make the store throw, and a refused command changes nothing", () => {
   const damaged = fc.tuple(command, fc.nat(), fc.nat(255)).map(([each, at, byte]) => {
     const encoded = Buffer.from(storeCommands.encode(each));
     encoded[at % encoded.length] = byte;
@@ -184,7 +184,7 @@ test("3. when the history ends exactly at a delete, a lagging watcher gets the d
   expect([...answers]).toEqual([ChangeKind.DELETED, "reset to 0 keys"]);
 });
 
-test("a snapshot that is cut off is refused, and the old state stays", async () => {
+test("a truncated snapshot is refused with SNAPSHOT_UNREADABLE", async () => {
   const { store, apply } = rig();
   apply({ grantLease: { id: id("x"), ttlMs: 1000 } });
   apply({ transaction: { lease: { id: id("x") }, writes: [{ key: "a", ephemeral: true }] } });

@@ -1,4 +1,4 @@
-/** Words about what was applied: there and back, and nothing that is not one. */
+/** The message that reports a digest of applied entries: round trips and invalid input. */
 import { describe, expect, test } from "vitest";
 import type { AppliedMessage } from "../../../src/lib/ports/applied.ts";
 import { decodeAppliedMessage, encodeAppliedMessage } from "../../../src/lib/wire/applied-message.ts";
@@ -10,7 +10,7 @@ const MESSAGE: AppliedMessage = {
 };
 const [KEY, OTHER] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];
 
-describe("a word about what was applied", () => {
+describe("an applied-digest message", () => {
   test("comes back as it was, with and without a key", () => {
     for (const keys of [[], [KEY]])
       expect(decodeAppliedMessage(encodeAppliedMessage(MESSAGE, keys), keys)).toEqual({ ok: true, message: MESSAGE });
@@ -27,19 +27,19 @@ describe("a word about what was applied", () => {
     expect(decodeAppliedMessage(signed, [KEY])).toEqual({ ok: false, problem: "unauthenticated" });
   });
 
-  test("is refused with a tag that nobody can check", () => {
+  test("that is signed is malformed to a node without a key", () => {
     expect(decodeAppliedMessage(encodeAppliedMessage(MESSAGE, [KEY]), [])).toEqual({ ok: false, problem: "malformed" });
   });
 
   test.each(["", "{", "null", "[]", '{"clusterId":"c1"}', JSON.stringify({ ...MESSAGE, x: 1 })])(
-    "is not %j",
+    "is malformed if its content is %j",
     (text) => {
       const bytes = Buffer.concat([Buffer.alloc(32), Buffer.from(text)]);
       expect(decodeAppliedMessage(bytes, [])).toEqual({ ok: false, problem: "malformed" });
     },
   );
 
-  test("is not longer than it can be", () => {
+  test("that exceeds the size limit is refused", () => {
     expect(decodeAppliedMessage(Buffer.alloc(2000), [])).toEqual({ ok: false, problem: "tooLarge" });
   });
 });

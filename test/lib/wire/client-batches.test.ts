@@ -26,7 +26,7 @@ describe("a batch", () => {
     expect(toHex(encodeBatch([Uint8Array.of(7), new Uint8Array()]))).toBe("22050a01070a00");
   });
 
-  test("brings each request as it was, one that cannot be read beside the others", () => {
+  test("carries each request unchanged, even beside an undecodable one", () => {
     fc.assert(
       fc.property(fc.array(request, { minLength: 1, maxLength: 20 }), (requests) => {
         const encoded = [...requests.map((each) => codec.encodeRequest(each)), new Uint8Array([0xff])];
@@ -38,7 +38,7 @@ describe("a batch", () => {
     );
   });
 
-  test("holds 1 to 1024 requests, on both sides", () => {
+  test("is encoded and decoded only with 1 to 1024 requests", () => {
     const requests = (count: number) => new Array<Uint8Array>(count).fill(new Uint8Array([1]));
     expect(batchFrom(encodeBatch(requests(1024)))).toHaveLength(1024);
     expect(() => encodeBatch(requests(1025))).toThrow(RangeError);
@@ -54,7 +54,7 @@ describe("a batch", () => {
     expect(codec.decodeRequest(inner)).toEqual({ ok: false, problem: "unknownBody" });
   });
 
-  test("that is cut short anywhere, or ends in something that is no field, is none", () => {
+  test("is refused if it is truncated or ends in an invalid field", () => {
     const bytes = encodeBatch([codec.encodeRequest({ type: "register" }), new Uint8Array(200)]);
     for (let length = 0; length < bytes.length; length += 1) expect(batchFrom(bytes.subarray(0, length))).toBeNull();
     expect(batchFrom(new Uint8Array([...bytes, 0]))).toBeNull();
@@ -70,7 +70,7 @@ describe("a batch", () => {
   });
 });
 
-describe("answers", () => {
+describe("the answers to a batch", () => {
   test("come back as they were", () => {
     fc.assert(
       fc.property(fc.array(answer, { maxLength: 30 }), (answers) => {
@@ -100,13 +100,13 @@ describe("answers", () => {
     expect(answersFrom(bytes)).toEqual([{ position: 3, response: new Uint8Array([7]) }]);
   });
 
-  test("take no more space than is reckoned with", () => {
+  test("add no more than ANSWER_OVERHEAD_BYTES each to the encoded size", () => {
     const response = new Uint8Array(2 ** 20);
     const answers = [{ position: BATCH_REQUESTS_MAX - 1, response }];
     expect(encodeAnswers(answers).length).toBeLessThanOrEqual(response.length + 2 * ANSWER_OVERHEAD_BYTES);
   });
 
-  test("of whatever bytes are read without an exception, and never beyond the end", () => {
+  test("are decoded from random bytes without an exception or a read beyond the end", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (noise) => {
         for (const tag of [0x52, 0x22]) {

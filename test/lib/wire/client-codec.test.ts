@@ -49,7 +49,7 @@ const withCommand = (decoded: DecodedRequest, command: Uint8Array | null): unkno
   command === null || !decoded.ok ? decoded : { ...decoded, request: { ...decoded.request, command } };
 
 describe("requests", () => {
-  test("come back as they were, from an array or from within a Buffer; a query is a view of neither", () => {
+  test("survive a round trip, also from within a Buffer, and a decoded query is a copy", () => {
     fc.assert(
       fc.property(request, (sent) => {
         const bytes = codec.encodeRequest(sent);
@@ -68,7 +68,7 @@ describe("requests", () => {
     );
   });
 
-  test("of a command as large as allowed pass, and larger ones are refused on both sides", () => {
+  test("with a command of the maximum size pass, and larger ones are refused by encoder and decoder", () => {
     const propose = (length: number) =>
       ({ type: "propose", clientId: 0, sequence: 0, command: new Uint8Array(length) }) as const;
     const most = 256 * 1024;
@@ -80,7 +80,7 @@ describe("requests", () => {
     expect(wide.decodeRequest(wide.encodeRequest(propose(most + 1))).ok).toBe(true);
   });
 
-  test("that say nothing, or what we do not know, are refused by name", () => {
+  test("with an empty or unknown body are refused with unknownBody", () => {
     expect([ofRequest(), ofRequest(...bytesField(15, [])), ofRequest(...bytesField(8, []))]).toEqual([
       "unknownBody",
       "unknownBody",
@@ -89,7 +89,7 @@ describe("requests", () => {
     expect(ofRequest(0x12, 0x05, 0x00)).toBe("malformed");
   });
 
-  test("have numbers that are safe, and a sequence exactly where there is a session", () => {
+  test("are refused with unsafe numbers, or with only one of client id and sequence", () => {
     const propose = (clientId: bigint, sequence: bigint) =>
       ofRequest(...bytesField(2, [...varintField(1, clientId), ...varintField(2, sequence)]));
     const most = 2n ** 53n - 1n;
@@ -127,7 +127,7 @@ describe("responses", () => {
     );
   });
 
-  test("that do not say so never mean: surely not executed", () => {
+  test("default to mayHaveExecuted when the field is absent", () => {
     expect(ofResponse(...bytesField(9, []))).toMatchObject({ code: "UNCERTAIN", mayHaveExecuted: true });
     expect(ofResponse(...bytesField(9, varintField(1, 99n)))).toMatchObject({
       code: "UNCERTAIN",
@@ -138,7 +138,7 @@ describe("responses", () => {
     });
   });
 
-  test("have a code that is not cut to 32 bits, a short text, and a leader with a name", () => {
+  test("are checked for an oversized code, an overlong message and an invalid leader name", () => {
     expect(ofResponse(...bytesField(9, varintField(1, 2n ** 32n + 1n)))).toBe("outOfRange");
     expect(ofResponse(...bytesField(9, textField(2, "x".repeat(1025))))).toBe("malformed");
     expect(ofResponse(...bytesField(9, textField(4, "a.b")))).toMatchObject({ leader: null });
@@ -147,7 +147,7 @@ describe("responses", () => {
     expect(decoded.ok && decoded.response).toMatchObject({ code: "OVERLOADED", message: "é".repeat(341) });
   });
 
-  test("larger than NATS takes are refused on both sides", () => {
+  test("that exceed the size limit are refused by encoder and decoder", () => {
     const small = createClientCodec({ responseBytesMax: 100 });
     const large = { type: "ok", index: 1, result: new Uint8Array(100) } as const;
     expect(() => small.encodeResponse(large)).toThrow(RangeError);

@@ -124,7 +124,7 @@ describe("encode", () => {
     }
   });
 
-  test("throws when the message is somebody else's", () => {
+  test("throws when the message's sender differs from the frame's", () => {
     const from = { id: "n2", incarnation: "i2" };
     expect(() => codec.encode({ ...heartbeat(), from })).toThrow(TypeError);
   });
@@ -172,7 +172,7 @@ describe("decode", () => {
     }
   });
 
-  test("says unknownVersion of a newer version, whatever else we make of it", () => {
+  test("reports unknownVersion for a newer version, even if other fields are invalid", () => {
     const tooLong = textField(FIELD.from, "x".repeat(500));
     expect(problemOf(frameBytes(...varintField(1, 4n), ...tooLong))).toBe("unknownVersion");
   });
@@ -264,7 +264,7 @@ describe("decode", () => {
   });
 });
 
-describe("2^53, byte by byte", () => {
+describe("integers around 2^53", () => {
   /** The most that is right, and everything above it that a careless reader would round or cut. */
   const accepted: [string, number[], number][] = [
     ["2^53 - 1", [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x0f], Number.MAX_SAFE_INTEGER],
@@ -309,7 +309,7 @@ describe("2^53, byte by byte", () => {
     ),
   ];
 
-  test.each(places)("%s takes what is safe and refuses what is not", (_, place) => {
+  test.each(places)("%s accepts safe integers and refuses larger ones", (_, place) => {
     for (const [label, raw] of accepted) expect(problemOf(place(raw)), label).toBe("accepted");
     for (const [label, raw] of refused) expect(problemOf(place(raw)), label).toBe("outOfRange");
     expect(problemOf(place(eleven))).toBe("malformed");
@@ -326,7 +326,7 @@ describe("2^53, byte by byte", () => {
     }
   });
 
-  test("agrees with BigInt arithmetic on any 64 bits", () => {
+  test("decoding agrees with BigInt arithmetic for any 64-bit value", () => {
     fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), (value) => {
         const given = bodyOf(frameBytes(...head(), ...bytesField(FIELD.heartbeat, varintField(1, value))));

@@ -84,7 +84,7 @@ describe("encode", () => {
     );
   });
 
-  test("gives other entries of the same places their own bytes, however many batches came between", () => {
+  test("does not reuse cached bytes for different entries at the same indexes", () => {
     const before = [command(6, 3, [1]), command(7, 3, [2])];
     const after = [command(6, 3, [1]), command(7, 3, [9])];
     const prev = { index: 5, term: 2 };
@@ -135,7 +135,7 @@ describe("encode", () => {
 });
 
 describe("decode", () => {
-  test("takes entries whose terms climb from prev's to the leader's, and no others", () => {
+  test("accepts only entries whose terms never fall and lie between prev's term and the leader's", () => {
     expect(outcome(carrying(noOp(2n), noOp(2n), noOp(3n)))).toBe("accepted");
     expect(outcome(carrying(noOp(3n), noOp(2n)))).toBe("outOfRange");
     expect(outcome(carrying(noOp(1n)))).toBe("outOfRange");
@@ -143,7 +143,7 @@ describe("decode", () => {
     expect(outcome(carrying(bytesField(2, [])))).toBe("outOfRange");
   });
 
-  test("refuses an entry that holds nothing it knows", () => {
+  test("refuses an entry of an unknown kind", () => {
     expect(outcome(carrying(varintField(1, 3n)))).toBe("unknownBody");
     expect(outcome(carrying([...varintField(1, 3n), ...bytesField(9, [1])]))).toBe("unknownBody");
   });
@@ -170,7 +170,7 @@ describe("decode", () => {
     expect(outcome(at(2n ** 53n - 2n, 2))).toBe("outOfRange");
   });
 
-  test("bounds each list of members, in every entry anew", () => {
+  test("limits each member list of each entry to 128 members", () => {
     const full = configured([
       [1, ids(128)],
       [2, ids(128)],
@@ -204,7 +204,7 @@ describe("decode", () => {
     for (const lists of bad) expect(outcome(carrying(configured(lists))), JSON.stringify(lists)).toBe("malformed");
   });
 
-  test("takes a member that comes back as a learner while its former run is still outgoing", () => {
+  test("accepts a learner whose id is also among the outgoing voters", () => {
     const lists: [number, string[]][] = [
       [1, ["a"]],
       [2, ["a", "b"]],
@@ -222,7 +222,7 @@ describe("decode", () => {
     }
   });
 
-  test("refuses a chunk that does not lie in its snapshot, an empty one, and one of a later term", () => {
+  test("refuses a snapshot chunk that is out of range, empty, or of a term after the leader's", () => {
     const chunk = (total: bigint, offset: bigint, data: number[], lastTerm = 3n) =>
       frameBytes(
         ...head(),

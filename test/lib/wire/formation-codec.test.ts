@@ -1,4 +1,4 @@
-/** What nodes say while a cluster is formed, as bytes. */
+/** The encoding of the messages that nodes exchange while they form a cluster. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { FormationBody, FormationMessage } from "../../../src/lib/ports/formation.ts";
@@ -37,7 +37,7 @@ const N1 = { id: "n1", incarnation: "i1" };
 const FREE: FormationMessage = { from: N1, size: 3, leaseMs: 300, body: { type: "free" } };
 
 describe("a formation message", () => {
-  test("reads back as it was said", () => {
+  test("survives a round trip", () => {
     fc.assert(
       fc.property(sample, (sent) => {
         expect(codec.decode(codec.encode(sent))).toEqual({ ok: true, message: sent });
@@ -45,7 +45,7 @@ describe("a formation message", () => {
     );
   });
 
-  test("whatever arrives, decoding it does not throw, and yields only what could be said", () => {
+  test("is decoded from random or damaged bytes without an exception, and only to valid values", () => {
     const bytes = fc.oneof(
       fc.uint8Array({ maxLength: 200 }),
       fc.record({ message: sample, at: fc.nat(), byte: fc.nat(255) }).map((given) => {
@@ -62,7 +62,7 @@ describe("a formation message", () => {
     );
   });
 
-  test("is believed only under the cluster's key, and by its name", () => {
+  test("is accepted only with the cluster's key and name", () => {
     const signed = createFormationCodec("zy", key(1));
     const bytes = signed.encode(FREE);
     expect(signed.decode(bytes)).toEqual({ ok: true, message: FREE });
@@ -72,7 +72,7 @@ describe("a formation message", () => {
     expect(createFormationCodec("yz", key(1)).decode(bytes)).toEqual({ ok: false, problem: "malformed" });
   });
 
-  test("a proposal is refused that does not name its proposer, or names one id twice", () => {
+  test("is refused if its proposal omits the proposer or lists an id twice", () => {
     const proposing = (list: FormationMessage["from"][]): FormationMessage => ({
       ...FREE,
       body: { type: "proposing", proposal: { clusterId: "c", proposer: N1, members: list, leaseMs: 300 } },
@@ -83,7 +83,7 @@ describe("a formation message", () => {
       expect(codec.decode(codec.encode(proposing(list)))).toEqual({ ok: false, problem: "malformed" });
   });
 
-  test("nobody votes and learns at once", () => {
+  test("is refused if it lists a member as both voter and learner", () => {
     const body = {
       type: "formed",
       clusterId: "c",
@@ -95,7 +95,7 @@ describe("a formation message", () => {
     expect(codec.decode(codec.encode({ ...FREE, body }))).toEqual({ ok: false, problem: "malformed" });
   });
 
-  test("of another version, without a body, or too large is refused by name", () => {
+  test("of another version, without a body, or too large is refused with the matching problem", () => {
     const bytes = new Uint8Array(codec.encode(FREE));
     const at = bytes.indexOf(1, 32);
     bytes[at] = 2;

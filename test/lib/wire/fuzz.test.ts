@@ -213,7 +213,7 @@ function frameIsValid(frame: Frame): boolean {
 
 const SHARE = Math.floor(FRAMES / 5);
 
-test(`${FRAMES - SHARE} hostile frames: none throws, and none yields what the core may not trust`, {
+test(`decoding ${FRAMES - SHARE} mutated frames never throws and yields only valid messages`, {
   timeout: 120_000,
 }, () => {
   const random = randomOf(SEED);
@@ -291,7 +291,7 @@ function responseOutcome(bytes: Uint8Array): string {
 test.each([
   ["requests", validRequests, requestOutcome],
   ["responses", validResponses, responseOutcome],
-])(`${SHARE / 2} hostile %s of clients: none throws, and none yields what nobody may trust`, (_, valid, outcomeOf) => {
+])(`decoding ${SHARE / 2} mutated client %s never throws and yields only valid values`, (_, valid, outcomeOf) => {
   const random = randomOf(SEED);
   const bases = valid();
   const outcomes = new Map<string, number>();

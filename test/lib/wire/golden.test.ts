@@ -125,7 +125,7 @@ const golden: [string, Frame, string][] = [
   ],
 ];
 
-test.each(golden)("%s is written, and read, as on the day the protocol was fixed", (_, frame, rest) => {
+test.each(golden)("%s is encoded to and decoded from its golden bytes", (_, frame, rest) => {
   const hex = "00".repeat(32) + HEAD + rest;
   expect(toHex(codec.encode(frame))).toBe(hex);
   expect(codec.decode(fromHex(hex))).toEqual({ ok: true, frame });
@@ -164,7 +164,7 @@ const requests: [string, ClientRequest, string][] = [
   ["stale read", { type: "read", consistency: "stale", query }, "1a0608011202c0de"],
 ];
 
-test.each(requests)("a request to %s is written, and read, as on the day the protocol was fixed", (_, request, hex) => {
+test.each(requests)('the request "%s" is encoded to and decoded from its golden bytes', (_, request, hex) => {
   expect(toHex(clients.encodeRequest(request))).toBe(hex);
   expect(clients.decodeRequest(fromHex(hex))).toEqual({ ok: true, request });
 });
@@ -183,7 +183,7 @@ const responses: [string, ClientResponse, string][] = [
   ],
 ];
 
-test.each(responses)("%s is written, and read, as on the day the protocol was fixed", (_, response, hex) => {
+test.each(responses)('the response "%s" is encoded to and decoded from its golden bytes', (_, response, hex) => {
   expect(toHex(clients.encodeResponse(response))).toBe(hex);
   expect(clients.decodeResponse(fromHex(hex))).toEqual({ ok: true, response });
 });

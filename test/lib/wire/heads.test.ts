@@ -1,4 +1,4 @@
-/** A codec that has heard a sender before reads its frames shorter. A codec that never heard anybody is the naive twin. */
+/** A codec caches the frame headers of known senders. These tests compare it with a fresh codec. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Frame } from "../../../src/lib/ports/codec.ts";
@@ -20,7 +20,7 @@ function expectSame(frames: readonly Uint8Array[]): void {
   for (const one of frames) expect(knowing.decode(one)).toEqual(createCodec().decode(one));
 }
 
-test("what a sender says again and again is read as if it were heard for the first time", () => {
+test("a codec with a cached header decodes repeated frames like a fresh codec", () => {
   const codec = createCodec();
   fc.assert(
     fc.property(fc.array(frame, { minLength: 1, maxLength: 3 }), (sent) =>
@@ -29,7 +29,7 @@ test("what a sender says again and again is read as if it were heard for the fir
   );
 });
 
-test("however its frames are damaged", () => {
+test("a codec with a cached header decodes damaged frames like a fresh codec", () => {
   const damage = fc.record({ at: fc.nat({ max: 120 }), value: fc.nat({ max: 255 }), cut: fc.nat({ max: 6 }) });
   const whole = createCodec().encode(heartbeat);
   fc.assert(
@@ -52,15 +52,12 @@ test.each([
   ["another boot", textField(FIELD.boot, "b2")],
   ["what is no name", textField(FIELD.boot, "b 2")],
   ["a name that is too long", bytesField(FIELD.clusterId, new Array<number>(65).fill(0x61))],
-])(
-  "a frame that says once more, behind its body, who sends it, with %s, is believed as one that says it once",
-  (_, again) => {
-    const whole = createCodec().encode(heartbeat);
-    expectSame([whole, Buffer.concat([whole, Buffer.from(again)])]);
-  },
-);
+])("a frame that repeats a header field after its body, with %s, is decoded as by a fresh codec", (_, again) => {
+  const whole = createCodec().encode(heartbeat);
+  expectSame([whole, Buffer.concat([whole, Buffer.from(again)])]);
+});
 
-test("a frame without a zero tag is refused, whoever was heard before", () => {
+test("a frame with a nonzero tag is refused even if its header is cached", () => {
   const codec = createCodec();
   const whole = codec.encode(heartbeat);
   expect(codec.decode(whole).ok).toBe(true);
@@ -68,13 +65,13 @@ test("a frame without a zero tag is refused, whoever was heard before", () => {
   expect(codec.decode(whole)).toEqual({ ok: false, problem: "malformed" });
 });
 
-test("more senders than are remembered are all understood", () => {
+test("frames from more senders than the cache holds are all decoded correctly", () => {
   const codec = createCodec();
   const frames = Array.from({ length: 100 }, (_, at) => codec.encode({ ...heartbeat, boot: `boot${at}` }));
   expectSame([...frames, ...frames]);
 });
 
-test("who sends under another name from one frame to the next is heard under that name", () => {
+test("a sender whose boot id changes between frames is decoded with the current one", () => {
   const codec = createCodec();
   for (const boot of ["b1", "b2", "b1"])
     expect(codec.decode(codec.encode({ ...heartbeat, boot }))).toEqual({ ok: true, frame: { ...heartbeat, boot } });

@@ -1,4 +1,4 @@
-/** Bodies that are read and written by hand, against protobufjs, which reads whatever a codec has heard nobody say before. */
+/** Compares the hand-written codec for frequent bodies with protobufjs, which decodes frames of unknown senders. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Frame } from "../../../src/lib/ports/codec.ts";
@@ -36,7 +36,7 @@ function byProtobuf({ clusterId, boot, from, message }: Frame): Buffer {
   return Buffer.concat([tag, Envelope.encode({ ...wire, appendEntries: entries }).finish()]);
 }
 
-test("what is written by hand is what protobufjs writes, to the byte", () => {
+test("the hand-written encoder gives the same bytes as protobufjs", () => {
   const codec = createCodec();
   fc.assert(
     fc.property(hot, (sent) => {
@@ -46,7 +46,9 @@ test("what is written by hand is what protobufjs writes, to the byte", () => {
   );
 });
 
-test("what is read by hand is read as by protobufjs, however it is damaged", { tags: ["long"] }, () => {
+test("the hand-written decoder gives the same result as protobufjs, even for damaged frames", {
+  tags: ["long"],
+}, () => {
   const damage = fc.record({ fromEnd: fc.integer({ min: 1, max: 40 }), value: fc.nat({ max: 255 }) });
   let damaged = 0;
   fc.assert(
@@ -65,7 +67,7 @@ test("what is read by hand is read as by protobufjs, however it is damaged", { t
   expect(damaged).toBeGreaterThan(500);
 });
 
-test("commands do not change when the input is overwritten", () => {
+test("decoded commands do not change when the input is overwritten", () => {
   const from = { id: "n1", incarnation: "i1" };
   const entries = [{ type: "command" as const, index: 1, term: 1, command: Buffer.from("before") }];
   const body = { type: "appendEntries" as const, prev: { index: 0, term: 0 }, entries, commitIndex: 0 };

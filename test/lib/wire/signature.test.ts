@@ -25,7 +25,7 @@ describe("a frame of a cluster with a key", () => {
     expect(createCodec().encode(FRAME).subarray(TAG_BYTES)).toEqual(signed.subarray(TAG_BYTES));
   });
 
-  test("is believed by who has the key, wherever in the list it stands", () => {
+  test("is accepted by a node that has the key at any position in its list", () => {
     for (const codec of [codecOf(ONE), codecOf(TWO, ONE), codecOf(TWO, THREE, ONE)])
       expect(codec.decode(signed)).toEqual({ ok: true, frame: FRAME });
   });
@@ -36,12 +36,12 @@ describe("a frame of a cluster with a key", () => {
     expect(codecOf(ONE).decode(frame)).toEqual({ ok: false, problem: "unauthenticated" });
   });
 
-  test("is dropped where the key is another, and malformed where there is none", () => {
+  test("is unauthenticated to a node with other keys, and malformed to a node without one", () => {
     expect(codecOf(TWO, THREE).decode(signed)).toEqual({ ok: false, problem: "unauthenticated" });
     expect(createCodec().decode(signed)).toEqual({ ok: false, problem: "malformed" });
   });
 
-  test("is dropped if any one bit of it is turned, in the tag or behind it", () => {
+  test("is dropped if any bit of its tag or content is flipped", () => {
     const codec = codecOf(TWO, ONE);
     for (let bit = 0; bit < signed.length * 8; bit++) {
       const altered = Uint8Array.from(signed);
@@ -50,20 +50,20 @@ describe("a frame of a cluster with a key", () => {
     }
   });
 
-  test("is dropped if it was cut, or bytes were put behind it", () => {
+  test("is dropped if it was truncated or extended", () => {
     for (let length = TAG_BYTES + 1; length < signed.length; length++)
       expect(codecOf(ONE).decode(signed.subarray(0, length)).ok).toBe(false);
     expect(codecOf(ONE).decode(Buffer.concat([signed, Buffer.of(0)]))).toMatchObject({ problem: "unauthenticated" });
   });
 });
 
-test("a frame that is no longer than a tag is malformed, whoever has a key", () => {
+test("a frame that is no longer than a tag is malformed, with or without a key", () => {
   for (const codec of [createCodec(), codecOf(ONE)])
     for (let length = 0; length <= TAG_BYTES; length++)
       expect(codec.decode(new Uint8Array(length)), `${length} bytes`).toEqual({ ok: false, problem: "malformed" });
 });
 
-test("a frame that nobody signed is dropped, and none of it decoded first", () => {
+test("an unsigned frame is dropped as unauthenticated before it is decoded", () => {
   const codec = codecOf(ONE);
   expect(codec.decode(createCodec().encode(FRAME))).toEqual({ ok: false, problem: "unauthenticated" });
   fc.assert(

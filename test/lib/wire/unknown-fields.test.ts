@@ -51,7 +51,7 @@ function expectSkipped(typeName: string, bytes: Uint8Array, decode: (bytes: Uint
 
 const client = createClientCodec();
 
-test("frames", () => {
+test("unknown fields are skipped in frames", () => {
   const codec = createCodec();
   fc.assert(
     fc.property(frame, (each) => {
@@ -61,7 +61,7 @@ test("frames", () => {
   );
 });
 
-test("client requests and responses", () => {
+test("unknown fields are skipped in client requests and responses", () => {
   fc.assert(
     fc.property(request, response, (requested, answered) => {
       expectSkipped("ClientRequest", client.encodeRequest(requested), client.decodeRequest);
@@ -70,17 +70,17 @@ test("client requests and responses", () => {
   );
 });
 
-test("batches", () => {
+test("unknown fields are skipped in batches", () => {
   const register = client.encodeRequest({ type: "register" });
   expectSkipped("ClientRequest", encodeBatch([register, register]), batchFrom);
 });
 
-test("the answers to a batch", () => {
+test("unknown fields are skipped in the answers to a batch", () => {
   const answers = [0, 1].map((position) => ({ position, response: new Uint8Array([7]) }));
   expectSkipped("ClientResponse", encodeAnswers(answers), answersFrom);
 });
 
-test("formation messages", () => {
+test("unknown fields are skipped in formation messages", () => {
   const codec = createFormationCodec("zy", noKeys);
   const from = { id: "n1", incarnation: "i1" };
   const learner = { id: "n2", incarnation: "i2" };
@@ -98,7 +98,7 @@ test("formation messages", () => {
   }
 });
 
-test("members requests and answers, which are JSON", () => {
+test("unknown fields are ignored in the JSON of members requests and answers", () => {
   const json = (value: object): Uint8Array => Buffer.from(JSON.stringify({ ...value, later: [1] }));
   expect(requestFrom(json({ type: "remove", id: "n1" }))).toEqual({ type: "remove", id: "n1" });
   expect(answerFrom(json({ type: "done" }))).toMatchObject({ type: "done" });
