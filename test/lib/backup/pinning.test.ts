@@ -87,7 +87,7 @@ describe("a member", () => {
     expect(await pinned).toBe(index);
   });
 
-  test("that leads without a majority supplies none", async () => {
+  test("that leads without a majority refuses to supply a snapshot", async () => {
     const { rig, cut, leader, pin } = await started();
     cut.add(leader.id);
     const pinned = pin(leader);
@@ -112,7 +112,7 @@ describe("a member", () => {
     expect(snapshots.journal.filter((step) => step.startsWith("commit"))).toHaveLength(2);
   });
 
-  test("with a full disk says so, and keeps running", async () => {
+  test("with a full disk fails with DISK_FULL, and keeps running", async () => {
     const { rig, follower, pin } = await started();
     follower.storage.snapshots.full = true;
     const pinned = pin(follower);

@@ -119,7 +119,7 @@ describe("a backup that is written to a stream", () => {
 });
 
 describe.skipIf(!hasFifos)("a named pipe", () => {
-  test("is verified and restored when its writer comes", async () => {
+  test("is verified and restored once a writer opens it", async () => {
     const [fifo, dataDir] = [await newFifo(), await newPath()];
     expect(await Promise.all([verify(fifo), writeFile(fifo, BYTES)])).toMatchObject([{ keys: 94 }, undefined]);
     const [restored] = await Promise.all([restoreBackup(fifo, { dataDir }), writeFile(fifo, GZIPPED)]);

@@ -1,4 +1,4 @@
-/** The data folder of a node of protocol `graft`, whatever befalls its disk. */
+/** The data folder of a node of protocol `graft`, under power cuts and disk errors. */
 import { chmod, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -23,8 +23,8 @@ const codeOf = (error: unknown): unknown => (isGraftError(error) ? error.code : 
 const first = { term: 3, votedFor: "b" };
 const second = { term: 4, votedFor: "c" };
 
-describe("power that fails at any step of a save", () => {
-  test("leaves the old ballot or the new one, and the new one once the save has come back", async () => {
+describe("a power cut", () => {
+  test("at any step of a save leaves the old or the new ballot, and the new one if the save has returned", async () => {
     const seen = new Set<number>();
     for (let step = 1; step <= 7; step++) {
       for (const choice of [0, 1, 2]) {
@@ -52,7 +52,7 @@ describe("power that fails at any step of a save", () => {
     expect([...seen].sort()).toEqual([3, 4]);
   });
 
-  test("while the folder is made leaves one that can be started, in no vote at all", async () => {
+  test("while the folder is created leaves a folder that opens with term 0 and no vote", async () => {
     for (let step = 1; step <= 12; step++) {
       const disk = new MemoryFileSystem();
       let operations = 0;
@@ -86,22 +86,19 @@ describe("a save that fails", () => {
     expect(decodeBallot(disk.contents(STATE_PATH), STATE_PATH)).toEqual(second);
   });
 
-  test.each(["sync", "syncFolder"])(
-    "at %s is the last: nothing is known of the disk, and nothing more is written",
-    async (type) => {
-      const disk = new MemoryFileSystem();
-      const folder = await openElectionFolder(options(disk));
-      disk.failOperation = failing(type, "EIO");
-      expect(codeOf(await folder.save(first).catch((reason: unknown) => reason))).toBe("STORAGE_FAILED");
-      disk.failOperation = null;
-      let written = 0;
-      disk.onOperation = () => {
-        written += 1;
-      };
-      expect(codeOf(await folder.save(second).catch((reason: unknown) => reason))).toBe("STORAGE_FAILED");
-      expect(written).toBe(0);
-    },
-  );
+  test.each(["sync", "syncFolder"])("at %s gives STORAGE_FAILED, and nothing is written afterwards", async (type) => {
+    const disk = new MemoryFileSystem();
+    const folder = await openElectionFolder(options(disk));
+    disk.failOperation = failing(type, "EIO");
+    expect(codeOf(await folder.save(first).catch((reason: unknown) => reason))).toBe("STORAGE_FAILED");
+    disk.failOperation = null;
+    let written = 0;
+    disk.onOperation = () => {
+      written += 1;
+    };
+    expect(codeOf(await folder.save(second).catch((reason: unknown) => reason))).toBe("STORAGE_FAILED");
+    expect(written).toBe(0);
+  });
 });
 
 describe("on a real disk", () => {
@@ -111,7 +108,7 @@ describe("on a real disk", () => {
     return folder;
   };
 
-  test("a ballot is kept, nothing is left lying about, and closing deletes nothing", async () => {
+  test("a ballot survives a close and a reopen, and no temporary file is left", async () => {
     const path = await realFolder();
     const folder = await openElectionFolder(options(realFileSystem, path));
     await folder.save(first);
@@ -123,7 +120,7 @@ describe("on a real disk", () => {
     await again.close();
   });
 
-  test("what a killed one left half written is passed over", async () => {
+  test("a half-written temporary state file is ignored", async () => {
     const path = await realFolder();
     await writeFile(join(path, `${STATE_FILE}.next`), "half");
     const folder = await openElectionFolder(options(realFileSystem, path));
@@ -131,18 +128,15 @@ describe("on a real disk", () => {
     await folder.close();
   });
 
-  test.skipIf(process.getuid?.() === 0)(
-    "one that cannot be written is refused (skipped for root, who may)",
-    async () => {
-      const path = await realFolder();
-      await chmod(path, 0o500);
-      await expect(openElectionFolder(options(realFileSystem, path))).rejects.toMatchObject({
-        code: "STATE_NOT_SAVED",
-      });
-    },
-  );
+  test.skipIf(process.getuid?.() === 0)("a read-only folder is refused (skipped for root)", async () => {
+    const path = await realFolder();
+    await chmod(path, 0o500);
+    await expect(openElectionFolder(options(realFileSystem, path))).rejects.toMatchObject({
+      code: "STATE_NOT_SAVED",
+    });
+  });
 
-  test("a new one may hold whatever else is logged there", async () => {
+  test("a new folder may already hold log files", async () => {
     const path = await realFolder();
     await writeFile(join(path, "graft-1.log"), "12:00 started");
     const folder = await openElectionFolder(options(realFileSystem, path));
@@ -150,7 +144,7 @@ describe("on a real disk", () => {
     await folder.close();
   });
 
-  test("a file in its place, another's folder, and a log of protocol raft are refused by name", async () => {
+  test("a file in place of the folder, a log of protocol raft and an invalid identity file are refused", async () => {
     const path = await realFolder();
     await writeFile(join(path, "file"), "");
     const unreadable = { code: "DATA_FOLDER_UNREADABLE" };

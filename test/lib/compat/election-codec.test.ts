@@ -33,7 +33,7 @@ const messages: fc.Arbitrary<ElectionMessage> = fc.oneof(
   fc.record({ type: fc.constant("heartbeat" as const), term, leader: name }),
 );
 
-describe("on the wire", () => {
+describe("decoding the wire format of Go", () => {
   /** By hand from the proto that Go compiles: field 1 varint, 2 string or bool, 3 bytes. */
   test.each<[string, ElectionMessage]>([
     ["08ac021202613a1a020102", { type: "voteRequest", term: 300, candidate: "a:", position: bytesOf("0102") }],
@@ -42,7 +42,7 @@ describe("on the wire", () => {
     ["08071001" + "1a0162", { type: "voteResponse", term: 7, candidate: "us", granted: true, voter: "b" }],
     ["0807", { type: "voteResponse", term: 7, candidate: "us", granted: false, voter: null }],
     ["0807120161", { type: "heartbeat", term: 7, leader: "a" }],
-  ])("%s", (hex, message) => {
+  ])("gives the expected outcome for the bytes %s", (hex, message) => {
     const decoded = decodeElection(message.type, bytesOf(hex), "us");
     if (hex.includes("613a")) return expect(decoded).toEqual({ ok: false, problem: "malformed" });
     expect(decoded).toEqual({ ok: true, message });
@@ -50,13 +50,13 @@ describe("on the wire", () => {
     expect(bytes).toEqual({ ok: true, message });
   });
 
-  test("what we write of a message is what Go writes, but for the voter's name", () => {
+  test("is matched by an encoder that writes the same bytes as Go, plus the name of the voter", () => {
     expect(toHex(encodeElection({ type: "heartbeat", term: 7, leader: "a" }))).toBe("0807120161");
     const vote = { type: "voteResponse", term: 7, candidate: "us", granted: true, voter: "b" } as const;
     expect(toHex(encodeElection(vote)).replaceAll(" ", "")).toBe("080710011a0162");
   });
 
-  test("every message comes back as it was", () => {
+  test("returns every encoded message unchanged", () => {
     fc.assert(
       fc.property(messages, (message) => {
         expect(decodeElection(message.type, encodeElection(message), "us")).toEqual({ ok: true, message });
@@ -65,7 +65,7 @@ describe("on the wire", () => {
   });
 });
 
-describe("what is refused", () => {
+describe("the codec refuses", () => {
   test.each([
     ["no name", "voteRequest", "0807", "malformed"],
     ["a name that would be two tokens", "heartbeat", "08071203612e62", "malformed"],
@@ -80,7 +80,7 @@ describe("what is refused", () => {
     expect(decodeElection(kind, bytesOf(hex), "us")).toEqual({ ok: false, problem });
   });
 
-  test("a term that no cluster can have come to by now", () => {
+  test("a term that is larger than the wall clock allows", () => {
     const [wallMs, early] = [Date.UTC(2026, 0), 1000];
     const at = (term: number, now: number) =>
       decodeElection("heartbeat", encodeElection({ type: "heartbeat", term, leader: "a" }), "us", lastTermAt(now));
@@ -91,7 +91,7 @@ describe("what is refused", () => {
     expect([at(5000, early).ok, at(wallMs, early).ok]).toEqual([true, false]);
   });
 
-  test("more bytes than a server takes", () => {
+  test("a message above the size limit", () => {
     const position = new Uint8Array(ELECTION_BYTES_MAX);
     expect(() => encodeElection({ type: "voteRequest", term: 1, candidate: "a", position })).toThrow(RangeError);
     expect(decodeElection("heartbeat", new Uint8Array(ELECTION_BYTES_MAX + 1), "us")).toEqual({
@@ -100,13 +100,13 @@ describe("what is refused", () => {
     });
   });
 
-  test("a name or a number that no message may carry never leaves", () => {
+  test("to encode an invalid name or a negative term", () => {
     expect(() => encodeElection({ type: "heartbeat", term: -1, leader: "a" })).toThrow(RangeError);
     expect(() => encodeElection({ type: "heartbeat", term: 1, leader: "a.b" })).toThrow(TypeError);
   });
 });
 
-test("any bytes at all are decoded or refused, never thrown at, and nothing of them is kept", () => {
+test("random bytes are decoded or refused without an exception, and the result is a copy", () => {
   fc.assert(
     fc.property(fc.constantFrom(...KINDS), fc.uint8Array({ maxLength: 60 }), (kind, bytes) => {
       const decoded = decodeElection(kind, bytes, "us");
@@ -120,7 +120,7 @@ test("any bytes at all are decoded or refused, never thrown at, and nothing of t
   );
 });
 
-test("fields that we do not know, and the size that some builds of Go add, are stepped over", () => {
+test("unknown fields are skipped, including the size field that some Go builds add", () => {
   expect(decodeElection("heartbeat", bytesOf("08071201611803" + "2a0199"), "us")).toEqual({
     ok: true,
     message: { type: "heartbeat", term: 7, leader: "a" },

@@ -93,7 +93,7 @@ describe("protocol graft over NATS", () => {
     expect(transport.counters).toMatchObject({ sent: 1, droppedDisconnected: 1 });
   });
 
-  test("answers a candidate by its id, and asks with its own subject as the reply", async () => {
+  test("sends a vote to the candidate's subject, and a vote request with its own reply subject", async () => {
     const { link, transport, starting } = joined();
     await link.flushed();
     await starting;
@@ -102,7 +102,7 @@ describe("protocol graft over NATS", () => {
     expect(link.published).toEqual(["graft.zy.vote_request graft.n1.vote_response", "graft.n9.vote_response"]);
   });
 
-  test("hands over what it understands, and counts the rest", async () => {
+  test("delivers valid messages and counts malformed ones", async () => {
     const { link, transport, reported, starting } = joined();
     await link.flushed();
     await starting;
@@ -112,7 +112,7 @@ describe("protocol graft over NATS", () => {
     expect(transport.counters).toMatchObject({ received: 2, malformed: 1 });
   });
 
-  test("after a fall is connected again only when the server has heard of the subscriptions, of the last rise alone", async () => {
+  test("is connected after a reconnect only once the latest connection's subscriptions are flushed", async () => {
     const { link, transport, reported, starting } = joined();
     await link.flushed();
     await starting;
@@ -130,7 +130,7 @@ describe("protocol graft over NATS", () => {
     expect(transport.counters).toMatchObject({ reconnects: 2, droppedDisconnected: 2 });
   });
 
-  test("is not started where a subscription is refused, nor where no server answers in time", async () => {
+  test("fails to start if a subscription is refused or no server answers in time", async () => {
     const refused = joined();
     refused.link.refusals.get("graft.zy.heartbeat")?.("Permissions Violation");
     await refused.link.flushed();
@@ -141,7 +141,7 @@ describe("protocol graft over NATS", () => {
     await expect(joined(1).starting).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
   });
 
-  test("takes a subscription that is refused later for a lost connection, until the server lets it be", async () => {
+  test("counts as disconnected while a subscription is refused, until a retry succeeds", async () => {
     const { link, clock, reported, starting } = joined();
     await link.flushed();
     await starting;
@@ -159,7 +159,7 @@ describe("protocol graft over NATS", () => {
     expect([reported.slice(2), clock.waiting]).toEqual([["connected", beat], 0]);
   });
 
-  test("takes what it may not say for a lost connection as well, but not what others may not", async () => {
+  test("counts as disconnected when its own publication is refused, and ignores refusals on other subjects", async () => {
     const { link, clock, reported, starting } = joined();
     await link.flushed();
     await starting;
@@ -172,7 +172,7 @@ describe("protocol graft over NATS", () => {
     expect(reported).toEqual(["connected", refused, "connected"]);
   });
 
-  test("tells nobody anything once it is closed", async () => {
+  test("reports no events once it is closed", async () => {
     const { link, transport, reported, starting } = joined();
     await link.flushed();
     await starting;

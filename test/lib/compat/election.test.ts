@@ -1,4 +1,4 @@
-/** What protocol `graft` keeps that the original does not: each test is one of its faults. */
+/** Guarantees of protocol `graft` that the original lacks. Each test covers one fault of the original. */
 import fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
 import { stepElection } from "../../../src/lib/compat/election.ts";
@@ -20,7 +20,7 @@ const requestFrom = (candidate: string, term: number): ElectionEvent => ({
 });
 
 describe("a vote", () => {
-  test("goes to one candidate of a term, and the next one asks in vain", async () => {
+  test("goes to one candidate of a term, and a second candidate is refused", async () => {
     rig = new Rig(3);
     await rig.start("a");
     const [first, second] = [rig.peer("first"), rig.peer("second")];
@@ -61,7 +61,7 @@ describe("a vote", () => {
     expect(rig.ballot("a")).toEqual({ term: 4, votedFor: "first" });
   });
 
-  test("and a term that were not saved are saved while a leader is heard, and only then told", async () => {
+  test("or a term that failed to save is retried during heartbeats, and the leader is reported only afterwards", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     const reported: (string | null)[] = [];
@@ -96,7 +96,7 @@ describe("a vote", () => {
     expect(rig.network.of("voteResponse", "a").filter(({ granted }) => granted)).toHaveLength(1);
   });
 
-  test("that was given in a former run is not sent again", async () => {
+  test("that was given before a restart is not sent again", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     const fake = rig.peer();
@@ -109,7 +109,7 @@ describe("a vote", () => {
     expect(rig.network.of("voteResponse", "a")).toHaveLength(1);
   });
 
-  test("leaves behind the sync that holds it, and the loss of power takes none that was heard", async () => {
+  test("is sent only after its sync, and survives a power cut", async () => {
     rig = new Rig(3);
     await rig.start("a");
     const fake = rig.peer();
@@ -147,7 +147,7 @@ describe("votes for a candidate", () => {
     expect(node.report()).toMatchObject({ role: "leader", promise: "onePerTerm", votes: { named: ["a", "b", "c"] } });
   });
 
-  test("that name nobody count as they come, and then nothing is promised", async () => {
+  test("that name no voter are all counted, and the report then promises nothing", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     const fake = rig.peer();
@@ -160,7 +160,7 @@ describe("votes for a candidate", () => {
     });
   });
 
-  test("of another term, refused ones, and its own by another's mouth count for nothing", async () => {
+  test("are not counted if they are of another term, are refusals, or carry the candidate's own name", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     await rig.until(() => node.state === "candidate");
@@ -173,7 +173,7 @@ describe("votes for a candidate", () => {
     expect(node.state).toBe("candidate");
   });
 
-  test("elect nobody before its own is on disk", () => {
+  test("do not elect it before its own vote is on disk", () => {
     const state = election();
     stepElection(state, { type: "connected" }, 0);
     stepElection(state, { type: "wake" }, 1000);
@@ -186,7 +186,7 @@ describe("votes for a candidate", () => {
     expect(effects[0]).toEqual({ type: "send", message: { type: "heartbeat", term: 1, leader: "a" } });
   });
 
-  test("are asked for once a term: who cannot tell voters apart would count an answer twice", async () => {
+  test("are requested once per term, because anonymous votes could be counted twice", async () => {
     rig = new Rig(3);
     await rig.start("a");
     await rig.pass(20_000);
@@ -209,7 +209,7 @@ describe("a leader", () => {
     expect(rest.map((atMs) => atMs - first)).toEqual([100, 200, 300]);
   });
 
-  test("that loses NATS leads no more, says so, and campaigns only when it is back", async () => {
+  test("that loses NATS steps down, reports NATS_LOST, and campaigns only after it reconnects", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     await rig.elect(node, rig.peer());
@@ -225,7 +225,7 @@ describe("a leader", () => {
     expect([node.state, node.term]).toEqual(["candidate", 2]);
   });
 
-  test("that hears another of its own term gives way, and tells of both", async () => {
+  test("that hears another leader of its term steps down and reports TWO_LEADERS", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     const fake = rig.peer();
@@ -239,7 +239,7 @@ describe("a leader", () => {
     expect(node.report().rivalries).toBe(1);
   });
 
-  test("that has not been awake for an election timeout does not say that it leads", async () => {
+  test("that was paused for an election timeout returns false from isLeader()", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     await rig.elect(node, rig.peer());
@@ -249,7 +249,7 @@ describe("a leader", () => {
   });
 });
 
-test("a follower tells of two leaders of one term once, and stays with the first", async () => {
+test("a follower that hears two leaders of one term reports TWO_LEADERS once, and follows the first", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   const [first, second] = [rig.peer("first"), rig.peer("second")];
@@ -262,7 +262,7 @@ test("a follower tells of two leaders of one term once, and stays with the first
   expect(rig.codesOf("a")).toEqual(["TWO_LEADERS"]);
 });
 
-test("after a pause, what had arrived is heard before an election is started", async () => {
+test("after a pause, a follower handles waiting heartbeats before it starts an election", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   const fake = rig.peer();
@@ -275,9 +275,9 @@ test("after a pause, what had arrived is heard before an election is started", a
   expect([node.state, node.leader]).toEqual(["follower", "fake"]);
 });
 
-describe("the name of a node in another's mouth", () => {
+describe("a message that carries the receiver's own id", () => {
   test.each(["heartbeat", "voteRequest"] as const)(
-    "stops it where a %s is of a term that it never was in",
+    "stops the node with DUPLICATE_ID if it is a %s of a term that the node never reached",
     async (type) => {
       rig = new Rig(3);
       const node = await rig.start("a");
@@ -293,7 +293,7 @@ describe("the name of a node in another's mouth", () => {
     },
   );
 
-  test("is its own former run's where the term is an old one", async () => {
+  test("is ignored if its term is not new, because it may come from an earlier run", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     rig.peer().beat(4, "b");
@@ -303,7 +303,7 @@ describe("the name of a node in another's mouth", () => {
     expect([node.state, node.leader]).toEqual(["follower", "b"]);
   });
 
-  test("is its own, and late, where it was said over the connection before this one", () => {
+  test("is ignored if the node sent it over its previous connection", () => {
     const state = election();
     stepElection(state, { type: "connected" }, 0);
     stepElection(state, { type: "wake" }, 1000);
@@ -314,7 +314,7 @@ describe("the name of a node in another's mouth", () => {
     expect(stepElection(state, requestFrom("a", 2), 3001)).toEqual([{ type: "duplicateId" }]);
   });
 
-  test("is its echo where the connection echoes", () => {
+  test("is ignored as an echo only if the connection echoes", () => {
     for (const [echoes, reported] of [
       [true, []],
       [false, [{ type: "duplicateId" }]],
@@ -328,7 +328,7 @@ describe("the name of a node in another's mouth", () => {
 });
 
 describe("a hook that throws", () => {
-  test("costs the candidate a vote, and is told", async () => {
+  test("in grantVote refuses the vote and reports HOOK_FAILED", async () => {
     rig = new Rig(3);
     const hooks = {
       currentState: () => positionOf(1),
@@ -345,7 +345,7 @@ describe("a hook that throws", () => {
   test.each([
     ["where it throws", () => JSON.parse("no state")],
     ["where it gives no bytes", () => JSON.parse('"text"')],
-  ])("keeps a request from leaving without a position %s", async (_, currentState) => {
+  ])("in currentState prevents the vote request and reports HOOK_FAILED, %s", async (_, currentState) => {
     rig = new Rig(3);
     await rig.start("a", { hooks: { currentState, grantVote: () => true } });
     await rig.pass(1001);
@@ -354,7 +354,7 @@ describe("a hook that throws", () => {
   });
 });
 
-test("a request carries the application's position of the moment when it leaves", async () => {
+test("a vote request carries the application's position at the time of sending", async () => {
   rig = new Rig(3);
   let index = 1;
   await rig.start("a", { hooks: { currentState: () => positionOf(index), grantVote: () => true } });
@@ -378,7 +378,7 @@ test("a sync that failed stops the node, and nothing is written after it", async
 });
 
 /** Any events in any order to one server, its disk sometimes failing: no invariant is ever broken, no vote given twice. */
-test("whatever happens, a server votes once a term and never goes back", () => {
+test("under random events, a server votes once per term and breaks no invariant", () => {
   const name = fc.constantFrom("a", "b", "c");
   const term = fc.nat(6);
   const message = fc.oneof(
@@ -460,7 +460,7 @@ test("whatever happens, a server votes once a term and never goes back", () => {
 });
 
 /** Five of ours, messages doubled, everybody restarted at random: one leader a term, and somebody leads in the end. */
-test("among ours there is one leader a term, though each message comes twice and nodes crash with their disks", async () => {
+test("five graft-ts nodes elect at most one leader per term, despite duplicated messages and crashes", async () => {
   rig = new Rig(5);
   rig.network.copies = 2;
   const ids = ["a", "b", "c", "d", "e"];

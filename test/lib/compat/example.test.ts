@@ -42,7 +42,7 @@ class Terminal {
   }
 }
 
-test("three terminals agree on a leader, and each log tells id, changes, and who leads in which term", async () => {
+test("three example processes agree on a leader, and each logs its id, its state changes, the leader and the term", async () => {
   const broker = await startBroker();
   const folder = await mkdtemp(join(tmpdir(), "graft-test-"));
   const terminals = ["1", "2", "3"].map((number) => new Terminal(number, { NATS_URL: broker.url, TMPDIR: folder }));

@@ -59,7 +59,7 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
   });
 
   test.skipIf(missing)(
-    "TestNatsLeaderElection: five elect one, keep it, and elect another when it goes",
+    "TestNatsLeaderElection: five nodes elect one leader, and another when it closes",
     { tags: ["sample"] },
     async () => {
       const ids = ["n1", "n2", "n3", "n4", "n5"];
@@ -77,18 +77,21 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
     },
   );
 
-  test.skipIf(missing)("a node keeps its votes where it was told to, wherever the process works later", async () => {
-    const before = process.cwd();
-    cleanups.push(async () => process.chdir(before));
-    process.chdir(folder);
-    const own = { cluster: { name: "zy", size: 1 }, nats: { servers: server.url }, dataDir: "n1", id: "n1", timing };
-    const node = await startNode({ protocol: "graft", ...own });
-    cleanups.push(() => node.close());
-    process.chdir(before);
-    await leaderOf(node);
-    const file = join(folder, "n1", "graft-state.json");
-    expect(decodeBallot(await readFile(file), file)).toEqual({ term: node.term, votedFor: "n1" });
-  });
+  test.skipIf(missing)(
+    "a relative dataDir keeps its location when the process changes its working directory",
+    async () => {
+      const before = process.cwd();
+      cleanups.push(async () => process.chdir(before));
+      process.chdir(folder);
+      const own = { cluster: { name: "zy", size: 1 }, nats: { servers: server.url }, dataDir: "n1", id: "n1", timing };
+      const node = await startNode({ protocol: "graft", ...own });
+      cleanups.push(() => node.close());
+      process.chdir(before);
+      await leaderOf(node);
+      const file = join(folder, "n1", "graft-state.json");
+      expect(decodeBallot(await readFile(file), file)).toEqual({ term: node.term, votedFor: "n1" });
+    },
+  );
 
   test.skipIf(missing)("a cluster may have any name that Go nodes can give it", async () => {
     const name = "健康.health:manager";
@@ -105,7 +108,7 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
   });
 
   test.skipIf(missing)(
-    "a connection that is there is used, its echo is no duplicate node, and it is left open",
+    "a node uses a given connection, does not take its echo for a duplicate, and leaves it open",
     async () => {
       const connection = await connect({ servers: server.url });
       cleanups.push(() => connection.close());
@@ -120,7 +123,7 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
     },
   );
 
-  test.skipIf(missing)("a connection that was lent and is closed ends the node", async () => {
+  test.skipIf(missing)("a node stops with NATS_CLOSED when the application closes the given connection", async () => {
     const connection = await connect({ servers: server.url });
     const node = await start("n1", { connection }, 1);
     await leaderOf(node);
@@ -129,7 +132,7 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
     expect(await stopped).toMatchObject({ error: { code: "NATS_CLOSED" } });
   });
 
-  test.skipIf(missing)("whatever term somebody names, there are elections after it", async () => {
+  test.skipIf(missing)("elections continue after heartbeats with extremely large terms", async () => {
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { servers: server.url })));
     const [first = null] = await Promise.all(nodes.map((node) => leaderOf(node)));
     const outsider = await connect({ servers: server.url });
@@ -142,7 +145,7 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
     expect(nodes.find((node) => node.isLeader())?.term).toBeLessThan(Date.now());
   });
 
-  test.skipIf(missing)("speaks exactly on the subjects of the original, with its reply", async () => {
+  test.skipIf(missing)("a node uses exactly the subjects and the reply subject of the original", async () => {
     const connection = await connect({ servers: server.url });
     cleanups.push(() => connection.close());
     const received: string[] = [];
@@ -164,31 +167,34 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
     expect(node.report()).toMatchObject({ anonymousVotes: 1, promise: "nothing" });
   });
 
-  test.skipIf(missing)("a leader whose server goes leads no more, and leads again where it comes back", async () => {
-    const node = await start("n1", { servers: server.url }, 1);
-    await leaderOf(node);
-    const lost = nextError(node);
-    const fell = new Promise((resolve) => node.on("stateChange", resolve));
-    await server.close();
-    expect(await lost).toMatchObject({ code: "NATS_LOST" });
-    expect([node.isLeader(), node.report().connected]).toEqual([false, false]);
-    expect(await fell).toMatchObject({ from: "leader", to: "follower", cause: "disconnected" });
-    const { term } = node;
-    server = await startServer(server.port);
-    cleanups.push(() => server.close());
-    expect(await leaderOf(node)).toBe("n1");
-    expect(node.term).toBe(term + 1);
-    expect(node.report().traffic.reconnects).toBe(1);
-  });
+  test.skipIf(missing)(
+    "a leader steps down when its server stops, and is elected again when the server returns",
+    async () => {
+      const node = await start("n1", { servers: server.url }, 1);
+      await leaderOf(node);
+      const lost = nextError(node);
+      const fell = new Promise((resolve) => node.on("stateChange", resolve));
+      await server.close();
+      expect(await lost).toMatchObject({ code: "NATS_LOST" });
+      expect([node.isLeader(), node.report().connected]).toEqual([false, false]);
+      expect(await fell).toMatchObject({ from: "leader", to: "follower", cause: "disconnected" });
+      const { term } = node;
+      server = await startServer(server.port);
+      cleanups.push(() => server.close());
+      expect(await leaderOf(node)).toBe("n1");
+      expect(node.term).toBe(term + 1);
+      expect(node.report().traffic.reconnects).toBe(1);
+    },
+  );
 });
 
-test("without a server a node is not started, and its folder is free again", async () => {
+test("a node fails to start without a server, and releases its folder", async () => {
   const nowhere = { servers: "nats://127.0.0.1:1", timeoutMs: 300 };
   for (let attempt = 0; attempt < 2; attempt++)
     await expect(start("n1", nowhere)).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
 });
 
-test("where the server takes fewer subscriptions than a node needs, it is not started deaf", async () => {
+test("a node fails to start with NATS_REFUSED if the server allows too few subscriptions", async () => {
   const server = await startBroker({ subscriptionsMax: 2 });
   cleanups.push(() => server.close());
   const reason = expect.stringContaining("maximum subscriptions exceeded");
@@ -198,7 +204,7 @@ test("where the server takes fewer subscriptions than a node needs, it is not st
   });
 });
 
-test("over a connection that is closed a node is not started", async () => {
+test("a node fails to start on a closed connection", async () => {
   const [kind] = SERVER_KINDS;
   const server = await kind?.start();
   cleanups.push(async () => server?.close());

@@ -7,7 +7,7 @@ import { Rig, refuseWrites } from "./rig.ts";
 let rig = new Rig(1);
 afterEach(() => rig.closeAll());
 
-test("TestStateChangeHandler: candidate, leader, and follower again when a newer term is heard", async () => {
+test("TestStateChangeHandler: the handler sees candidate, leader, and then follower on a newer term", async () => {
   rig = new Rig(1);
   const node = await rig.start("a");
   const seen: StateChange[] = [];
@@ -22,7 +22,7 @@ test("TestStateChangeHandler: candidate, leader, and follower again when a newer
   ]);
 });
 
-test("TestErrorHandler: a state that cannot be written is told with its file and reason, and the node goes on", async () => {
+test("TestErrorHandler: a failed save is reported with its file and reason, and the node keeps running", async () => {
   rig = new Rig(1);
   const node = await rig.start("a");
   refuseWrites(rig.disk("a"), true);
@@ -57,7 +57,7 @@ test("TestChandHandlerNotBlockingNode: a handler that never ends holds up neithe
   expect(seen).toEqual(Array.from({ length: 10 }, () => round).flat());
 });
 
-test("TestChandHandlerNotBlockingNode: a slow handler gets all of it in order, one after the other, once it is ready", async () => {
+test("TestChandHandlerNotBlockingNode: a slow handler gets every event in order, one at a time", async () => {
   const listeners = new Listeners<number>();
   const seen: number[] = [];
   const gates: (() => void)[] = [];
@@ -75,7 +75,7 @@ test("TestChandHandlerNotBlockingNode: a slow handler gets all of it in order, o
   }
 });
 
-test("a handler that has been taken off hears nothing more, and one too far behind misses the oldest, which is counted", async () => {
+test("a removed handler gets no more events, and a handler that is too far behind loses the oldest, which are counted", async () => {
   const listeners = new Listeners<number>();
   const seen: number[] = [];
   const off = (event: number): number => seen.push(-event);
@@ -90,7 +90,7 @@ test("a handler that has been taken off hears nothing more, and one too far behi
   expect(seen).toHaveLength(10_000);
 });
 
-test("an error that nobody listens for is a warning of the process", async () => {
+test("an error without a listener becomes a process warning", async () => {
   rig = new Rig(1);
   const warned = new Promise<Error>((resolve) => process.once("warning", resolve));
   await rig.startUnheard("a");

@@ -8,7 +8,7 @@ afterEach(() => rig.closeAll());
 
 const status = ({ state, leader, term }: GraftNode) => [state, leader, term];
 
-test("TestHeartBeatAsFollower: it follows the leader of its own or a newer term, and nobody of an older one", async () => {
+test("TestHeartBeatAsFollower: a follower follows a leader of a newer term, and ignores one of an older term", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   const fake = rig.peer();
@@ -26,7 +26,7 @@ test("TestHeartBeatAsFollower: it follows the leader of its own or a newer term,
   expect(rig.ballot("a")).toEqual({ term: 10, votedFor: null });
 });
 
-test("TestHeartBeatAsFollower: one of an older term makes nobody a leader, also where none is known", async () => {
+test("TestHeartBeatAsFollower: a heartbeat of an older term is ignored even when no leader is known", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   const fake = rig.peer();
@@ -37,7 +37,7 @@ test("TestHeartBeatAsFollower: one of an older term makes nobody a leader, also 
   expect(status(node)).toEqual(["follower", null, 5]);
 });
 
-test("TestHeartBeatAsCandidate: an older term is passed over, a newer one followed without a vote in it", async () => {
+test("TestHeartBeatAsCandidate: a candidate ignores an older term, and follows a newer one with its vote cleared", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   const fake = rig.peer();
@@ -52,7 +52,7 @@ test("TestHeartBeatAsCandidate: an older term is passed over, a newer one follow
   expect(rig.ballot("a")).toEqual({ term: 9, votedFor: null });
 });
 
-test("TestHeartBeatAsCandidate: one of its own term is followed too, and the vote in that term stays", async () => {
+test("TestHeartBeatAsCandidate: a candidate follows a leader of its own term, and keeps its vote", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   const fake = rig.peer();
@@ -66,7 +66,7 @@ test("TestHeartBeatAsCandidate: one of its own term is followed too, and the vot
   expect(fake.last("voteResponse")).toMatchObject({ granted: false });
 });
 
-test("TestHeartBeatAsLeader: it leads on past an older term, and follows a newer one without a vote in it", async () => {
+test("TestHeartBeatAsLeader: a leader ignores an older term, and follows a newer one with its vote cleared", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   const fake = rig.peer();
@@ -83,7 +83,7 @@ test("TestHeartBeatAsLeader: it leads on past an older term, and follows a newer
   expect(rig.ballot("a")).toEqual({ term: 20, votedFor: null });
 });
 
-test("TestHeartBeatAsLeaderErrorOnWrite: a leader that cannot save the newer term leads no more", async () => {
+test("TestHeartBeatAsLeaderErrorOnWrite: a leader that cannot save a newer term steps down", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   const fake = rig.peer();

@@ -48,7 +48,7 @@ describe("TestNew", () => {
     expect(await refusal(options)).toEqual(["INVALID_OPTION", option]);
   });
 
-  test("passes on what goes wrong with the driver, and leaves nothing behind", async () => {
+  test("rejects with the transport's error, and releases the folder", async () => {
     rig = new Rig(3);
     const broken = new Error("no driver");
     const environment = { ...rig.environment, transport: () => Promise.reject(broken) };
@@ -58,7 +58,7 @@ describe("TestNew", () => {
     await node.close();
   });
 
-  test("starts a node once, whoever asks for it again: it would hear each vote twice", async () => {
+  test("starts the transport once, even if start() is called again", async () => {
     rig = new Rig(3);
     let starts = 0;
     const node = await startGraftNode(good, {
@@ -78,7 +78,7 @@ describe("TestNew", () => {
     expect(starts).toBe(1);
   });
 
-  test("gives a follower of no leader in term 0", async () => {
+  test("returns a follower in term 0 that knows no leader", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     expect([node.state, node.leader, node.term, node.isLeader()]).toEqual(["follower", null, 0, false]);
@@ -88,13 +88,13 @@ describe("TestNew", () => {
     ["another protocol", "protocol", JSON.parse('{"protocol":"paxos"}')],
     ["no protocol", "protocol", JSON.parse('{"protocol":null}')],
     ["a thread of its own", "thread", JSON.parse('{"thread":"own"}')],
-  ])("of %s is refused", async (_, option, changes) => {
+  ])("refuses options that name %s", async (_, option, changes) => {
     const starting = startNode({ ...good, ...changes });
     await expect(starting).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option } });
   });
 });
 
-test("TestClose: a closed node is stopped, its driver closed, its timers gone, and nobody hears it", async () => {
+test("TestClose: a closed node is stopped, has closed its transport, has no timers, and sends nothing", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   await node.close();
@@ -106,7 +106,7 @@ test("TestClose: a closed node is stopped, its driver closed, its timers gone, a
   expect(rig.clock.alarms).toBe(0);
 });
 
-test("TestElectionTimeoutDuration: each election comes after a time of its own between the two timeouts", async () => {
+test("TestElectionTimeoutDuration: each election starts after a random wait between the minimum and maximum timeout", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   const startedAtMs = rig.clock.now;
@@ -120,7 +120,7 @@ test("TestElectionTimeoutDuration: each election comes after a time of its own b
   expect(node.state).toBe("candidate");
 });
 
-test("TestCandidateState: who hears nobody becomes a candidate within the longest timeout", async () => {
+test("TestCandidateState: a node that hears no leader becomes a candidate within the maximum timeout", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   await rig.pass(499);
@@ -144,7 +144,7 @@ test("TestSimpleLeaderElection: of five, one leads and four follow it", async ()
   expect(new Set(rig.nodes.map(({ leader }) => leader)).size).toBe(1);
 });
 
-test("TestStaggeredStart: started a whole timeout apart, three elect one", async () => {
+test("TestStaggeredStart: three nodes that start a whole timeout apart elect one leader", async () => {
   rig = new Rig(3);
   for (const id of ["a", "b", "c"]) {
     await rig.start(id);
@@ -153,7 +153,7 @@ test("TestStaggeredStart: started a whole timeout apart, three elect one", async
   await rig.until(oneLeader(2));
 });
 
-test("TestDownToOneAndBack: without a majority nobody leads, and who comes back follows the one term", async () => {
+test("TestDownToOneAndBack: no leader is elected without a majority, and one is elected when nodes return", async () => {
   rig = new Rig(3);
   await rig.startAll("a", "b", "c");
   await rig.until(oneLeader(2));
@@ -188,7 +188,7 @@ test("TestReElection: when the leader of five goes, the others elect another in 
   expect(rig.in("leader")[0]?.term).toBeGreaterThan(leader?.term ?? 0);
 });
 
-test("TestNetworkSplit: the larger side elects its own, and one of the two gives way when they meet", async () => {
+test("TestNetworkSplit: the majority side elects a new leader, and the old one steps down when the split heals", async () => {
   rig = new Rig(5);
   await rig.startAll("a", "b", "c", "d", "e");
   await rig.until(oneLeader(4));

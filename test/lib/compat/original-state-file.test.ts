@@ -61,7 +61,7 @@ test("TestLogCleanupOnClose, the other way round: closing keeps the state, and a
   expect(other.last("voteResponse")).toMatchObject({ term: 5, granted: false });
 });
 
-test("TestLogPresenceOnNew: a node begins in the term and with the vote that its folder holds, and under its name", async () => {
+test("TestLogPresenceOnNew: a node starts with the id, term and vote stored in its folder", async () => {
   rig = new Rig(3);
   await write(rig.disk("a"), encodeBallot({ term: 10, votedFor: "fake" }));
   const node = await rig.start("a");
@@ -82,7 +82,7 @@ test("TestLogPresenceOnNew: the same folder serves one node at a time, and no ot
   await expect(rig.start("a", { cluster: { name: "yz", size: 3 } })).rejects.toMatchObject(another);
 });
 
-test("TestLogCreationOnNew: a candidate's term and vote are on disk when its request is heard", async () => {
+test("TestLogCreationOnNew: a candidate's term and vote are on disk before its request is sent", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   expect(rig.ballot("a")).toEqual({ term: 0, votedFor: null });
@@ -113,7 +113,7 @@ describe("TestCorruption", () => {
     ["no digest", '{"Data":"WlpaWg=="}'],
     ["what is no base64", '{"SHA":"*","Data":"*"}'],
     ["half a file", BY_GO.slice(0, 70)],
-  ])("%s is refused, and nothing is changed", async (_, text) => {
+  ])("a state file with %s is refused and left unchanged", async (_, text) => {
     expect(await refusalOn(Buffer.from(text))).toMatchObject(damaged);
   });
 
@@ -122,16 +122,16 @@ describe("TestCorruption", () => {
     ["a term past all numbers", '{"CurrentTerm":18446744073709551615,"VotedFor":""}'],
     ["a fraction", '{"CurrentTerm":1.5,"VotedFor":""}'],
     ["no vote", '{"CurrentTerm":1}'],
-  ])("%s under a good digest is refused", (_, data) => {
+  ])("a state file with %s is refused despite a valid digest", (_, data) => {
     const bytes = envelope(data, createHash("sha1").update(data).digest());
     expect(() => decodeBallot(bytes, STATE_PATH)).toThrow(expect.objectContaining(damaged));
   });
 
-  test("an empty file, as Go leaves it where it is killed while it writes, is refused: the vote is lost", async () => {
+  test("an empty state file, which Go leaves when it is killed during a write, is refused with STATE_EMPTY", async () => {
     expect(await refusalOn(new Uint8Array())).toMatchObject({ code: "STATE_EMPTY", values: { file: STATE_PATH } });
   });
 
-  test("a folder that has a name and no state has lost its vote, and is refused", async () => {
+  test("a folder that has a name and no state file is refused with STATE_MISSING", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     await node.close();
@@ -152,7 +152,7 @@ describe("TestReadState with each digest", () => {
     ["data with SHA-256 of nothing behind", Buffer.concat([Buffer.from(data), sum("sha256", "")])],
   ])("%s is read", (_, digest) => expect(decodeBallot(envelope(data, digest), "f")).toEqual(ballot));
 
-  test("what Go wrote is read, and what is written is what Go writes, byte for byte", () => {
+  test("a state file written by Go is read, and is written again byte for byte", () => {
     expect(decodeBallot(Buffer.from(BY_GO), "f")).toEqual(ballot);
     expect(Buffer.from(encodeBallot(ballot)).toString()).toBe(BY_GO);
     expect(decodeBallot(encodeBallot({ term: 0, votedFor: null }), "f")).toEqual({ term: 0, votedFor: null });

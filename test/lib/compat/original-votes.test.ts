@@ -39,7 +39,7 @@ test.each([
 ])("TestQuorum: of %i, %i are a majority", (size, quorum) => expect(quorumOf(size)).toBe(quorum));
 
 describe("TestVoteRequestAsFollower", () => {
-  test("of an older term is refused, and changes nothing", async () => {
+  test("a request of an older term is refused and changes nothing", async () => {
     const node = await inTerm(8);
     const fake = rig.peer();
     fake.request(1);
@@ -49,7 +49,7 @@ describe("TestVoteRequestAsFollower", () => {
     expect(rig.ballot("a")).toEqual({ term: 8, votedFor: null });
   });
 
-  test("of a newer term is granted, and on disk", async () => {
+  test("a request of a newer term is granted, and the vote is saved", async () => {
     const node = await inTerm(8);
     const fake = rig.peer();
     fake.request(9);
@@ -63,7 +63,7 @@ describe("TestVoteRequestAsFollower", () => {
 describe("TestVoteRequestAsFollowerLogBehind", () => {
   const hooks = { currentState: () => positionOf(8), grantVote: (position: Uint8Array) => indexIn(position) >= 8 };
 
-  test("of a candidate that is behind is refused, in the same term and in a newer one", async () => {
+  test("a candidate that is behind is refused, in the same term and in a newer one", async () => {
     const node = await inTerm(1, { hooks });
     const fake = rig.peer();
     fake.request(1, positionOf(1));
@@ -77,7 +77,7 @@ describe("TestVoteRequestAsFollowerLogBehind", () => {
     expect(rig.ballot("a")).toEqual({ term: 4, votedFor: null });
   });
 
-  test("of one that is ahead is granted", async () => {
+  test("a candidate that is ahead gets the vote", async () => {
     const node = await inTerm(1, { hooks });
     const fake = rig.peer();
     fake.request(1, positionOf(9));
@@ -89,7 +89,7 @@ describe("TestVoteRequestAsFollowerLogBehind", () => {
 });
 
 describe("TestVoteRequestAsCandidate", () => {
-  test("of an older term and of its own is refused, since it has voted for itself", async () => {
+  test("a request of an older or the same term is refused, because the candidate has voted for itself", async () => {
     const node = await inTerm(8);
     const fake = rig.peer();
     await rig.until(() => node.state === "candidate");
@@ -102,7 +102,7 @@ describe("TestVoteRequestAsCandidate", () => {
     }
   });
 
-  test("of a newer term makes it a follower that grants", async () => {
+  test("a request of a newer term is granted, and the candidate becomes a follower", async () => {
     const node = await inTerm(8);
     const fake = rig.peer();
     await rig.until(() => node.state === "candidate");
@@ -115,7 +115,7 @@ describe("TestVoteRequestAsCandidate", () => {
 });
 
 describe("TestVoteRequestAsLeader", () => {
-  test("of an older term and of its own is refused, and it leads on", async () => {
+  test("a request of an older or the same term is refused, and the leader stays leader", async () => {
     const node = await inTerm(8);
     const fake = rig.peer();
     await rig.elect(node, fake);
@@ -129,7 +129,7 @@ describe("TestVoteRequestAsLeader", () => {
     }
   });
 
-  test("of a newer term makes it a follower that grants", async () => {
+  test("a request of a newer term is granted, and the leader becomes a follower", async () => {
     const node = await inTerm(8);
     const fake = rig.peer();
     await rig.elect(node, fake);
@@ -141,7 +141,7 @@ describe("TestVoteRequestAsLeader", () => {
   });
 });
 
-test("TestVoteRequestAsLeaderStepsDownDueToErrorOnSave: a leader that cannot save refuses, with the term on disk, and leads no more", async () => {
+test("TestVoteRequestAsLeaderStepsDownDueToErrorOnSave: a leader that cannot save refuses the vote in its stored term and steps down", async () => {
   rig = new Rig(1);
   const node = await rig.start("a");
   await rig.until(() => node.isLeader());

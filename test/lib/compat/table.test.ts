@@ -24,25 +24,22 @@ const present = readdirSync(HERE)
 describe("the table of the original's tests", () => {
   const rows = rowsOf("graft-protocol.md");
 
-  test("names all that are here, where they are, and no other", () => {
+  test("lists exactly the ported tests, each with its file", () => {
     expect(rows.length).toBeGreaterThan(25);
     expect([...new Set(present)].sort()).toEqual([...rows].sort());
   });
 
   test("is the same in Chinese", () => expect(rowsOf("graft-protocol.zh.md")).toEqual(rows));
 
-  test.each(["graft-protocol.md", "graft-protocol.zh.md"])(
-    "%s names the codes that a node can be refused by",
-    (document) => {
-      const codes: ErrorCode[] = [
-        "STATE_MISSING",
-        "STATE_EMPTY",
-        "STATE_CORRUPT",
-        "STATE_NOT_SAVED",
-        "TWO_LEADERS",
-        "HOOK_FAILED",
-      ];
-      for (const code of codes) expect(read("../../../docs", document)).toContain(`\`${code}\``);
-    },
-  );
+  test.each(["graft-protocol.md", "graft-protocol.zh.md"])("%s lists the error codes of protocol graft", (document) => {
+    const codes: ErrorCode[] = [
+      "STATE_MISSING",
+      "STATE_EMPTY",
+      "STATE_CORRUPT",
+      "STATE_NOT_SAVED",
+      "TWO_LEADERS",
+      "HOOK_FAILED",
+    ];
+    for (const code of codes) expect(read("../../../docs", document)).toContain(`\`${code}\``);
+  });
 });

@@ -79,7 +79,7 @@ test(
 );
 
 test(
-  "8. a deposed leader acknowledges no renewal, even if it does not know yet that it is deposed",
+  "8. a leader that has lost its majority acknowledges no renewal, even before it steps down",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 300 });
     const holder = hold(client, "job");
@@ -123,7 +123,7 @@ test(
 );
 
 test(
-  "a TTL is a lower bound, even with a fast leader and after a long quiet time",
+  "a key never expires before its TTL, even when the leader's clock is fast and the cluster was idle",
   simulated(async (sim) => {
     (await sim.leader()).setClockRate(1.01);
     const { kv } = sim.client();
@@ -186,7 +186,7 @@ test(
 );
 
 test(
-  "12. a key with a TTL or a lease is overwritten by one without: the old timer deletes nothing",
+  "12. a key with a TTL or a lease that is overwritten is not deleted by its old timer",
   simulated(async (sim) => {
     const [client, other] = [sim.client(), sim.client()];
     await client.kv.put("ttl", "old", { ttlMs: 500 });
@@ -402,7 +402,7 @@ test(
 );
 
 test(
-  "a restore that brings back a waiter whom a completed once had sent away leaves no orphan",
+  "when a restore brings back a waiter of a completed once, another client can still run that once",
   simulated(async (sim) => {
     const [worker, waiter] = [sim.client({ ttlMs: 8000 }), sim.client({ ttlMs: 8000 })];
     const work = deferred();

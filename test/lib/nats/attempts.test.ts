@@ -82,7 +82,7 @@ function resolveToLoopback() {
   return lookup;
 }
 
-test("an attempt that was given up does not connect later, and its end is not that of the connection after it", async () => {
+test("an abandoned connection attempt does not connect later, and its closing does not affect the next connection", async () => {
   const { url, accepted } = await greeter((connection) => connection !== 2);
   const link = await connectNats({ servers: [url], name: "n1", timeoutMs: 250 });
   onTestFinished(() => link.close());
@@ -121,7 +121,7 @@ test("a server that was away when the client first connected is found once it is
   expect(away.accepted.length).toBe(2);
 });
 
-test("a server whose machine dies while the client has much to say is left for the next", async () => {
+test("a client with a large send backlog leaves a dead server for the next one", async () => {
   const next = await greeter(() => true);
   const dead = await greeter((connection) => connection === 1, { info: infoWith({ connect_urls: [hostOf(next)] }) });
   const link = await connectNats({ servers: [dead.url], name: "n1", timeoutMs: 500, pingIntervalMs: 50 });
@@ -188,7 +188,7 @@ test("a server in lame duck mode is used until another one accepts the login, wh
   expect(other.accepted[0]?.text).toContain("SUB a workers");
 });
 
-test("a connection that is reset as TLS begins is an attempt that has failed, at once", async () => {
+test("a connection that is reset as TLS begins fails the attempt at once", async () => {
   const { url, accepted } = await greeter(() => false);
   const connecting = connectNats({ servers: [url.replace("nats:", "tls:")], name: "n1", timeoutMs: 60_000 });
   await expect.poll(() => accepted.length).toBeGreaterThan(0);
@@ -196,7 +196,7 @@ test("a connection that is reset as TLS begins is an attempt that has failed, at
   await expect(connecting).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
 }, 10_000);
 
-test("an attempt that is given up before the server has answered in TLS leaves no socket open", async () => {
+test("an attempt that times out before the TLS handshake leaves no socket open", async () => {
   const { url, accepted } = await greeter(() => false);
   const connecting = connectNats({ servers: [url], name: "n1", timeoutMs: 500, tls: { handshakeFirst: true } });
   await expect(connecting).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
@@ -347,7 +347,7 @@ describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl
     });
   });
 
-  test("a server that is known by its number is not taken for localhost", async () => {
+  test("a server addressed by IP is refused if its certificate is only for localhost", async () => {
     const authority = new Authority(await testFolder(), "ca");
     const { url } = await secured("DNS:localhost", authority);
     const connecting = connectNats({ servers: [url], name: "n1", tls: { caFile: authority.cert } });
@@ -357,7 +357,7 @@ describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl
     });
   });
 
-  test("a server that another one tells of is known by its own number", async () => {
+  test("a server that another one announces is verified against its own IP address", async () => {
     const authority = new Authority(await testFolder(), "ca");
     const reported = await secured("IP:0.0.0.0", authority); // another number of this very machine
     const urls = [reported.url.replace("nats://127.0.0.1", "0.0.0.0")];

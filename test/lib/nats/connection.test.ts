@@ -158,7 +158,7 @@ describe("messages", () => {
 });
 
 describe("connecting", () => {
-  test("fails within 3 s, with the address, where nothing listens", async () => {
+  test("fails within 3 s and names the address when nothing listens there", async () => {
     const server = createServer();
     const address = await listening(server);
     await new Promise((resolve) => server.close(resolve));
@@ -169,7 +169,7 @@ describe("connecting", () => {
     expect(error.message).toContain(address);
   });
 
-  test("fails within 3 s where somebody listens and says nothing, at every address of the list", async () => {
+  test("fails within 3 s when every server of the list accepts and stays silent", async () => {
     const silent = createServer((socket) => socket.on("error", () => {}));
     const address = await listening(silent);
     const startMs = performance.now();
@@ -185,7 +185,7 @@ describe("connecting", () => {
     await link.close();
   });
 
-  test("says NATS_REFUSED and why, without the password, where the server does not let us in", async () => {
+  test("fails with NATS_REFUSED and the reason, without the password, when the login is refused", async () => {
     const address = await listening(refusing({ auth_required: true }, "-ERR 'Authorization Violation'\r\n"));
     const error = await errorOf(connectNats({ servers: [`nats://me:secret@${address}`], name: "n1" }));
     expect(error.code).toBe("NATS_REFUSED");
@@ -193,7 +193,7 @@ describe("connecting", () => {
     expect(`${error.message} ${JSON.stringify(error.values)} ${String(error.cause)}`).not.toContain("secret");
   });
 
-  test("says NATS_REFUSED and why where the server has as many connections as it may", async () => {
+  test("fails with NATS_REFUSED and the reason when the server is at its connection limit", async () => {
     const server = createServer((socket) => {
       socket.on("error", () => {});
       socket.setNoDelay(); // in two packets, as it happens
@@ -204,12 +204,12 @@ describe("connecting", () => {
     expect([error.code, error.values.reason]).toEqual(["NATS_REFUSED", "'maximum connections exceeded'"]);
   });
 
-  test("does not go on in the clear where tls:// was asked for", async () => {
+  test("does not fall back to plain text when tls:// was requested", async () => {
     const error = await errorOf(connectNats({ servers: [broker.url.replace("nats:", "tls:")], name: "n1" }));
     expect([error.code, error.values.reason]).toEqual(["NATS_REFUSED", "no tls"]);
   });
 
-  test("says NATS_REFUSED where a subscription is not permitted", async () => {
+  test("fails with NATS_REFUSED when a subscription is not permitted", async () => {
     const line = "-ERR 'Permissions Violation for Subscription to \"graft.zy.from.*.all\"'\r\nPONG\r\n";
     let isFirst = true;
     const server = createServer((socket) => {
@@ -232,7 +232,7 @@ describe("connecting", () => {
   });
 });
 
-test("a subscription that was refused is asked for again, until it is taken", async () => {
+test("a refused subscription is retried until the server accepts it", async () => {
   const reported = new EventEmitter();
   const requested: string[] = [];
   const server = refusing({}, "PONG\r\n");
@@ -262,7 +262,7 @@ test("a subscription that was refused is asked for again, until it is taken", as
   expect(requested).toEqual(["a", "a", "a"]);
 });
 
-test("a node that may not publish is refused, and says so", async () => {
+test("a node without permission to publish fails to start with NATS_REFUSED", async () => {
   const server = refusing({}, "PONG\r\n");
   server.on("connection", (socket) =>
     socket.prependListener("data", (bytes: Buffer) => {
@@ -277,7 +277,7 @@ test("a node that may not publish is refused, and says so", async () => {
   ]);
 });
 
-test("a server that comes to take less than a node sends counts as a lost connection", async () => {
+test("a server that lowers max_payload below the frame size counts as a lost connection", async () => {
   const server = refusing({ max_payload: 1000 }, "PONG\r\n");
   const sockets: Socket[] = [];
   server.on("connection", (socket) => sockets.push(socket));
@@ -290,8 +290,8 @@ test("a server that comes to take less than a node sends counts as a lost connec
   expect(transport.counters.droppedDisconnected).toBe(1);
 });
 
-describe("when the connection goes", () => {
-  test("the node is told at once, nothing is published meanwhile, and it is told again once it can be heard", async () => {
+describe("when the connection is lost", () => {
+  test("the node is notified at once, publishes nothing meanwhile, and is notified again after the reconnect", async () => {
     const line = await weakLine();
     const [n1, n2] = [await join("n1", { url: line.url }), await join("n2")];
     line.cut();
@@ -309,7 +309,7 @@ describe("when the connection goes", () => {
     expect(n1.transport.counters.reconnects).toBe(1);
   });
 
-  test("nothing from before or during the handshake is sent after it (SCENARIO 17)", async () => {
+  test("nothing published before or during the next handshake is sent after it (SCENARIO 17)", async () => {
     const line = await weakLine();
     const [n1, n2] = [await join("n1", { url: line.url }), await join("n2")];
     line.hold();
@@ -327,7 +327,7 @@ describe("when the connection goes", () => {
     expect(n1.transport.counters.droppedDisconnected).toBe(99);
   });
 
-  test("nothing published in the microtasks between the socket's end and the client's word of it is sent later", async () => {
+  test("nothing published between the socket's close and the client's notice of it is sent later", async () => {
     const line = await weakLine();
     const [n1, n2] = [await join("n1", { url: line.url }), await join("n2")];
     const { emit } = Socket.prototype;
@@ -360,7 +360,7 @@ describe("when the connection goes", () => {
     expect(n2.reported.rounds).toEqual([1000]);
   });
 
-  test("the node is back at once also where the wall clock was set back meanwhile", async () => {
+  test("the node reconnects at once, even if the wall clock was set back", async () => {
     const line = await weakLine();
     const n1 = await join("n1", { url: line.url });
     const earlier = Date.now() - 3_600_000;
@@ -372,7 +372,7 @@ describe("when the connection goes", () => {
     }
   }, 5000);
 
-  test("a server that falls silent with its connections open is found by its pings", async () => {
+  test("silently, with the socket still open, unanswered pings detect it", async () => {
     const line = await weakLine();
     const n1 = await join("n1", { url: line.url, nats: { pingIntervalMs: 30 } });
     line.die();
@@ -381,7 +381,7 @@ describe("when the connection goes", () => {
     expect(n1.reported.events[1]).toContain(line.url);
   });
 
-  test("because the server has revoked our credentials, the node is told so", async () => {
+  test("because the credentials were revoked, the node gets that reason", async () => {
     const server = refusing({}, "PONG\r\n");
     const sockets: Socket[] = [];
     server.on("connection", (socket) => sockets.push(socket));
@@ -391,7 +391,7 @@ describe("when the connection goes", () => {
     expect(n1.reported.events[1]).toMatch(/ended the connection: AUTHORIZATION_VIOLATION$/);
   });
 
-  test("and servers do not let the node in again, that is complained of once, and it comes back once", async () => {
+  test("and new logins are refused, the refusal is logged once and the node reconnects once they succeed", async () => {
     let answer = "PONG\r\n";
     const sockets: Socket[] = [];
     const server = createServer((socket) => {
@@ -417,7 +417,7 @@ describe("when the connection goes", () => {
     expect([logged, transport.counters.reconnects]).toEqual([["NATS refused the connection"], 1]);
   });
 
-  test("for a reason that the client has no code for, the node is told it in the server's words", async () => {
+  test("for a reason that the client has no code for, the node gets the server's own text", async () => {
     const sockets: Socket[] = [];
     const server = refusing({}, "PONG\r\n");
     server.on("connection", (socket) => sockets.push(socket));
@@ -428,7 +428,7 @@ describe("when the connection goes", () => {
     expect(n1.reported.events[1]).toMatch(/ended the connection: 'maximum connections exceeded'$/);
   });
 
-  test("the node says that it is here when it is back", async () => {
+  test("the node publishes a presence after the reconnect", async () => {
     const connection = await nonMember();
     const received: string[] = [];
     connection.subscribe("graft.zy.>", { callback: (_, message) => received.push(message.subject) });
@@ -444,8 +444,8 @@ describe("when the connection goes", () => {
   });
 });
 
-describe("one id, two machines (SCENARIO 22)", () => {
-  test("both are told, though each closes as soon as it knows", async () => {
+describe("duplicate node ids (SCENARIO 22)", () => {
+  test("both nodes detect the duplicate, even if each closes as soon as it does", async () => {
     const twins = [await join("n1", { boot: "boot-a" }), await join("n1", { boot: "boot-b" })];
     const closed = twins.map(async ({ reported, transport }) => {
       await reported.until(() => reported.count("duplicate") > 0);
@@ -458,7 +458,7 @@ describe("one id, two machines (SCENARIO 22)", () => {
     ]);
   });
 
-  test("our own boot in our own name is an echo, and no duplicate node", async () => {
+  test("a frame with the node's own id and boot id is an echo, not a duplicate", async () => {
     const n1 = await join("n1");
     const connection = await nonMember();
     const message = heartbeat("n1", 1);
@@ -552,7 +552,7 @@ test("an adopted connection is left open, without our subscriptions", async () =
   expect(broker.stats().subscriptions).toBe(6); // Those of n2.
 });
 
-test("an adopted connection brings back what we have told to be applied, which is no malformed frame", async () => {
+test("an adopted connection echoes the node's applied digests, which are not counted as malformed", async () => {
   const logged: string[] = [];
   const link = adoptNats(await nonMember());
   const transport = transportOver({ link, codec, boot: "b", log: (message) => logged.push(message) });
@@ -579,7 +579,7 @@ test("an adopted connection that is away is down until it is back", async () => 
   expect(link.isUp).toBe(true);
 });
 
-test("an adopted connection does not remember who has used it", async () => {
+test("an adopted connection keeps no reference to a closed transport", async () => {
   const connection = await nonMember();
   async function use(): Promise<WeakRef<Recorder>> {
     const transport = transportOver({ link: adoptNats(connection), codec, boot: "b" });

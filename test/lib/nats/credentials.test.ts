@@ -15,23 +15,26 @@ test.each([
     (seed: string) =>
       `-----BEGIN NATS USER JWT-----\nxyz\n------END NATS USER JWT------\n\n-----BEGIN USER NKEY SEED-----\n${seed}\n------END USER NKEY SEED------\n`,
   ],
-] as const)("a %s that is exchanged while a node runs holds at once, unless it is mistyped", (option, secret, text) => {
-  const folder = mkdtempSync(join(tmpdir(), "graft-secrets-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const file = join(folder, "secret");
-  const write = (seed: string): void => writeFileSync(file, text(seed));
-  write(FIRST);
-  const read = readSecrets({ [option]: file }, isSeed)[secret];
-  const now = (): string => Buffer.from(read?.() ?? []).toString();
-  expect(now()).toContain(FIRST);
-  write(SECOND);
-  expect(now()).toContain(SECOND);
-  write(MISTYPED);
-  expect(now()).toContain(SECOND);
-  expect(() => readSecrets({ [option]: file }, isSeed)).toThrow(expect.objectContaining({ code: "INVALID_OPTION" }));
-});
+] as const)(
+  "a %s that is replaced while a node runs takes effect at once, unless it is invalid",
+  (option, secret, text) => {
+    const folder = mkdtempSync(join(tmpdir(), "graft-secrets-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const file = join(folder, "secret");
+    const write = (seed: string): void => writeFileSync(file, text(seed));
+    write(FIRST);
+    const read = readSecrets({ [option]: file }, isSeed)[secret];
+    const now = (): string => Buffer.from(read?.() ?? []).toString();
+    expect(now()).toContain(FIRST);
+    write(SECOND);
+    expect(now()).toContain(SECOND);
+    write(MISTYPED);
+    expect(now()).toContain(SECOND);
+    expect(() => readSecrets({ [option]: file }, isSeed)).toThrow(expect.objectContaining({ code: "INVALID_OPTION" }));
+  },
+);
 
-test("{node} is replaced in names, and what is no text stays as it is", () => {
+test("{node} is replaced in string options, and other options are unchanged", () => {
   const tls = { certFile: "{node}.pem", keyFile: "{node}/key.pem", handshakeFirst: true };
   expect(securityFor("n1", { user: "u-{node}", tls })).toEqual({
     user: "u-n1",

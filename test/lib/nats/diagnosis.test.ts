@@ -9,6 +9,6 @@ test.each([
   ["tls://h:443", "h", 443],
   ["tls://[::1]:80", "::1", 80],
   ["nats://bücher.example:80", "xn--bcher-kva.example", 80],
-])("%s is asked why where the client has knocked: at %s, port %i", (server, host, port) =>
+])("the diagnosis of %s connects to host %s, port %i", (server, host, port) =>
   expect(endpointOf(server)).toEqual({ host, port }),
 );

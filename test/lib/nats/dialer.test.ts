@@ -130,7 +130,7 @@ test("servers that refuse or are silent do not delay the return to one that was 
   expect(await run(reconnecting, 170)).toMatchObject({ ip: "c" });
 });
 
-test("a server in lame duck mode is good enough for a reconnect, but is no place to move to", async () => {
+test("a server in lame duck mode is used for a reconnect, but is not chosen as a replacement", async () => {
   const { clock, dialer, open, run } = network({ a: "lame", b: "down" });
   const search = new AbortController();
   const moving = dialer.findOther(search.signal);

@@ -1,9 +1,9 @@
-/** Subjects that are kept are those that `subjects` gives, and non-members cannot make a node keep many. */
+/** Cached subjects equal those that `subjects` gives, and the cache is bounded. */
 import { expect, test } from "vitest";
 import { KnownSubjects } from "../../../src/lib/nats/known-subjects.ts";
 import { fromAll, fromTo, parseSubject } from "../../../src/lib/nats/subjects.ts";
 
-test("a subject is the same the first time and later, for each receiver and for all", () => {
+test("a cached subject equals a freshly built or parsed one, for each receiver and for broadcasts", () => {
   const known = new KnownSubjects("c", "n1");
   for (let round = 0; round < 2; round++) {
     expect(known.to(null)).toBe(fromAll("c", "n1"));
@@ -14,7 +14,7 @@ test("a subject is the same the first time and later, for each receiver and for 
   }
 });
 
-test("what is taken apart is kept, until there are more than a cluster can have", () => {
+test("parsed subjects are cached until there are more than a cluster can have", () => {
   const known = new KnownSubjects("c", "n1");
   const first = known.addressesOf(fromAll("c", "n2"));
   expect(known.addressesOf(fromAll("c", "n2"))).toBe(first);

@@ -69,7 +69,7 @@ test("a backlog of small messages on a thin uplink is proven alive by the pings 
   expect([state.deadAfterMs, state.probes]).toEqual([null, 0]);
 });
 
-test("such a backlog does not delay finding a dead connection", async () => {
+test("a backlog of small messages does not delay the detection of a dead connection", async () => {
   const { state, send, run } = connection(0);
   for (let count = 0; count < 10_000; count += 1) send(KIB);
   await run(10);

@@ -15,16 +15,16 @@ test("credentials are taken out of the URL, decoded; a lone one is a token", () 
   expect(of("nats://h").credentials).toEqual({});
 });
 
-test("credentials of the options go before those of a URL", () => {
+test("credentials in the options take precedence over those in a URL", () => {
   const { credentials } = natsAddress({ servers: ["nats://a:b@h"], name: "n", user: "me", pass: "pw" });
   expect(credentials).toEqual({ user: "me", pass: "pw" });
 });
 
-test("tls is asked for by the scheme", () => {
+test("the scheme tls:// turns TLS on", () => {
   expect([of("tls://h").tls, of("nats://h").tls]).toEqual([true, false]);
 });
 
-test("what cannot be an address is refused, without repeating a password", () => {
+test("an invalid address is refused, and the error shows no password", () => {
   for (const bad of [
     "",
     "ws://h",

@@ -31,7 +31,7 @@ const operation = fc.oneof(
     .map(([start, bytes]) => message(start, bytes)),
 );
 
-test("however a stream is cut into reads, all of it comes out, in whole operations", () => {
+test("a stream that is split into reads of any size comes out complete, in whole protocol operations", () => {
   const sizes = fc.array(fc.oneof(fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 70_000 })));
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 12 }), sizes, (operations, cuts) => {
@@ -43,7 +43,7 @@ test("however a stream is cut into reads, all of it comes out, in whole operatio
   );
 });
 
-test("an operation comes out with its last byte", () => {
+test("a protocol operation is returned as soon as its last byte is read", () => {
   const operations = [message("MSG a 1", 0), Buffer.from("PING\r\n"), message("HMSG a 1 2", 12)];
   expect(chunksOf(Buffer.concat(operations), [1])).toEqual(operations);
 });

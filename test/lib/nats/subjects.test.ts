@@ -28,7 +28,7 @@ test("the subjects are the documented ones", () => {
   expect(directSubject("n1", reads("zy"))).toBe("graft.zy.read.n1");
 });
 
-test("an event names who tells it, and nothing else does", () => {
+test("the sender is parsed from an event subject, and other subjects give null", () => {
   fc.assert(fc.property(name, name, (cluster, id) => eventSender(events(cluster, id)) === id));
   for (const other of [
     "graft.zy.events",
@@ -50,7 +50,7 @@ test("a subject reads back as the names it was made of, even where a name is a w
   );
 });
 
-test("what is no subject of a frame reads as nothing", () => {
+test("a subject that is not a frame's subject parses to null", () => {
   const others = [
     "",
     "graft",

@@ -38,7 +38,7 @@ function fresh() {
   return { clocks, buffer, reader, lease, write };
 }
 
-describe("the lease word", () => {
+describe("the shared lease cell", () => {
   test("holds nothing before it is written, and nothing when it is cleared", () => {
     const { reader, lease, write } = fresh();
     expect(reader.read()).toBeNull();
@@ -48,7 +48,7 @@ describe("the lease word", () => {
     expect(reader.read()).toBeNull();
   });
 
-  test("ends by itself, whatever becomes of the writer", () => {
+  test("expires without any further write", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(0, 300));
     clocks.nowMs += 299.9;
@@ -57,7 +57,7 @@ describe("the lease word", () => {
     expect(reader.read()).toBeNull();
   });
 
-  test("tells when a lease begins that is yet to begin", () => {
+  test("reports the time until a future lease begins", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(50, 300));
     expect(reader.read()).toMatchObject({ beginsInMs: 50 });
@@ -65,7 +65,7 @@ describe("the lease word", () => {
     expect(reader.read()).toMatchObject({ beginsInMs: 0, endsInMs: 250 });
   });
 
-  test("tells of one that must be renewed before it begins, and holds none if it is not", () => {
+  test("reports a lease that would end before it begins, and holds none if it is not renewed", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(306, 294));
     expect(reader.read()).toMatchObject({ beginsInMs: 306 });
@@ -73,7 +73,7 @@ describe("the lease word", () => {
     expect(reader.read()).toBeNull();
   });
 
-  test("holds none once the wall clock has outrun the clock by more than the margin: the machine slept", () => {
+  test("holds no lease once the wall clock has jumped ahead by more than the margin, as after a suspension", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(0, 300));
     clocks.wallAheadMs += 6;
@@ -82,7 +82,7 @@ describe("the lease word", () => {
     expect(reader.read()).toBeNull();
   });
 
-  test("holds one though its writer was kept from its core for a moment, wherever that was", () => {
+  test("holds the lease even if its writer was briefly preempted at any point", () => {
     for (let checks = 0; checks < 12; checks += 1) {
       const { clocks, reader, lease, write } = fresh();
       clocks.readsBeforeStop = checks;
@@ -91,7 +91,7 @@ describe("the lease word", () => {
     }
   });
 
-  test("holds the lease before while its writer still looks at the clocks for the next", () => {
+  test("keeps the previous lease readable while the writer reads the clocks for the next one", () => {
     const { clocks, buffer, reader, lease, write } = fresh();
     write(lease(0, 300));
     new LeaseCell(buffer, clocks.shared).write(lease(0, 400), () => {
@@ -101,21 +101,21 @@ describe("the lease word", () => {
     expect(reader.read()).toMatchObject({ endsInMs: 400 });
   });
 
-  test("does not mind a wall clock that is set back", () => {
+  test("keeps the lease when the wall clock is set back", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(0, 300));
     clocks.wallAheadMs -= 3_600_000;
     expect(reader.read()).not.toBeNull();
   });
 
-  test("holds none while it is being written: a writer that died there leaves no lease", () => {
+  test("holds no lease in the middle of a write, so a writer that dies there leaves none", () => {
     const { buffer, reader, lease, write } = fresh();
     write(lease(0, 300));
     Atomics.add(new BigInt64Array(buffer), 0, 1n);
     expect(reader.read()).toBeNull();
   });
 
-  test("says that readers are to be told when a lease begins, ends, or is renewed after it has lapsed", () => {
+  test("asks to notify readers when a lease begins, ends, or is renewed after it has lapsed", () => {
     const { clocks, lease, write } = fresh();
     expect(write(lease(0, 300))).toBe(true);
     clocks.nowMs += 200;
@@ -126,14 +126,14 @@ describe("the lease word", () => {
     expect(write(null)).toBe(false);
   });
 
-  test("says so when a waiver lets the lease begin sooner", () => {
+  test("asks to notify readers when a waiver lets the lease begin sooner", () => {
     const { lease, write } = fresh();
     write(lease(200, 300));
     expect(write(lease(200, 300))).toBe(false);
     expect(write(lease(0, 300))).toBe(true);
   });
 
-  test("says so too where a reader may have found it over a moment before, or the machine asleep", () => {
+  test("asks to notify readers on a renewal just before expiry, or after a suspension", () => {
     const { clocks, lease, write } = fresh();
     write(lease(0, 300));
     clocks.nowMs += 297;
@@ -142,7 +142,7 @@ describe("the lease word", () => {
     expect(write(lease(0, 300))).toBe(true);
   });
 
-  test("begins later and ends sooner by the time that passes around the writer's look at its own clock", () => {
+  test("shortens the lease at both ends by the time that the writer takes to read its clock", () => {
     const { clocks, buffer, reader, lease } = fresh();
     new LeaseCell(buffer, clocks.shared).write(lease(50, 300), () => {
       clocks.nowMs += 10;
@@ -154,7 +154,7 @@ describe("the lease word", () => {
     expect(reader.read()).toEqual({ term: 7, beginsInMs: 40, endsInMs: 270 });
   });
 
-  test("is never longer than the lease, on either side, wherever the writer is preempted", () => {
+  test("never extends the lease at either end, wherever the writer is preempted", () => {
     fc.assert(
       fc.property(fc.double({ min: 0, max: 40, noNaN: true }), fc.nat(100), (lagMs, fromMs) => {
         const { clocks, reader, lease, write } = fresh();

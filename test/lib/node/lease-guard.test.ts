@@ -66,8 +66,8 @@ async function roundsInATurn(call: () => Promise<void>): Promise<number> {
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date"] }));
 afterEach(() => void vi.useRealTimers());
 
-describe("lead", () => {
-  test("begins at once where the lease is held, hands over the token, and gives back what the work does", async () => {
+describe("lead()", () => {
+  test("starts the work at once if the lease is held, passes the fencing token, and returns the work's result", async () => {
     const node = new Node();
     node.renew(300);
     const { seen, run, finish } = work();
@@ -79,7 +79,7 @@ describe("lead", () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  test("waits for the lease, and begins once, however often it is renewed", async () => {
+  test("waits for the lease, and starts the work once, however often the lease is renewed", async () => {
     const node = new Node();
     const { seen, run } = work();
     void node.guard.lead(run);
@@ -93,7 +93,7 @@ describe("lead", () => {
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("begins also where the lease had lapsed just when it was to begin, and is renewed late", async () => {
+  test("starts the work on a late renewal of a lease that lapsed before it began", async () => {
     const node = new Node();
     node.renewAndNotify(294, { inMs: 306 });
     const { seen, run } = work();
@@ -105,7 +105,7 @@ describe("lead", () => {
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("does not begin where other work, begun just before, has held the thread until the lease was over", async () => {
+  test("does not start the work if earlier work has blocked the thread until the lease ended", async () => {
     const node = new Node();
     const { seen, run } = work();
     void node.guard.lead(() => void vi.setSystemTime(Date.now() + 400));
@@ -118,7 +118,7 @@ describe("lead", () => {
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("looks again where the word was just being written", async () => {
+  test("reads the lease cell again if it was in the middle of a write", async () => {
     const node = new Node();
     node.renew(300);
     const version = new BigInt64Array(node.buffer);
@@ -144,7 +144,7 @@ describe("lead", () => {
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("waits for one that is renewed before it begins, without a word", async () => {
+  test("starts the work under a future lease that was renewed without a notification", async () => {
     const node = new Node();
     node.renew(294, { inMs: 306 });
     const { seen, run } = work();
@@ -155,7 +155,7 @@ describe("lead", () => {
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("aborts when the lease is not renewed, though nobody says so", async () => {
+  test("aborts the work when the lease expires, even without a notification", async () => {
     const node = new Node();
     node.renew(300);
     const { seen, run } = work();
@@ -168,7 +168,7 @@ describe("lead", () => {
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
-  test("aborts at once when the node says that its lease is over", async () => {
+  test("aborts the work at once when the node clears its lease", async () => {
     const node = new Node();
     node.renew(300);
     const { seen, run } = work();
@@ -179,7 +179,7 @@ describe("lead", () => {
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
-  test("aborts what was begun under one term when the node leads another", async () => {
+  test("aborts the work of one term when the node holds a lease of another", async () => {
     const node = new Node();
     node.renew(300);
     const { seen, run } = work();
@@ -190,7 +190,7 @@ describe("lead", () => {
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
-  test("settles as the work does: its error goes through", async () => {
+  test("rejects with the work's error", async () => {
     const node = new Node();
     node.renew(300);
     await expect(node.guard.lead(() => Promise.reject(new Error("mine")))).rejects.toThrow("mine");
@@ -201,7 +201,7 @@ describe("lead", () => {
     ).rejects.toThrow("at once");
   });
 
-  test("leaves the thread to others, where short work is done in a loop, or the node has stopped", async () => {
+  test("yields to the event loop when it is called in a loop, even after the node has stopped", async () => {
     const node = new Node();
     node.renew(300);
     expect(await roundsInATurn(() => node.guard.lead(() => undefined))).toBeLessThan(10);
@@ -210,7 +210,7 @@ describe("lead", () => {
     expect(await roundsInATurn(refused)).toBeLessThan(10);
   });
 
-  test("ends its waiting by the caller's signal, also where that is aborted before", async () => {
+  test("rejects with the reason of the caller's signal, even if that was already aborted", async () => {
     const node = new Node();
     const caller = new AbortController();
     const waiting = node.guard.lead(() => undefined, { signal: caller.signal });
@@ -219,7 +219,7 @@ describe("lead", () => {
     await expect(node.guard.lead(() => undefined, { signal: caller.signal })).rejects.toThrow("no more");
   });
 
-  test("does not begin what other work, begun just before, has called off", async () => {
+  test("does not start work whose signal was aborted by work that started just before", async () => {
     const node = new Node();
     const caller = new AbortController();
     const { seen, run } = work();
@@ -233,14 +233,14 @@ describe("lead", () => {
     await Promise.all([first, refused]);
   });
 
-  test("is refused when the node stops before it leads", async () => {
+  test("rejects with NODE_STOPPED when the node stops before it leads", async () => {
     const node = new Node();
     const waiting = node.guard.lead(() => undefined);
     node.guard.close();
     await expect(waiting).rejects.toMatchObject({ code: "NODE_STOPPED", values: { node: "n1" } });
   });
 
-  test("is refused, and its work aborted, when the node stops", async () => {
+  test("aborts running work when the node stops, and rejects later calls", async () => {
     const node = new Node();
     node.renew(10_000);
     const { seen, run } = work();
@@ -253,7 +253,7 @@ describe("lead", () => {
   });
 });
 
-describe.each([0, 1, 2, 3, 4, 5])("where the thread loses its core after %i looks at the clock", (checks) => {
+describe.each([0, 1, 2, 3, 4, 5])("when the thread is preempted after %i clock readings", (checks) => {
   /** `lead` has been called under such a lease; then the guard checks, and `meanwhile` happens in the middle of that, or behind it. */
   async function interrupted(inMs: number, meanwhile: (node: Node) => void) {
     let left = Number.POSITIVE_INFINITY;
@@ -274,13 +274,13 @@ describe.each([0, 1, 2, 3, 4, 5])("where the thread loses its core after %i look
 
   const pass = (ms: number): void => void vi.setSystemTime(Date.now() + ms);
 
-  test("work begins with a lease that begins meanwhile", async () => {
+  test("work starts under a lease that begins meanwhile", async () => {
     const seen = await interrupted(5, () => pass(5));
     await vi.advanceTimersByTimeAsync(5);
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("work is aborted with a lease that ends meanwhile, though the node says nothing", async () => {
+  test("work is aborted when the lease ends meanwhile, even without a notification", async () => {
     const seen = await interrupted(0, () => pass(300));
     await vi.advanceTimersByTimeAsync(300);
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);

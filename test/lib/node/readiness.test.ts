@@ -16,6 +16,6 @@ test("a restarted node is ready when it has applied what was committed at its fi
   expect(await reportsLeft(60_000, [0, 0], [80, 1], [90, 40], [95, 80], [99, 90], [99, 99])).toBe(2);
 });
 
-test("a restarted node that hears no leader is ready all the same", async () => {
+test("a restarted node that reaches no leader becomes ready anyway", async () => {
   expect(await reportsLeft(1, [0, 0])).toBe(1);
 });

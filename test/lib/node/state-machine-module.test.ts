@@ -21,7 +21,7 @@ test.each(KINDS)("a folder is opened by the kind of machine that wrote it (%s), 
   expect(await openWithMachineCheck(folder, kind, open)).toBe(2);
 });
 
-test("a folder that was not opened is given no mark", async () => {
+test("a folder that fails to open is not marked with a kind of state machine", async () => {
   const folder = await testFolder();
   const fails = openWithMachineCheck(folder, "bytes", () => Promise.reject(new Error("in use")));
   await expect(fails).rejects.toThrow("in use");

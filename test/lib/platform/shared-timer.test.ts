@@ -24,7 +24,7 @@ function start() {
   return { at, fired, armed };
 }
 
-test("each fires once, in the order of their moments, whatever the order in which they were asked for", () => {
+test("each timer fires once, in the order of the deadlines, whatever the order of scheduling", () => {
   const { at, fired } = start();
   at("late", 40);
   at("soon", 10);
@@ -33,7 +33,7 @@ test("each fires once, in the order of their moments, whatever the order in whic
   expect(fired).toEqual(["soon@10", "middle@20", "late@40"]);
 });
 
-test("one that was cancelled does not fire, though it was due together with the one that cancels it", () => {
+test("a timer that is cancelled by another with the same deadline does not fire", () => {
   const { at, fired } = start();
   const other = { cancel: (): void => undefined };
   at("first", 10, () => other.cancel());
@@ -43,7 +43,7 @@ test("one that was cancelled does not fire, though it was due together with the 
   expect(fired).toEqual(["first@10", "third@10"]);
 });
 
-test("none is lost where one of them throws", () => {
+test("the remaining timers still fire when one throws", () => {
   const { at, fired } = start();
   at("broken", 10, () => {
     throw new Error("on purpose");
@@ -54,7 +54,7 @@ test("none is lost where one of them throws", () => {
   expect(fired.map((one) => one.split("@")[0])).toEqual(["broken", "whole"]);
 });
 
-test("those that are put off again and again wake nobody more often than the earliest would", () => {
+test("timers that are postponed repeatedly share one Node timer and do not add wake-ups", () => {
   const { at, fired, armed } = start();
   let [probe, sample] = [at("probe", 150), at("pulse", 125)];
   for (let heartbeat = 0; heartbeat < 100; heartbeat += 1) {
@@ -68,14 +68,14 @@ test("those that are put off again and again wake nobody more often than the ear
   expect(armed.mock.calls.length).toBeLessThanOrEqual(110);
 });
 
-test("nothing is asked of Node once none is left, so that the thread may end", () => {
+test("no Node timer stays once all timers are cancelled, so that the thread can exit", () => {
   const { at } = start();
   const timers = [at("one", 10), at("other", 20)];
   for (const timer of timers) timer.cancel();
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test("one that is further away than Node can count fires in its time, and keeps nobody busy until then", () => {
+test("a timer beyond Node's maximum delay fires on time, with few wake-ups before", () => {
   const { at, fired, armed } = start();
   const inMs = 40 * 24 * 3_600_000;
   at("far", inMs);

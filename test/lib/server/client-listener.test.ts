@@ -72,7 +72,7 @@ describe("an attempt that arrives twice", () => {
   test.each([
     ["alone", command],
     ["in a batch", encodeBatch([codec.encodeRequest({ type: "register" }), command])],
-  ])("is not executed once it was refused, though the next attempt is: %s", async (_, bytes) => {
+  ])("is not executed after its first copy was refused, but the next attempt is: %s", async (_, bytes) => {
     const { link, clientListener, requests, serve } = await node("n1");
     const requesting = await linkTo("client");
     const send = async (reply: string): Promise<void> => {
@@ -89,7 +89,7 @@ describe("an attempt that arrives twice", () => {
     expect(requests.at(-1)).toMatchObject({ clientId: 7 });
   });
 
-  test("is not refused once it was taken, though the listener was shut between the copies", async () => {
+  test("is not refused after its first copy was accepted, even if the listener closed in between", async () => {
     const { link, clientListener } = await node("n1");
     const requesting = await linkTo("client");
     clientListener.open(() => clientListener.close());
@@ -101,7 +101,7 @@ describe("an attempt that arrives twice", () => {
 });
 
 describe("the listener", () => {
-  test("serves requests while it is open, and NATS says that nobody is there before and afterwards", async () => {
+  test("serves requests while it is open, and clients get noResponders before and afterwards", async () => {
     const { link, clientListener, requests, serve } = await node("n1");
     const { link: requesting, requester } = await client();
     const sendRequest = (subject: string, request: ClientRequest) =>
@@ -127,7 +127,7 @@ describe("the listener", () => {
     ["an old and of a new leader", "n2", PROPOSE],
     // Another cluster's, or one that was replaced and wakes up: one would refuse what the other executes.
     ["two nodes of one name", "n1", "graft.zy.propose.n1"],
-  ])("of %s answers once", async (_, name, subject) => {
+  ])("answers each request once when %s are both listening", async (_, name, subject) => {
     const [older, newer] = [await node("n1"), await node(name)];
     for (const { link, clientListener, serve } of [older, newer]) {
       clientListener.open(serve);
@@ -147,7 +147,7 @@ describe("the listener", () => {
     expect(older.requests.length + newer.requests.length).toBe(20);
   });
 
-  test("answers what it cannot read, what is too large, and what came on the other subject", async () => {
+  test("refuses a request that is malformed, too large, or on the wrong subject", async () => {
     const { link, clientListener, requests, serve } = await node("n1");
     clientListener.open(serve);
     await settled(link);
@@ -168,7 +168,7 @@ describe("the listener", () => {
     expect([requests, clientListener.counters.refused]).toEqual([[], 5]);
   });
 
-  test("takes no request that names nowhere to answer to, or a subject of the cluster's own", async () => {
+  test("drops a request whose reply subject is missing or reserved", async () => {
     const { link, clientListener, requests, serve } = await node("n1");
     clientListener.open(serve);
     await link.flush();
@@ -180,7 +180,7 @@ describe("the listener", () => {
     expect([requests, clientListener.counters.unanswerable]).toEqual([[], 5]);
   });
 
-  test("tells one who came just as it was shut that nobody leads here", async () => {
+  test("answers NOT_LEADER to a request that arrives just as it closes", async () => {
     const { link, clientListener, requests, serve } = await node("n1");
     const { link: requesting, requester } = await client();
     // Answers in the order in which they are asked: the first shuts the listener before the second is read.
@@ -196,7 +196,7 @@ describe("the listener", () => {
     expect([requests.length, clientListener.counters.late]).toEqual([1, 1]);
   });
 
-  test("answers once, however often it is told to", async () => {
+  test("sends one answer even if respond is called twice", async () => {
     const { link, clientListener } = await node("n1");
     clientListener.open((_, respond) => {
       for (const index of [1, 2]) respond({ type: "ok", index, result: new Uint8Array() });
@@ -214,7 +214,7 @@ describe("the listener", () => {
     expect(answers).toEqual([{ type: "ok", index: 1, result: new Uint8Array() }]);
   });
 
-  test("says so where the result cannot be carried", async () => {
+  test("answers TOO_LARGE when the result exceeds the server's max_payload", async () => {
     const { link, clientListener } = await node("n1");
     clientListener.open((_, respond) => respond({ type: "ok", index: 1, result: new Uint8Array(1024 * 1024) }));
     await settled(link);
@@ -225,7 +225,7 @@ describe("the listener", () => {
     expect(await sendRequest(READ, read)).toMatchObject({ code: "TOO_LARGE", mayHaveExecuted: false });
   });
 
-  test("says once that the server does not let it answer", async () => {
+  test("logs once that it has no permission to answer clients", async () => {
     const link = await linkTo("n1");
     const watching = vi.spyOn(link, "watch");
     const logged: unknown[] = [];
@@ -277,7 +277,7 @@ describe("a requester", () => {
     expect([broker.stats().subscriptions, requester.waiting]).toEqual([before, 0]);
   });
 
-  test("says timedOut when nobody answers in time, not before, and drops what comes later", async () => {
+  test("reports timedOut at the deadline and not before, and drops a later answer", async () => {
     const { link } = await node("n1");
     const replies: string[] = [];
     link.subscribe(
@@ -303,7 +303,7 @@ describe("a requester", () => {
     expect([settled, requester.waiting]).toEqual([[{ kind: "timedOut" }], 0]);
   });
 
-  test("says disconnected when NATS goes while it waits, and that nothing was sent when it was away", async () => {
+  test("reports disconnected when NATS is lost, with wasSent false for requests made afterwards", async () => {
     const { link } = await node("n1");
     link.subscribe(
       PROPOSE,
@@ -326,7 +326,7 @@ describe("a requester", () => {
     });
   });
 
-  test("that is closed settles what waits, and sends no more", async () => {
+  test("settles pending requests when it is closed, and sends no more", async () => {
     const { link } = await node("n1");
     link.subscribe(
       PROPOSE,
@@ -341,14 +341,14 @@ describe("a requester", () => {
     expect(await requester.request(PROPOSE, new Uint8Array([1]), WAIT_MS)).toEqual({ kind: "closed", wasSent: false });
   });
 
-  test("that is closed wakes who waits for a leader", async () => {
+  test("wakes the callers that wait for a leader when it is closed", async () => {
     const { requester } = await client();
     const reported = new Promise<void>((resolve) => requester.onLeader(resolve));
     requester.close();
     await reported;
   });
 
-  test("rejects what the server would not take, and lives on", async () => {
+  test("rejects a request above max_payload with TOO_LARGE, and stays usable", async () => {
     const { requester } = await client();
     const requested = requester.request(PROPOSE, new Uint8Array(2 * 1024 * 1024), WAIT_MS);
     await expect(requested).rejects.toMatchObject({ code: "TOO_LARGE" });

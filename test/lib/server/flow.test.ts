@@ -199,7 +199,7 @@ describe("reads", () => {
     expect(a.waitingReads + b.waitingReads).toBe(0);
   });
 
-  test("when many clients fill all places, a modest client still gets one", () => {
+  test("when other clients have filled the read queue, a client with few reads is still admitted", () => {
     const { uplink, answers, read, b } = rig();
     uplink.hasRoom = false;
     const many = Array.from({ length: 16 }, (_, at) => new ClientAccount(`c${at}`));

@@ -153,7 +153,7 @@ test("the additional subscriptions end when the dead member has gone, and when t
   expect(broker.stats().subscriptions).toBe(2);
 });
 
-test("a leader that has stopped comparing starts again when another node announces that it listens", async () => {
+test("a leader that has stopped checking for dead members resumes when another node announces that it listens", async () => {
   await leader("n1");
   await send("graft.zy.propose", CLEAN_REQUESTS);
   (await leader("n2")).listener.close();
@@ -161,7 +161,7 @@ test("a leader that has stopped comparing starts again when another node announc
   expect(await send("graft.zy.propose", 20)).toEqual({ ok: 10, "UNCERTAIN:true": 10 });
 });
 
-test("a node that may subscribe only in the queue group serves clients, and asks for nothing else again", async () => {
+test("a node that may subscribe only in the queue group serves clients, and does not retry the other subscriptions", async () => {
   const link = await connect();
   const subscribe = link.subscribe.bind(link);
   let refused = 0;

@@ -7,7 +7,7 @@ const command = (clientId: number, sequence: number): DecodedRequest => ({
   request: { type: "propose", clientId, sequence, command: new Uint8Array() },
 });
 
-test("another inbox, client or sequence makes another attempt", () => {
+test("an attempt is a repeat only if inbox, client and sequence number are all equal", () => {
   const seen = new SeenAttempts();
   const all = (): boolean[] => [
     seen.isRepeated("_INBOX.a", [command(1, 1)]),

@@ -89,7 +89,7 @@ async function settled(...links: NatsLink[]): Promise<void> {
 }
 
 describe("the requests of a turn", () => {
-  test("leave in one message and in their order, but for the first, which waits for none", async () => {
+  test("are sent in order in one batch, except the first, which is sent at once", async () => {
     const { link, messages } = await leader();
     const client = await newRequester();
     for (const command of [1, 2, 3, 4]) client.sendRequest(proposal(command));
@@ -101,7 +101,7 @@ describe("the requests of a turn", () => {
     ]);
   });
 
-  test("leave in several messages where one would be too large", async () => {
+  test("are split into several messages when one would be too large", async () => {
     const { link, messages } = await leader();
     const client = await newRequester();
     for (let count = 0; count <= 100; count += 1) client.sendRequest(proposal(...new Array<number>(2000).fill(count)));
@@ -112,7 +112,7 @@ describe("the requests of a turn", () => {
     for (const { bytes } of messages) expect(bytes.length).toBeLessThanOrEqual(64 * 1024);
   });
 
-  test("leave in messages of 64 if they are reads, so that the leader starts while the client goes on", async () => {
+  test("are sent in batches of 64 if they are reads, so that the leader can start early", async () => {
     const link = await linkTo();
     const counts: number[] = [];
     link.subscribe(
@@ -128,7 +128,7 @@ describe("the requests of a turn", () => {
     expect(counts).toEqual([1, 64, 64, 21]);
   });
 
-  test("are each given their own answer, as they come, whichever comes first", async () => {
+  test("each get their own answer, in whatever order the answers arrive", async () => {
     const { link, requested } = await clientListener();
     const client = await newRequester();
     for (const command of [0, 1, 2, 3]) client.sendRequest(proposal(command));
@@ -143,7 +143,7 @@ describe("the requests of a turn", () => {
     expect(client.requester.waiting).toBe(0);
   });
 
-  test("are all told where nobody leads, or where one answer is given to the whole message", async () => {
+  test("all get the same outcome when there is no leader, or when the whole batch is refused", async () => {
     const client = await newRequester();
     for (const command of [1, 2, 3]) client.sendRequest(proposal(command));
     await settled(client.link);
@@ -162,7 +162,7 @@ describe("the requests of a turn", () => {
     expect(client.outcomes.slice(3).map(responseOf)).toEqual(new Array(3).fill({ ...refusal, leader: null }));
   });
 
-  test("run out of time each at its own deadline; an answer that comes later is dropped", async () => {
+  test("each time out at their own deadline, and late answers are dropped", async () => {
     const { link, messages } = await leader();
     const clock = new VirtualClock();
     const client = await newRequester(clock);
@@ -181,7 +181,7 @@ describe("the requests of a turn", () => {
     expect(client.outcomes).toEqual(new Array(3).fill({ kind: "timedOut" }));
   });
 
-  test("run out of time also where they were asked for while another's was being looked at", async () => {
+  test("time out even if they were submitted at the moment when another timed out", async () => {
     await leader();
     const clock = new VirtualClock();
     const client = await newRequester(clock);
@@ -203,7 +203,7 @@ describe("the requests of a turn", () => {
     expect([client.requester.waiting, clock.waiting]).toEqual([0, 0]);
   });
 
-  test("that the link has lost say so, and those that were still gathered, that nothing was sent", async () => {
+  test("fail as disconnected when the link drops, with wasSent false for those still being batched", async () => {
     const { link, messages } = await leader();
     const line = await WeakLine.start(broker.port);
     cleanups.push(() => line.close());
@@ -226,7 +226,7 @@ describe("the requests of a turn", () => {
 });
 
 describe("a new leader", () => {
-  test("says so right behind its subscriptions: what is sent then is heard", async () => {
+  test("announces itself after it has subscribed, so a request sent on the announcement is served", async () => {
     const link = await linkTo();
     const other = await linkTo();
     const reported: string[] = [];
@@ -252,7 +252,7 @@ describe("a new leader", () => {
     expect(outcomes.map(responseOf)).toEqual([done(7)]);
   });
 
-  test("settles what an earlier one has not answered, and wakes those who wait for one, once", async () => {
+  test("ends the old leader's unanswered requests with leaderChanged, and wakes each waiter once", async () => {
     const { link } = await leader();
     const client = await newRequester();
     await client.link.flush();
@@ -279,7 +279,7 @@ describe("a new leader", () => {
 });
 
 describe("a batch at the listener", () => {
-  test("is served request by request: those that cannot be read, or belong elsewhere, are refused alone", async () => {
+  test("is served request by request, and only the malformed or misaddressed ones are refused", async () => {
     const { link, clientListener: opened, requested } = await clientListener();
     const read = codec.encodeRequest({ type: "read", consistency: "stale", query: new Uint8Array() });
     const other = await linkTo();
@@ -323,7 +323,7 @@ describe("a batch at the listener", () => {
     expect(sizes).toEqual(new Array(4).fill(large.length));
   });
 
-  test("that comes to a listener just shut is told for each that nobody leads here", async () => {
+  test("gets NOT_LEADER for each request when the listener has just closed", async () => {
     const { link, clientListener: opened } = await clientListener();
     opened.open((_, respond) => {
       respond(done(1));

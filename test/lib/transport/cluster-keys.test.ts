@@ -24,7 +24,7 @@ function put(name: string, text: string): string {
 const hex = (keys: readonly Uint8Array[]): string[] => keys.map((key) => Buffer.from(key).toString("hex"));
 
 describe("the file of a cluster's keys", () => {
-  test("holds one a line; blank lines and comments are skipped", () => {
+  test("holds one key per line, and blank lines and comments are skipped", () => {
     const file = put("good", `# since May\n${A}  # the old one\r\n\n  ${B}\n${C}`);
     const keys = openClusterKeys(file, new VirtualClock(), () => {});
     expect(hex(keys())).toEqual([A, B.toLowerCase(), C]);
@@ -38,7 +38,7 @@ describe("the file of a cluster's keys", () => {
     ["what is no hex", `${"zz".repeat(32)}\n`, "line 1"],
     ["two keys on a line", `${A} ${B}\n`, "line 1"],
     ["five keys", [A, B, C, A, B].join("\n"), "with 5 keys"],
-  ])("is refused with %s, and no key repeated", (_, text, place) => {
+  ])("is refused if it has %s, and the error shows no key", (_, text, place) => {
     const file = put("bad", text);
     let error: unknown;
     try {
@@ -52,11 +52,11 @@ describe("the file of a cluster's keys", () => {
     expect(error.message).not.toMatch(/a1a1|zzzz/);
   });
 
-  test("is refused by name where it is not there", () => {
+  test("is refused with its path if it is missing", () => {
     expect(() => openClusterKeys(join(folder, "none"), new VirtualClock(), () => {})).toThrow(/none \(ENOENT\)/);
   });
 
-  test("is taken over within a second of a change, and once", () => {
+  test("is reloaded within a second of a change, which is logged once", () => {
     const clock = new VirtualClock();
     const reported: string[] = [];
     const file = put("changing", A);
@@ -77,7 +77,7 @@ describe("the file of a cluster's keys", () => {
   test.each([
     ["is broken", (name: string) => put(name, "x")],
     ["goes away", (name: string) => rmSync(join(folder, name))],
-  ])("that %s changes nothing but is complained of", (_, spoil) => {
+  ])("that %s leaves the previous keys in use, and the failure is logged", (_, spoil) => {
     const clock = new VirtualClock();
     const reported: string[] = [];
     const keys = openClusterKeys(put("spoilt", A), clock, (message) => reported.push(message));

@@ -24,8 +24,8 @@ class Twin {
   }
 }
 
-describe("one frame of a foreign boot", () => {
-  test("draws a presence at once that names it, and no verdict", () => {
+describe("a frame with this node's id and another boot id", () => {
+  test("is answered at once with a presence that names that boot, and reports no duplicate", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     twin.watch.handleForeignBoot("other", false);
@@ -33,7 +33,7 @@ describe("one frame of a foreign boot", () => {
     expect([twin.named, twin.found]).toEqual([["other"], 0]);
   });
 
-  test("is no proof, however often and however late it comes: a clogged network gives back what our former run has said", () => {
+  test("proves a duplicate only if it names this boot, because it may be a delayed frame of an earlier run", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     for (let ms = 0; ms < 5_000; ms += 1) {
@@ -45,7 +45,7 @@ describe("one frame of a foreign boot", () => {
     expect(twin.found).toBe(1);
   });
 
-  test("is answered once, where several came since the last answer: the last of them", () => {
+  test("shares one answer with others of the same interval, which names the latest boot", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     for (const boot of ["first", "second", "third"]) twin.watch.handleForeignBoot(boot, false);
@@ -66,7 +66,7 @@ test("presences in answer are 50 ms apart or more, however many frames come", ()
   expect(Math.min(...gaps)).toBeGreaterThanOrEqual(PRESENCE_GAP_MS);
 });
 
-test("a boot is told once to be a duplicate", () => {
+test("a duplicate node is reported once", () => {
   const clock = new VirtualClock();
   const twin = new Twin(clock);
   for (let count = 0; count < 10; count += 1) {
@@ -76,7 +76,7 @@ test("a boot is told once to be a duplicate", () => {
   expect(twin.found).toBe(1);
 });
 
-test("silence is waited for: it comes when the farewell is out, at once where there is none, at once when stopped", async () => {
+test("silent() waits for the last presences after a duplicate, and resolves at once otherwise or after stop()", async () => {
   const clock = new VirtualClock();
   const twin = new Twin(clock);
   await twin.watch.silent();
@@ -98,7 +98,7 @@ test("silence is waited for: it comes when the farewell is out, at once where th
   expect(clock.waiting).toBe(0);
 });
 
-test("two duplicate nodes both find out, whatever the delays and whoever speaks first, and then fall silent", () => {
+test("two duplicate nodes both detect each other and then stop sending, whatever the delays and the order", () => {
   const delay = fc.integer({ min: 0, max: 30 });
   fc.assert(
     fc.property(

@@ -66,8 +66,8 @@ function detectorOver(link: NatsLink, nodeId = "n1", sources = ALL_HINTS) {
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 const ALIVE = "graft-alive.zy.n2";
 
-describe("a source that is left out", () => {
-  test("of the 503: nobody is asked after, and no answer counts", async () => {
+describe("a disabled hint source", () => {
+  test("without noResponders, no probe is sent and no peer is reported gone", async () => {
     const link = new ScriptedLink();
     const { detector, gone } = detectorOver(link, "n1", { ...ALL_HINTS, noResponders: false });
     detector.handleHeartbeat("n2");
@@ -77,7 +77,7 @@ describe("a source that is left out", () => {
     expect([gone, link.published, detector.report.noResponders]).toEqual([[], [], "unproven"]);
   });
 
-  test("of connections that end: such an event is not even asked for", () => {
+  test("without connectionEnds, disconnect events are ignored", () => {
     const link = new ScriptedLink();
     const { detector, ended } = detectorOver(link, "n1", { ...ALL_HINTS, connectionEnds: false });
     const event = { server: { id: "S" }, client: { id: 7 } };
@@ -86,8 +86,8 @@ describe("a source that is left out", () => {
   });
 });
 
-describe("that nobody listens where the leader would", () => {
-  test("is a hint, of a leader that was found there while it was heard", async () => {
+describe('a "no responders" answer to a probe', () => {
+  test("is a hint once an earlier probe has found the live leader's subscription", async () => {
     const link = new ScriptedLink();
     const { detector, gone } = detectorOver(link);
     detector.handleHeartbeat("n2");
@@ -100,7 +100,7 @@ describe("that nobody listens where the leader would", () => {
     expect([gone, detector.report.missed]).toEqual([["n2"], 1]);
   });
 
-  test("is none before that, nor of anybody else", async () => {
+  test("is not a hint before that subscription was found, or for a node other than the leader", async () => {
     const link = new ScriptedLink();
     link.deserted.add("graft-alive.zy.n3");
     const { detector, gone } = detectorOver(link);
@@ -112,7 +112,7 @@ describe("that nobody listens where the leader would", () => {
     expect([gone, link.published]).toEqual([[], [ALIVE]]);
   });
 
-  test("is none of a node that speaks all the same: it may not subscribe there", async () => {
+  test("is not a hint for a leader that keeps sending heartbeats, which may lack permission to subscribe", async () => {
     const link = new ScriptedLink();
     link.deserted.add(ALIVE);
     const { detector, clock, gone, logged } = detectorOver(link);
@@ -127,7 +127,7 @@ describe("that nobody listens where the leader would", () => {
     expect(link.published.length).toBeLessThan(10);
   });
 
-  test("is none while its interest has not crossed a route, and is one again once it has", async () => {
+  test("is ignored until the leader's subscription has crossed a NATS route, and is a hint afterwards", async () => {
     const link = new ScriptedLink();
     link.deserted.add(ALIVE);
     const { detector, clock, gone } = detectorOver(link);
@@ -147,7 +147,7 @@ describe("that nobody listens where the leader would", () => {
     expect(gone).toEqual(["n2"]);
   });
 
-  test("is believed no more of a leader that was heard after it", async () => {
+  test("is no longer trusted once the leader has sent a heartbeat after it", async () => {
     const link = new ScriptedLink();
     const { detector, gone } = detectorOver(link);
     detector.handleHeartbeat("n2");
@@ -159,7 +159,7 @@ describe("that nobody listens where the leader would", () => {
     expect([gone, detector.report.noResponders]).toEqual([["n2"], "broken"]);
   });
 
-  test("on an earlier connection of ours says nothing", async () => {
+  test("is ignored if it belongs to an earlier connection", async () => {
     const link = new ScriptedLink();
     const { detector, gone } = detectorOver(link);
     detector.handleHeartbeat("n2");
@@ -174,11 +174,11 @@ describe("that nobody listens where the leader would", () => {
   });
 });
 
-describe("that a connection has ended", () => {
+describe("a disconnect event", () => {
   const event = (server: unknown, client: unknown): Uint8Array =>
     new TextEncoder().encode(JSON.stringify({ type: "x", server: { id: server }, client: { id: client } }));
 
-  test("is passed on by the names that INFO gave it", () => {
+  test("is reported with the server id and the client id", () => {
     const link = new ScriptedLink();
     const { detector, ended } = detectorOver(link);
     link.emit("graft.disconnect", event("NSERVER", 17));
@@ -193,7 +193,7 @@ describe("that a connection has ended", () => {
     ["a client without a number", event("S", "1")],
     ["a server without a name", event(5, 1)],
     ["too much", new Uint8Array(10_000).fill(32)],
-  ])("is not what %s says", (_, bytes) => {
+  ])("is ignored if it contains %s", (_, bytes) => {
     const link = new ScriptedLink();
     const { ended } = detectorOver(link);
     link.emit("graft.disconnect", bytes);
@@ -221,7 +221,7 @@ describe("over a broker", () => {
     return broker.url;
   }
 
-  test("a node that has gone is told of by the event, under its connection's name, and found missing", async () => {
+  test("a closed node is reported by the disconnect event with its connection's name, and by a probe", async () => {
     const url = await brokerUrl();
     const [n1, n2] = [await node(url, "n1"), await node(url, "n2")];
     n1.detector.handleHeartbeat("n2");
@@ -236,7 +236,7 @@ describe("over a broker", () => {
     expect([n1.ended, n1.gone]).toEqual([[connection], ["n2"]]);
   });
 
-  test("somebody who listens to all subjects hides that it is missing, and no more", async () => {
+  test("a wildcard subscriber hides a closed node from probes, but not from the disconnect event", async () => {
     const url = await brokerUrl();
     const [n1, n2, tap] = [
       await node(url, "n1"),

@@ -96,8 +96,8 @@ function scripted() {
   return { link, clock, transport, reported, logged, started: transport.start(identityOf("n1"), reported) };
 }
 
-describe("the node is said to be connected", () => {
-  test("only when the server has read its subscriptions; until then nothing is sent", async () => {
+describe("the transport reports that it is connected", () => {
+  test("only after the server has read its subscriptions, and sends nothing before", async () => {
     const { link, transport, reported, started } = scripted();
     transport.send(heartbeat("n1", 1));
     expect([reported.events, link.published, transport.counters.droppedDisconnected]).toEqual([[], [], 1]);
@@ -108,7 +108,7 @@ describe("the node is said to be connected", () => {
     expect(link.published).toEqual(["graft.zy.from.n1.all", "graft.zy.from.n1.all"]);
   });
 
-  test("after a reconnect likewise, with a presence first", async () => {
+  test("after a reconnect only once the flush is answered, and sends a presence first", async () => {
     const { link, transport, reported } = scripted();
     await link.answer(0);
     link.fall();
@@ -120,7 +120,7 @@ describe("the node is said to be connected", () => {
     expect(transport.counters).toMatchObject({ reconnects: 1, droppedDisconnected: 1, framesSent: 2 });
   });
 
-  test("not by the answer to a flush of an earlier connection", async () => {
+  test("only on the flush of the current connection, not on that of an earlier one", async () => {
     const { link, reported } = scripted();
     link.fall();
     link.rise();
@@ -130,7 +130,7 @@ describe("the node is said to be connected", () => {
     expect(reported.events).toEqual(["connected"]);
   });
 
-  test("not where the connection drops before the server has read the subscriptions", async () => {
+  test("only after the next connection if the first drops before its flush is answered", async () => {
     const { link, reported, started } = scripted();
     link.fall();
     link.flushes[0]?.reject(new Error("disconnect"));
@@ -152,10 +152,10 @@ test("a subscription refused later counts as a lost connection, and is logged", 
   expect([logged, transport.counters.droppedDisconnected]).toEqual([["NATS refused a subscription"], 1]);
 });
 
-describe("what an operator has corrected on the server", () => {
+describe("recovery after an operator corrects the server", () => {
   const REFUSED = "graft.zy.from.*.to.n1";
 
-  test("brings a node back whose subscription was refused, by itself; each refusal is logged once", async () => {
+  test("a refused subscription is retried until it is accepted, and the refusal is logged once", async () => {
     const { link, clock, reported, logged } = scripted();
     await link.answer(0);
     link.refusals.get(REFUSED)?.("Permissions Violation");
@@ -170,7 +170,7 @@ describe("what an operator has corrected on the server", () => {
     expect(logged).toEqual(["NATS refused a subscription"]);
   });
 
-  test("holds from the next connection on, if that comes first", async () => {
+  test("a refused subscription is retried at once on a new connection", async () => {
     const { link, clock, reported } = scripted();
     await link.answer(0);
     link.refusals.get(REFUSED)?.("Permissions Violation");
@@ -182,7 +182,7 @@ describe("what an operator has corrected on the server", () => {
     expect([reported.events.at(-1), reported.count("connected"), clock.waiting]).toEqual(["connected", 2, 0]);
   });
 
-  test("is asked for by a new connection where the server took too little", async () => {
+  test("a server whose max_payload is too small is checked again on a new connection", async () => {
     const { link, clock, reported, logged } = scripted();
     await link.answer(0);
     link.payloadBytesMax = 999;
@@ -202,7 +202,7 @@ describe("what an operator has corrected on the server", () => {
     expect([reported.count("connected"), link.renewals, logged.length, clock.waiting]).toEqual([2, 2, 1, 0]);
   });
 
-  test("is not asked for where the application is about to end the connection; and that ends nobody else", async () => {
+  test("a retry on a draining connection causes no unhandled rejection", async () => {
     const { link, clock, reported } = scripted();
     await link.answer(0);
     link.refusals.get(REFUSED)?.("Permissions Violation");
@@ -218,7 +218,7 @@ describe("what an operator has corrected on the server", () => {
     expect(reported.events.at(-1)).toBe("disconnected: Permissions Violation");
   });
 
-  test("is not asked for after the close", async () => {
+  test("no retry stays scheduled after close", async () => {
     const { link, clock, transport } = scripted();
     await link.answer(0);
     link.refusals.get(REFUSED)?.("Permissions Violation");
@@ -231,8 +231,8 @@ const refuse = (link: ScriptedLink, subject: string): void => {
   for (const watcher of link.watchers) watcher.onPublicationRefused?.(subject, "Permissions Violation");
 };
 
-describe("a node that may not speak", () => {
-  test("does not start, and is never told that it is connected", async () => {
+describe("a node without permission to publish", () => {
+  test("fails to start with NATS_REFUSED, and is never reported as connected", async () => {
     const { link, reported, started } = scripted();
     const failed = expect(started).rejects.toMatchObject({ code: "NATS_REFUSED" });
     link.taken = async () => refuse(link, "graft.zy.from.n1.all");
@@ -241,7 +241,7 @@ describe("a node that may not speak", () => {
     expect([reported.events, link.published]).toEqual([[], ["graft.zy.from.n1.all"]]);
   });
 
-  test("is as good as disconnected until it may; what others may not publish is not its concern", async () => {
+  test("counts as disconnected until a retry succeeds, and ignores refusals on other subjects", async () => {
     const { link, clock, reported } = scripted();
     await link.answer(0);
     refuse(link, "graft.disconnect");
@@ -255,7 +255,7 @@ describe("a node that may not speak", () => {
   });
 });
 
-test("a node that may not detect failures works without, and says so once", async () => {
+test("a node without permission for failure detection keeps working, and logs each refused subject once", async () => {
   const { link, transport, reported, logged } = scripted();
   await link.answer(0);
   for (const subject of ["graft-alive.zy.n1", "graft.disconnect", "graft.disconnect"])
@@ -265,7 +265,7 @@ test("a node that may not detect failures works without, and says so once", asyn
   expect(logged).toEqual(new Array(2).fill("NATS does not let this node detect failures"));
 });
 
-test("a flush answered after the close tells nobody anything", async () => {
+test("a flush that is answered after close reports no event", async () => {
   const { link, transport, reported, started } = scripted();
   const failed = expect(started).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
   await transport.close();
@@ -276,7 +276,7 @@ test("a flush answered after the close tells nobody anything", async () => {
   expect([reported.events, link.isClosed, link.flushes.length]).toEqual([[], true, 1]);
 });
 
-test("a server that takes less than a node sends is as good as none, also one that it comes back to", async () => {
+test("a reconnect to a server whose max_payload is too small leaves the node disconnected", async () => {
   const { link, transport, reported, logged } = scripted();
   link.payloadBytesMax = 1000;
   await link.answer(0);
@@ -294,7 +294,7 @@ test("a server that takes less than a node sends is as good as none, also one th
   expect(reported.events.at(-1)).toBe("connected");
 });
 
-test("it is started once, and before it sends", () => {
+test("a second start throws, and so does a send before the start", () => {
   const { transport } = scripted();
   expect(() => transport.start(identityOf("n1"), new Recorder())).toThrow(/once/);
   const fresh = new LinkTransport({
@@ -307,7 +307,7 @@ test("it is started once, and before it sends", () => {
   expect(() => fresh.send(heartbeat("n1", 1))).toThrow(/started/);
 });
 
-test("a node that may not ask whether its leader is there does not count on hearing that it is not, and seldom tries", async () => {
+test("a node without permission to probe its leader tries once, and does not rely on probes", async () => {
   const { link, clock, transport, logged } = scripted();
   await link.answer(0);
   const other = new ScriptedLink();

@@ -52,28 +52,31 @@ test.each<[string, string, RequestOutcome]>([
   ["publish there", PROPOSE, { kind: "timedOut" }],
   // Known before it was sent.
   ["hear the answer", "_INBOX.", { kind: "disconnected", wasSent: false }],
-])("who may not %s is told so at once, and served once an operator has corrected it", async (_, refused, first) => {
-  const clock = new VirtualClock();
-  const link = new GuardedLink(new MemoryNats(clock));
-  link.refused = refused;
-  const requester = createRequester({ link, clusterName: "zy", clock });
-  const request = (subject: string): Promise<RequestOutcome> => {
-    const outcome = requester.request(subject, new Uint8Array([1]), 60_000);
-    clock.settle();
-    return outcome;
-  };
-  expect(await request(PROPOSE)).toEqual(first);
-  await expect(request(PROPOSE)).rejects.toMatchObject({
-    code: "NATS_REFUSED",
-    values: { reason: "Permissions Violation" },
-  });
-  if (refused === PROPOSE) expect(await request(READ)).toEqual({ kind: "noResponders" });
-  link.refused = "";
-  clock.pass(RETRY_WAIT_MS);
-  expect(await request(PROPOSE)).toEqual({ kind: "noResponders" });
-});
+])(
+  "a client without permission to %s gets NATS_REFUSED, and is served once the permission is granted",
+  async (_, refused, first) => {
+    const clock = new VirtualClock();
+    const link = new GuardedLink(new MemoryNats(clock));
+    link.refused = refused;
+    const requester = createRequester({ link, clusterName: "zy", clock });
+    const request = (subject: string): Promise<RequestOutcome> => {
+      const outcome = requester.request(subject, new Uint8Array([1]), 60_000);
+      clock.settle();
+      return outcome;
+    };
+    expect(await request(PROPOSE)).toEqual(first);
+    await expect(request(PROPOSE)).rejects.toMatchObject({
+      code: "NATS_REFUSED",
+      values: { reason: "Permissions Violation" },
+    });
+    if (refused === PROPOSE) expect(await request(READ)).toEqual({ kind: "noResponders" });
+    link.refused = "";
+    clock.pass(RETRY_WAIT_MS);
+    expect(await request(PROPOSE)).toEqual({ kind: "noResponders" });
+  },
+);
 
-test("requests of one turn share no message that is larger than the server takes", () => {
+test("the requests of one turn are batched only up to the server's max_payload", () => {
   class NarrowLink extends MemoryLink {
     override readonly payloadBytesMax = 4096;
     readonly sizes: number[] = [];
@@ -95,7 +98,7 @@ test("requests of one turn share no message that is larger than the server takes
   expect(Math.max(...link.sizes)).toBe(4096);
 });
 
-describe("a node that has said that it listens", () => {
+describe("a leader that has announced itself", () => {
   const clock = new VirtualClock();
 
   /** An old leader that hangs is subscribed first, so this server gives it all that is for any leader. */
@@ -130,21 +133,21 @@ describe("a node that has said that it listens", () => {
     return { received, hanging, link, clientListener, request, announce };
   }
 
-  test("is asked, rather than an old leader that hangs", async () => {
+  test("gets the requests directly, so that a hung former leader does not", async () => {
     const { received, request, announce } = scene();
     expect(await request()).toBe("timedOut");
     announce();
     expect([await request(), await request(), received]).toEqual(["reply", "reply", ["n1", "n2", "n2"]]);
   });
 
-  test("and does so no more, is not waited for: the same request goes to any leader", async () => {
+  test("and has since closed its listener is skipped, and the same request goes to any leader", async () => {
     const { received, clientListener, request, announce } = scene();
     announce();
     clientListener.drain();
     expect([await request(), received]).toEqual(["timedOut", ["n1"]]);
   });
 
-  test("and may not be asked alone, is asked as any leader is", async () => {
+  test("is addressed through the shared subject if its direct subject is not permitted", async () => {
     const { received, link, request, announce } = scene();
     link.refused = directSubject("n2", PROPOSE);
     announce();
@@ -158,7 +161,7 @@ describe("a node that has said that it listens", () => {
     expect([await request(), received]).toEqual(["reply", ["n1", "n2"]]);
   });
 
-  test("and does not answer, is doubted: the next request goes to any leader", async () => {
+  test("and then does not answer is forgotten, and the next request goes to any leader", async () => {
     const { received, hanging, request, announce } = scene();
     announce();
     hanging.add("n2");
@@ -166,7 +169,7 @@ describe("a node that has said that it listens", () => {
   });
 });
 
-describe("a client that has not heard who listens", () => {
+describe("a client that knows no leader", () => {
   /** n1 has led and hangs: this server gives it all that is for any leader. n2 leads once its listener is open. */
   function scene() {
     const clock = new VirtualClock();
@@ -208,7 +211,7 @@ describe("a client that has not heard who listens", () => {
   const REGISTER = createClientCodec().encodeRequest({ type: "register" });
   const QUESTION = "n1: ";
 
-  test("asks, and is served at once by who does, though an old leader hangs", () => {
+  test("asks which node listens and is served by it at once, although a former leader hangs", () => {
     const { open, connect, received } = scene();
     open();
     const { outcomes, request } = connect();
@@ -220,7 +223,7 @@ describe("a client that has not heard who listens", () => {
     ]);
   });
 
-  test("any more asks again: its connection is a new one, or one request was not answered in time", () => {
+  test("asks again after a reconnect and after a request has timed out", () => {
     const { clock, open, slow, connect, received } = scene();
     open();
     const { link, outcomes, request } = connect();
@@ -236,7 +239,7 @@ describe("a client that has not heard who listens", () => {
     expect(received).toEqual([QUESTION, QUESTION, "n2", "n2", QUESTION, "n2"]);
   });
 
-  test("and gets no answer, soon sends to any leader, in order; what has no time for that was not sent", () => {
+  test("sends its requests in order to any leader after 500 ms without an answer, except those that have timed out", () => {
     const { clock, connect, received } = scene();
     const { requester, outcomes, request } = connect();
     request(new Uint8Array([1]), 100);
@@ -251,7 +254,7 @@ describe("a client that has not heard who listens", () => {
     expect([outcomes, requester.waiting]).toEqual([["timedOut", "timedOut", "timedOut"], 0]);
   });
 
-  test("sends what has waited to who says meanwhile that it does", () => {
+  test("sends its waiting requests to a leader that announces itself meanwhile", () => {
     const { open, connect, received } = scene();
     const { outcomes, request } = connect();
     request();
@@ -259,7 +262,7 @@ describe("a client that has not heard who listens", () => {
     expect([outcomes, received]).toEqual([["reply"], [QUESTION, "n2"]]);
   });
 
-  test("and is closed, or loses NATS, says of what has waited that it was not sent", () => {
+  test("reports its waiting requests as not sent when it is closed or loses NATS", () => {
     const { clock, connect, received } = scene();
     const outcomes: RequestOutcome[] = [];
     for (const end of ["close", "flap"] as const) {

@@ -73,7 +73,7 @@ async function divergeAt(index: number, zones = [1, 1, 8]) {
 }
 
 describe("different results", () => {
-  test("make every member name the odd node and the first index, once", async () => {
+  test("make every member report the diverged node and the first differing index, once", async () => {
     const replicas = startAll([1, 1, 8], counter);
     cluster.commit("same", 4320);
     cluster.commit("local", 3000);
@@ -204,7 +204,7 @@ describe("no alarm is raised", () => {
 });
 
 describe("an alarm", () => {
-  test("outlasts a restart of the odd node from its own snapshot", async () => {
+  test("persists after the diverged node restarts from its own snapshot", async () => {
     const [, , odd] = await divergeAt(5);
     if (odd === undefined) throw new Error("n3 is missing");
     await cluster.install(odd, cluster.start("n3", counter(1)));
@@ -212,14 +212,14 @@ describe("an alarm", () => {
     expectEverywhere([{ node: "n3", index: 5, isOutvoted: true }]);
   });
 
-  test("ends when the odd node has applied the log again with the right results", async () => {
+  test("ends when the diverged node has applied the log again with the right results", async () => {
     await divergeAt(5);
     cluster.start("n3", counter(1));
     await cluster.pass();
     expectEverywhere([]);
   });
 
-  test("ends when the odd node is replaced", async () => {
+  test("ends when the diverged node is replaced", async () => {
     const [first] = await divergeAt(5);
     if (first === undefined) throw new Error("n1 is missing");
     await cluster.install(first, cluster.start("n3", counter(1), { incarnation: "second" }));
@@ -240,8 +240,8 @@ describe("an alarm", () => {
   });
 });
 
-describe("the cost", () => {
-  test("of a large state is paid rarely, under load and on an idle log", async () => {
+describe("the divergence monitor", () => {
+  test("hashes a large state only rarely, under load and on an idle log", async () => {
     const machine = counter(1, { ...CANONICAL, padding: " ".repeat(4_000_000) });
     cluster.start("n1", machine);
     cluster.start("n2", null, {}).isPaused = true;
@@ -254,7 +254,7 @@ describe("the cost", () => {
     expect(machine.snapshots).toBe(2);
   });
 
-  test("of an idle cluster is no message, and a closed monitor leaves no timer", async () => {
+  test("sends no message in an idle cluster, and leaves no timer when it is closed", async () => {
     startAll([1, 1, 1], counter);
     cluster.commit("same");
     await cluster.pass();

@@ -1,4 +1,4 @@
-/** How long a thread stood still, and what it did meanwhile: by a clock and a meter that the test works by hand. */
+/** How long a thread stalled and why, with a clock and a CPU meter that the test controls. */
 import { describe, expect, test } from "vitest";
 import { EventLoopMonitor } from "../../../../src/lib/diagnostics/leader-change/event-loop-monitor.ts";
 import type { Clock } from "../../../../src/lib/ports/clock.ts";
@@ -69,8 +69,8 @@ function start() {
   return { bench, monitor, beats };
 }
 
-describe("a thread that stands still", () => {
-  test("is none where its timers are in time, or a little late", () => {
+describe("a stall of the event loop", () => {
+  test("is not recorded when timers are on time or slightly late", () => {
     const { bench, monitor } = start();
     bench.stands(60, 0, 0);
     expect(monitor.stallsSince(0)).toEqual([]);
@@ -81,13 +81,16 @@ describe("a thread that stands still", () => {
     ["paused", 900, 400],
     ["blocked", 2_900, 50],
     ["starved", 300, 2_600],
-  ] as const)("was %s where it ran for %i ms and waited for %i", (kind, ranMs, waitedMs) => {
-    const { bench, monitor } = start();
-    bench.stands(3_125, ranMs, waitedMs);
-    expect(monitor.stallsSince(0)).toEqual([{ kind, untilMs: 4_125, forMs: 3_000 }]);
-  });
+  ] as const)(
+    "is classified as %s when the thread ran for %i ms and waited for a CPU for %i",
+    (kind, ranMs, waitedMs) => {
+      const { bench, monitor } = start();
+      bench.stands(3_125, ranMs, waitedMs);
+      expect(monitor.stallsSince(0)).toEqual([{ kind, untilMs: 4_125, forMs: 3_000 }]);
+    },
+  );
 
-  test("is known before its timer fires, and once", () => {
+  test("is reported even before the monitor's timer fires, and only once", () => {
     const { bench, monitor } = start();
     bench.stands(3_125, 0, 0, false);
     expect(monitor.stallsSince(0)).toHaveLength(1);
@@ -95,7 +98,7 @@ describe("a thread that stands still", () => {
     expect(monitor.stallsSince(0)).toHaveLength(1);
   });
 
-  test("is looked for at each turn of the thread, so that no timer wakes one that has enough to do", () => {
+  test("is checked for on each turn of a busy thread, without waking it by a timer", () => {
     const { bench, monitor, beats } = start();
     const firedBefore = bench.fired;
     beats(20, 100);
@@ -110,21 +113,21 @@ describe("a thread that stands still", () => {
     expect(bench.read).toBe(readBefore);
   });
 
-  test("is not looked for at every turn of a thread that has many", () => {
+  test("is checked for at a limited rate when turns are frequent", () => {
     const { bench, beats } = start();
     const readBefore = bench.read;
     beats(1_000, 1);
     expect(bench.read - readBefore).toBeLessThanOrEqual(16);
   });
 
-  test("only stood where the machine does not tell", () => {
+  test("is classified as stood when the host provides no CPU statistics", () => {
     const { bench, monitor } = start();
     bench.use = null;
     bench.stands(3_125, 0, 0);
     expect(monitor.stallsSince(0)).toMatchObject([{ kind: "stood" }]);
   });
 
-  test("is forgotten after a while, and the longest of many last", () => {
+  test("is forgotten after a while, and the longest is kept when there are too many", () => {
     const { bench, monitor } = start();
     bench.stands(3_125, 0, 0);
     for (let nth = 0; nth < 100; nth += 1) bench.stands(150, 0, 0);

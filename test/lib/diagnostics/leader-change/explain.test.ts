@@ -1,4 +1,6 @@
-/** One cause for what the recorders have reported, by tables: n1 led term 1, n2 leads term 2. */
+/**
+ * The cause of a leader change, derived from the nodes' observations. In the table, n1 led term 1 and n2 leads term 2.
+ */
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { explain, WHY_CAUSES, type WhyCause } from "../../../../src/lib/diagnostics/leader-change/explain.ts";
@@ -510,7 +512,7 @@ const TABLE: readonly Row[] = [
   },
 ];
 
-describe("one cause is named", () => {
+describe("the cause of a leader change", () => {
   test.each(TABLE)("$what: $cause", ({ leads: won = leads(), ledAtMs, output, cause, ...row }) => {
     const { blamed = ["n1"], forMs, final = true } = row;
     const before = { ...led, atMs: ledAtMs ?? led.atMs };
@@ -519,13 +521,13 @@ describe("one cause is named", () => {
     if (forMs !== undefined) expect(why.forMs).toBe(forMs);
   });
 
-  test("of those that the table does not know there is only the first election", () => {
+  test("is covered by the table for every cause except firstElection", () => {
     const known = new Set<WhyCause>(TABLE.map(({ cause }) => cause));
     expect(WHY_CAUSES.filter((cause) => !known.has(cause))).toEqual(["firstElection"]);
     expect(explain(led, null, [led])).toMatchObject({ cause: "firstElection", previous: null, blamed: [] });
   });
 
-  test("and who died before it could say that it had won is known by its end, unless that was of an earlier run", () => {
+  test("is a crash when a leader died before it reported its election, unless the exit was of an earlier run", () => {
     const started = (atMs: number): Observation => ({ type: "started", node: "n1", boot: "b1", atMs });
     const causeOf = (...output: Observation[]): WhyCause => explain(leads(), { node: "n1", term: 1 }, output).cause;
     expect(causeOf(started(T - 900), ended(), leads())).toBe("crash");
@@ -533,7 +535,7 @@ describe("one cause is named", () => {
     expect(causeOf(ended(), leads())).not.toBe("crash");
   });
 
-  test("whatever the order in which the observations came", () => {
+  test("does not depend on the order in which the observations arrive", () => {
     fc.assert(
       fc.property(fc.constantFrom(...TABLE), fc.infiniteStream(fc.nat()), ({ leads: won = leads(), output }, rng) => {
         const all = [led, ...output, won];
@@ -550,7 +552,7 @@ describe("one cause is named", () => {
     );
   });
 
-  test("and a node that has said nothing of itself, nor its supervisor of it, is never blamed for good", () => {
+  test("never finally blames a node that neither it nor its supervisor has reported on", () => {
     const others = TABLE.flatMap(({ output }) => output).filter(({ node }) => node !== "n1");
     fc.assert(
       fc.property(fc.subarray(others), (output) => {
@@ -562,7 +564,7 @@ describe("one cause is named", () => {
 });
 
 describe("the history", () => {
-  test("tells a record once, and again when a later word changes it", () => {
+  test("reports a record once, and again when a later observation refines it", () => {
     const reported: string[] = [];
     const history = new WhyHistory(({ why, refined }) =>
       reported.push(`${why.term} ${why.cause}${refined ? " refined" : ""}`),
@@ -573,13 +575,13 @@ describe("the history", () => {
     expect(history.whys.map(({ term }) => term)).toEqual([2, 1]);
   });
 
-  test("takes the leader that it knows, where the new one had not heard of it", () => {
+  test("fills in the previous leader when the new leader did not know it", () => {
     const history = new WhyHistory(() => undefined);
     for (const observation of [led, leads({ previous: null }), ended()]) history.handle(observation);
     expect(history.whys[0]).toMatchObject({ previous: "n1", cause: "crash" });
   });
 
-  test("keeps 32 records, however many there are, and changes none that is old", () => {
+  test("keeps the latest 32 records, and does not report old ones again", () => {
     let reported = 0;
     const history = new WhyHistory(() => reported++);
     for (let term = 1; term <= 300; term += 1)
@@ -589,9 +591,9 @@ describe("the history", () => {
   });
 });
 
-describe("what comes over NATS", () => {
+describe("an observation received over NATS", () => {
   test.each(TABLE.flatMap(({ output }) => output).concat(led))(
-    "is taken where it is whole and the speaker's own: %#",
+    "is accepted only if it is complete and a node's report about itself: %#",
     (one) => {
       const sent: unknown = JSON.parse(JSON.stringify(one));
       expect(parseObservation(one.node, sent)).toEqual(one.type === "ended" ? null : one);
@@ -599,7 +601,7 @@ describe("what comes over NATS", () => {
     },
   );
 
-  test("is dropped where a field is missing or of another kind", () => {
+  test("is dropped if a field is missing or has the wrong type", () => {
     const whole: Observation[] = [led, lost(), missed("n1"), { type: "started", node: "n1", boot: "b", atMs: 1 }];
     for (const one of whole)
       for (const key of Object.keys(one))
@@ -607,7 +609,7 @@ describe("what comes over NATS", () => {
           expect(parseObservation("n1", { ...one, [key]: wrong }), `${one.type}.${key}`).toBeNull();
   });
 
-  test("is dropped where it is none at all", () => {
+  test("is dropped if it is an arbitrary value", () => {
     fc.assert(fc.property(fc.anything(), (value) => parseObservation("n1", value) === null));
   });
 });
@@ -622,7 +624,7 @@ describe("a history that has seen many changes", () => {
     return history;
   }
 
-  test("looks no more at what was said of the first", () => {
+  test("no longer reads the observations of the first change", () => {
     let checks = 0;
     const get = (target: Leads, key: keyof Leads): unknown => {
       checks += 1;
@@ -634,7 +636,7 @@ describe("a history that has seen many changes", () => {
     expect(checks).toBe(0);
   });
 
-  test("still knows since when a node lives, which wins and dies before it can say so", () => {
+  test("still knows a node's latest start, and blames its crash when it wins and dies before reporting", () => {
     const instances = [started("n3", 3_000), { ...started("n3", 1_000), boot: "before" }];
     const history = historyOf([...instances, ended({ node: "n3", atMs: 2_000, how: "closed" })], 20);
     history.handle(ended({ node: "n3", atMs: 21 * T }));
@@ -642,7 +644,7 @@ describe("a history that has seen many changes", () => {
     expect(history.whys[0]).toMatchObject({ term: 22, cause: "crash", blamed: ["n3"] });
   });
 
-  test("keeps the words of a node whose wall clock is far behind", () => {
+  test("keeps the observations of a node whose wall clock is far behind", () => {
     const history = historyOf([], 20);
     for (const term of [14, 16, 18]) history.handle(lost({ term, atMs: term, cause: "diskStalled" }));
     expect(history.whys.filter(({ cause }) => cause === "diskStalled").map(({ term }) => term)).toEqual([19, 17, 15]);

@@ -8,7 +8,7 @@ import type { ClusterEvent } from "../../../../src/lab/cluster/events.ts";
 import { STEADY } from "../../../support/live-cluster.ts";
 import { leaderOf, Sabotage } from "./saboteur.ts";
 
-test("the first election is called that, and nobody is blamed", { tags: ["sample"] }, async () => {
+test("the first election has the cause firstElection, and blames no node", { tags: ["sample"] }, async () => {
   const sabotage = new Sabotage();
   const { leader, term } = await leaderOf(await sabotage.cluster);
   expect(await sabotage.why(0)).toMatchObject({ cause: "firstElection", leader, term, previous: null, blamed: [] });
@@ -19,7 +19,7 @@ test.each([
   ["block 4500", "eventLoopBlocked", 4_300],
   ["disconnect", "disconnected", null],
   ["throw", "crash", null],
-])("a leader that is harmed by %s loses leadership for that: %s", async (harm, cause, leastMs) => {
+])('a leader that suffers the fault "%s" loses leadership with the cause %s', async (harm, cause, leastMs) => {
   // A busy machine takes it from nobody before.
   const sabotage = new Sabotage({ timing: STEADY });
   const cluster = await sabotage.cluster;
@@ -52,7 +52,7 @@ test("a crash, a hand-over, a removal and a stop are told apart", { tags: ["samp
   expect(await sabotage.why(fourth.term)).toMatchObject({ cause: "removed", blamed: [fourth.leader] });
 });
 
-test("a leader that is well is not blamed for the majority that died", async () => {
+test("a healthy leader is not blamed when the majority crashes", async () => {
   const sabotage = new Sabotage({ timing: STEADY });
   const cluster = await sabotage.cluster;
   const { leader, term } = await leaderOf(cluster);

@@ -1,4 +1,4 @@
-/** What nodes tell each other of a change of leader, over a NATS that the test takes away. */
+/** The observations that nodes exchange about a leader change, over a NATS connection that the test can cut. */
 import { expect, test } from "vitest";
 import type { Effect, RoleStatus } from "../../../../src/lib/core/effect.ts";
 import type { Event } from "../../../../src/lib/core/event.ts";
@@ -79,7 +79,7 @@ class Environment {
 
 const FRESH: RoleStatus = { role: "follower", term: 0, leader: null };
 
-test("a leader that all lost with NATS, and that leads again, is not blamed by anybody", () => {
+test("when all nodes lose NATS and the same leader is elected again, all report brokerDown", () => {
   const environment = new Environment();
   environment.handle("n1", 1, "electionWon", { type: "wake" });
   environment.isNatsThere = false;
@@ -90,7 +90,7 @@ test("a leader that all lost with NATS, and that leads again, is not blamed by a
   expect(reported).toEqual(Array(3).fill({ term: 2, cause: "brokerDown", final: true }));
 });
 
-test("a leader whose machine slept was paused, though its clock stood still", () => {
+test("a leader whose host was suspended is reported as paused, although its monotonic clock stood still", () => {
   const environment = new Environment();
   environment.handle("n1", 1, "electionWon", { type: "wake" });
   environment.sleep("n1", "n2", 30_000);

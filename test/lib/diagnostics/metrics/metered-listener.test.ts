@@ -6,7 +6,7 @@ import { VirtualClock } from "../../transport/virtual-clock.ts";
 const READ: ClientRequest = { type: "read", consistency: "stale", query: new Uint8Array() };
 const OK: ClientResponse = { type: "ok", index: 1, result: new Uint8Array() };
 
-test("counts requests, answers, errors and the time between, over all times that it was open", () => {
+test("the metered listener counts requests, answers, errors and latency across reopenings", () => {
   const clock = new VirtualClock();
   let knock: (request: ClientRequest, respond: Respond) => void = () => {};
   let shut = 0;

@@ -1,6 +1,6 @@
 /**
- * What a recorder keeps is enough: random histories through the core, recorded in little space, replay to the same state bit for
- * bit; and a core that is not the same is found out where it first does something else.
+ * A recording is enough for a replay: random histories of the core, recorded in little space, replay to exactly the
+ * same state. A changed core is detected at the first step that differs.
  */
 import fc from "fast-check";
 import { afterEach, describe, expect, test, vi } from "vitest";
@@ -64,7 +64,7 @@ describe("a recording", () => {
     expect(seen.chunks).toBeGreaterThan(100);
   });
 
-  test("stays within its bound, whatever goes by, and keeps the latest", () => {
+  test("stays within its size limit, and keeps the latest steps", () => {
     const bytesMax = 16_384;
     const { lab, instance } = busyLeader(400);
     const { recorder } = recorded(instance, bytesMax);
@@ -76,7 +76,7 @@ describe("a recording", () => {
     expect(lab.log.committed.length).toBeGreaterThan(400);
   });
 
-  test("says why the node stopped, and where the exception came that its step ended in", () => {
+  test("holds the fault that stopped the node, and its replay names the step that threw", () => {
     const { instance } = busyLeader(3);
     const { recorder, state } = recorded(instance, 1e6);
     const { self, term } = state;
@@ -98,7 +98,7 @@ describe("a recording", () => {
     });
   });
 
-  test("of a core that gives what is no plain value fails, and harms nobody", () => {
+  test("fails with a GraftError if an effect is not a plain value, without disturbing the node", () => {
     const { instance } = busyLeader(1);
     const { recorder } = recorded(instance, 1e6);
     const strange = { type: "wakeAt" as const, atMs: 1, why: () => 1 };
@@ -124,8 +124,8 @@ function busyLeader(count: number): { lab: Lab; instance: Instance } {
   return { lab, instance };
 }
 
-describe("a core with a rule taken out", () => {
-  test("is found out at the step in which the rule had a say, and not before", async () => {
+describe("the replay of a changed core", () => {
+  test("differs first at the step in which the removed rule mattered", async () => {
     const disk = { term: 1, votedFor: null };
     const lasts = { n2: { index: 2, term: 1 } };
     const ids = ["n1", "n2", "n3"];
@@ -149,7 +149,7 @@ describe("a core with a rule taken out", () => {
     expect(JSON.stringify(difference?.step?.now)).toContain('"granted":true');
   });
 
-  test("is found out also where its effects are the same and only what it knows is not", () => {
+  test("reports a difference in state even when the effects are the same", () => {
     const { instance } = busyLeader(60);
     const { recorder } = recorded(instance, 16_384);
     const { header, chunks } = decodeRecording(bytesOf(recorder));
@@ -176,7 +176,7 @@ describe("a file that is damaged", () => {
     }
   };
 
-  test("is refused wherever a bit is flipped, and says where", () => {
+  test("is refused with RECORDING_UNREADABLE when a bit is flipped", () => {
     const bytes = whole();
     for (let at = 0; at < bytes.length; at += at < 200 ? 1 : 97) {
       const damaged = Buffer.from(bytes);
@@ -185,14 +185,14 @@ describe("a file that is damaged", () => {
     }
   });
 
-  test("is refused wherever it is cut short", () => {
+  test("is refused when it is truncated", () => {
     const bytes = whole();
     for (let length = 0; length < bytes.length; length += 61)
       expect(refusal(bytes.subarray(0, length))).toMatchObject({ code: "RECORDING_UNREADABLE" });
     expect(refusal(bytes)).toBe(null);
   });
 
-  test("is refused where a whole chunk is missing, though no step was in it", () => {
+  test("is refused when a whole chunk is missing, even one without steps", () => {
     const [instance] = new Lab({ ids: ["n1"], seed: 1, record: true }).instances;
     if (instance === undefined) throw new Error("nobody lives");
     const bytes = bytesOf(recorderOf(instance.state, 1e6));
@@ -201,7 +201,7 @@ describe("a file that is damaged", () => {
     expect(refusal(bytes.subarray(0, headerEnds))).toMatchObject({ message: expect.stringContaining("0 of 1 chunks") });
   });
 
-  test("is refused where another version has written it, and says so", () => {
+  test("is refused with its version when another version has written it", () => {
     const bytes = whole();
     bytes.writeUInt8(2, 8);
     expect(refusal(bytes)).toMatchObject({ message: expect.stringContaining("version 2") });

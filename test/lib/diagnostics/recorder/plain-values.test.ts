@@ -1,4 +1,4 @@
-/** Values as bytes and back: the same to the core, in few bytes, and never believed where they are damaged. */
+/** The recorder's encoding of values: round trips, compactness, and damaged input. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Entry } from "../../../../src/lib/core/entry.ts";
@@ -55,13 +55,13 @@ describe("a value that was written", () => {
     );
   });
 
-  test("keeps the order of keys, of maps and of sets, which the core may go by", () => {
+  test("keeps the order of object keys and set members, on which the core may depend", () => {
     const [read] = throughBytes([{ b: 1, a: 2 }, { a: 2, b: 1 }, new Set(["z", "a"])]) as [unknown[]];
     expect(JSON.stringify(read.slice(0, 2))).toBe('[{"b":1,"a":2},{"a":2,"b":1}]');
     expect([...(read[2] as Set<string>)]).toEqual(["z", "a"]);
   });
 
-  test("keeps of commands their places and lengths, and a long run of them in a few bytes", () => {
+  test("keeps the index, term and length of commands, and stores a long run of them in a few bytes", () => {
     const noOp = { type: "noOp", index: 1, term: 1 } as const;
     const entries = [
       noOp,
@@ -81,7 +81,7 @@ describe("a value that was written", () => {
     expect(throughBytes([entry])).toEqual([commands(1, 1, 1, 3)]);
   });
 
-  test("as a graph, has the same objects in the same places", () => {
+  test("as a graph keeps its shared references", () => {
     const lease = { untilMs: 1 };
     const writer = new ValueWriter();
     writer.writeGraph({ lease, role: { lease }, other: { untilMs: 1 }, list: [[], lease] });
@@ -95,7 +95,7 @@ describe("a value that was written", () => {
     expect(read.other).not.toBe(read.lease);
   });
 
-  test("costs little where texts and shapes come again", () => {
+  test("takes few bytes when its strings and shapes repeat", () => {
     const writer = new ValueWriter();
     const message = { from: { id: "n1", incarnation: "0123456789abcdef" }, term: 3 };
     writer.write(message);
@@ -105,8 +105,8 @@ describe("a value that was written", () => {
   });
 });
 
-describe("bytes that no writer wrote", () => {
-  test("are refused or read as something else, and never anything but that", () => {
+describe("invalid bytes", () => {
+  test("are decoded to some value or throw MalformedValue, never another error", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {
@@ -130,7 +130,7 @@ describe("bytes that no writer wrote", () => {
     ["begin with a tag that means nothing", [40]],
     ["nest without end", Array.from({ length: 200_000 }, (_, place) => (place % 2 === 0 ? 9 : 1))],
     ["name a key that would not be one", [10, 1, 6, 9, ...Buffer.from("__proto__"), 0]],
-  ])("are refused where they %s", (_, bytes) => {
+  ])("are refused when they %s", (_, bytes) => {
     expect(() => new ValueReader(Buffer.from(bytes)).readGraph()).toThrow(MalformedValue);
   });
 });

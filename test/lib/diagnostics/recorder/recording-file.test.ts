@@ -1,4 +1,4 @@
-/** Where recordings go: under names of their own, a few of them, and never over a file that is there. */
+/** Recording files get numbered names, are limited in number, and never overwrite an existing file. */
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
 import { saveAs, saveInFolder } from "../../../../src/lib/diagnostics/recorder/recording-file.ts";
@@ -14,8 +14,8 @@ async function contents(files: FileSystem, path: string): Promise<number[]> {
   return [...bytes];
 }
 
-describe("a recording under a name of its own", () => {
-  test("takes the first number that is free, and says where it is", async () => {
+describe("saving a recording in a folder", () => {
+  test("uses the first free number, and returns the path", async () => {
     const files = new MemoryFileSystem();
     expect(await saveInFolder(files, "/data/n1", "n1", BYTES)).toBe("/data/n1/recording-n1-1.graft");
     expect(await saveInFolder(files, "/data/n1", "n1", Uint8Array.of(9))).toBe("/data/n1/recording-n1-2.graft");
@@ -24,7 +24,7 @@ describe("a recording under a name of its own", () => {
     expect(await contents(files, "/data/n1/recording-n1-2.graft")).toEqual([9]);
   });
 
-  test("is refused where there are ten of that node, so that one which fails for ever fills no disk", async () => {
+  test("is refused when the node already has ten, so that repeated failures cannot fill the disk", async () => {
     const files = new MemoryFileSystem();
     for (let number = 1; number <= 10; number++) await saveInFolder(files, "/d", "n1", BYTES);
     await expect(saveInFolder(files, "/d", "n1", BYTES)).rejects.toMatchObject({
@@ -36,7 +36,7 @@ describe("a recording under a name of its own", () => {
 });
 
 describe("a recording that cannot be written", () => {
-  test("where a file is already, leaves that as it is", async () => {
+  test("because the file exists leaves that file unchanged", async () => {
     const files = new MemoryFileSystem();
     await files.makeFolder("/d");
     expect(await saveAs(files, "/d/mine", BYTES)).toBe("/d/mine");
@@ -45,7 +45,7 @@ describe("a recording that cannot be written", () => {
     expect(await contents(files, "/d/mine")).toEqual([1, 2, 3]);
   });
 
-  test("to its end, leaves no file behind", async () => {
+  test("completely leaves no file behind", async () => {
     const files = new MemoryFileSystem();
     const full: FileSystem = {
       makeFolder: (path) => files.makeFolder(path),

@@ -102,11 +102,15 @@ describe.each(Object.entries(COMMANDS))("a %s", (_, prepare) => {
     expect((await cutEverywhere([(disk) => disk.kill()])).size).toBe(3);
   });
 
-  test("that loses power leaves such a folder too, whichever unsynced changes survive", LONG, async () => {
-    const chosen = [-1, 0, 1, 2].map((kept) => (disk: MemoryFileSystem) => disk.crash(onlyChoice(kept)));
-    const random = choosers(repeats(0, 30)).map((choose) => (disk: MemoryFileSystem) => disk.crash(choose));
-    await cutEverywhere([...chosen, ...random]);
-  });
+  test(
+    "that loses power leaves a folder that is untouched, refused or complete, whichever unsynced changes survive",
+    LONG,
+    async () => {
+      const chosen = [-1, 0, 1, 2].map((kept) => (disk: MemoryFileSystem) => disk.crash(onlyChoice(kept)));
+      const random = choosers(repeats(0, 30)).map((choose) => (disk: MemoryFileSystem) => disk.crash(choose));
+      await cutEverywhere([...chosen, ...random]);
+    },
+  );
 
   test("that is killed, and then loses power in its second run, succeeds in its third", LONG, async () => {
     await cutEverywhere(

@@ -136,7 +136,7 @@ test("a folder that the first version of restore wrote opens with its keys, its 
   expect(supersedes(storage.recovered.formation?.clusterId ?? "", OLD_ID)).toBe(true);
 });
 
-describe("nothing is changed", () => {
+describe("a restore is refused and changes nothing", () => {
   async function expectRefusal(disk: MemoryFileSystem, file: string, error: object, wallMs = NOW_MS) {
     const operations: string[] = [];
     disk.onOperation = ({ type }) => void operations.push(type);
@@ -172,7 +172,7 @@ describe("nothing is changed", () => {
     await expectRefusal(disk, await backupOf(busyReplica()), { code: "DATA_FOLDER_IN_USE" });
   });
 
-  test("in a restored folder, by another backup or once a node has run on it", async () => {
+  test("in a restored folder, for another backup or once a node has run on it", async () => {
     const file = await backupOf(busyReplica());
     const { disk, made } = await restored(file);
     await expectRefusal(disk, await backupOf(new Replica()), { code: "DATA_FOLDER_NOT_EMPTY" });

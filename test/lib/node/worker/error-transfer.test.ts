@@ -64,7 +64,7 @@ describe.each(["port1", "port2"] as const)("an error thrown at %s", (end) => {
   });
 });
 
-test("an error that is its own cause arrives, and ends", async () => {
+test("an error that is its own cause is transferred without an endless loop", async () => {
   const error = new Error("round");
   error.cause = error;
   expect(await across(error)).toMatchObject({ message: "round", cause: { message: "round" } });
@@ -76,11 +76,14 @@ test("an error of another class keeps its name, and gets no code", async () => {
   expect(arrived).not.toHaveProperty("code");
 });
 
-test.each(["a string", 42, null, undefined])("what is thrown and no error arrives as it is: %s", async (thrown) => {
-  expect(await across(thrown)).toBe(thrown);
-});
+test.each(["a string", 42, null, undefined])(
+  "a thrown value that is not an error arrives unchanged: %s",
+  async (thrown) => {
+    expect(await across(thrown)).toBe(thrown);
+  },
+);
 
-test("to install it twice changes nothing", async () => {
+test("errors are still transferred after installErrorTransfer is called twice", async () => {
   installErrorTransfer();
   expect(await across(inUse())).toMatchObject({ code: "DATA_FOLDER_IN_USE", cause: { message: "EAGAIN" } });
 });

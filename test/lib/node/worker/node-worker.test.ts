@@ -45,7 +45,7 @@ describe("a call to a worker", () => {
     }
   });
 
-  test("that dies is rejected with what it died of", async () => {
+  test("that exits is rejected with the exit code as the reason", async () => {
     const stateMachine = new URL("../../../e2e/machines/exits.mjs", import.meta.url).href;
     const { worker } = await spawn({ stateMachine });
     const reason = "the worker left with exit code 3";
@@ -56,7 +56,7 @@ describe("a call to a worker", () => {
     });
   });
 
-  test("that is gone is rejected with NODE_STOPPED, and does not reach for it", async () => {
+  test("that has already exited is rejected with NODE_STOPPED without being sent", async () => {
     const { worker } = await spawn();
     await worker.terminate();
     expect(worker.hasExited).toBe(true);
@@ -73,7 +73,7 @@ describe("a call to a worker", () => {
     expect(worker.hasExited).toBe(false);
   });
 
-  test("is forgotten once it is answered", async () => {
+  test("is garbage-collected once it is answered", async () => {
     const { worker } = await spawn();
     const call = (): WeakRef<Promise<unknown>> => {
       const answer = worker.call((api) => api.report());
@@ -90,7 +90,7 @@ describe("a call to a worker", () => {
     expect(calls.filter((call) => call.deref() !== undefined)).toEqual([]);
   });
 
-  test("may be one of hundreds, without a listener for each", async () => {
+  test("causes no listener warning when hundreds are pending", async () => {
     const warnings: Error[] = [];
     const listen = (warning: Error): void => void warnings.push(warning);
     process.on("warning", listen);
@@ -102,8 +102,8 @@ describe("a call to a worker", () => {
   });
 });
 
-describe("the end of a worker", () => {
-  test("is told once, with no error, where it is terminated, however often", async () => {
+describe("a worker", () => {
+  test("ends once and without an error, however often it is terminated", async () => {
     const { worker, events } = await spawn();
     await Promise.all([worker.terminate(), worker.terminate()]);
     await worker.terminate();
@@ -111,14 +111,14 @@ describe("the end of a worker", () => {
     expect(events).toEqual([]);
   });
 
-  test("comes by itself when its node is closed, after all that it had to say", async () => {
+  test("exits by itself when its node is closed, after the stopped event", async () => {
     const { worker, events } = await spawn();
     await worker.call((api) => api.close());
     expect(await worker.ended).toBeNull();
     expect(events).toMatchObject([{ type: "stopped", error: null }]);
   });
 
-  test("comes by itself, too, where the state machine still holds the thread", async () => {
+  test("exits when its node is closed, even if the state machine keeps the thread alive", async () => {
     const stateMachine = new URL("../../../e2e/machines/busy.mjs", import.meta.url).href;
     const { worker, events } = await spawn({ stateMachine });
     const server = await nobodysAddress();
@@ -129,7 +129,7 @@ describe("the end of a worker", () => {
     expect(events.at(-1)).toEqual({ type: "stopped", error: null });
   });
 
-  test("is that of its node, whatever the state machine's leavings throw afterwards", async () => {
+  test("counts as closed even if the state machine's leftover tasks throw afterwards", async () => {
     const stateMachine = new URL("../../../e2e/machines/leaves.mjs", import.meta.url).href;
     const { worker } = await spawn({ stateMachine });
     const server = await nobodysAddress();
@@ -139,7 +139,7 @@ describe("the end of a worker", () => {
     expect(worker.end.how).toBe("closed");
   });
 
-  test("comes also where it was closed while it opened, which is refused then", async () => {
+  test("exits when it is closed while it opens, and the open is rejected", async () => {
     const { worker } = await spawn();
     const broker = await startBroker();
     onTestFinished(() => broker.close());
@@ -149,7 +149,7 @@ describe("the end of a worker", () => {
     expect(await opening).toMatchObject(STOPPED);
   });
 
-  test("is told before the calls to it are rejected: who hears of that may start the node again at once", async () => {
+  test("reports its end before pending calls are rejected, so that a caller can restart the node at once", async () => {
     const { worker } = await spawn();
     const server = await silentServer();
     const reported: string[] = [];
@@ -160,7 +160,7 @@ describe("the end of a worker", () => {
     expect(reported).toEqual(["the end", "the call"]);
   });
 
-  test("by an exception is told with what it died of, and pending calls are rejected", async () => {
+  test("that dies of an exception reports it, and rejects pending calls", async () => {
     const broken: NodeWorkerOptions["logLevel"] = JSON.parse('"no such level"');
     const { worker } = await spawn({ logLevel: broken });
     const call = errorOf(worker.call((api) => api.report()));
