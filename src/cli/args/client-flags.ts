@@ -4,7 +4,8 @@ import { type GivenValues, parseName, required, serversOf } from "./arguments.ts
 import { parseDuration } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
 import { type Flag, valueFlag } from "./flags.ts";
-import { NATS_FLAGS, natsSecurityOf } from "./nats-flags.ts";
+import { NATS_FLAGS } from "./nats-flags.ts";
+import { natsSecurityOf } from "./nats-security.ts";
 
 /** Returns the flags that every client has, with the default `timeout`, followed by the command's `own` flags. */
 export const clientFlags = (timeout: string, ...own: readonly Flag[]): readonly Flag[] => [

@@ -20,7 +20,8 @@ import {
 import { parseDuration } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
 import { CLUSTER_SIZE_MAX, FLAGS } from "./flags.ts";
-import { isNatsFlag, natsSecurityOf } from "./nats-flags.ts";
+import { isNatsFlag } from "./nats-flags.ts";
+import { natsSecurityOf } from "./nats-security.ts";
 import { parseNatsUrls } from "./nats-url.ts";
 import { type SharedRaftSettings, sharedRaftSettingsOf } from "./raft-flags.ts";
 import { UsageError } from "./usage.ts";

@@ -20,7 +20,8 @@ import { parseDuration } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
 import { CLUSTER_SIZE_MAX, type Flag, sharedFlags, valueFlag } from "./flags.ts";
 import { type ListenAddress, parseListenAddress } from "./listen-address.ts";
-import { NATS_FLAGS, natsSecurityOf } from "./nats-flags.ts";
+import { NATS_FLAGS } from "./nats-flags.ts";
+import { natsSecurityOf } from "./nats-security.ts";
 import { type SharedRaftSettings, sharedRaftSettingsOf } from "./raft-flags.ts";
 import { UsageError } from "./usage.ts";
 
