@@ -1,4 +1,4 @@
-/** How nodes hear each other before they are a cluster, over the embedded broker. */
+/** The transport of formation messages, which nodes use before they are a cluster, over the embedded broker. */
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../../src/lab/broker/server.ts";
 import { FormationDriver } from "../../../src/lib/bootstrap/formation-driver.ts";

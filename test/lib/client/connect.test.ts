@@ -18,19 +18,19 @@ import { VirtualClock } from "../driver/virtual-clock.ts";
 const options = { servers: ["nats://127.0.0.1:1"], name: "test", cluster: "zy" };
 
 test.each<[string, object]>([
-  ["the name of no cluster", { cluster: "my cluster" }],
-  ["no name of a cluster", { cluster: undefined }],
-  ["no text and no list of servers", { servers: 4222 }],
+  ["an invalid cluster name", { cluster: "my cluster" }],
+  ["a missing cluster name", { cluster: undefined }],
+  ["a number in place of the servers", { servers: 4222 }],
   ["a duration with its unit", { callTimeoutMs: "5s" }],
-  ["no concurrency", { concurrency: 0 }],
-  ["more than a timer holds", { timeoutMs: Number.POSITIVE_INFINITY }],
-  ["a ping without an end", { pingIntervalMs: 2 ** 31 }],
-  ["a value that has no text", { cluster: Object.create(null) }],
+  ["a concurrency of 0", { concurrency: 0 }],
+  ["an infinite timeoutMs", { timeoutMs: Number.POSITIVE_INFINITY }],
+  ["a ping interval beyond the range of a timer", { pingIntervalMs: 2 ** 31 }],
+  ["a cluster name that cannot be converted to a string", { cluster: Object.create(null) }],
   ["a list of servers with a gap", { servers: new Array(1) }],
-  ["a name that is no string", { name: 7 }],
+  ["a name that is not a string", { name: 7 }],
   ["a password that is a number", { pass: 1234, user: "me" }],
   ["a token in a buffer", { token: Buffer.from("s3cret") }],
-  ["a file descriptor", { credsFile: 99 }],
+  ["a file descriptor in place of credsFile", { credsFile: 99 }],
   ["a path in place of the TLS options", { tls: "ca.pem" }],
   ...[7, "", "a.", "a..b", "a b", "a.*", "a.>", "a\r\n", "graft", "graft.zy", "$SYS", "in.{node}", "a".repeat(129)].map(
     (inboxPrefix): [string, object] => [

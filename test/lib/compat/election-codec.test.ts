@@ -67,15 +67,15 @@ describe("decoding the wire format of Go", () => {
 
 describe("the codec refuses", () => {
   test.each([
-    ["no name", "voteRequest", "0807", "malformed"],
+    ["a message without a name", "voteRequest", "0807", "malformed"],
     ["a name that would be two tokens", "heartbeat", "08071203612e62", "malformed"],
     ["a wildcard", "voteRequest", "080712012a", "malformed"],
     ["a name of 65 bytes", "heartbeat", `08071241${"61".repeat(65)}`, "malformed"],
-    ["a voter that is no name", "voteResponse", "08071001" + "1a012a", "malformed"],
-    ["a term past what others can follow", "heartbeat", "0881808080808080081201" + "61", "outOfRange"],
+    ["an invalid voter name", "voteResponse", "08071001" + "1a012a", "malformed"],
+    ["a term above the maximum", "heartbeat", "0881808080808080081201" + "61", "outOfRange"],
     ["a term of 2^64 - 1", "heartbeat", "08ffffffffffffffffff01120161", "outOfRange"],
     ["a term of more than 64 bits", "heartbeat", "08ffffffffffffffffff7f120161", "outOfRange"],
-    ["half a message", "voteRequest", "08071205", "malformed"],
+    ["a truncated message", "voteRequest", "08071205", "malformed"],
   ] as const)("%s", (_, kind, hex, problem) => {
     expect(decodeElection(kind, bytesOf(hex), "us")).toEqual({ ok: false, problem });
   });

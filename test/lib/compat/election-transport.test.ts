@@ -1,4 +1,4 @@
-/** Protocol `graft` over a link whose every move is the test's. */
+/** The transport of protocol `graft`, over a NATS link that the test controls. */
 import { describe, expect, test } from "vitest";
 import { encodeElection } from "../../../src/lib/compat/election-codec.ts";
 import { createElectionTransport } from "../../../src/lib/compat/election-transport.ts";

@@ -343,8 +343,8 @@ describe("a hook that throws", () => {
   });
 
   test.each([
-    ["where it throws", () => JSON.parse("no state")],
-    ["where it gives no bytes", () => JSON.parse('"text"')],
+    ["when it throws", () => JSON.parse("no state")],
+    ["when it returns something other than bytes", () => JSON.parse('"text"')],
   ])("in currentState prevents the vote request and reports HOOK_FAILED, %s", async (_, currentState) => {
     rig = new Rig(3);
     await rig.start("a", { hooks: { currentState, grantVote: () => true } });

@@ -182,11 +182,11 @@ describe("a follower whose log is ahead of the successor's", () => {
 describe("a hint that does not apply", () => {
   test.each([
     [
-      "the end of another connection, an earlier one of the leader's for instance",
+      "the end of another connection, such as an earlier one of the leader",
       (state: ServerState) => ended(state, 1001, "S/0"),
     ],
     ["the end of a connection without a name", (state: ServerState) => ended(state, 1001, "")],
-    ["that another peer is gone", (state: ServerState) => gone(state, 1001, "n3")],
+    ["a hint that another peer is gone", (state: ServerState) => gone(state, 1001, "n3")],
   ])("a follower ignores %s", (_, hint) => {
     const state = follower({ successor: "n2" });
     const before = structuredClone(state);

@@ -1,4 +1,4 @@
-/** §5.4.1 of the Raft paper, one test per sentence: whose log is good enough to lead. */
+/** §5.4.1 of the Raft paper, one test per sentence: the election restriction. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { isUpToDate } from "../../../src/lib/core/log.ts";

@@ -158,11 +158,11 @@ describe("§6: a removed server no longer campaigns once it knows that its remov
 
   test.each<[string, (state: ServerState) => void]>([
     [
-      "by the very message that brings it",
+      "from the AppendEntries that carries the removal",
       (state) => receiveFrom(state, b, 1, appendEntries(NO_LOG, [joint, without], 2), 10),
     ],
     [
-      "by a later heartbeat",
+      "from a later heartbeat",
       (state) => {
         receiveFrom(state, b, 1, appendEntries(NO_LOG, [joint, without], 1), 10);
         expect(Number.isFinite(deadlineMs(state))).toBe(true); // it may yet have to finish the change
@@ -170,7 +170,7 @@ describe("§6: a removed server no longer campaigns once it knows that its remov
       },
     ],
     [
-      "by a snapshot of what it has",
+      "from a snapshot of entries that it already has",
       (state) => {
         receiveFrom(state, b, 1, appendEntries(NO_LOG, [joint, without], 1), 10);
         const configuration = without.type === "configuration" ? without.configuration : JOINT;

@@ -1,6 +1,6 @@
 /**
- * §8: client interaction, one test per rule. Linearizable reads are in thesis-6.4-reads; whom a client is sent to, and when it is
- * answered, in test/lib/driver/clients; that a command which is sent again is executed once (thesis 6.3), in test/lib/driver/apply.
+ * §8: client interaction, one test per rule. Linearizable reads are in thesis-6.4-reads, redirects and answers in
+ * test/lib/driver/clients, and the exactly-once execution of retried commands (thesis 6.3) in test/lib/driver/apply.
  */
 import { describe, expect, test } from "vitest";
 import { Lab } from "./lab.ts";

@@ -66,9 +66,9 @@ describe("priority", () => {
   });
 
   test.each([
-    ["a little behind what is committed gets leadership", 1, [{ to: "c" }]],
-    ["behind by less than an election timeout gets it, too", 4, [{ to: "c" }]],
-    ["farther behind does not, since clients would wait for it in vain", 7, []],
+    ["one heartbeat behind gets leadership", 1, [{ to: "c" }]],
+    ["less than an election timeout behind gets leadership", 4, [{ to: "c" }]],
+    ["further behind does not get leadership", 7, []],
   ])("while clients write, a server of higher priority that is always %s", (_, beatsBehind, expected) => {
     const state = settled();
     const command = new Uint8Array(1);

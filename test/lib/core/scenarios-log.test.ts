@@ -1,7 +1,7 @@
 /**
- * Faults that real Raft systems have shipped, replayed on the virtual cluster, as far as they concern the log, snapshots and reads.
- * The numbers are those of the project's list of such scenarios. After every step the lab asks for all invariants of elections and
- * of the log; the tests say what else must come out.
+ * Bugs in the log, snapshots and reads that real Raft systems have shipped, replayed on the virtual cluster. The
+ * numbers are those of the project's list of scenarios. After every step the lab checks the election and log
+ * invariants.
  */
 import { describe, expect, test } from "vitest";
 import { entryAt } from "../../../src/lib/core/log.ts";

@@ -1,7 +1,6 @@
 /**
- * Faults that real Raft systems have shipped, replayed on the virtual cluster, as far as they concern who the members are.
- * The numbers are those of the project's list of such scenarios. After every step the lab asks for all invariants of elections and
- * of the log; the tests say what else must come out.
+ * Membership bugs that real Raft systems have shipped, replayed on the virtual cluster. The numbers are those of the
+ * project's list of scenarios. After every step the lab checks the election and log invariants.
  */
 import { describe, expect, test } from "vitest";
 import { configurationOf } from "../../../src/lib/core/log.ts";

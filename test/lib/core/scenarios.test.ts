@@ -1,7 +1,7 @@
 /**
- * Faults that real Raft systems have shipped, replayed on the virtual cluster, as far as they concern elections. The numbers
- * are those of the project's list of such scenarios. The lab's own invariants (one leader a term, one vote a term over all
- * runs, nothing promised that is not durable) are asked after every step; the tests say what else must come out.
+ * Election bugs that real Raft systems have shipped, replayed on the virtual cluster. The numbers are those of the
+ * project's list of scenarios. After every step the lab checks its invariants: one leader per term, one vote per term
+ * across restarts, and no answer before its write is durable. Each test checks the rest.
  */
 import { describe, expect, test } from "vitest";
 import { Lab, memberOf } from "./lab.ts";

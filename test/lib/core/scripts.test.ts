@@ -1,4 +1,4 @@
-/** Each script's commands must leave the trace written below them. `UPDATE_GOLDEN=1` writes what they leave now. */
+/** Each script's commands must produce the trace written below them. `UPDATE_GOLDEN=1` rewrites the traces. */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parseBlocks, printBlocks, runBlocks } from "./script.ts";

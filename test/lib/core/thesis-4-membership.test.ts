@@ -1,4 +1,7 @@
-/** §6 and thesis 4: changing the members by joint consensus, on the virtual cluster. The lab asks the invariants of the log after each step. */
+/**
+ * §6 and thesis 4: membership changes by joint consensus, on the virtual cluster. The lab checks the log invariants
+ * after each step.
+ */
 import { describe, expect, test } from "vitest";
 import type { MemberChange } from "../../../src/lib/core/event.ts";
 import { configurationOf } from "../../../src/lib/core/log.ts";

@@ -1,6 +1,6 @@
 /**
- * Thesis 6.3, across nodes: a client that has not heard an answer asks another leader with the same session and sequence, and
- * its command is executed once. What a session keeps, and when it expires, is in `sessions.test.ts`.
+ * Thesis 6.3, across nodes: a client that gets no answer retries at another leader with the same session and sequence
+ * number, and its command is executed once. `sessions.test.ts` covers what a session keeps and when it expires.
  */
 import { describe, expect, test } from "vitest";
 import type { NodeId } from "../../../src/lib/core/types.ts";

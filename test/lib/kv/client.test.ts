@@ -246,8 +246,8 @@ describe("the client", () => {
   });
 
   test.each<[string, Fate[]]>([
-    ["nobody leads", ["noResponders"]],
-    ["the connection is away", ["notSent"]],
+    ["there is no leader", ["noResponders"]],
+    ["it is disconnected", ["notSent"]],
     ["the cluster is overloaded", [{ code: "OVERLOADED", may: false }]],
     ["the leader is lost", [{ code: "NODE_STOPPED", may: false }]],
   ])("keeps retrying its registration and its write while %s", async (_, fates) => {
@@ -288,17 +288,13 @@ const always = (fate: Fate): Fate[] => Array.from({ length: 1_000 }, () => fate)
 
 describe("the error of a call that does not succeed", () => {
   test.each<[string, Fate[], string]>([
-    ["nobody ever led", always("noResponders"), "NO_LEADER"],
-    ["it never left", always("notSent"), "TIMED_OUT"],
-    ["it was always too much", always({ code: "OVERLOADED", may: false }), "OVERLOADED"],
-    ["it may have arrived", always("lost"), "UNCERTAIN"],
-    ["the connection was cut behind it", ["cut", ...always("notSent")], "UNCERTAIN"],
-    [
-      "one early attempt is in doubt, and all later ones surely failed",
-      ["lost", ...always("noResponders")],
-      "UNCERTAIN",
-    ],
-    ["the leader itself does not know", always({ code: "UNCERTAIN", may: true }), "UNCERTAIN"],
+    ["there was never a leader", always("noResponders"), "NO_LEADER"],
+    ["the write was never sent", always("notSent"), "TIMED_OUT"],
+    ["the cluster was always overloaded", always({ code: "OVERLOADED", may: false }), "OVERLOADED"],
+    ["the write may have arrived", always("lost"), "UNCERTAIN"],
+    ["the connection was cut after the write was sent", ["cut", ...always("notSent")], "UNCERTAIN"],
+    ["one early attempt is uncertain and all later ones failed", ["lost", ...always("noResponders")], "UNCERTAIN"],
+    ["the leader answers UNCERTAIN", always({ code: "UNCERTAIN", may: true }), "UNCERTAIN"],
   ])("has the matching code when %s", async (_, fates, code) => {
     const cluster = new Cluster();
     cluster.fates = ["done", ...fates];
@@ -352,7 +348,7 @@ test("a write that the client gave up is refused if it arrives after the client'
 test.each([
   ["an empty key", "", "INVALID_OPTION"],
   ["a key that is too long", "k".repeat(1025), "INVALID_OPTION"],
-  ["half a character", "\ud800", "INVALID_OPTION"],
+  ["a key with a lone surrogate", "\ud800", "INVALID_OPTION"],
 ])("%s is refused before anything is sent", async (_, key, code) => {
   const cluster = new Cluster();
   await expect(cluster.client().put(key, bytes("1"))).rejects.toMatchObject({ code });
@@ -372,15 +368,12 @@ const untyped = (value: unknown): never => value as never;
 
 test.each<[string, (client: KvClient) => Promise<unknown>]>([
   ["a number for a value", (client) => client.put("a", untyped(1))],
-  ["wider numbers than bytes", (client) => client.put("a", untyped(new Uint16Array([300])))],
+  ["a Uint16Array for a value", (client) => client.put("a", untyped(new Uint16Array([300])))],
   ["a number for a key", (client) => client.put(untyped(5), bytes("1"))],
   ["an expectation of no type", (client) => client.compareAndSet("a", untyped({ revision: 5 }), bytes("1"))],
-  ["that what is deleted is absent", (client) => client.compareAndDelete("a", untyped({ type: "absent" }))],
+  ["the expectation absent for a delete", (client) => client.compareAndDelete("a", untyped({ type: "absent" }))],
   ["no expectation", (client) => client.compareAndSet("a", untyped(null), bytes("1"))],
-  [
-    "the revision of what is absent",
-    (client) => client.compareAndSet("a", { type: "revision", revision: untyped(null) }, bytes("1")),
-  ],
+  ["a null revision", (client) => client.compareAndSet("a", { type: "revision", revision: untyped(null) }, bytes("1"))],
   [
     "a number for the value expected",
     (client) => client.compareAndSet("a", { type: "value", value: untyped(1) }, bytes("1")),

@@ -1,4 +1,4 @@
-/** What the machine keeps in memory. In a file, and so in a process, of its own: nothing else is collected meanwhile. */
+/** The memory that the state machine retains. This file runs in its own process, so no other test affects the count. */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";

@@ -124,7 +124,7 @@ describe("the listener", () => {
   });
 
   test.each([
-    ["an old and of a new leader", "n2", PROPOSE],
+    ["an old and a new leader", "n2", PROPOSE],
     // Another cluster's, or one that was replaced and wakes up: one would refuse what the other executes.
     ["two nodes of one name", "n1", "graft.zy.propose.n1"],
   ])("answers each request once when %s are both listening", async (_, name, subject) => {

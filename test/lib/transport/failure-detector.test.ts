@@ -192,7 +192,7 @@ describe("a disconnect event", () => {
     ["no server", new TextEncoder().encode('{"client":{"id":1}}')],
     ["a client without a number", event("S", "1")],
     ["a server without a name", event(5, 1)],
-    ["too much", new Uint8Array(10_000).fill(32)],
+    ["too many bytes", new Uint8Array(10_000).fill(32)],
   ])("is ignored if it contains %s", (_, bytes) => {
     const link = new ScriptedLink();
     const { ended } = detectorOver(link);

@@ -1,4 +1,4 @@
-/** The largest frame that a node sends is what it asks of NATS at its start (`FRAME_BYTES_SENT_MAX`). */
+/** No frame exceeds `FRAME_BYTES_SENT_MAX`, the payload size that a node requires of NATS at its start. */
 import { expect, test } from "vitest";
 import type { Entry } from "../../../src/lib/core/entry.ts";
 import { append, recoveredLog, slice } from "../../../src/lib/core/log.ts";

@@ -49,9 +49,9 @@ class GuardedLink extends MemoryLink {
 }
 
 test.each<[string, string, RequestOutcome]>([
-  ["publish there", PROPOSE, { kind: "timedOut" }],
+  ["publish requests", PROPOSE, { kind: "timedOut" }],
   // Known before it was sent.
-  ["hear the answer", "_INBOX.", { kind: "disconnected", wasSent: false }],
+  ["subscribe to answers", "_INBOX.", { kind: "disconnected", wasSent: false }],
 ])(
   "a client without permission to %s gets NATS_REFUSED, and is served once the permission is granted",
   async (_, refused, first) => {

@@ -44,14 +44,14 @@ const status = { featureLevel: 2, leaseMs: 44, appliedIndex: 11, isReplaying: tr
 
 const golden: [string, Frame, string][] = [
   ["presence", frameOf(null, null), "820100"],
-  ["presence in answer", { ...frameOf(null, null), answers: "twin" }, "8201060a047477696e"],
+  ["presence as an answer", { ...frameOf(null, null), answers: "twin" }, "8201060a047477696e"],
   [
     "preVoteRequest",
     frameOf({ type: "preVoteRequest", nextTerm: 301, last, isHinted: false, tiebreaker: 0 }, null),
     `${TERM_300}8a010808ad02100c18ab02`,
   ],
   [
-    "preVoteRequest with a lot",
+    "preVoteRequest with a tiebreaker",
     frameOf({ type: "preVoteRequest", nextTerm: 301, last, isHinted: false, tiebreaker: 300 }, null),
     `${TERM_300}8a010b08ad02100c18ab0228ac02`,
   ],
@@ -177,7 +177,7 @@ const responses: [string, ClientResponse, string][] = [
     "4a0c080112026e6f180122026e32",
   ],
   [
-    "doubt",
+    "uncertain",
     { type: "error", code: "UNCERTAIN", message: "no", mayHaveExecuted: true, leader: null },
     "4a06080512026e6f",
   ],

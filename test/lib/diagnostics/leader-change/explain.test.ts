@@ -513,13 +513,16 @@ const TABLE: readonly Row[] = [
 ];
 
 describe("the cause of a leader change", () => {
-  test.each(TABLE)("$what: $cause", ({ leads: won = leads(), ledAtMs, output, cause, ...row }) => {
-    const { blamed = ["n1"], forMs, final = true } = row;
-    const before = { ...led, atMs: ledAtMs ?? led.atMs };
-    const why = explain(won, { node: "n1", term: 1 }, [before, ...output, won]);
-    expect(why).toMatchObject({ leader: won.node, term: 2, previous: "n1", cause, blamed, final });
-    if (forMs !== undefined) expect(why.forMs).toBe(forMs);
-  });
+  test.each(TABLE)(
+    "for the old leader, when $what, is $cause",
+    ({ leads: won = leads(), ledAtMs, output, cause, ...row }) => {
+      const { blamed = ["n1"], forMs, final = true } = row;
+      const before = { ...led, atMs: ledAtMs ?? led.atMs };
+      const why = explain(won, { node: "n1", term: 1 }, [before, ...output, won]);
+      expect(why).toMatchObject({ leader: won.node, term: 2, previous: "n1", cause, blamed, final });
+      if (forMs !== undefined) expect(why.forMs).toBe(forMs);
+    },
+  );
 
   test("is covered by the table for every cause except firstElection", () => {
     const known = new Set<WhyCause>(TABLE.map(({ cause }) => cause));

@@ -112,7 +112,7 @@ describe("a session", () => {
 
   test.each([
     ["executed", 1],
-    ["left behind", 0],
+    ["superseded", 0],
   ])("counts as recently used after a retry of a command that was %s", (_, past) => {
     const { apply } = rig();
     for (let index = 1; index <= SESSIONS_MAX; index += 1) apply({ type: "register" }, index);

@@ -96,21 +96,26 @@ describe("removing a member", () => {
 
 describe("a membership change is refused and appends nothing", () => {
   test.each([
-    ["by a follower", () => follower(), remove("n3"), "NOT_LEADER"],
-    ["of a member that is there already", () => readyLeader(), add("n2"), "ALREADY_MEMBER"],
-    ["of one that is not there", () => readyLeader(), remove("n7"), "UNKNOWN_NODE"],
-    ["that would take the last voter", () => readyLeader({ size: 1 }), remove("n1"), "LAST_VOTER"],
-    ["that is none", () => readyLeader(), { remove: "n2" } as unknown as MemberChange, "INVALID_OPTION"],
-    ["that adds nobody", () => readyLeader(), { type: "add", id: "n4" } as unknown as MemberChange, "INVALID_OPTION"],
-    ["that names nobody to remove", () => readyLeader(), remove(""), "INVALID_OPTION"],
+    ["on a follower", () => follower(), remove("n3"), "NOT_LEADER"],
+    ["when it adds an existing member", () => readyLeader(), add("n2"), "ALREADY_MEMBER"],
+    ["when it removes an unknown member", () => readyLeader(), remove("n7"), "UNKNOWN_NODE"],
+    ["when it removes the last voter", () => readyLeader({ size: 1 }), remove("n1"), "LAST_VOTER"],
+    ["when it has no type", () => readyLeader(), { remove: "n2" } as unknown as MemberChange, "INVALID_OPTION"],
     [
-      "that names no incarnation to add",
+      "when it adds without a member",
+      () => readyLeader(),
+      { type: "add", id: "n4" } as unknown as MemberChange,
+      "INVALID_OPTION",
+    ],
+    ["when it removes an empty id", () => readyLeader(), remove(""), "INVALID_OPTION"],
+    [
+      "when it adds an empty incarnation",
       () => readyLeader(),
       { type: "add", member: { id: "n4", incarnation: "" } } as MemberChange,
       "INVALID_OPTION",
     ],
     [
-      "whose name could not stand in a subject",
+      "when its id is not valid in a subject",
       () => readyLeader(),
       { type: "add", member: { id: "n.4", incarnation: "x" } } as MemberChange,
       "INVALID_OPTION",
@@ -144,7 +149,7 @@ describe("a membership change is refused and appends nothing", () => {
     expect(await results(request(rig, remove("n3")))).toEqual(["CHANGE_UNDER_WAY"]);
   });
 
-  test("by a node that is closed", async () => {
+  test("on a closed node", async () => {
     const rig = await startedNode();
     await rig.driver.close();
     expect(await results(request(rig, remove("n3")))).toEqual(["NOT_LEADER"]);
