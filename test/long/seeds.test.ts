@@ -13,3 +13,12 @@ test(`a campaign of ${SEEDS} seeds finds no violation`, { timeout: 1_500_000 }, 
   expect(Object.keys(campaign.faults).length).toBeGreaterThan(15);
   expect(campaign.operations).toBeGreaterThan(1_000);
 });
+
+const GREEDY_SEEDS = repeats(36, 2_000);
+
+test(`a campaign of ${GREEDY_SEEDS} seeds with greedy clients finds no violation`, { timeout: 1_500_000 }, async () => {
+  const seeds = { from: 1, count: GREEDY_SEEDS, nodes: null, profile: "greedy" } as const;
+  const { failed, faults } = await runCampaign({ ...seeds, threads: 2, onProgress: () => undefined });
+  expect(failed === null ? "" : seedFailureText(failed, seeds)).toBe("");
+  expect(Object.keys(faults)).toHaveLength(6);
+});

@@ -25,6 +25,7 @@ test("the metrics and the status follow what clients do, up to the quota alarm",
     eventually(async () => {
       const values = valuesIn(await node.metrics());
       expect(values).toMatchObject({ is_leader: 1, ready: 1, keys: 1, leases: 1, locks_held: 1, watchers: 1 });
+      expect(values).toMatchObject({ requests_shed_total: expect.any(Number) });
       expect(values).toMatchObject({ 'leader_changes_total{cause="firstElection"}': 1, proposals_pending: 0 });
       for (const name of ["commit_duration", "wal_fsync_duration", "event_loop_delay"])
         expect(values[`${name}_seconds_count`]).toBeGreaterThan(0);

@@ -18,6 +18,11 @@ const sampleOf = (status: Partial<NodeStatus> = {}, metrics = new NodeMetrics({ 
   status: statusOf("n2", {}, { memory: MEMORY, ...status }),
   applyLag: 4,
   watchers: 0,
+  clientLoad: {
+    queued: { commands: 5, reads: 6, claims: 0 },
+    refused: 7,
+    busiest: [{ client: '_INBOX.a"b', requestsPerSecond: 8, bytesPerSecond: 9, cpuRatio: 0.5 }],
+  },
 });
 
 function probesOver(sample: () => Promise<NodeSample | null>): NodeProbes {
@@ -86,6 +91,9 @@ test("the metrics show proposals, cumulative buckets in seconds, alarms and memo
       'graft_alarm{type="diverged",member="n3"} 1',
       'graft_diverged_index{member="n3"} 77',
       'graft_alarm{type="quota",member=""} 0',
+      'graft_requests_queued{kind="reads"} 6',
+      "graft_requests_shed_total 7",
+      'graft_client_bytes_per_second{client="_INBOX.a\\"b"} 9',
       "graft_memory_heap_bytes 1",
       "graft_memory_heap_limit_bytes 2",
       "graft_memory_resident_bytes 3",
