@@ -10,7 +10,7 @@ import { mangled, parseMangled } from "./mangled.ts";
 const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
 const STREAMS = Number(process.env.FUZZ_STREAMS ?? repeats(4_000, 20_000));
 
-test(`${STREAMS} mangled streams are answered by their bytes alone, and leave nothing behind`, async () => {
+test(`${STREAMS} mangled streams get responses that depend only on their bytes, and leak nothing in the broker`, async () => {
   const fuzzed = await parseMangled(STREAMS, randomOf(SEED), turn).catch((error: unknown) => {
     throw new Error(`FUZZ_SEED=${SEED}`, { cause: error });
   });
@@ -21,7 +21,7 @@ test(`${STREAMS} mangled streams are answered by their bytes alone, and leave no
   expect(fuzzed.delivered).toBeGreaterThan(STREAMS / 50);
 });
 
-test("500 of them over real connections end no other connection, and the broker still serves", async () => {
+test("500 mangled streams over real connections close no other connection, and the broker keeps serving", async () => {
   const broker = await startBroker({ lingerMs: 50 });
   const random = randomOf(SEED);
   const observer = await RawClient.connect(broker.port);

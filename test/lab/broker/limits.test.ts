@@ -27,7 +27,7 @@ async function deafClient(broker: Broker, subject: string, name: string): Promis
 }
 
 describe("a slow consumer", () => {
-  test("is cut off at its bound, while others go on and nothing is left pending", async () => {
+  test("is disconnected at its limit of pending bytes, while other clients keep receiving", async () => {
     const broker = await start({ pendingBytesMax: 4 * MIB });
     const deaf = await deafClient(broker, "load", "deaf");
     const [good, writer] = [await RawClient.connect(broker.port), await RawClient.connect(broker.port)];
@@ -51,7 +51,7 @@ describe("a slow consumer", () => {
     deaf.socket.destroy();
   });
 
-  test("the one that leaves the most is cut off when all together leave too much", async () => {
+  test("is disconnected first if it has the most pending bytes when the total limit is exceeded", async () => {
     const broker = await start({ pendingBytesTotalMax: 8 * MIB });
     const [most, less] = [await deafClient(broker, "most.>", "most"), await deafClient(broker, "*.both", "less")];
     const watcher = await RawClient.connect(broker.port);
@@ -70,8 +70,8 @@ describe("a slow consumer", () => {
   });
 });
 
-describe("a client that is cut off", () => {
-  test("in the middle of another's message is told of behind it", async () => {
+describe("a client that the broker disconnects", () => {
+  test("is announced after the message that another client is receiving, not in the middle of it", async () => {
     const [slow, received] = ["MSG slow 1 2000\r\n", "MSG x 1 5\r\n"];
     const broker = await start({ pendingBytesTotalMax: slow.length + 2000 + 2 + received.length - 1 });
     const [cutOff, listener, writer] = await Promise.all([1, 2, 3].map(() => RawClient.connect(broker.port)));
@@ -85,7 +85,7 @@ describe("a client that is cut off", () => {
     await Promise.all([listener.end(), writer.end()]);
   });
 
-  test("for what it asks and never reads is a slow consumer too, and its end is told once", async () => {
+  test("for never reading its own responses counts as a slow consumer, and is announced once", async () => {
     const limits = { payloadBytesMax: 500, controlLineBytesMax: 128, pendingBytesMax: 1024 };
     const broker = await start(limits);
     const [watcher, requester] = [await RawClient.connect(broker.port), await RawClient.connect(broker.port)];
@@ -111,7 +111,7 @@ describe("a silent client", () => {
     expect(broker.stats()).toMatchObject({ staleConnections: 1, connections: 0 });
   });
 
-  test("stays when it answers", async () => {
+  test("stays connected if it answers the pings", async () => {
     const broker = await start({ pingIntervalMs: 20, pingsOutMax: 1 });
     const client = await RawClient.connect(broker.port);
     client.send(CONNECT);
@@ -124,8 +124,8 @@ describe("a silent client", () => {
   });
 });
 
-describe("limits", () => {
-  test("a connection too many is refused in words", async () => {
+describe("the broker's limits", () => {
+  test("a connection over the limit is refused with an error message", async () => {
     const broker = await start({ connectionsMax: 1 });
     const first = await RawClient.connect(broker.port);
     const second = await RawClient.connect(broker.port);
@@ -135,7 +135,7 @@ describe("limits", () => {
     await first.end();
   });
 
-  test("a subscription too many is refused, and the connection kept", async () => {
+  test("a subscription over the limit is refused, and the connection stays open", async () => {
     const broker = await start({ subscriptionsMax: 2 });
     const client = await RawClient.connect(broker.port);
     const answer = await client.exchange(`${CONNECT}SUB a 1\r\nSUB b 2\r\nSUB c 3\r\nUNSUB 1\r\nSUB c 3\r\n`);
@@ -144,7 +144,7 @@ describe("limits", () => {
     await client.end();
   });
 
-  test("subjects of very many tokens count for more, until they are given back", async () => {
+  test("a subject with many tokens counts as several subscriptions until it is unsubscribed", async () => {
     const broker = await start({ subscriptionsMax: 4 });
     const client = await RawClient.connect(broker.port);
     const long = ["a", ...Array(29).fill("b")].join(".");
@@ -154,7 +154,7 @@ describe("limits", () => {
     expect(await client.exchange(`UNSUB 1\r\nSUB ${long} 2\r\n`)).not.toContain("-ERR");
   });
 
-  test("the payload's and the control line's can be set", async () => {
+  test("the maximum payload and the maximum control line are configurable and enforced", async () => {
     const broker = await start({ payloadBytesMax: 10, controlLineBytesMax: 128 });
     const [one, two] = [await RawClient.connect(broker.port), await RawClient.connect(broker.port)];
     expect(one.info).toMatchObject({ max_payload: 10 });
@@ -166,7 +166,7 @@ describe("limits", () => {
     expect(broker.stats().protocolErrors).toBe(2);
   });
 
-  test("half a message is held, and let go with its client", async () => {
+  test("the buffer of a partial message is freed when its client disconnects", async () => {
     const broker = await start();
     const client = await RawClient.connect(broker.port);
     await client.exchange(CONNECT);
@@ -185,12 +185,12 @@ describe("limits", () => {
     [{ pingIntervalMs: Number.NaN }, "pingIntervalMs"],
     [{ pingsOutMax: 1.5 }, "pingsOutMax"],
     [{ pendingBytesMax: 2000 }, "pendingBytesMax"],
-  ])("%j is refused by name", async (options, option) => {
+  ])("the options %j are refused with an error that names the option", async (options, option) => {
     const error: unknown = await startBroker(options).catch((refusal: unknown) => refusal);
     expect(isGraftError(error) && [error.code, error.values.option]).toEqual(["INVALID_OPTION", option]);
   });
 
-  test("a port that is taken is refused by name", async () => {
+  test("a port in use is refused with an error that names the port", async () => {
     const { port } = await start();
     const error: unknown = await startBroker({ port }).catch((refusal: unknown) => refusal);
     expect(isGraftError(error) && [error.code, error.values.value]).toEqual(["INVALID_OPTION", port]);
@@ -198,7 +198,7 @@ describe("limits", () => {
 });
 
 describe("a queue group", () => {
-  test("asks the member that was chosen, and the next where that one wants no echo", async () => {
+  test("delivers to the next member if the chosen member is the publisher and has disabled echo", async () => {
     const chosen: number[] = [];
     const broker = await start({ chooseMember: (members) => (chosen.length < 6 ? chosen.push(0) % members : 0) });
     const clients = [await RawClient.connect(broker.port), await RawClient.connect(broker.port)];
@@ -213,7 +213,7 @@ describe("a queue group", () => {
     await Promise.all(clients.map((client) => client.end()));
   });
 
-  test("by default every member gets its share", async () => {
+  test("spreads messages over all members by default", async () => {
     const broker = await start();
     const client = await RawClient.connect(broker.port);
     const answer = await client.exchange(
@@ -227,7 +227,7 @@ describe("a queue group", () => {
   });
 });
 
-test("closing ends every connection, frees the port, and can be asked for twice", async () => {
+test("closing the broker ends every connection, frees the port, and is safe to call twice", async () => {
   const broker = await start();
   const client = await RawClient.connect(broker.port);
   await client.exchange(`${CONNECT}SUB graft.disconnect 1\r\nSUB a 2\r\n`);

@@ -41,7 +41,7 @@ describe("finding nats-server", () => {
   });
   afterAll(() => rm(folder, { recursive: true }));
 
-  test("looks through the folders of the path in order, for a file that can be executed", async () => {
+  test("searches the folders of PATH for an executable file", async () => {
     const file = join(folder, "nats-server");
     expect(await findNatsServer(`/nowhere::${folder}`)).toBeNull();
     await writeFile(file, "#!/bin/sh\necho 'no such flag' >&2\nexit 1\n", { mode: 0o600 });
@@ -50,7 +50,7 @@ describe("finding nats-server", () => {
     expect(await findNatsServer(`/nowhere::${folder}`)).toBe(file);
   });
 
-  test("one that does not start is reported with the end of its log, and leaves no folder behind", async () => {
+  test("an executable that fails to start gives BROKER_FAILED with the end of its log", async () => {
     const executable = join(folder, "nats-server");
     await writeFile(executable, "#!/bin/sh\necho 'no such flag' >&2\nexit 1\n", { mode: 0o700 });
     const error: unknown = await startNatsServer({ executable }).catch((refusal: unknown) => refusal);
@@ -58,13 +58,13 @@ describe("finding nats-server", () => {
     expect(String(error)).toContain("no such flag");
   });
 
-  test("one that is not there is reported as such", async () => {
+  test("a missing executable gives NATS_SERVER_NOT_FOUND", async () => {
     const executable = join(folder, "nothing");
     const error: unknown = await startNatsServer({ executable }).catch((refusal: unknown) => refusal);
     expect(codeOf(error)).toBe("NATS_SERVER_NOT_FOUND");
   });
 
-  test("one that says nothing is given up and killed", async () => {
+  test("an executable that prints nothing gives BROKER_FAILED after the start timeout", async () => {
     const executable = join(folder, "silent");
     await writeFile(executable, "#!/bin/sh\nexec sleep 60\n", { mode: 0o700 });
     const error: unknown = await startNatsServer({ executable, startTimeoutMs: 50 }).catch(
@@ -74,8 +74,8 @@ describe("finding nats-server", () => {
   });
 });
 
-describe.skipIf(natsServerMissing)(`a nats-server of our own${skipNote}`, () => {
-  test("greets, and leaves neither process nor folder behind", async () => {
+describe.skipIf(natsServerMissing)(`a nats-server that the lab starts${skipNote}`, () => {
+  test("accepts clients, and its process ends on close", async () => {
     const before = await temporaryFolders();
     const server = await startNatsServer();
     expect(server.version).toMatch(/^\d+\.\d+/);
@@ -86,7 +86,7 @@ describe.skipIf(natsServerMissing)(`a nats-server of our own${skipNote}`, () => 
     expect(isRunning(server.pid)).toBe(false);
   });
 
-  test("is in a process group of its own, which Ctrl-C on our terminal does not reach", async () => {
+  test("runs in its own process group, so Ctrl-C in the terminal does not reach it", async () => {
     const server = await startNatsServer();
     expect(isRunning(-server.pid)).toBe(true);
     await server.close();
@@ -95,7 +95,7 @@ describe.skipIf(natsServerMissing)(`a nats-server of our own${skipNote}`, () => 
   test.each([
     ["exits without a word", "process.exit(0)"],
     ["is killed outright", 'process.kill(process.pid, "SIGKILL")'],
-  ])("leaves none behind either where the process that started it %s", async (_, end) => {
+  ])("leaves no process and no folder behind when its parent process %s", async (_, end) => {
     const folder = await mkdtemp(join(tmpdir(), "graft-owner-"));
     const outfile = join(folder, "owner.mjs");
     const contents = `import { startNatsServer } from "./nats-server.ts";
@@ -113,7 +113,7 @@ describe.skipIf(natsServerMissing)(`a nats-server of our own${skipNote}`, () => 
     await rm(folder, { recursive: true });
   });
 
-  test("can be killed at once", async () => {
+  test("closes its connections and ends when it is killed", async () => {
     const server = await startNatsServer();
     const client = await RawClient.connect(server.port);
     server.kill();

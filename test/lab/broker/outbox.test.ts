@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { Outbox } from "../../../src/lab/broker/outbox.ts";
 
 describe("the outbox", () => {
-  test("gives back all that was added, in order and once, however it is taken", () => {
+  test("returns all added bytes once and in order, for any sequence of adds and takes", () => {
     const segment = fc.oneof(
       fc.record({ text: fc.string({ unit: "binary-ascii", maxLength: 50 }) }),
       fc.record({ size: fc.constantFrom(0, 1, 100, 16_383, 16_384, 40_000) }),
@@ -45,7 +45,7 @@ describe("the outbox", () => {
     expect(Buffer.concat(chunks).toString()).toBe("hello".repeat(100));
   });
 
-  test("refers to a large payload that fills its memory, and copies one that would keep more alive", () => {
+  test("does not copy a large payload that fills its buffer, but copies a slice of a larger buffer", () => {
     const outbox = new Outbox();
     const own = Buffer.alloc(20_000);
     const packet = Buffer.alloc(64 * 1024);

@@ -44,22 +44,22 @@ const EXPECTED = [
   "PONG",
 ];
 
-describe("cutting the bytes into packets changes nothing", () => {
-  test("in one packet", () => {
+describe("the parser's result does not depend on packet boundaries", () => {
+  test("for a conversation in one packet", () => {
     expect(parsed([CONVERSATION])).toEqual(EXPECTED);
   });
 
-  test("one byte at a time", () => {
+  test("for a conversation sent one byte at a time", () => {
     expect(parsed([...CONVERSATION].map((byte) => Buffer.of(byte)))).toEqual(EXPECTED);
   });
 
-  test("in two packets, at every place", () => {
+  test("for a conversation split in two at every offset", () => {
     for (let at = 1; at < CONVERSATION.length; at++) {
       expect(parsed(cutAt(CONVERSATION, [at])), `cut at ${at}`).toEqual(EXPECTED);
     }
   });
 
-  test("in any packets", () => {
+  test("for a conversation split at random offsets", () => {
     const cuts = fc.array(fc.nat(CONVERSATION.length), { maxLength: 40 });
     fc.assert(
       fc.property(cuts, (at) => {
@@ -86,12 +86,12 @@ describe("cutting the bytes into packets changes nothing", () => {
     }
   });
 
-  test("for two conversations behind each other", () => {
+  test("for two conversations in one packet", () => {
     expect(parsed([Buffer.concat([CONVERSATION, CONVERSATION])])).toEqual([...EXPECTED, ...EXPECTED]);
   });
 });
 
-describe("bytes that mean nothing", () => {
+describe("invalid bytes", () => {
   const byte = fc.nat(255);
   /** Edits of a good conversation reach deeper than noise does. */
   const edit = fc.record({
@@ -134,7 +134,9 @@ describe("bytes that mean nothing", () => {
     .map((parts) => Buffer.from(parts.join("")));
   const heldMax = LIMITS.controlLineBytesMax + 2 + LIMITS.payloadBytesMax + 2;
 
-  test("never make it throw, hold more than its bound, or depend on the packets", { timeout: 120_000 }, () => {
+  test("never make the parser throw, exceed its buffer limit, or depend on packet boundaries", {
+    timeout: 120_000,
+  }, () => {
     const streams = fc.oneof(mutated, noise, words);
     const cuts = fc.array(fc.nat(1500), { maxLength: 8 });
     fc.assert(
@@ -151,7 +153,7 @@ describe("bytes that mean nothing", () => {
     );
   });
 
-  test("without a newline are not collected without end", () => {
+  test("without a newline are refused at the control line limit, and not buffered further", () => {
     const { parser, record } = recordedParser();
     parser.feed(Buffer.from("SUB "));
     for (let i = 0; i < 1000; i++) parser.feed(Buffer.from("a".repeat(100)));
@@ -159,7 +161,7 @@ describe("bytes that mean nothing", () => {
     expect(parser.heldBytes).toBe(0);
   });
 
-  test("behind a PING cost nothing", () => {
+  test("after a PING are skipped without being buffered", () => {
     const { parser, record } = recordedParser();
     parser.feed(Buffer.from("PING"));
     for (let i = 0; i < 1000; i++) parser.feed(Buffer.from("a".repeat(100)));
@@ -169,7 +171,7 @@ describe("bytes that mean nothing", () => {
   });
 });
 
-test("the longest control line is the same with CR LF and with LF, whole or cut", () => {
+test("the control line limit is the same for CR LF and LF, wherever the line is split", () => {
   const line = (length: number, ending: string) => Buffer.from(`SUB ${"a".repeat(length - 2)} 1${ending}`);
   for (const ending of ["\n", "\r\n"]) {
     const [longest, longer] = [line(128, ending), line(129, ending)];
@@ -180,7 +182,7 @@ test("the longest control line is the same with CR LF and with LF, whole or cut"
   }
 });
 
-test("a handler that stops the parser stops it within the packet", () => {
+test("a handler that stops the parser gets no further operation, even from the same packet", () => {
   const { parser, record } = recordedParser();
   const write = record.push.bind(record);
   record.push = (line: string) => {
@@ -192,7 +194,7 @@ test("a handler that stops the parser stops it within the packet", () => {
   expect(record).toHaveLength(1);
 });
 
-test("what is held is let go once it is complete", () => {
+test("the parser frees the buffer of a partial message once the message is complete", () => {
   const { parser } = recordedParser();
   parser.feed(Buffer.from("PUB a 900\r\nx"));
   expect(parser.heldBytes).toBeGreaterThanOrEqual(902);

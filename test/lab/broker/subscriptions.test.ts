@@ -30,7 +30,7 @@ const subject = subjectText.map((tokens) => tokens.join("."));
 const pattern = subject.filter(isPattern);
 const loose = fc.oneof(subject, fc.constantFrom("", ".", "a.", ".a", "a..b"));
 
-test("matches as a comparison with every pattern does, while subscriptions come and go", () => {
+test("the subscription table matches like a linear search while subscriptions are added and removed", () => {
   const change = fc.record({ subject: pattern, queue: fc.constantFrom(null, null, "q1", "q2") });
   const act = fc.oneof(
     fc.record({ do: fc.constant("add" as const), what: change }),
@@ -68,10 +68,10 @@ test("matches as a comparison with every pattern does, while subscriptions come 
   );
 });
 
-describe("the table", () => {
+describe("the subscription table", () => {
   const sub = (text: string, queue: string | null = null) => ({ subject: text, queue });
 
-  test("remembers a subject, and forgets it when a literal subscription to it comes or goes", () => {
+  test("caches the match of a subject until a literal subscription to it is added or removed", () => {
     const table = new SubscriptionTable(10);
     const [first, second] = [sub("a.b"), sub("a.b")];
     table.insert(first);
@@ -82,7 +82,7 @@ describe("the table", () => {
     expect(table.match("a.b").plain).toEqual([second]);
   });
 
-  test("a literal subscription leaves what is remembered of other subjects alone", () => {
+  test("keeps the cached matches of other subjects when a literal subscription is added", () => {
     const table = new SubscriptionTable(10);
     table.insert(sub("a.*"));
     const before = table.match("a.b");
@@ -92,14 +92,14 @@ describe("the table", () => {
     expect(table.match("a.b").plain).toHaveLength(2);
   });
 
-  test("a subject that very many subscribe to is not remembered", () => {
+  test("does not cache a match with thousands of subscribers", () => {
     const table = new SubscriptionTable<Pattern>(100);
     for (let i = 0; i < 2000; i++) table.insert({ subject: ">", queue: null });
     for (const subject of ["a", "b", "a"]) expect(table.match(subject).plain.length).toBe(2000);
     expect(table.cacheEntries).toBe(0);
   });
 
-  test("a list in hand is not changed by a removal", () => {
+  test("does not change a match that it has returned when a subscription is removed", () => {
     const table = new SubscriptionTable(10);
     const only = sub("a");
     table.insert(only);
@@ -109,7 +109,7 @@ describe("the table", () => {
     expect(table.match("a").plain).toEqual([]);
   });
 
-  test("removing what is not there, or twice, changes nothing", () => {
+  test("ignores the removal of an unknown or already removed subscription", () => {
     const table = new SubscriptionTable(10);
     const only = sub("a.b");
     table.insert(only);
@@ -146,7 +146,7 @@ describe("subjects", () => {
     ["a.", false, false],
     [".a", false, false],
     ["a..b", false, false],
-  ])("%j: may be subscribed to %j, names one subject %j", (text, asPattern, asLiteral) => {
+  ])("%j is a valid pattern: %j, and a literal subject: %j", (text, asPattern, asLiteral) => {
     expect(isPattern(text)).toBe(asPattern);
     expect(isLiteral(text)).toBe(asLiteral);
   });

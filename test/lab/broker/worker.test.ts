@@ -27,7 +27,7 @@ describe("the broker in a worker", () => {
     return { worker, message };
   }
 
-  test("says where it listens, serves, and exits when it is closed", async () => {
+  test("reports its URL, serves clients, and exits when it is closed", async () => {
     const { worker, message } = await started({ options: {} });
     if (message.type !== "ready") throw new Error(JSON.stringify(message));
     const client = await RawClient.connect(Number(new URL(message.url).port));
@@ -38,7 +38,7 @@ describe("the broker in a worker", () => {
     await client.untilClosed();
   });
 
-  test("says why it cannot start, and exits by itself", async () => {
+  test("reports that its port is in use, and exits", async () => {
     const holder = await startBroker();
     const worker = new Worker(file, { workerData: { options: { port: holder.port } } satisfies BrokerWorkerData });
     const exited = once(worker, "exit");

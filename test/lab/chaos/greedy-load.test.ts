@@ -6,7 +6,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import { runChaos, startCluster } from "../../../src/lab/index.ts";
 
-test("the level `greedy` injects only greedy clients, and takes a new term for a violation", {
+test("the level `greedy` injects only greedy clients, and reports a new term as a violation", {
   timeout: 120_000,
 }, async () => {
   const cluster = await startCluster({ size: 3, logLevel: "silent" });

@@ -1,4 +1,4 @@
-/** Two leases at once are told of only where it is certain. */
+/** The lease watch reports two simultaneous leases only when the overlap is certain. */
 import { expect, test } from "vitest";
 import { LeaseWatch } from "../../../src/lab/chaos/lease-watch.ts";
 
@@ -23,16 +23,16 @@ function watched(...nodes: readonly ReturnType<typeof holder>[]) {
   return { found, samples: watch.samples, held: watch.held };
 }
 
-test("one holder is as it should be", () => {
+test("a single lease holder is no violation", () => {
   expect(watched(holder("n1", true), holder("n2", false))).toEqual({ found: [], samples: 2, held: 2 });
 });
 
-test("two holders are told of once", () => {
+test("two simultaneous lease holders are reported once", () => {
   expect(watched(holder("n1", true), holder("n2", true), holder("n3", false)).found).toEqual([
     "n1 and n2 both hold a lease",
   ]);
 });
 
-test("a lease that ended between two looks is none", () => {
+test("a lease that ended between two polls is not reported as an overlap", () => {
   expect(watched(holder("n1", true, false), holder("n2", true)).found).toEqual([]);
 });

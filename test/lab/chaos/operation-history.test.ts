@@ -1,4 +1,4 @@
-/** What clients were told, checked as it goes. */
+/** The history of client operations, which is checked while chaos runs. */
 import { describe, expect, test } from "vitest";
 import { historyLine } from "../../../src/lab/chaos/history-line.ts";
 import { lastValues } from "../../../src/lab/chaos/last-values.ts";
@@ -36,7 +36,7 @@ function fill({ history }: ReturnType<typeof newHistory>, last: string): string 
 }
 
 describe("a history of operations", () => {
-  test("finds nothing in a history that a store could have", () => {
+  test("reports nothing for a linearizable history", () => {
     const { history, found } = newHistory();
     history.begin("c1", 0, put("a"))(done(1));
     history.begin("c2", 0, get)(read("a", 1));
@@ -45,7 +45,7 @@ describe("a history of operations", () => {
     expect(found).toEqual([]);
   });
 
-  test("tells of a read that no order explains", () => {
+  test("reports a read that no linear order explains", () => {
     const { history, found } = newHistory();
     history.begin("c1", 0, put("a"))(done(1));
     history.begin("c1", 0, put("b"))(done(2));
@@ -54,7 +54,7 @@ describe("a history of operations", () => {
     expect(found).toEqual(["linearizability: no order of the operations on chaos-r1-0.0 explains their results:"]);
   });
 
-  test("tells of an acknowledged write that is not there in the end", () => {
+  test("reports an acknowledged write that is missing in the final read", () => {
     const { history, found } = newHistory();
     history.begin("c1", 0, put("a"))(done(1));
     history.readBack("reader", history.key(0))(read(null));
@@ -62,7 +62,7 @@ describe("a history of operations", () => {
     expect(found).toEqual(["linearizability: no order of the operations on chaos-r1-0.0 explains their results:"]);
   });
 
-  test("closes a key after a while, checks it at once, and still knows what is to be read there", () => {
+  test("retires a key after many operations, and still checks its final value", () => {
     const made = newHistory();
     const key = fill(made, "a");
     expect(made.history.key(0)).not.toBe(key);
@@ -72,7 +72,7 @@ describe("a history of operations", () => {
     expect(made.history.keys).toEqual([key]);
   });
 
-  test("waits with a closed key until what is under way there has ended", () => {
+  test("checks a retired key only after its pending operations have ended", () => {
     const made = newHistory();
     const late = made.history.begin("c2", 0, put("late"));
     const key = fill(made, "a");
@@ -96,23 +96,23 @@ describe("a history of operations", () => {
   });
 });
 
-describe("what may be there in the end", () => {
+describe("the allowed final values of a key", () => {
   const by = (call: Call, outcome: KvOutcome, startMs: number, endMs: number): KvOperation =>
     operation("c", startMs, endMs, call, outcome);
 
-  test("nothing, where nothing was written", () => {
+  test("are only null if no write took effect", () => {
     expect([...lastValues([by(get, read(null), 0, 1)])]).toEqual([null]);
     expect([...lastValues([by(put("a"), { type: "refused", code: "NO_LEADER" }, 0, 1)])]).toEqual([null]);
   });
 
-  test("the last of those that followed one another; any of those that overlapped", () => {
+  test("are the last of sequential writes, or any of overlapping writes", () => {
     const [a, b] = [by(put("a"), done(1), 0, 1), by(put("b"), done(2), 2, 3)];
     expect([...lastValues([a, b])]).toEqual(["b"]);
     expect([...lastValues([a, by(put("b"), done(2), 0.5, 3)])]).toEqual(["a", "b"]);
     expect([...lastValues([a, by({ type: "delete" }, done(2), 2, 3)])]).toEqual([null]);
   });
 
-  test("what may have been written, whenever that was", () => {
+  test("include a write of unknown outcome, however early it began", () => {
     const unknown = by(put("u"), { type: "unknown" }, 0, 0);
     expect([...lastValues([unknown, by(put("b"), done(2), 2, 3)])]).toEqual(["u", "b"]);
     expect([...lastValues([unknown])]).toEqual(["u", null]);
@@ -140,7 +140,7 @@ describe("a line of history.jsonl", () => {
       { ...base, endMs: Number.POSITIVE_INFINITY, call: put("a"), outcome: { type: "unknown" } },
       { kind: "put", value: "a", outcome: "info", returned: null },
     ],
-  ])("tells of %s", (_, operation, expected) => {
+  ])("records %s", (_, operation, expected) => {
     const line = historyLine(operation);
     expect(line.endsWith("\n")).toBe(true);
     expect(JSON.parse(line)).toEqual({ client: "c1", key: "k", invoked: 1, returned: 2.5, ...expected });

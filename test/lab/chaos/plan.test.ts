@@ -1,4 +1,4 @@
-/** Plans of chaos: one seed, one plan; and what may be hurt at one time. */
+/** Chaos plans: a seed determines the plan, and the level limits how many nodes fail at once. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { chaosPlan, type Planned, type PlannedLevel } from "../../../src/lab/chaos/plan.ts";
@@ -43,19 +43,19 @@ function hurtByFault(fault: Fault<string>): readonly string[] {
 
 const faultsOf = (plan: readonly Planned[]) => plan.flatMap((one) => (one.type === "fault" ? [one] : []));
 
-describe("a plan of chaos", () => {
+describe("a chaos plan", () => {
   test.each(LEVELS)("is the same for the same seed: %s", (level) => {
     expect(planned(level, 7, 5, 200)).toEqual(planned(level, 7, 5, 200));
     expect(planned(level, 7, 5, 20)).not.toEqual(planned(level, 8, 5, 20));
   });
 
-  test("does more, and more often, the rougher it is", () => {
+  test("injects faults more often at a rougher level", () => {
     const [gentle, rough, brutal] = LEVELS.map((level) => planned(level, 1, 5, 200).at(-1)?.atMs ?? 0);
     expect(gentle).toBeGreaterThan((rough ?? 0) * 1.5);
     expect(rough).toBeGreaterThan((brutal ?? 0) * 1.5);
   });
 
-  test.each(["gentle", "rough"] as const)("leaves a majority that is whole: %s", (level) => {
+  test.each(["gentle", "rough"] as const)("leaves a majority of the nodes unharmed at level %s", (level) => {
     fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 1, max: 9 }), (seed, size) => {
         const plan = planned(level, seed, size, 60);
@@ -71,7 +71,7 @@ describe("a plan of chaos", () => {
     );
   });
 
-  test("is not forced, but where it is brutal, and then it takes the quorum away", () => {
+  test("forces faults only at level brutal, which also includes broker faults", () => {
     for (const level of ["gentle", "rough"] as const)
       expect(faultsOf(planned(level, 3, 5, 100)).filter(({ force }) => force)).toEqual([]);
     const brutal = faultsOf(planned("brutal", 3, 3, 300));
@@ -79,7 +79,7 @@ describe("a plan of chaos", () => {
     expect(brutal.some(({ fault }) => fault.type === "broker")).toBe(true);
   });
 
-  test("loses no disk by force: what was acknowledged would go with it", () => {
+  test("never forces the loss of a disk, which could lose acknowledged writes", () => {
     const wipes = faultsOf(planned("brutal", 3, 5, 400)).filter(({ fault }) => fault.type === "wipe");
     expect(wipes.length).toBeGreaterThan(3);
     expect(wipes.filter(({ force }) => force)).toEqual([]);
@@ -96,12 +96,12 @@ describe("a plan of chaos", () => {
     }
   });
 
-  test("no clock drifts further than leases allow for", () => {
+  test("keeps clock drift within the 1% that leases allow for", () => {
     for (const { fault } of faultsOf(planned("brutal", 9, 5, 600)))
       if (fault.type === "drift") expect(Math.abs(fault.rate - 1)).toBeCloseTo(0.01);
   });
 
-  test("has every kind of fault that it may, sooner or later", () => {
+  test("eventually contains every kind of fault of its level", () => {
     const types = new Set(faultsOf(planned("rough", 5, 5, 400)).map(({ fault }) => fault.type));
     expect([...types].sort()).toEqual(
       [
@@ -111,7 +111,7 @@ describe("a plan of chaos", () => {
     );
   });
 
-  test("of a cluster of one never hurts it, unless it is brutal", () => {
+  test("never harms a single-node cluster at level rough", () => {
     expect(planned("rough", 5, 1, 30).flatMap(hurtBy)).toEqual([]);
   });
 });

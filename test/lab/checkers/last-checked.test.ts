@@ -1,4 +1,4 @@
-/** A look is spared only where nothing that the checkers of logs read has changed; members are told apart by both of their names. */
+/** The log checkers skip a node only if nothing that they read has changed. A member is identified by its id and incarnation. */
 import { expect, test } from "vitest";
 import { ByMember } from "../../../src/lab/checkers/by-member.ts";
 import { LastChecked } from "../../../src/lab/checkers/last-checked.ts";
@@ -35,7 +35,7 @@ test.each<[string, (state: ServerState) => void]>([
       (state.snapshot = { last: { index: 1, term: 1 }, configuration: configurationOfVoters([self]), bytes: 1 }),
   ],
   ["the members", (state) => state.log.configurations.push({ index: 2, configuration: configurationOfVoters([self]) })],
-])("a change of %s is new, once", (_, change) => {
+])("a change of %s makes the node due for exactly one check", (_, change) => {
   const lastChecked = new LastChecked();
   const state = fresh();
   const isNew = (): boolean => lastChecked.isNew({ instance: "n1#1", id: "n1", incarnation: "one", state });
@@ -44,14 +44,14 @@ test.each<[string, (state: ServerState) => void]>([
   expect([isNew(), isNew()]).toEqual([true, false]);
 });
 
-test("another run is new", () => {
+test("a restarted node is due for a check although its state is unchanged", () => {
   const lastChecked = new LastChecked();
   const state = fresh();
   const isNew = (instance: string): boolean => lastChecked.isNew({ instance, id: "n1", incarnation: "one", state });
   expect([isNew("n1#1"), isNew("n1#2"), isNew("n1#1")]).toEqual([true, true, false]);
 });
 
-test("another incarnation, or another id, is another member", () => {
+test("members that differ in id or incarnation have separate entries", () => {
   const known = new ByMember<number>();
   known.set(self, 1);
   known.set({ ...self, incarnation: "two" }, 2);

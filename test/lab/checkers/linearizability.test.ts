@@ -1,4 +1,4 @@
-/** The search for a linear order, against histories made by hand, against brute force, and against the clock. */
+/** The linearizability checker: on fixed histories, against a brute-force search, and on long histories. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Call, KvOperation, KvOutcome } from "../../../src/lab/checkers/history.ts";
@@ -15,7 +15,7 @@ const done = (revision: number | null): Outcome => ({ type: "done", revision });
 const read = (value: string | null, revision: number | null): Outcome => ({ type: "read", value, revision });
 const UNKNOWN: Outcome = { type: "unknown" };
 
-describe("good histories", () => {
+describe("a linearizable history is accepted", () => {
   test.each<[string, KvOperation[]]>([
     ["nothing", []],
     ["a read of what was written", [op("a", 0, 1, put("x"), done(1)), op("b", 2, 3, GET, read("x", 1))]],
@@ -44,7 +44,7 @@ describe("good histories", () => {
   });
 });
 
-describe("bad histories", () => {
+describe("a history that is not linearizable is reported", () => {
   test.each<[string, KvOperation[]]>([
     ["a stale read", [op("a", 0, 1, put("x"), done(1)), op("b", 2, 3, GET, read(null, null))]],
     ["a read of what nobody wrote", [op("b", 2, 3, GET, read("x", 1))]],
@@ -80,13 +80,13 @@ describe("bad histories", () => {
     expect(linearizabilityViolation(history)).not.toBeNull();
   });
 
-  test("what is told names the key and what could not come next", () => {
+  test("with the key and the operation that could not come next", () => {
     const history = [op("a", 0, 1, put("x"), done(1)), op("b", 2, 3, GET, read(null, null))];
     expect(linearizabilityViolation(history)).toMatch(/on k explains.*b get k/s);
   });
 });
 
-test("stale reads and what was refused prove nothing", () => {
+test("the linearizability checker ignores stale reads and refused writes", () => {
   const stale = { ...op("b", 2, 3, GET, read(null, null)), isStale: true };
   const refused = op("c", 4, 5, put("y"), { type: "refused", code: "NO_LEADER" });
   expect(linearizabilityViolation([op("a", 0, 1, put("x"), done(1)), stale, refused])).toBeNull();
@@ -149,7 +149,7 @@ const histories = fc
     }),
   );
 
-test("its verdict is that of brute force on 10,000 short histories", () => {
+test("the linearizability checker agrees with a brute-force search on 10,000 short histories", () => {
   let good = 0;
   fc.assert(
     fc.property(histories, (history) => {
@@ -197,7 +197,7 @@ test("10,000 operations of 50 clients on 20 keys are searched in less than 5 s",
   expect(performance.now() - startedMs).toBeLessThan(5_000);
 });
 
-test("and one stale read among them is found", () => {
+test("one outdated read among 10,000 operations is found", () => {
   const history = longHistory(10_000, 50, 20);
   const reads = history.filter(({ outcome, key }) => outcome.type === "read" && outcome.value !== null && key === "k3");
   const [early, late] = [reads[2], reads.at(-2)];
@@ -226,11 +226,11 @@ function murkyHistory(rounds: number): KvOperation[] {
   }).flat();
 }
 
-test("a key of which hardly anybody learned anything is searched as fast", () => {
+test("a linearizable history in which most outcomes are unknown is accepted", () => {
   expect(linearizabilityViolation(murkyHistory(300))).toBeNull();
 });
 
-test("and one stale read of it is found, though all that could explain it must be tried", () => {
+test("an outdated read among writes of unknown outcome is found after trying all that could explain it", () => {
   const history = murkyHistory(20);
   const last = history.at(-1);
   if (last === undefined) throw new Error("no history");

@@ -1,4 +1,4 @@
-/** A broker that a cluster has started: what becomes of it when it dies, and when somebody takes it away. */
+/** A broker that a cluster has started: what happens when it dies, and when it is stopped on purpose. */
 import { expect, test } from "vitest";
 import { ManagedBroker, type RunningBroker } from "../../../src/lab/cluster/broker-handle.ts";
 
@@ -28,7 +28,7 @@ function ownBroker() {
   return { first, started, died, next, broker: new ManagedBroker(start, first, (reason) => died.push(reason)) };
 }
 
-test("one that has died by itself is started again where it was, and that is told", async () => {
+test("a broker that dies is restarted on the same port, and its death is reported", async () => {
   const { first, started, died, next } = ownBroker();
   const again = next();
   first.die("out of memory");
@@ -36,7 +36,7 @@ test("one that has died by itself is started again where it was, and that is tol
   expect({ started, died }).toEqual({ started: [4222], died: ["out of memory"] });
 });
 
-test("one that was taken away stays away until it is put back, and nothing is told", async () => {
+test("a broker that is stopped on purpose stays down until it is started, and no death is reported", async () => {
   const { broker, started, died } = ownBroker();
   await broker.stop();
   expect(started).toEqual([]);
@@ -45,7 +45,7 @@ test("one that was taken away stays away until it is put back, and nothing is to
   expect({ started, died }).toEqual({ started: [4222], died: [] });
 });
 
-test("one that cannot be put back, since its port is another's by now, is told of, and can be tried again", async () => {
+test("a broker restart that fails because the port is taken is reported, and can be retried", async () => {
   const died: string[] = [];
   let isTaken = true;
   const start = async (port: number): Promise<RunningBroker> => {

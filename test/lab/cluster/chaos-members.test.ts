@@ -1,4 +1,4 @@
-/** Chaos: members that come and go, and disks that are lost, take turns. */
+/** Chaos never overlaps a membership change with the replacement of a lost disk. */
 import { expect, test } from "vitest";
 import { MembershipChurn } from "../../../src/lab/chaos/membership-churn.ts";
 import type { Cluster } from "../../../src/lab/cluster/cluster.ts";
@@ -56,7 +56,7 @@ function bench() {
   return { members, state, requested, refused, pass, lose };
 }
 
-test("nobody comes or goes before a lost disk is made up for", async () => {
+test("chaos adds or removes no member until a lost disk has been replaced", async () => {
   const { members, state, requested, pass, lose } = bench();
   state.replaceable = true;
   const wiped = members.wipe("n1", 100, lose("n1"));
@@ -65,7 +65,7 @@ test("nobody comes or goes before a lost disk is made up for", async () => {
   expect(requested).toEqual(["wipe n1", "replace n1", "remove n2", "add"]);
 });
 
-test("where chaos ends before it is, the seats are filled behind it, and no sooner", async () => {
+test("if chaos ends while a disk is lost, removed members are replaced only after that disk", async () => {
   const { members, state, requested, refused, pass, lose } = bench();
   const left = members.leave("n2", 100);
   await new Promise((resolve) => setImmediate(resolve));

@@ -1,4 +1,4 @@
-/** A cluster that is closed while somebody starts a node, or waits: that ends at once, and nothing is left of it. */
+/** Closing a cluster ends pending starts and waits at once, and leaves nothing behind. */
 import { readdir } from "node:fs/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../../src/lab/cluster/cluster.ts";
@@ -13,7 +13,7 @@ const followerOf = async (cluster: Cluster): Promise<string> => {
   return cluster.nodeIds.find((id) => id !== leader) ?? expect.fail("no follower");
 };
 
-test("a leader may be waited for without end", async () => {
+test("a wait for a leader accepts an infinite timeout", async () => {
   const watch = new LeaderWatch();
   const leader = watch.wait(Number.POSITIVE_INFINITY);
   await new Promise((resolve) => setTimeout(resolve, 20));
@@ -21,7 +21,7 @@ test("a leader may be waited for without end", async () => {
   expect(await leader).toBe("n1");
 });
 
-test("who has waited for a leader in vain is told of whole ms", async () => {
+test("a wait for a leader that times out reports the timeout in whole milliseconds", async () => {
   const none = new LeaderWatch().wait(9.9976);
   await expect(none).rejects.toMatchObject({
     message: "no leader within 10 ms: no node is running",
@@ -29,7 +29,7 @@ test("who has waited for a leader in vain is told of whole ms", async () => {
   });
 });
 
-test("a pause that is still on its way when the end begins holds nobody up", async () => {
+test("a pause that is still being injected when the cluster closes leaves no node frozen", async () => {
   const node = { running: true, dismissals: 0, isFrozen: false };
   const nothing = async (): Promise<void> => undefined;
   const injector = new FaultInjector({
@@ -48,7 +48,7 @@ test("a pause that is still on its way when the end begins holds nobody up", asy
   expect(node.isFrozen).toBe(false);
 });
 
-test("one listener sees to all temporary folders, however many there are", async () => {
+test("all temporary folders share one exit listener, which is removed with the last folder", async () => {
   const before = process.listenerCount("exit");
   const folders = await Promise.all(Array.from({ length: 11 }, () => openDataFolder(undefined)));
   expect(process.listenerCount("exit")).toBe(before + 1);
@@ -89,7 +89,7 @@ const underWay: Readonly<Record<string, (cluster: Cluster) => Promise<{ readonly
 };
 
 test.each(Object.keys(underWay))(
-  "%s is told so, and no worker and no folder is left",
+  "when the cluster closes, %s is rejected, and no worker or folder is left",
   { tags: ["long"] },
   async (name) => {
     const temporary = await ownTemporaryFolder();

@@ -26,8 +26,8 @@ const node = (
   },
 ];
 
-describe("which cluster the opened nodes are", () => {
-  test("none yet where all folders are empty: each node becomes a voter, under the incarnation of its folder", () => {
+describe("finding the cluster in the data folders", () => {
+  test("finds none if all folders are empty, and a new cluster makes every node a voter", () => {
     const nodes = new Map(ids(3).map((id) => node(id, null)));
     expect(rosterOf("data", nodes)).toBeNull();
     const { clusterId, configuration } = newFormation(nodes, { leaseMs: 300, featureLevel: 1 }, "new");
@@ -37,22 +37,22 @@ describe("which cluster the opened nodes are", () => {
     });
   });
 
-  test("the one that all have, as it is", () => {
+  test("finds the cluster that all folders share", () => {
     const nodes = new Map(ids(3).map((id) => node(id, formed(3))));
     expect(rosterOf("data", nodes)).toEqual({ formation: formed(3), members: ids(3), nonMembers: [] });
   });
 
-  test("the one that some have, where a crash cut the forming short: the others are to be given the same", () => {
+  test("finds a cluster that only some folders have, after a crash during formation", () => {
     const nodes = new Map(ids(3).map((id) => node(id, id === "n2" ? formed(3) : null)));
     expect(rosterOf("data", nodes)).toEqual({ formation: formed(3), members: ids(3), nonMembers: [] });
   });
 
-  test("a member whose folder is gone is a member still", () => {
+  test("still lists a member whose folder is gone", () => {
     const nodes = new Map(["n1", "n3"].map((id) => node(id, formed(3))));
     expect(rosterOf("data", nodes)?.members).toEqual(["n1", "n2", "n3"]);
   });
 
-  test("none where the folders are of two clusters, also of the same members", () => {
+  test("refuses folders of two different clusters, even with the same members", () => {
     const nodes = new Map(ids(3).map((id) => node(id, formed(3, id === "n3" ? "second" : "first"))));
     expect(() => rosterOf("data", nodes)).toThrow(
       expect.objectContaining({
@@ -63,10 +63,10 @@ describe("which cluster the opened nodes are", () => {
   });
 });
 
-describe("who belongs to it", () => {
+describe("the members of a stored cluster", () => {
   const later = { index: 9, term: 2 };
 
-  test("is said by the log that is the most up to date: its term first, then its length", () => {
+  test("come from the most up-to-date log, compared by term and then by length", () => {
     const nodes = new Map([
       node("n1", formed(3), { index: 50, term: 1 }),
       node("n2", formed(3), { ...later, configuration: voters("n1", "n2") }),
@@ -75,7 +75,7 @@ describe("who belongs to it", () => {
     expect(rosterOf("data", nodes)).toMatchObject({ members: ["n1", "n2"], nonMembers: ["n3"] });
   });
 
-  test("learners and outgoing voters belong to it; they are listed by number", () => {
+  test("include learners and outgoing voters, in numeric order", () => {
     const configuration: Configuration = {
       ...voters("n2", "n10"),
       outgoing: ["n1", "n2"].map(disk),
@@ -85,19 +85,19 @@ describe("who belongs to it", () => {
     expect(rosterOf("data", nodes)?.members).toEqual(["n1", "n2", "n3", "n10"]);
   });
 
-  test("a member that is given an empty folder learns the latest configuration, not the first", () => {
+  test("are given to a member with an empty folder as the latest configuration, not the first", () => {
     const replaced = configurationOfVoters([disk("n1"), disk("n2"), { id: "n3", incarnation: "n3-second" }]);
     const nodes = new Map([node("n1", formed(3), { ...later, configuration: replaced }), node("n2", formed(3))]);
     expect(rosterOf("data", nodes)?.formation).toEqual({ clusterId: "first", configuration: replaced });
   });
 });
 
-describe("a size that is asked for", () => {
+describe("a requested cluster size", () => {
   test.each([
     [3, 5],
     [5, 3],
     [3, 1],
-  ])("is refused where %i belong to it and %i are wanted: the right one is named", (size, wanted) => {
+  ])("is refused, naming the stored size, if the cluster has %i members and %i are requested", (size, wanted) => {
     const roster = rosterOf("data", new Map(ids(size).map((id) => node(id, formed(size)))));
     if (roster === null) return expect.fail("it is formed");
     expect(() => refuseOtherSize("data", roster, wanted)).toThrow(

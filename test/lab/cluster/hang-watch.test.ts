@@ -1,4 +1,4 @@
-/** Who is asked whether it hangs, and when it is told of, by a clock that the test works by hand. */
+/** When a worker is probed for a hang and when the hang is reported, on a fake clock. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { HangWatch } from "../../../src/lab/cluster/hang-watch.ts";
 
@@ -39,7 +39,7 @@ function watch() {
   return { node, hangs, reported, rests, answer: () => answer() };
 }
 
-test("a node whose thread has waited for something to do is not woken up by a question", () => {
+test("a node whose event loop has been idle is not probed", () => {
   const { node, hangs, reported, rests } = watch();
   rests(100);
   expect(node.report).not.toHaveBeenCalled();
@@ -47,7 +47,7 @@ test("a node whose thread has waited for something to do is not woken up by a qu
   hangs.close();
 });
 
-test("one that has not is asked once, is hung if it does not answer, and well again when it does", async () => {
+test("a node that is never idle is probed once, reported as hung if it is silent, and as recovered when it answers", async () => {
   const { node, hangs, reported, rests, answer } = watch();
   rests(3);
   vi.advanceTimersByTime(1_500);
@@ -61,7 +61,7 @@ test("one that has not is asked once, is hung if it does not answer, and well ag
   hangs.close();
 });
 
-test("one that is busy but answers does not hang", async () => {
+test("a busy node that answers its probes is not reported as hung", async () => {
   const { node, hangs, reported, rests, answer } = watch();
   rests(1);
   for (let check = 0; check < 20; check += 1) {

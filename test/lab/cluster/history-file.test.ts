@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { HistoryFile } from "../../../src/lab/chaos/history-file.ts";
 
-test("what was written is there once the file is closed", async () => {
+test("the history file holds all written lines after it is closed", async () => {
   const folder = mkdtempSync(join(tmpdir(), "graft-test-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const history = await HistoryFile.open(join(folder, "history"));
@@ -15,7 +15,7 @@ test("what was written is there once the file is closed", async () => {
 });
 
 test.skipIf(!existsSync("/dev/full"))(
-  "a full disk ends the file and nothing else, whenever it is noticed",
+  "a full disk is recorded as the history file's failure, and later writes do not throw",
   async () => {
     const history = await HistoryFile.open("/dev/full");
     history.write("one\n");
@@ -26,7 +26,7 @@ test.skipIf(!existsSync("/dev/full"))(
   },
 );
 
-test("a file that cannot be opened is refused at once", async () => {
+test("a history file that cannot be opened is refused with INVALID_OPTION", async () => {
   await expect(HistoryFile.open(tmpdir())).rejects.toMatchObject({
     code: "INVALID_OPTION",
     message: expect.stringContaining("EISDIR"),

@@ -1,4 +1,4 @@
-/** A change of members whose leader is lost on the way. */
+/** Membership changes during which the leader is lost. */
 import { describe, expect, test } from "vitest";
 import { changeThroughLeader, formationByLeader, type Leaders } from "../../../src/lab/cluster/member-change.ts";
 import { configurationOfVoters } from "../../../src/lib/core/types.ts";
@@ -25,23 +25,23 @@ function leaders(answers: (ErrorCode | null)[]): Leaders {
 const remove = (answers: (ErrorCode | null)[], timeoutMs = 10_000): Promise<void> =>
   changeThroughLeader(leaders(answers), { type: "remove", id: "n2" }, timeoutMs);
 
-describe("a change of members", () => {
-  test("that the lost leader has begun is completed by the next one, and is no other change in the way", async () => {
+describe("a membership change", () => {
+  test("that a lost leader began succeeds through the next leader, despite CHANGE_UNDER_WAY meanwhile", async () => {
     await remove(["UNCERTAIN", "CHANGE_UNDER_WAY", "CHANGE_UNDER_WAY", "UNKNOWN_NODE"]);
     await remove(["NODE_STOPPED", "CHANGE_UNDER_WAY", null]);
   });
 
-  test("is refused where another is under way and none of its own can be: nothing was changed", async () => {
+  test("fails with CHANGE_UNDER_WAY if another change is pending and no earlier attempt can have begun", async () => {
     await expect(remove(["CHANGE_UNDER_WAY"])).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });
     await expect(remove(["NOT_LEADER", "CHANGE_UNDER_WAY"])).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });
   });
 
-  test("that was in doubt, and for which another stands in the way to the end, stays in doubt", async () => {
+  test("stays UNCERTAIN if its first attempt was uncertain and another change blocks it until the timeout", async () => {
     const answers: ErrorCode[] = ["UNCERTAIN", "CHANGE_UNDER_WAY", "CHANGE_UNDER_WAY", "CHANGE_UNDER_WAY"];
     await expect(remove(answers, 70)).rejects.toMatchObject({ code: "UNCERTAIN" });
   });
 
-  test("that is in the log stays in doubt where nobody leads who could tell whether the member votes", async () => {
+  test("that is in the log stays UNCERTAIN if no leader can confirm that the member votes", async () => {
     const { node } = leaders(["UNCERTAIN", "ALREADY_MEMBER"]);
     const left = ["n1", "n1"];
     const waitForLeader = async (): Promise<string> => left.shift() ?? Promise.reject(new GraftError("TIMED_OUT", ""));
@@ -50,13 +50,13 @@ describe("a change of members", () => {
     await expect(added).rejects.toMatchObject({ code: "UNCERTAIN" });
   });
 
-  test("that adds a member is not done where that was removed before it could vote", async () => {
+  test("that adds a member fails if the member is removed before it becomes a voter", async () => {
     const member = { id: "n4", incarnation: "a" };
     const added = changeThroughLeader(leaders(["UNCERTAIN", "UNKNOWN_NODE"]), { type: "add", member }, 10_000);
     await expect(added).rejects.toMatchObject({ code: "UNCERTAIN", message: expect.stringContaining("UNKNOWN_NODE") });
   });
 
-  test("is given up, and in doubt, where the leader that was asked hangs", async () => {
+  test("times out as UNCERTAIN if the leader hangs", async () => {
     const { waitForLeader, node } = leaders([]);
     const hanging: Leaders = {
       waitForLeader,
@@ -67,7 +67,7 @@ describe("a change of members", () => {
     });
   });
 
-  test("whose leader hangs is asked of the next as soon as there is one, and not after a minute", async () => {
+  test("is sent to the next leader as soon as one replaces a hung leader", async () => {
     const { node } = leaders(["UNKNOWN_NODE"]);
     const left = ["n1", "n1"];
     const replaced: Leaders = {
@@ -77,7 +77,7 @@ describe("a change of members", () => {
     await changeThroughLeader(replaced, { type: "remove", id: "n3" }, 60_000);
   });
 
-  test("whose leader hangs stays in doubt where nobody follows it", async () => {
+  test("stays UNCERTAIN if a hung leader has no successor", async () => {
     const { node } = leaders([]);
     const left = ["n1"];
     const alone: Leaders = {
@@ -88,13 +88,13 @@ describe("a change of members", () => {
     await expect(removed).rejects.toMatchObject({ code: "UNCERTAIN" });
   });
 
-  test("that nobody is known to have taken is asked of the next leader, and its refusal is passed on", async () => {
+  test("is retried on the next leader after NOT_LEADER, and that leader's refusal is passed on", async () => {
     await remove(["NOT_LEADER", null]);
     await expect(remove(["NOT_LEADER", "UNKNOWN_NODE"])).rejects.toMatchObject({ code: "UNKNOWN_NODE" });
   });
 });
 
-describe("what a new member has to know", () => {
+describe("the request for a new member's formation", () => {
   const formation: Formation = { clusterId: "c", configuration: configurationOfVoters([]) };
   const responding = (...answers: readonly (() => Promise<Formation>)[]): Leaders => {
     const left = [...answers];
@@ -105,7 +105,7 @@ describe("what a new member has to know", () => {
     };
   };
 
-  test("is told by the next leader where the one that was asked is gone", async () => {
+  test("is answered by the next leader if the first one has stopped", async () => {
     const gone = () => Promise.reject(new GraftError("NODE_STOPPED", "gone"));
     expect(
       await formationByLeader(
@@ -115,7 +115,7 @@ describe("what a new member has to know", () => {
     ).toBe(formation);
   });
 
-  test("is not waited for longer than for a leader, where that hangs", async () => {
+  test("times out if the leader hangs", async () => {
     const hangs = (): Promise<Formation> => new Promise(() => {});
     await expect(formationByLeader(responding(hangs), 20)).rejects.toMatchObject({ code: "TIMED_OUT" });
   });

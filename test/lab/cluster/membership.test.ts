@@ -1,4 +1,4 @@
-/** Who is taken out of a cluster that runs: the worker goes when the member has gone, whoever had asked for that. */
+/** Removing, replacing and readmitting the nodes of a running cluster. A worker ends when its member is removed. */
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -44,20 +44,20 @@ function changing(changeMembers: Changes) {
   return { nodes, membership, reported, copies };
 }
 
-test("a node whose earlier removal ended in doubt, and was done after all, is let go of when it is removed again", async () => {
+test("a node whose uncertain removal had succeeded is dropped from the cluster when it is removed again", async () => {
   const { nodes, membership, reported } = refusing("UNKNOWN_NODE");
   await membership.remove("n1");
   expect(nodes.ids).toEqual(["n2", "n3"]);
   expect(reported).toEqual([{ type: "nodeRemoved", node: "n1" }]);
 });
 
-test("a node that may not be removed stays", async () => {
+test("a node whose removal is refused stays in the cluster", async () => {
   const { nodes, membership } = refusing("TOO_FEW_VOTERS");
   await expect(membership.remove("n1")).rejects.toMatchObject({ code: "TOO_FEW_VOTERS" });
   expect(nodes.ids).toEqual(["n1", "n2", "n3"]);
 });
 
-test("a node that cannot be replaced has its folder back at once: somebody may be starting it", async () => {
+test("a node whose replacement is refused gets its data folder back at once", async () => {
   const folder = await testFolder();
   const own = join(folder, "n1");
   mkdirSync(own);
@@ -95,7 +95,7 @@ test("a node that cannot be replaced has its folder back at once: somebody may b
 
 const strayed = (id: string) => ({ id, incarnation: `new disk of ${id}` });
 
-test("a member that came back with an empty folder is admitted after the change that was under way, and has no copy before", async () => {
+test("a member that returns with an empty folder is readmitted after the pending change, and only then counts as a copy", async () => {
   let isFirst = true;
   const { membership, reported, copies } = changing(async () => {
     expect(copies.isWhole("n3")).toBe(false);
@@ -109,7 +109,7 @@ test("a member that came back with an empty folder is admitted after the change 
   expect(copies.isWhole("n3")).toBe(true);
 });
 
-test("a member that came back with an empty folder, and was removed before its turn came, is not admitted", async () => {
+test("a member that returns with an empty folder is not readmitted if it is removed while it waits", async () => {
   const changed: MemberChange[] = [];
   const { nodes, membership, reported } = changing(async (change) => {
     changed.push(change);
@@ -124,7 +124,7 @@ test("a member that came back with an empty folder, and was removed before its t
   expect(reported.map(({ type }) => type)).toEqual(["nodeRemoved", "nodeReadmitted"]);
 });
 
-test("a node that is being removed cannot be replaced meanwhile: it would be a member whom nobody runs", async () => {
+test("a node cannot be replaced while it is being removed", async () => {
   const changed: MemberChange[] = [];
   const { nodes, membership } = changing(async (change) => {
     changed.push(change);

@@ -20,7 +20,7 @@ function refusal(options: ClusterOptions): GraftError {
 
 const LARGEST = { size: CLUSTER_SIZE_MAX, name: "a_B-9".repeat(12) };
 
-describe("options that hold together", () => {
+describe("valid cluster options", () => {
   test("get their defaults", () => {
     expect(checkOptions({ size: 3 })).toEqual({
       size: 3,
@@ -42,25 +42,25 @@ describe("options that hold together", () => {
     });
   });
 
-  test("are kept as they are given, and a timing given in part is filled up", () => {
+  test("keep their given values, and a partial timing is completed with defaults", () => {
     const timing = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 50 };
     const checked = checkOptions({ ...LARGEST, nats: ["nats://h:4222"], logLevel: "debug", timing });
     expect(checked).toMatchObject({ ...LARGEST, nats: ["nats://h:4222"], logLevel: "debug" });
     expect(checked.fullTiming).toEqual({ ...timing, earlyStartStepMs: DEFAULT_TIMING.earlyStartStepMs });
   });
 
-  test("take what is undefined for not given, within a timing too", () => {
+  test("treat undefined as not given, also inside timing", () => {
     const timing: object = { heartbeatMs: 50, electionTimeoutMinMs: undefined, electionTimeoutMaxMs: undefined };
     expect(checkOptions({ timing }).fullTiming).toEqual({ ...DEFAULT_TIMING, heartbeatMs: 50 });
   });
 
-  test("name servers in a list, or with commas between them", () => {
+  test("take servers as an array or as a comma-separated string", () => {
     const servers = ["nats://a:4222", "nats://b:4222"];
     expect(checkOptions({ nats: { servers } }).nats).toEqual(servers);
     expect(checkOptions({ nats: { servers: servers.join(",") } }).nats).toEqual(servers);
   });
 
-  test("name files by paths that mean the same wherever the process works later", () => {
+  test("have their relative file paths resolved to absolute paths", () => {
     const security = { credsFile: "creds/{node}", tls: { caFile: "ca.pem" } };
     const nats = { servers: "nats://h:4222", ...security };
     const given = { dataDir: "data", clusterKeyFile: "keys", stateMachine: "machine.js", nats };
@@ -72,14 +72,14 @@ describe("options that hold together", () => {
     });
   });
 
-  test("may be at the edge: one node, and a heartbeat of exactly a third of the least timeout", () => {
+  test("may be at the limits: one node, and a heartbeat of exactly a third of the minimum election timeout", () => {
     const timing = { electionTimeoutMinMs: 12, electionTimeoutMaxMs: 24, heartbeatMs: 4 };
     expect(checkOptions({ size: 1, name: "x", timing }).fullTiming).toMatchObject(timing);
   });
 });
 
-describe("recording", () => {
-  test("has a bound and a place, by default 4 MiB and the data folder", () => {
+describe("the option record", () => {
+  test("takes a size limit and a folder, by default 4 MiB and the data folder", () => {
     expect(checkOptions({ size: 3, record: true }).recording).toEqual({ bytes: 4 * 1024 * 1024, folder: null });
     expect(checkOptions({ size: 3, record: { bytes: 65_536, folder: "f" } }).recording).toEqual({
       bytes: 65_536,
@@ -88,33 +88,33 @@ describe("recording", () => {
     expect(checkOptions({ size: 3, record: false }).recording).toBe(null);
   });
 
-  test("is refused where the bound is none", () => {
+  test("is refused with an invalid size limit or an empty folder name", () => {
     for (const bytes of [65_535, 1e9, 1e5 + 0.5, Number.NaN])
       expect(refusal({ size: 3, record: { bytes } }).values).toMatchObject({ option: "record.bytes" });
     expect(refusal({ size: 3, record: { folder: "" } }).values).toMatchObject({ option: "record.folder" });
   });
 });
 
-describe("the lease", () => {
-  test("is 60% of the least election timeout, in whole ms, where nothing is said", () => {
+describe("the lease and priority options", () => {
+  test("leaseMs defaults to 60% of the minimum election timeout, in whole ms", () => {
     const timing = { electionTimeoutMinMs: 12, electionTimeoutMaxMs: 24, heartbeatMs: 3 };
     expect(checkOptions({ size: 3, timing }).leaseMs).toBe(7);
   });
 
-  test("may be none, and must be below the least election timeout, in whole ms", () => {
+  test("leaseMs may be 0, and must be a whole number below the minimum election timeout", () => {
     expect(checkOptions({ size: 3, leaseMs: 0 }).leaseMs).toBe(0);
     expect(checkOptions({ size: 3, leaseMs: 499 }).leaseMs).toBe(499);
     for (const leaseMs of [500, 1.5, -1, Number.NaN])
       expect(refusal({ size: 3, leaseMs }).values).toMatchObject({ option: "leaseMs", value: String(leaseMs) });
   });
 
-  test("goes with priorities that are whole numbers", () => {
+  test("a positive priority is accepted, and a negative one is refused", () => {
     expect(checkOptions({ size: 3, priorities: { n1: 5 } }).priorities).toEqual({ n1: 5 });
     expect(refusal({ size: 3, priorities: { n2: -1 } }).values).toMatchObject({ option: "priorities.n2", value: "-1" });
   });
 });
 
-describe("an option that is refused is named, with its value and what is allowed", () => {
+describe("an invalid option is refused with its name, its value and what is allowed", () => {
   test.each([0, -1, 1.5, CLUSTER_SIZE_MAX + 1, Number.NaN, Number.POSITIVE_INFINITY])("size %s", (size) => {
     const error = refusal({ size });
     expect(error.code).toBe("INVALID_OPTION");
@@ -134,7 +134,7 @@ describe("an option that is refused is named, with its value and what is allowed
     [{ nats: "nats://127.0.0.1:4222" }, "nats.servers"],
     [{ hungAfterMs: 1e10 }, "hungAfterMs"],
     [{ dataDir: "" }, "dataDir"],
-  ])("%j, which a compiler would have refused, or a timer not held", (options, option) => {
+  ])("%j, which has a wrong type or is out of range", (options, option) => {
     expect(refusal(JSON.parse(JSON.stringify(options)))).toMatchObject({ code: "INVALID_OPTION", values: { option } });
   });
 
@@ -153,7 +153,7 @@ describe("an option that is refused is named, with its value and what is allowed
     expect(error.values.allowed).not.toBe("");
   });
 
-  test("and nothing is started for it", async () => {
+  test("before anything is started", async () => {
     const events: string[] = [];
     const started = startCluster({ size: 0, onEvent: ({ type }) => events.push(type) });
     await expect(started).rejects.toMatchObject({ code: "INVALID_OPTION" });
@@ -161,7 +161,7 @@ describe("an option that is refused is named, with its value and what is allowed
   });
 });
 
-test("a name is taken exactly when it is 1 to 64 of the characters that a NATS subject has space for", () => {
+test("a cluster name is accepted exactly when it has 1 to 64 letters, digits, underscores or hyphens", () => {
   fc.assert(
     fc.property(fc.string({ maxLength: 70, unit: fc.constantFrom(..."aZ09_-.*> ") }), (name) => {
       const fits = name.length >= 1 && name.length <= 64 && [...name].every((char) => "aZ09_-".includes(char));

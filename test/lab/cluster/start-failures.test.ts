@@ -1,5 +1,5 @@
 /**
- * Where a start fails, nothing is left of it: no thread, no connection, no folder; and it says what was wrong.
+ * A failed start reports its cause, and leaves no thread, connection or folder behind.
  *
  * @module-tag long
  */
@@ -61,8 +61,8 @@ describe("a folder in use", () => {
   });
 });
 
-describe("a start that fails", () => {
-  test("leaves no temporary folder, no thread and no connection", async () => {
+describe("starting a cluster", () => {
+  test("leaves no temporary folder, thread or connection if it fails", async () => {
     const temporary = await ownTemporaryFolder();
     const before = resources();
     const server = await nobodysAddress();
@@ -73,7 +73,7 @@ describe("a start that fails", () => {
     expect(resources()).toEqual(before);
   });
 
-  test("and one that succeeds and is closed leaves none either", async () => {
+  test("leaves no temporary folder, thread or connection after a successful start and a close", async () => {
     const temporary = await ownTemporaryFolder();
     const before = resources();
     const cluster = await started({ size: 3 });
@@ -84,7 +84,7 @@ describe("a start that fails", () => {
     expect(resources()).toEqual(before);
   });
 
-  test("for want of a temporary folder names the place", async () => {
+  test("fails with the path if the system's temporary folder is missing", async () => {
     const temporary = await ownTemporaryFolder();
     await rm(temporary, { recursive: true });
     await expect(startCluster({})).rejects.toMatchObject({
@@ -93,7 +93,7 @@ describe("a start that fails", () => {
     });
   });
 
-  test("keeps the data folder that it was given, and the cluster in it", async () => {
+  test("with the wrong size fails, and keeps the stored cluster intact", async () => {
     const dataDir = await testFolder();
     const first = await started({ dataDir, size: 3 });
     const { clusterId } = await first.node("n1").report();
@@ -106,7 +106,7 @@ describe("a start that fails", () => {
     expect(await again.node("n1").report()).toMatchObject({ clusterId });
   });
 
-  test("where two clusters' folders lie side by side changes neither", async () => {
+  test("fails if the data folder mixes the nodes of two clusters", async () => {
     const dataDir = await testFolder();
     const other = await testFolder();
     for (const folder of [dataDir, other]) await (await started({ dataDir: folder, size: 3 })).close();
@@ -117,7 +117,7 @@ describe("a start that fails", () => {
   });
 });
 
-test("a NATS server that takes too small messages is refused with both numbers, one that just suffices is not", async () => {
+test("a NATS server whose max_payload is too small is refused with both sizes, and the exact minimum is accepted", async () => {
   const serverFor = async (payloadBytesMax: number): Promise<string> => {
     const broker = await startBroker({ payloadBytesMax });
     onTestFinished(() => broker.close());
@@ -131,8 +131,8 @@ test("a NATS server that takes too small messages is refused with both numbers, 
   expect(await cluster.waitForLeader()).toMatch(/^n[123]$/);
 });
 
-describe("NATS that is not there", () => {
-  test("is said within 3 seconds, with the address, where nobody listens", async () => {
+describe("an unreachable NATS server", () => {
+  test("is reported with its address within 3 seconds if nothing listens on the port", async () => {
     const server = await nobodysAddress();
     const startedAtMs = performance.now();
     await expect(started({ size: 3, nats: [server] })).rejects.toMatchObject({
@@ -143,7 +143,7 @@ describe("NATS that is not there", () => {
     expect(performance.now() - startedAtMs).toBeLessThan(3_000);
   });
 
-  test("is said within 3 seconds, with the address, where somebody listens and says nothing", async () => {
+  test("is reported with its address within 3 seconds if the port accepts connections but stays silent", async () => {
     const server = await silentServer();
     const folder = await testFolder();
     const startedAtMs = performance.now();

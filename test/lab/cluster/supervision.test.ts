@@ -1,5 +1,5 @@
 /**
- * Workers that die, or hang, without being asked to.
+ * Supervision of workers that die or hang unexpectedly.
  *
  * @module-tag long
  */
@@ -15,8 +15,8 @@ const of =
   (event: ClusterEvent): event is Of<Type> =>
     event.type === type && "node" in event && event.node === node;
 
-describe("restart intensity", () => {
-  test("is so many restarts within so long, of each node", { tags: ["sample"] }, () => {
+describe("the restart limit", () => {
+  test("allows each node a maximum number of restarts within a time window", { tags: ["sample"] }, () => {
     const restarts = new Restarts({ max: 2, withinMs: 1_000 });
     expect(restarts.next("n1", 0)).toBe(0);
     expect(restarts.next("n1", 500)).toBe(50);
@@ -27,12 +27,12 @@ describe("restart intensity", () => {
   });
 });
 
-describe("a worker that dies by itself", () => {
+describe("a worker that dies", () => {
   test.each([
     ["throw", { class: "TypeError", errorCode: "SABOTAGED", reason: "sabotage" }, "saboteur.mjs"],
     ["reject", { class: "RangeError", reason: "nobody waits for this" }, "saboteur.mjs"],
     ["exit", { exitCode: 7 }, null],
-  ])("of %s tells its supervisor of what, and is started again", async (harm, values, place) => {
+  ])("of %s reports the cause to its supervisor, and is restarted", async (harm, values, place) => {
     const sabotage = new Sabotage();
     const cluster = await sabotage.cluster;
     const { leader } = await sabotage.harmLeader(harm);
@@ -47,7 +47,7 @@ describe("a worker that dies by itself", () => {
     expect(cluster.node(leader).running).toBe(true);
   });
 
-  test("too often is given up", { tags: ["sample"] }, async () => {
+  test("more often than the restart limit allows is given up", { tags: ["sample"] }, async () => {
     const sabotage = new Sabotage({ restart: { max: 0, withinMs: 60_000 } });
     const { leader } = await sabotage.harmLeader("throw");
     const { error } = await sabotage.event(of("nodeGivenUp", leader));
@@ -65,7 +65,7 @@ describe("a worker that dies by itself", () => {
   });
 });
 
-test("a node that is started while it still goes down is started as soon as it is, once, for all who asked", async () => {
+test("restarts that are requested while a node is stopping start it once, after it has stopped", async () => {
   const sabotage = new Sabotage();
   const cluster = await sabotage.cluster;
   const { leader } = await leaderOf(cluster);
@@ -81,7 +81,7 @@ test("a node that is started while it still goes down is started as soon as it i
   expect(sabotage.events.filter(of("nodeStarted", leader))).toHaveLength(2);
 });
 
-test("of those who want a node up or down the last is heard", async () => {
+test("of concurrent requests to start and stop a node, the last one wins", async () => {
   const cluster = await new Sabotage().cluster;
   const { leader } = await leaderOf(cluster);
   const node = cluster.node(cluster.nodeIds.find((id) => id !== leader) ?? expect.fail("no follower"));
@@ -94,7 +94,7 @@ test("of those who want a node up or down the last is heard", async () => {
   expect((await node.report()).id).toBe(node.id);
 });
 
-test("a node that runs is not started a second time", async () => {
+test("starting a running node does not start it a second time", async () => {
   const sabotage = new Sabotage();
   const cluster = await sabotage.cluster;
   await cluster.node("n1").start();
@@ -102,7 +102,7 @@ test("a node that runs is not started a second time", async () => {
   expect(sabotage.events.filter(of("nodeStarted", "n1"))).toHaveLength(1);
 });
 
-test("a node that was removed is started by nobody who still has a handle of it", async () => {
+test("a removed node cannot be restarted through an old handle", async () => {
   const cluster = await new Sabotage().cluster;
   const { leader } = await leaderOf(cluster);
   const node = cluster.node(cluster.nodeIds.find((id) => id !== leader) ?? expect.fail("no follower"));
@@ -111,7 +111,7 @@ test("a node that was removed is started by nobody who still has a handle of it"
   expect(node.running).toBe(false);
 });
 
-test("a worker that hangs and is crashed does not answer: it has stopped, and is told of before its callers", async () => {
+test("when a hung worker is crashed, nodeStopped is emitted before its pending calls reject", async () => {
   const sabotage = new Sabotage({ hungAfterMs: 100 });
   const cluster = await sabotage.cluster;
   const { leader } = await leaderOf(cluster);
@@ -135,7 +135,7 @@ test("a worker that hangs and is crashed does not answer: it has stopped, and is
   ]);
 });
 
-test("a worker that hangs is told of, and told of again when it answers", async () => {
+test("a hung worker is reported, and reported again when it answers", async () => {
   const sabotage = new Sabotage({ hungAfterMs: 400 });
   const cluster = await sabotage.cluster;
   const { leader } = await sabotage.harmLeader("pause 1500");

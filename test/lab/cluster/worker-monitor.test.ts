@@ -1,4 +1,4 @@
-/** Who is started again after it has died by itself, and who is given up. */
+/** Which nodes the monitor restarts after they die, and which it gives up. */
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
 import { type MonitoredNode, WorkerMonitor } from "../../../src/lab/cluster/worker-monitor.ts";
@@ -52,19 +52,19 @@ async function dismissed(at: number): Promise<{ readonly tries: number; readonly
   return { tries: ward.tries, reported };
 }
 
-describe("a node that has died by itself", () => {
-  test("is left down, and no word is said of it, where somebody wants it down before it is back", async () => {
+describe("a node that dies unexpectedly", () => {
+  test("stays down without a report if it is stopped on purpose before it is back", async () => {
     expect(await dismissed(0)).toEqual({ tries: 0, reported: [] });
     expect(await dismissed(1)).toEqual({ tries: 1, reported: [] });
     expect(await dismissed(2)).toEqual({ tries: 2, reported: [] });
   });
 
-  test("is not given up because NATS is away, nor does a try that fails of that count", async () => {
+  test("is not given up while NATS is unreachable, and those attempts do not count toward the limit", async () => {
     expect(await revived(1, ["NATS_UNREACHABLE", null])).toBe("runs");
     expect(await revived(2, ["NATS_UNREACHABLE", "NODE_STOPPED", null])).toBe("runs");
   });
 
-  test("is given up where it dies again too often, and at once where its folder is refused", async () => {
+  test("is given up if it dies too often, and at once if its log is damaged", async () => {
     expect(await revived(2, ["NODE_STOPPED", "NODE_STOPPED", null])).toMatchObject(givenUp("RESTARTS_EXHAUSTED"));
     expect(await revived(3, ["LOG_DAMAGED", null])).toMatchObject(givenUp("LOG_DAMAGED"));
   });

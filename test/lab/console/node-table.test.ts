@@ -30,8 +30,8 @@ const drawn = (language: "en" | "zh", size: { columns: number; rows: number }, r
     .map((line) => spansText(line, false).trimEnd())
     .join("\n");
 
-describe("the table", () => {
-  test("shows each node's role, term, leader, heartbeats, last contact, and how far its log is", () =>
+describe("the node table", () => {
+  test("shows each node's role, term, leader, heartbeats, last contact and log position", () =>
     expect(`\n${drawn("en", { columns: 80, rows: 24 })}\n`).toMatchInlineSnapshot(`
       "
 
@@ -63,7 +63,7 @@ describe("the table", () => {
       "
     `));
 
-  test("names no term where nobody is up who could tell of one", () => {
+  test("shows no term when all nodes are down", () => {
     const rows = ROWS.map(({ id }): NodeRow => ({ id, status: "down", report: null }));
     expect(drawn("en", { columns: 80, rows: 24 }, rows)).toContain("graft  6 nodes  term -  no leader");
   });
@@ -84,7 +84,7 @@ describe("the table", () => {
       "
     `));
 
-  test("says how many nodes a low terminal leaves out", () =>
+  test("says how many nodes are left out on a terminal with few rows", () =>
     expect(`\n${drawn("en", { columns: 80, rows: 8 })}\n`).toMatchInlineSnapshot(`
       "
 
@@ -97,12 +97,12 @@ describe("the table", () => {
       "
     `));
 
-  test("sets the columns further apart where there is space", () =>
+  test("uses wider gaps between columns on a wide terminal", () =>
     expect(drawn("en", { columns: 100, rows: 24 }).split("\n")[3]).toBe(
       "NODE  ROLE           TERM  LEADER  BEATS  CONTACT   COMMIT  APPLIED    LOG     SNAP",
     ));
 
-  test("is not cut in 80 columns, with indexes of millions and a log of any size", () => {
+  test("fits 80 columns with indexes in the millions and a log of any size", () => {
     for (const logBytes of [0, 999, 1023, 262_144, 35_651_584, 999 * 2 ** 30]) {
       const report = reportOf("n2", {
         role: "leader",
@@ -119,10 +119,10 @@ describe("the table", () => {
     }
   });
 
-  test("is one line where there is no space for more", () =>
+  test("shrinks to one line on a very small terminal", () =>
     expect(drawn("en", { columns: 30, rows: 4 })).toBe("graft  6 nodes  term 4  lead…"));
 
-  test("never takes more than the terminal has, one line left for the cursor", { tags: ["long"] }, () => {
+  test("never exceeds the terminal's size, and leaves one line for the cursor", { tags: ["long"] }, () => {
     for (const language of ["en", "zh"] as const) {
       for (let rows = 1; rows < 14; rows += 1) {
         for (let columns = 1; columns < 90; columns += 1) {
@@ -134,7 +134,7 @@ describe("the table", () => {
     }
   });
 
-  test("names as leader the one of the latest term, and none that is outdated or does not answer", () => {
+  test("shows the leader of the latest term, and never an outdated or unresponsive one", () => {
     const leads = (id: string, term: number, status: NodeRow["status"] = "answering"): NodeRow => ({
       id,
       status,

@@ -8,14 +8,14 @@ const started = (watch: NodeWatch, ...nodes: string[]): void => {
   for (const node of nodes) watch.observe({ type: "nodeStarted", node });
 };
 
-describe("the watch over the nodes", () => {
-  test("lists them by number, whatever the order in which they started", () => {
+describe("the node watch", () => {
+  test("lists nodes in numeric order, whatever order they started in", () => {
     const watch = new NodeWatch();
     started(watch, "n10", "n2", "n1");
     expect(watch.rows.map(({ id }) => id)).toEqual(["n1", "n2", "n10"]);
   });
 
-  test("knows a node that failed as down, and forgets what it said", async () => {
+  test("shows a stopped node as down, and discards its last report", async () => {
     const watch = new NodeWatch();
     started(watch, "n1");
     watch.poll(new FakeCluster());
@@ -25,7 +25,7 @@ describe("the watch over the nodes", () => {
     expect(watch.rows).toEqual([{ id: "n1", status: "down", report: null }]);
   });
 
-  test("forgets a node that is no member, and asks it no more", async () => {
+  test("drops a removed node, and stops polling it", async () => {
     const watch = new NodeWatch();
     const cluster = new FakeCluster();
     started(watch, "n1", "n2");
@@ -53,7 +53,7 @@ describe("the watch over the nodes", () => {
     expect(watch.rows).toEqual([{ id: "n1", status: "starting", report: null }]);
   });
 
-  test("keeps a late answer's node as not answering only until the answer is there", async () => {
+  test("shows a slow node as not answering until its answer arrives", async () => {
     const watch = new NodeWatch();
     const cluster = new FakeCluster();
     let answer = (_: NodeReport): void => {};

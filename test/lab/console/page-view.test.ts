@@ -1,4 +1,4 @@
-/** The page of a run: what it is told, and what it may do. */
+/** The dashboard of a cluster run: the messages that it receives, and the commands that it may send. */
 import { expect, test } from "vitest";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 import { ChaosControl } from "../../../src/lab/console/prompt-chaos.ts";
@@ -50,14 +50,14 @@ async function run(...args: readonly string[]) {
   return { fake, reported, page, lines, end };
 }
 
-test("the address is told first, to programs as an object", async () => {
+test("the dashboard's URL is printed first, and as an object with --json", async () => {
   const { fake, end } = await run("--json");
   expect(jsonLines(fake.stdout.text)[0]).toEqual({ at: 0, type: "dashboard", url: "http://127.0.0.1:1/#secret" });
   expect(await end()).toBe(0);
   expect((await run()).fake.stdout.text).toContain("dashboard: http://127.0.0.1:1/#secret\n");
 });
 
-test("where the port cannot be had nothing is started", async () => {
+test("no cluster is started if the dashboard's port cannot be opened", async () => {
   const fake = new FakeEnvironment({ args: ["--dashboard", "80"] });
   const values = { option: "dashboard", value: 80, allowed: "a free port (EACCES)" };
   fake.openPage = () => Promise.reject(new GraftError("INVALID_OPTION", "EACCES", values));
@@ -66,7 +66,7 @@ test("where the port cannot be had nothing is started", async () => {
   expect(fake.stderr.text).toContain('the setting --dashboard cannot be "80"');
 });
 
-test("nodes are asked only while somebody looks", async () => {
+test("nodes are polled only while a page is connected", async () => {
   const { fake, reported, page, end } = await run();
   const states = () => reported.filter(({ type }) => type === "state");
   const before = states().length;
@@ -82,7 +82,7 @@ test("nodes are asked only while somebody looks", async () => {
   await end();
 });
 
-test("a line does what it does at the prompt; a mistake is told with its place", async () => {
+test("a command from the page runs as at the prompt, and a mistake is marked at its position", async () => {
   const { fake, page, lines, end } = await run();
   const injected: unknown[] = [];
   fake.cluster.inject = async (fault) => void injected.push(fault);
@@ -99,7 +99,7 @@ test("a line does what it does at the prompt; a mistake is told with its place",
   await end();
 });
 
-test("chaos that runs already is not begun a second time, wherever that was asked for", async () => {
+test("the page cannot start chaos while chaos that was started elsewhere is running", async () => {
   const { fake, page, lines } = await run();
   let begun = 0;
   fake.cluster.chaos = () => {
@@ -120,7 +120,7 @@ test("chaos that runs already is not begun a second time, wherever that was aske
   expect([begun, lines().at(-1)]).toEqual([1, expect.stringContaining("gentle")]);
 });
 
-test("chaos that was asked for there is ended and checked before the cluster is, and told elsewhere too", async () => {
+test("chaos started from the page is ended and checked before the cluster closes, and is reported on stdout too", async () => {
   const { fake, page, lines, end } = await run("--json");
   fake.cluster.chaos = ({ signal }) =>
     new Promise((resolve) => {
@@ -141,7 +141,7 @@ test("chaos that was asked for there is ended and checked before the cluster is,
   ]);
 });
 
-test("while chaos is checked it takes no commands", async () => {
+test("the page takes no commands during a --chaos run", async () => {
   const { fake, reported, page } = await run("--chaos", "gentle");
   fake.cluster.inject = () => Promise.reject(new Error("a fault that nobody has asked for"));
   page.onCommand("crash n2");
@@ -150,7 +150,7 @@ test("while chaos is checked it takes no commands", async () => {
   expect(JSON.stringify(reported)).not.toContain("crash n2");
 });
 
-test("a cluster whose nodes have all been stopped there goes on: somebody can start them again", async () => {
+test("with a dashboard, the run continues after all nodes have stopped, so that they can be restarted", async () => {
   const { fake, end } = await run();
   for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error: null });
   await fake.settle();

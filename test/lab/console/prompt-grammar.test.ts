@@ -94,13 +94,13 @@ describe("a line at the prompt", () => {
     ["? pause", { type: "help", about: "pause" }],
     ["exit", { type: "quit" }],
     ["  quit  # enough", { type: "quit" }],
-  ])("%s", (line, meant) => expect(command(line)).toEqual(meant));
+  ])("%s is parsed into its command", (line, meant) => expect(command(line)).toEqual(meant));
 
-  test.each(["", "   ", "# a thought"])("%j is nothing", (line) =>
+  test.each(["", "   ", "# a thought"])("%j is ignored", (line) =>
     expect(parsePromptLine(line, NODES)).toEqual({ type: "nothing" }),
   );
 
-  test("a fault is written as in a scenario, word for word", () => {
+  test("parses a fault exactly as the scenario language does", () => {
     const faults = PROMPT_COMMANDS.filter(({ keyword }) => LIVE_FAULT_KEYWORDS.includes(keyword)).flatMap(
       ({ keyword }) => formsOf(keyword),
     );
@@ -112,13 +112,13 @@ describe("a line at the prompt", () => {
     }
   });
 
-  test("what is done once has no lifetime", () => {
+  test("refuses a duration on a one-time action such as restart", () => {
     expect(errorText("restart n2 3s")).toMatch(/^12: .*but found "3s"/);
     expect(errorText("disk n2 well 3s")).toMatch(/^14: /);
   });
 });
 
-describe("a line that is not understood says where, and what is possible", () => {
+describe("an invalid line is reported with its column and what was expected", () => {
   test.each<[string, string]>([
     ["crsh leader", '1: there is no command "crsh". Did you mean "crash"?'],
     ["  kill n2", '3: there is no command "kill". Did you mean "crash"?'],
@@ -140,7 +140,7 @@ describe("a line that is not understood says where, and what is possible", () =>
     ["__proto__", '1: there is no command "__proto__".'],
   ])("%s", (line, sentence) => expect(errorText(line)).toContain(sentence));
 
-  test("of an unknown word all commands are named, and of any other mistake an example", () => {
+  test("with all commands after an unknown word, and with an example after any other mistake", () => {
     const unknown = parsePromptLine("xyzzy", NODES);
     const mistaken = parsePromptLine("pause", NODES);
     if (unknown.type !== "problem" || mistaken.type !== "problem") throw new Error("understood");
@@ -194,7 +194,7 @@ describe("a line that is not understood says where, and what is possible", () =>
     ],
   );
 
-  test("whatever is typed: understood, or refused at a place that is there; nothing is thrown", () => {
+  test("for any input, at a column inside the line and without throwing", () => {
     const line = fc.oneof(
       fc.array(token, { maxLength: 9 }).map((words) => words.join(" ")),
       fc.array(token, { maxLength: 9 }).map((words) => words.join("")),
@@ -231,7 +231,7 @@ describe("completion", () => {
     ["get co", ["color", "count"]],
     ["help pa", ["pause", "partition"]],
     ["block Re", ["RequestVote", "RequestVoteAnswer", "ReadIndex", "ReadIndexAnswer"]],
-  ])("%j", (line, words) => expect([...offered(line)].sort()).toEqual([...words].sort()));
+  ])("of %j offers the expected words", (line, words) => expect([...offered(line)].sort()).toEqual([...words].sort()));
 
   test("offers nodes, groups and what may follow them", () => {
     expect(offered("crash ")).toEqual(
@@ -241,13 +241,13 @@ describe("completion", () => {
     expect(offered("partition n1 ")).toContain("|");
   });
 
-  test("offers nothing behind what is not understood, and nothing for free text", () => {
+  test("offers nothing after an invalid word or for free text", () => {
     expect(offered("crash n9 ")).toEqual([]);
     expect(offered("xyzzy ")).toEqual([]);
     expect(offered("put a ")).toEqual([]);
   });
 
-  test("each offer leads on: to a line that is understood, or whose mistake is only that it ends", () => {
+  test("offers only words that lead to a valid or merely incomplete line", () => {
     fc.assert(
       fc.property(fc.array(fc.nat(), { minLength: 1, maxLength: 10 }), (choices) => {
         let line = "";
@@ -271,13 +271,13 @@ describe("completion", () => {
 
 describe("help", () => {
   test.each(PROMPT_COMMANDS.map(({ keyword, example }) => [keyword, example] as const))(
-    "%s has an example that is understood",
+    "for %s has an example that parses",
     (_, example) => {
       command(example);
     },
   );
 
-  test.each(PROMPT_KEYWORDS)("each form of %s is understood", (word) => {
+  test.each(PROMPT_KEYWORDS)("for %s shows only forms that parse", (word) => {
     for (const form of [...formsOf(word), exampleOf(word)]) {
       command(form);
       expect(form.split(" ")[0]).toBe(word);
@@ -292,6 +292,6 @@ describe("help", () => {
     for (const word of PROMPT_KEYWORDS) expect(commandHelpLines(translatorFor(language), word)[0]).toContain(word);
   });
 
-  test("no fault of the language is without a command, but those of virtual time", () =>
+  test("lists a command for every fault that a live cluster supports", () =>
     expect([...LIVE_FAULT_KEYWORDS].filter((word) => !PROMPT_KEYWORDS.some((known) => known === word))).toEqual([]));
 });

@@ -1,4 +1,4 @@
-/** Who gets what from the page's server, and in what order. */
+/** The dashboard's HTTP server: access control, and the order of its messages. */
 import { request } from "node:http";
 import { gzipSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
@@ -73,7 +73,7 @@ async function linesOf(
     .map((line) => JSON.parse(line));
 }
 
-test("without the secret there is the page and its words, and nothing of the cluster", async () => {
+test("without the secret the page and its labels are served, but not the stream or commands", async () => {
   const { base, secret, typed } = await served();
   for (const open of ["", "page.css", "page.js", "labels"]) expect(await statusOf(base + open)).toBe(200);
   for (const headers of [{}, { authorization: "Bearer " }, { authorization: `Bearer ${secret.slice(1)}0` }]) {
@@ -84,7 +84,7 @@ test("without the secret there is the page and its words, and nothing of the clu
   expect(await statusOf(`${base}../server.ts`, { headers: { authorization: `Bearer ${secret}` } })).toBe(404);
 });
 
-test("a page of another site gets nothing, by whatever name it calls this machine", async () => {
+test("a request with a foreign Host or Origin header is refused", async () => {
   const { base, secret, typed } = await served();
   const own = { authorization: `Bearer ${secret}` };
   const { host, port } = new URL(base);
@@ -98,7 +98,7 @@ test("a page of another site gets nothing, by whatever name it calls this machin
   expect(await statusOf(base, { headers: { host: `localhost:${port}` } })).toBe(200);
 });
 
-test("at port 80 it answers to addresses without a port, as browsers ask for it there", async (context) => {
+test("on port 80 the server accepts a Host and Origin without a port, as browsers send them", async (context) => {
   // Not everybody may have that port, and somebody else may.
   const { base, secret } = await served(80).catch(() => context.skip());
   const headers = { authorization: `Bearer ${secret}`, origin: "http://127.0.0.1" };
@@ -107,7 +107,7 @@ test("at port 80 it answers to addresses without a port, as browsers ask for it 
   expect(await statusOf(base, { headers: { host: "evil.example" } })).toBe(421);
 });
 
-test("a page that is opened later is told the latest state, and the lines so far", async () => {
+test("a page that connects later receives the latest state and the last 200 lines", async () => {
   const all = await served();
   const { dashboard, watched } = all;
   const emit = (message: object): void => dashboard.broadcast(message as Parameters<Dashboard["broadcast"]>[0]);
@@ -119,7 +119,7 @@ test("a page that is opened later is told the latest state, and the lines so far
   await expect.poll(() => watched).toEqual([true, false]);
 });
 
-test("a command arrives as it was typed; one that is no line does not", async () => {
+test("a command arrives unchanged, and an oversized one is refused with 413", async () => {
   const { base, secret, typed, nextTyped } = await served();
   const headers = { authorization: `Bearer ${secret}` };
   const arrived = nextTyped();
@@ -129,7 +129,7 @@ test("a command arrives as it was typed; one that is no line does not", async ()
   expect(typed).toEqual(["put 名 value"]);
 });
 
-test("the end of the cluster ends the stream, and a port that is taken is refused", async () => {
+test("closing the dashboard ends the stream, and a port in use is refused", async () => {
   const all = await served();
   const { port } = new URL(all.base);
   const second = openDashboard({
@@ -146,7 +146,7 @@ test("the end of the cluster ends the stream, and a port that is taken is refuse
   expect(await lines).toEqual([]);
 });
 
-test("what is still told when the page has been closed, of a command that was under way, harms nobody", async () => {
+test("a broadcast while the dashboard closes is dropped without an uncaught exception", async () => {
   const uncaught: unknown[] = [];
   const onUncaught = (error: unknown): void => void uncaught.push(error);
   process.on("uncaughtException", onUncaught);

@@ -1,5 +1,5 @@
 /**
- * Brokers that stop, stand still, and come back where they were.
+ * Brokers that are stopped, paused and restarted under a live cluster.
  *
  * @module-tag long
  */
@@ -12,7 +12,7 @@ const noServer = spawnSync("nats-server", ["--version"]).error !== undefined;
 const KINDS = noServer ? (["embedded"] as const) : (["embedded", "nats-server"] as const);
 
 describe.each(KINDS)("the broker, %s,", (broker) => {
-  test("is stopped: nobody leads; and is back on its port when it is healed", async () => {
+  test("makes the leader step down when it is stopped, and serves the cluster again after heal", async () => {
     const { cluster, leader, event, events, until, putMs } = await faultBench({ broker });
     let from = events.length;
     await expect(cluster.broker.stop("60s")).rejects.toMatchObject({ code: "FAULT_BREAKS_QUORUM" });
@@ -25,14 +25,14 @@ describe.each(KINDS)("the broker, %s,", (broker) => {
     await putMs();
   });
 
-  test("is restarted: every node has lost it, and finds it again", { tags: ["sample"] }, async () => {
+  test("is reconnected to by every node after a restart", { tags: ["sample"] }, async () => {
     const { cluster, until, putMs } = await faultBench({ broker });
     await cluster.broker.restart("50ms");
     for (const id of cluster.nodeIds) await until(id, ({ connected, traffic }) => connected && traffic.reconnects > 0);
     await putMs();
   });
 
-  test("comes back by heal also where it was to be away for longer by itself", async () => {
+  test("comes back on heal before its restart delay is over", async () => {
     const { cluster, leader, event, events, putMs } = await faultBench({ broker });
     const from = events.length;
     const isRestarted = cluster.broker.restart("10s");
@@ -44,7 +44,7 @@ describe.each(KINDS)("the broker, %s,", (broker) => {
     await isRestarted;
   });
 
-  test("stays away, or still, for as long as the longest of its faults", async () => {
+  test("stays stopped or paused until the longest of its overlapping faults ends", async () => {
     const { cluster, event, events } = await faultBench({ broker });
     await cluster.broker.stop("60s", { force: true });
     await cluster.broker.stop(1);
@@ -65,7 +65,7 @@ describe.each(KINDS)("the broker, %s,", (broker) => {
     await event(becomes(leader, "follower", "lostQuorum"), from);
   });
 
-  test("stands still with its connections open, and goes on when its time is over", async () => {
+  test("keeps its connections open while it is paused, and resumes when the pause ends", async () => {
     const { cluster, leader, event, events, until, putMs } = await faultBench({ broker });
     const from = events.length;
     await cluster.broker.pause("2s", { force: true });

@@ -1,4 +1,4 @@
-/** Clocks that run fast or slow, and wall clocks that leap: by themselves, and under a real worker. */
+/** Clock drift and wall clock jumps, in isolation and in a real worker. */
 import { describe, expect, test } from "vitest";
 import { FaultyClock } from "../../../src/lab/faults/faulty-clock.ts";
 import { faultBench, nobody } from "./bench.ts";
@@ -25,7 +25,7 @@ function ticking() {
 }
 
 describe("a clock", () => {
-  test("that drifts gains or loses from then on, and never leaps when that changes", () => {
+  test("changes its rate without a jump when its drift changes", () => {
     const { clock, pass } = ticking();
     expect(clock.nowMs()).toBe(1_000);
     clock.setFaults({ ...TRUE, clockRate: 2 });
@@ -40,7 +40,7 @@ describe("a clock", () => {
     expect(clock.nowMs()).toBe(1_350);
   });
 
-  test.each([1, 2])("that is slowed down, from %d times its rate, fires no timer before its moment", (clockRate) => {
+  test.each([1, 2])("fires no timer early when it is slowed down from rate %d", (clockRate) => {
     const { clock, pass } = ticking();
     clock.setFaults({ ...TRUE, clockRate });
     const firedAtMs: number[] = [];
@@ -50,7 +50,7 @@ describe("a clock", () => {
     expect(firedAtMs).toEqual([1_200]);
   });
 
-  test("whose wall clock leaps goes on as before, and leaps back when it is healed", () => {
+  test("keeps its monotonic time when the wall clock jumps, and the wall clock jumps back on heal", () => {
     const { clock } = ticking();
     clock.setFaults({ ...TRUE, wallAheadMs: 5_000 });
     expect([clock.nowMs(), clock.wallMs()]).toEqual([1_000, 1_006_000]);
@@ -59,7 +59,7 @@ describe("a clock", () => {
   });
 });
 
-test("a worker whose clock runs twice as fast ages twice as fast, until it is healed", async () => {
+test("a worker whose clock runs twice as fast gains uptime faster than the others, until it is healed", async () => {
   const { cluster, followers } = await faultBench();
   const [one = nobody(), other = nobody()] = followers;
   const gain = async (untilMs: number): Promise<number> => {
@@ -76,7 +76,7 @@ test("a worker whose clock runs twice as fast ages twice as fast, until it is he
   expect(await gain(400)).toBeLessThan(1.5);
 });
 
-test("a leader whose wall clock leaps ahead takes it for a sleep, and holds no lease until it has asked again", {
+test("a leader whose wall clock jumps ahead loses its lease, and a lease is granted again later", {
   tags: ["long"],
 }, async () => {
   const { cluster, leader, event } = await faultBench();

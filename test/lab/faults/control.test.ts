@@ -1,4 +1,4 @@
-/** Fault control itself: refusals, lifetimes, and what a worker is without faults. */
+/** The fault injector: refusals, the lifetimes of faults, and the quorum guard. */
 import { describe, expect, onTestFinished, test } from "vitest";
 import { DataFolder } from "../../../src/lab/cluster/data-folder.ts";
 import { FaultInjector } from "../../../src/lab/cluster/faults/fault-injector.ts";
@@ -18,7 +18,7 @@ import { ended, faultBench, nobody } from "./bench.ts";
 
 const BROKEN = { code: "FAULT_BREAKS_QUORUM" };
 
-test("what would take the quorum away is refused with the reason, changes nothing, and is done by force", async () => {
+test("a fault that would break the quorum is refused with the reason, unless it is forced", async () => {
   const { cluster, leader, followers } = await faultBench();
   const [one = nobody(), other = nobody()] = followers;
   await cluster.node(one).isolate("60s");
@@ -43,7 +43,7 @@ test("what would take the quorum away is refused with the reason, changes nothin
   expect(cluster.faults).toHaveLength(2);
 });
 
-test("what is harmless while another fault lasts is refused where it would take the quorum away once that is over", {
+test("a fault is refused if it would break the quorum after another active fault ends", {
   tags: ["long"],
 }, async () => {
   const { cluster, leader, followers } = await faultBench();
@@ -61,13 +61,13 @@ test("what is harmless while another fault lasts is refused where it would take 
   await cluster.inject({ type: "crash", nodes: [other] }, { forMs: 55_000 });
 });
 
-test("several nodes are taken down together or not at all", async () => {
+test("a crash of several nodes that is refused takes none of them down", async () => {
   const { cluster, followers } = await faultBench();
   await expect(cluster.inject({ type: "crash", nodes: followers })).rejects.toMatchObject(BROKEN);
   expect(cluster.nodeIds.every((id) => cluster.node(id).running)).toBe(true);
 });
 
-test("what makes no sense is refused", async () => {
+test("a fault with an unknown node or an invalid argument is refused", async () => {
   const { cluster } = await faultBench();
   const refused: readonly [Promise<void>, string][] = [
     [cluster.inject({ type: "crash", nodes: ["n9"] }), "UNKNOWN_NODE"],
@@ -88,7 +88,7 @@ test("what makes no sense is refused", async () => {
   expect(cluster.faults).toEqual([]);
 });
 
-test("a fault has an end: as told, or 60 s, or none; and is told of as it begins and ends", async () => {
+test("a fault lasts as long as requested, 60 s by default, and emits events when it begins and ends", async () => {
   const { cluster, events, event } = await faultBench();
   await cluster.link("n1", "n2").drop(0.1);
   await cluster.inject({ type: "jump", node: "n1", ms: 5 }, { forMs: null });
@@ -107,7 +107,7 @@ test("a fault has an end: as told, or 60 s, or none; and is told of as it begins
   expect(events.filter(({ type }) => type === "faultEnded")).toHaveLength(3);
 });
 
-test("of several lost disks one is replaced after the other, and who was refused is tried again by the next heal", {
+test("lost disks are replaced one at a time, and a refused replacement is retried by the next heal", {
   tags: ["long"],
 }, async () => {
   const nodes = new Map(["n1", "n2", "n3", "n4", "n5"].map((id) => [id, { running: true }]));
@@ -157,7 +157,7 @@ test("of several lost disks one is replaced after the other, and who was refused
   expect(replaced).toEqual(["n2", "n1"]);
 });
 
-test("where nobody leads who could make up for a lost disk, who heals waits for one try, and is told so", {
+test("heal tries once to replace a lost disk, and rejects if there is no leader", {
   tags: ["long"],
 }, async () => {
   let tries = 0;
@@ -184,7 +184,7 @@ test("where nobody leads who could make up for a lost disk, who heals waits for 
   expect(tries).toBe(1);
 });
 
-test("what befell a node alone is over when it is removed", async () => {
+test("removing a node ends the faults that affected only that node", async () => {
   const { cluster, followers } = await faultBench({ timing: STEADY });
   const [one = nobody(), other = nobody()] = followers;
   await cluster.inject({ type: "crash", nodes: [one] });
@@ -194,7 +194,7 @@ test("what befell a node alone is over when it is removed", async () => {
   expect(cluster.faults.map(({ fault }) => fault.type)).toEqual(["link", "link"]);
 });
 
-test("who has caught up since, though a change of members had ended in doubt, counts for the quorum again", async () => {
+test("a new node counts toward the quorum once it has caught up and votes", async () => {
   const nodeIds = ["n1", "n2", "n3"];
   const voters = ["n1", "n3"].map((id) => ({ id, incarnation: `disk of ${id}` }));
   const node = (id: string) => {
@@ -221,7 +221,7 @@ test("who has caught up since, though a change of members had ended in doubt, co
   await injector.inject({ type: "crash", nodes: ["n3"] }, {});
 });
 
-test("a cluster that is closed takes no more faults, and waits for none", async () => {
+test("a closed cluster refuses new faults, and does not wait for active ones", async () => {
   const { cluster, events } = await faultBench();
   const isBack = cluster.broker.restart("1h");
   await cluster.close();
@@ -232,7 +232,7 @@ test("a cluster that is closed takes no more faults, and waits for none", async 
   expect(events).toHaveLength(reported);
 });
 
-test("a node that hangs is not waited for: it hears of a fault as soon as it hears anything", {
+test("injecting a fault does not wait for a hung node", {
   tags: ["long"],
 }, async () => {
   const { cluster, followers } = await faultBench();
@@ -242,7 +242,7 @@ test("a node that hangs is not waited for: it hears of a fault as soon as it hea
   expect(cluster.faults).toHaveLength(1);
 });
 
-test("a thread that stands still goes on by itself at its moment, though nobody wakes it", () => {
+test("a frozen thread resumes by itself when its time is over", () => {
   const cell = new FreezeCell(newFreezeBuffer());
   cell.set(50);
   const fromMs = performance.now();
@@ -251,7 +251,7 @@ test("a thread that stands still goes on by itself at its moment, though nobody 
   expect(cell.isFrozen).toBe(false);
 });
 
-test("a pause is in force at once, also where the one before has just ended and the thread is not awake yet", async () => {
+test("a worker can be frozen again right after a thaw, before its thread has woken up", async () => {
   const worker = new LabWorker(workerOptions(await testFolder()), () => undefined);
   onTestFinished(() => worker.terminate());
   for (let pauses = 0; pauses < 200; pauses += 1) {
@@ -260,7 +260,7 @@ test("a pause is in force at once, also where the one before has just ended and 
   }
 });
 
-describe("the quorum", () => {
+describe("the quorum guard", () => {
   const nodes = ["n1", "n2", "n3", "n4", "n5"];
   const after = (...faults: Fault<string>[]) =>
     shortageOf({ nodes, running: nodes, faults })?.together.length ?? "kept";
@@ -306,11 +306,11 @@ describe("the quorum", () => {
     ],
     ["a kind of message is blocked", { type: "block", filter: { kind: "Heartbeat", from: null, to: null } }, 1],
     ["the broker stands still", { type: "brokerPause", forMs: null }, 0],
-  ])("where %s", (_, fault, left) => {
+  ])("counts the nodes that stay connected when %s", (_, fault, left) => {
     expect(after(fault)).toBe(left);
   });
 
-  test("counts what is down, paused and parted together", () => {
+  test("adds up nodes that are down, paused and isolated", () => {
     const faults: Fault<string>[] = [
       { type: "pause", nodes: ["n1"], forMs: null },
       { type: "isolate", nodes: ["n2"] },
@@ -320,7 +320,7 @@ describe("the quorum", () => {
   });
 });
 
-test("a fault is written as the scenario language reads it", () => {
+test("a fault is printed in the syntax of the scenario language", () => {
   const lines = [
     "pause n2 for 300ms",
     "clog n1 n2",
@@ -366,7 +366,7 @@ const BAD: NodeFaults = {
   busy: null,
 };
 
-describe("a worker", () => {
+describe("a lab worker", () => {
   const opened = async (faults = BAD): Promise<unknown> => {
     const worker = new LabWorker(workerOptions(await testFolder()), () => undefined);
     onTestFinished(() => worker.terminate());
@@ -374,7 +374,7 @@ describe("a worker", () => {
     return worker.call((api) => api.open(["nats://me:s3cret@127.0.0.1:1"])).catch((error: unknown) => error);
   };
 
-  test("of the lab meets its faults from its first call on", async () => {
+  test("is affected by its faults from its first call", async () => {
     expect(await opened()).toMatchObject({ message: expect.stringContaining("EIO") });
   });
 
@@ -384,7 +384,7 @@ describe("a worker", () => {
   });
 });
 
-test("nothing of the node itself knows of faults: they are in its ports alone", () => {
+test("the node's own code imports nothing from the fault injection", () => {
   const node = ["core", "graft", "wire", "storage", "transport", "driver", "kv"].map((folder) => `src/${folder}/`);
   const knowing = sourcesUnder("src").filter(
     ({ path, text }) => /from "[^"]*\/faults[/.]/.test(text) && node.some((folder) => path.startsWith(folder)),

@@ -1,10 +1,10 @@
-/** Copies that are lost for good, as the guard of the quorum counts them. */
+/** How the quorum guard counts the intact copies of the log. */
 import { expect, test } from "vitest";
 import { LogCopies } from "../../../src/lab/cluster/faults/log-copies.ts";
 
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
 
-test("a majority of whole copies has to be left: damaged, lost and new ones are none", () => {
+test("a majority of intact log copies must remain, and damaged, lost and learning copies do not count", () => {
   const copies = new LogCopies();
   copies.damaged("n1");
   expect(copies.shortageWithout(["n2"], NODES)).toBeNull();
@@ -17,14 +17,14 @@ test("a majority of whole copies has to be left: damaged, lost and new ones are 
   expect(copies.shortageWithout(["n3"], NODES)).toBeNull();
 });
 
-test("who is lost already is not lost twice", () => {
+test("a copy that is already lost is not counted as lost twice", () => {
   const copies = new LogCopies();
   copies.lost("n1");
   copies.lost("n2");
   expect(copies.shortageWithout(["n2"], NODES)).toBeNull();
 });
 
-test("who gets a new disk, and then what it had before, is as it was", () => {
+test("undoing a disk replacement restores the copy's previous status", () => {
   const copies = new LogCopies();
   copies.lost("n1");
   const lostAgain = copies.learning("n1");

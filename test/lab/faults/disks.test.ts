@@ -12,7 +12,7 @@ import { becomes, faultBench, leads, nobody } from "./bench.ts";
 const stopped = (node: string) => (event: { type: string; node?: string }) =>
   event.type === "nodeStopped" && event.node === node;
 
-test("with slow disks a write is as late as its syncs, until they are healed", async () => {
+test("slow disks delay a write by their sync time, until they are healed", async () => {
   const { cluster, putMs } = await faultBench();
   for (const id of cluster.nodeIds) await cluster.node(id).disk("slow", { ms: 150 });
   expect(await putMs()).toBeGreaterThanOrEqual(149);
@@ -20,7 +20,7 @@ test("with slow disks a write is as late as its syncs, until they are healed", a
   await expect.poll(() => putMs(), { timeout: 20_000 }).toBeLessThan(150);
 });
 
-test("a leader whose disk is stuck steps down, and is caught up again once it answers", async () => {
+test("a leader whose disk is stuck steps down, and catches up after the disk is healed", async () => {
   const { cluster, client, leader, event, events, until, putMs } = await faultBench();
   const from = events.length;
   await cluster.node(leader).disk("stuck");
@@ -34,7 +34,7 @@ test("a leader whose disk is stuck steps down, and is caught up again once it an
   await until(leader, (report) => report.leader === cluster.leader && report.commitIndex >= commitIndex);
 });
 
-test("a follower whose disk is full takes nothing more, and all of it once there is space", {
+test("a follower whose disk is full stops appending, and catches up once there is space", {
   tags: ["sample"],
 }, async () => {
   const { cluster, leader, followers, until, putMs } = await faultBench();
@@ -49,7 +49,7 @@ test("a follower whose disk is full takes nothing more, and all of it once there
   await until(one, (report) => !report.diskFull && report.commitIndex >= commitIndex);
 });
 
-test("leadership that is handed to a node whose disk is full is not taken, and the reason is told", async () => {
+test("a leadership transfer to a node whose disk is full fails with that reason", async () => {
   const { cluster, leader, followers, until, putMs } = await faultBench({ timing: STEADY });
   const [one = nobody()] = followers;
   await cluster.node(one).disk("full");
@@ -61,7 +61,7 @@ test("leadership that is handed to a node whose disk is full is not taken, and t
   });
 });
 
-test("a leader whose disk is full gives way to one who can write, and is caught up again once there is space", async () => {
+test("a leader whose disk is full is replaced, and catches up once there is space", async () => {
   const { cluster, leader, event, events, until, putMs } = await faultBench();
   const from = events.length;
   await cluster.node(leader).disk("full");
@@ -74,7 +74,7 @@ test("a leader whose disk is full gives way to one who can write, and is caught 
   await until(leader, (report) => !report.diskFull && report.commitIndex >= commitIndex);
 });
 
-test("a failing fsync ends the node, which is started again when the disk is well", async () => {
+test("a failing fsync stops the node, which restarts when the disk is healed", async () => {
   const { cluster, followers, event, events, putMs, until } = await faultBench();
   const [one = nobody()] = followers;
   const from = events.length;
@@ -86,7 +86,7 @@ test("a failing fsync ends the node, which is started again when the disk is wel
   await until(one, (report) => report.leader === cluster.leader);
 });
 
-test("a node comes back whose disk is well again while it still goes down of that", async () => {
+test("a node restarts if its disk is healed while it is still stopping from the disk failure", async () => {
   const { cluster, followers, event, events, putMs } = await faultBench();
   const [one = nobody()] = followers;
   const from = events.length;
@@ -97,7 +97,7 @@ test("a node comes back whose disk is well again while it still goes down of tha
   expect(await cluster.node(one).report()).toMatchObject({ id: one, role: expect.not.stringMatching("stopped") });
 });
 
-test("a torn write is half there after the crash, is cut off, and the node catches up", async () => {
+test("a torn write is truncated at the restart, and the node catches up", async () => {
   const { cluster, followers, event, events, logs, putMs, until } = await faultBench();
   const [one = nobody()] = followers;
   const from = events.length;
@@ -112,7 +112,7 @@ test("a torn write is half there after the crash, is cut off, and the node catch
   expect(cut).toContainEqual(expect.objectContaining({ node: one, tornBytes: expect.any(Number) }));
 });
 
-test("a scenario tears a write and restarts the node, which then goes on", async () => {
+test("in a scenario, a node that is stopped by a torn write can be restarted", async () => {
   const scenario = `
     cluster of 3
     wait leader within 10s
@@ -126,7 +126,7 @@ test("a scenario tears a write and restarts the node, which then goes on", async
   expect(failure).toBeNull();
 });
 
-test("a node that is down tears the first write of its next run, and none of the one after", async () => {
+test("a torn write that is injected into a stopped node affects only its next run", async () => {
   const { cluster, followers, until } = await faultBench({ timing: STEADY });
   const [one = nobody()] = followers;
   const node = cluster.node(one);

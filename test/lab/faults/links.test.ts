@@ -1,5 +1,5 @@
 /**
- * Messages that are lost, late, doubled or spoilt, between real workers.
+ * Messages between real workers that are dropped, delayed, duplicated or corrupted.
  *
  * @module-tag long
  */
@@ -22,7 +22,7 @@ async function growth(bench: Bench, value: (node: string) => Promise<number>, no
   return (await value(node)) - before;
 }
 
-test("a leader that is parted from the others leads no more; they have another one, and it follows after the healing", {
+test("a partitioned leader steps down, the majority elects another, and the old leader follows after heal", {
   tags: ["sample"],
 }, async () => {
   const { cluster, leader, followers, event, events, until, putMs } = await faultBench();
@@ -38,7 +38,7 @@ test("a leader that is parted from the others leads no more; they have another o
   await until(leader, (report) => report.leader === cluster.leader && report.commitIndex > commitIndex);
 });
 
-test("an isolated follower campaigns in vain, raises no term, and follows again when its time is over", async () => {
+test("an isolated follower does not raise the term, and follows the same leader when the isolation ends", async () => {
   const { cluster, leader, followers, event, events, until } = await faultBench();
   const [one = nobody()] = followers;
   const { term } = await cluster.node(leader).report();
@@ -50,7 +50,7 @@ test("an isolated follower campaigns in vain, raises no term, and follows again 
   expect(cluster.leader).toBe(leader);
 });
 
-test("where one link alone is cut, both ways, leader and term stay (a bridge)", async () => {
+test("cutting the link between the leader and one follower changes neither leader nor term", async () => {
   const { cluster, leader, followers, event, events, putMs, until } = await faultBench();
   const [one = nobody()] = followers;
   const { term } = await cluster.node(leader).report();
@@ -63,7 +63,7 @@ test("where one link alone is cut, both ways, leader and term stay (a bridge)", 
   await until(one, (report) => report.leader === leader);
 });
 
-test("a link that is cut one way: a leader that is heard and hears nobody steps down", async () => {
+test("a leader that can send but receives nothing steps down", async () => {
   const { cluster, leader, event, events } = await faultBench();
   const from = events.length;
   await cluster.link(null, leader).cut({ ...LASTING, force: true });
@@ -72,7 +72,7 @@ test("a link that is cut one way: a leader that is heard and hears nobody steps 
   await event(leads, from);
 });
 
-test("what is dropped by a chance of 1 does not come, until it is healed", async () => {
+test("a link that drops every message cuts a follower off until it is healed", async () => {
   const { cluster, leader, followers, event, events, until } = await faultBench();
   const [one = nobody()] = followers;
   const from = events.length;
@@ -83,7 +83,7 @@ test("what is dropped by a chance of 1 does not come, until it is healed", async
 });
 
 describe.each(["delay", "reorder"] as const)("%s", (how) => {
-  test("makes a write as late as the messages are, and no later than usual when it is healed", async () => {
+  test("delays a write by the messages' delay, until it is healed", async () => {
     const { cluster, leader, putMs } = await faultBench();
     await cluster.link(leader, null)[how](LATE_MS, LATE_MS + 20, LASTING);
     expect(await putMs()).toBeGreaterThanOrEqual(LATE_MS - 1);
@@ -92,7 +92,7 @@ describe.each(["delay", "reorder"] as const)("%s", (how) => {
   });
 });
 
-test("what is duplicated comes twice", async () => {
+test("a duplicating link delivers extra heartbeats until it is healed", async () => {
   const bench = await faultBench();
   const { cluster, leader, followers } = bench;
   const [one = nobody()] = followers;
@@ -103,7 +103,7 @@ test("what is duplicated comes twice", async () => {
   expect(await growth(bench, heartbeats, one)).toBeLessThan(30);
 });
 
-test("what is corrupted is counted and believed by nobody, and is whole again after the healing", async () => {
+test("corrupted frames are counted as unauthenticated, and none is after heal", async () => {
   const clusterKeyFile = join(await testFolder(), "key");
   await writeFile(clusterKeyFile, `${"5a".repeat(32)}\n`);
   const bench = await faultBench({ clusterKeyFile });
@@ -117,14 +117,14 @@ test("what is corrupted is counted and believed by nobody, and is whole again af
   expect(await growth(bench, refused, one)).toBe(0);
 });
 
-test("nothing is corrupted where nodes do not sign what they say, but by force", async () => {
+test("corrupting a link is refused without a cluster key, unless it is forced", async () => {
   const { cluster, leader, followers } = await faultBench();
   const [one = nobody()] = followers;
   await expect(cluster.link(leader, one).corrupt(0.5)).rejects.toMatchObject({ code: "INVALID_OPTION" });
   await cluster.link(leader, one).corrupt(0, { force: true });
 });
 
-test("one kind of message is blocked, and the others pass", async () => {
+test("blocking AppendEntries stops replication while heartbeats still arrive", async () => {
   const { cluster, leader, followers, until, putMs } = await faultBench();
   const [one = nobody()] = followers;
   const { lastIndex, commitIndex, term } = await cluster.node(leader).report();

@@ -1,5 +1,5 @@
 /**
- * Nodes that stand still, are slow, fall, or lose NATS; real workers.
+ * Real workers that are paused, slowed, crashed or disconnected from NATS.
  *
  * @module-tag long
  */
@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
 import { becomes, ended, faultBench, leads, nobody } from "./bench.ts";
 
-test("a paused leader stands still with its sockets open, is replaced, and follows when its time is over", async () => {
+test("a paused leader is replaced, and follows the new leader when the pause ends", async () => {
   const { cluster, leader, event, events, until } = await faultBench();
   const from = events.length;
   await cluster.node(leader).pause("3s");
@@ -26,7 +26,7 @@ test("a paused leader stands still with its sockets open, is replaced, and follo
   await until(leader, ({ leader: known }) => known === cluster.leader && known !== leader);
 });
 
-test("a paused node goes on at once where it is resumed, and so by heal", { tags: ["sample"] }, async () => {
+test("a paused node continues at once on resume or heal", { tags: ["sample"] }, async () => {
   const { cluster, followers } = await faultBench();
   const [one = nobody()] = followers;
   for (const resume of [() => cluster.node(one).resume(), () => cluster.heal()]) {
@@ -38,7 +38,7 @@ test("a paused node goes on at once where it is resumed, and so by heal", { tags
   }
 });
 
-test("of two pauses the longer one counts", async () => {
+test("a node with two overlapping pauses stays paused until the longer one ends", async () => {
   const { cluster, followers, event } = await faultBench();
   const [one = nobody()] = followers;
   // The second comes while the first lasts, however slow the machine is.
@@ -85,14 +85,14 @@ test("a disconnected leader says that it lost NATS, is replaced, and comes back 
   await until(leader, (report) => report.connected && report.leader === cluster.leader);
 });
 
-test("a disconnected node is told of as gone by the broker: the others need not wait for a timeout", async () => {
+test("the broker announces a disconnected leader, so the followers need not wait for an election timeout", async () => {
   const { cluster, leader, event, events } = await faultBench();
   const from = events.length;
   await cluster.node(leader).disconnect("60s");
   await event((one) => one.type === "stateChange" && one.node !== leader && one.cause === "leaderGone", from);
 });
 
-test("a clogged leader is not heard, and what was held arrives when it is over", async () => {
+test("a leader with a clogged connection is replaced, and follows the new leader when the clog ends", async () => {
   const { cluster, leader, event, events, until } = await faultBench();
   const from = events.length;
   await cluster.node(leader).clog("1500ms");
@@ -102,7 +102,7 @@ test("a clogged leader is not heard, and what was held arrives when it is over",
   expect(connected).toBe(true);
 });
 
-test("a node that was crashed for a while is started again, and so is one that was stopped, by heal", async () => {
+test("a crashed node restarts when its fault expires, and a stopped node restarts on heal", async () => {
   const { cluster, followers, event, events } = await faultBench();
   const [one = nobody()] = followers;
   const reported = (wanted: "nodeStopped" | "nodeStarted", after: number): Promise<unknown> =>
@@ -120,7 +120,7 @@ test("a node that was crashed for a while is started again, and so is one that w
   expect(cluster.faults).toEqual([]);
 });
 
-test("a leader that is stopped hands over before it ends", async () => {
+test("a leader that is stopped steps down before it ends", async () => {
   const { cluster, leader, event, events } = await faultBench();
   const from = events.length;
   await cluster.inject({ type: "stop", nodes: [leader] });
@@ -129,7 +129,7 @@ test("a leader that is stopped hands over before it ends", async () => {
   expect(events.indexOf(follows)).toBeLessThan(events.indexOf(stopped));
 });
 
-test("a node that is restarted while it runs ends, and starts again", async () => {
+test("restarting a running node stops it and starts it again", async () => {
   const { cluster, followers, events } = await faultBench();
   const [one = nobody()] = followers;
   const from = events.length;
@@ -141,7 +141,7 @@ test("a node that is restarted while it runs ends, and starts again", async () =
   ]);
 });
 
-test("a node that ends before it could listen to newcomers has nothing to complain of", async () => {
+test("a node that stops before it could subscribe to join requests logs nothing about them", async () => {
   const { cluster, followers, event, events, logs } = await faultBench();
   const [one = nobody()] = followers;
   await cluster.node(one).crash();
@@ -154,7 +154,7 @@ test("a node that ends before it could listen to newcomers has nothing to compla
   expect(logs.filter((line) => line.includes("newcomers"))).toEqual([]);
 });
 
-test("a node comes back whose fault is healed while it still goes down", async () => {
+test("a node restarts if its crash is healed while it is still stopping", async () => {
   const { cluster, followers } = await faultBench();
   const [one = nobody()] = followers;
   const node = cluster.node(one);
@@ -170,7 +170,7 @@ test("a node comes back whose fault is healed while it still goes down", async (
   expect(node.running).toBe(true);
 });
 
-test("a node that is crashed for a while as soon as its start is told comes back as well", async () => {
+test("a node that is crashed right at its nodeStarted event restarts when the fault expires", async () => {
   const { cluster, followers, event, events } = await faultBench();
   const [one = nobody()] = followers;
   const hasStarted = (event: ClusterEvent): boolean => event.type === "nodeStarted" && event.node === one;
@@ -205,7 +205,7 @@ test("a node whose disk was wiped comes back as another incarnation", async () =
   expect(voters).toContainEqual({ id: one, incarnation: after.incarnation });
 });
 
-test("a node whose disk was wiped is given another one when somebody restarts it before its time", async () => {
+test("restarting a wiped node ends its fault early, and the node runs again", async () => {
   const { cluster, followers } = await faultBench();
   const [one = nobody()] = followers;
   await cluster.node(one).wipe();
@@ -213,7 +213,7 @@ test("a node whose disk was wiped is given another one when somebody restarts it
   expect([cluster.node(one).running, cluster.faults]).toEqual([true, []]);
 });
 
-test("a disk is not lost where too few whole copies would be left, though nothing runs that could be harmed", async () => {
+test("wiping a disk is refused if too few intact copies would remain, even when all nodes are down", async () => {
   const { cluster } = await faultBench();
   const [one = nobody(), other = nobody()] = cluster.nodeIds;
   await cluster.inject({ type: "crash", nodes: cluster.nodeIds }, { force: true });

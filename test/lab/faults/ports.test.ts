@@ -1,4 +1,4 @@
-/** Broken ports by themselves, without a cluster behind them. */
+/** The fault-injecting ports in isolation, without a cluster. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { BusyLoop } from "../../../src/lab/faults/busy-loop.ts";
 import { FaultyLink } from "../../../src/lab/faults/faulty-link.ts";
@@ -31,7 +31,7 @@ function pair() {
   };
 }
 
-test("of messages that are delayed none overtakes another, nor does one that follows the healing", async () => {
+test("delayed messages keep their order, including one that is sent after heal", async () => {
   const { received, publish, suffer, heal } = pair();
   suffer({ type: "delay", minMs: 20, maxMs: 40 });
   for (let byte = 0; byte < 50; byte += 1) {
@@ -47,7 +47,7 @@ test("of messages that are delayed none overtakes another, nor does one that fol
   expect(received.at(-1)).toBe(51);
 });
 
-test("messages that are reordered each come in their own time", async () => {
+test("a reordered message is overtaken by a later one", async () => {
   const { received, publish, suffer, heal } = pair();
   suffer({ type: "reorder", minMs: 20, maxMs: 20 });
   publish(1);
@@ -57,7 +57,7 @@ test("messages that are reordered each come in their own time", async () => {
   expect(received).toEqual([2, 1]);
 });
 
-test("a loop that is to be busy comes to it, however often it is told so", async () => {
+test("a busy loop still runs when it is set again more often than its interval, and stops when it is cleared", async () => {
   vi.useRealTimers();
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   const looked = vi.spyOn(performance, "now");

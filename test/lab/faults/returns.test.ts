@@ -1,5 +1,5 @@
 /**
- * Who comes back once nothing holds them down any more, and when.
+ * When nodes restart after the faults that kept them down have ended.
  *
  * @module-tag long
  */
@@ -26,7 +26,7 @@ test.each(["crash", "wipe"] as const)(
   },
 );
 
-test("a node whose disk is lost for a moment only, and which still goes down when that is over, comes back with another", async () => {
+test("a node whose wipe expires while it is still stopping comes back as a new incarnation", async () => {
   const { cluster, followers } = await faultBench({ timing: STEADY });
   const [one = nobody()] = followers;
   const { incarnation } = await cluster.node(one).report();
@@ -36,7 +36,7 @@ test("a node whose disk is lost for a moment only, and which still goes down whe
   expect((await cluster.node(one).report()).incarnation).not.toBe(incarnation);
 });
 
-test("who heals waits for a node whose fault has ended by itself just before", async () => {
+test("heal waits for the restart of a node whose fault has just expired", async () => {
   const { cluster, followers, event } = await faultBench({ timing: STEADY });
   const [one = nobody()] = followers;
   await cluster.inject({ type: "crash", nodes: [one] }, { forMs: 300 });
@@ -45,7 +45,7 @@ test("who heals waits for a node whose fault has ended by itself just before", a
   expect((await cluster.node(one).report()).id).toBe(one);
 });
 
-test("a node that is crashed before its start is heard of stays down", async () => {
+test("a node that is crashed before its start is reported stays down", async () => {
   const { cluster, followers } = await faultBench({ timing: STEADY });
   const [one = nobody()] = followers;
   const node = cluster.node(one);
@@ -97,7 +97,7 @@ const withoutNats = () => {
   return downNode([refusal, refusal]);
 };
 
-test("who finds no NATS is tried again until there is one, once at a time whoever asks, and is started once", async () => {
+test("a restart that cannot reach NATS is retried, one attempt at a time, until the node runs", async () => {
   const { node, reported, returns } = withoutNats();
   await expect(returns.bringBack("n1")).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
   await expect(returns.tryAgain()).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
@@ -106,7 +106,7 @@ test("who finds no NATS is tried again until there is one, once at a time whoeve
   expect(reported).toEqual([]);
 });
 
-test("who finds no NATS is left down where somebody wants it down meanwhile", async () => {
+test("a restart that cannot reach NATS is not retried after the node is stopped on purpose", async () => {
   const { node, returns } = withoutNats();
   await expect(returns.bringBack("n1")).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
   node.dismissals += 1;
@@ -114,7 +114,7 @@ test("who finds no NATS is left down where somebody wants it down meanwhile", as
   expect(node).toMatchObject({ running: false, tries: 1 });
 });
 
-test("a lost disk that cannot be made up for, since nobody leads or other members come, is as soon as it can", async () => {
+test("the replacement of a lost disk is retried while there is no leader or another change is pending", async () => {
   const refusals = [new GraftError("TIMED_OUT", "no leader"), new GraftError("CHANGE_UNDER_WAY", "one at a time")];
   const { node, reported, copies, returns } = downNode(refusals);
   const { restart } = node;
@@ -128,7 +128,7 @@ test("a lost disk that cannot be made up for, since nobody leads or other member
   expect(reported).toEqual([]);
 });
 
-test("who cannot come back for a reason that stays is told of, and tried again by the next heal", async () => {
+test("a restart that fails with a permanent error is reported, and retried only by the next heal", async () => {
   const refusal = new GraftError("LOG_DAMAGED", "at 17");
   const { node, reported, returns } = downNode([refusal]);
   await expect(returns.bringBack("n1")).rejects.toBe(refusal);
@@ -139,7 +139,7 @@ test("who cannot come back for a reason that stays is told of, and tried again b
   expect(node.running).toBe(true);
 });
 
-test("who was taken down again on its way back is brought back by whoever asks then, and nobody is told", async () => {
+test("a node that is taken down during its restart comes back on the next request, without a report", async () => {
   const { node, reported, returns } = downNode([]);
   const { restart } = node;
   node.restart = async () => {

@@ -16,8 +16,8 @@ async function durableFile(disk: MemoryFileSystem, path: string, content: string
   return file;
 }
 
-describe("a loss of power", () => {
-  test("leaves what was synced, and nothing else has to survive", async () => {
+describe("a power loss", () => {
+  test("keeps synced data, and may lose unsynced writes", async () => {
     const disk = new MemoryFileSystem();
     const file = await durableFile(disk, "/d/a", "old");
     await file.write(Buffer.from("new and longer"), 0);
@@ -26,7 +26,7 @@ describe("a loss of power", () => {
     expect(text(disk, "/d/a")).toBe("old");
   });
 
-  test("may keep what was not synced, or its first bytes, or some of its sectors", async () => {
+  test("may keep all of an unsynced write, a prefix of it, or some of its sectors", async () => {
     const afterCrash = async (choose: Choose): Promise<Buffer> => {
       const disk = new MemoryFileSystem();
       const file = await durableFile(disk, "/d/a", "o".repeat(1536));
@@ -46,7 +46,7 @@ describe("a loss of power", () => {
     for (const shape of ["oonnoo", "nnoonn", "oooooo", "nnnnnn"]) expect([...shapes]).toContain(shape);
   });
 
-  test("undoes names that were not synced, in any combination", async () => {
+  test("may undo any combination of unsynced creates, renames and removals", async () => {
     const afterCrash = async (choose: Choose): Promise<string[]> => {
       const disk = new MemoryFileSystem();
       await durableFile(disk, "/d/a", "a");
@@ -64,7 +64,7 @@ describe("a loss of power", () => {
     expect([...seen].sort()).toEqual(["", "a", "a,b", "a,c", "b", "c"]);
   });
 
-  test("is the same for the same seed", async () => {
+  test("has the same effect for the same seed", async () => {
     const afterCrash = async (seed: number): Promise<string> => {
       const disk = new MemoryFileSystem();
       const file = await durableFile(disk, "/d/a", "o".repeat(2000));
@@ -81,7 +81,7 @@ describe("a loss of power", () => {
     expect(await afterCrash(1)).not.toBe(await afterCrash(2));
   });
 
-  test("frees the lock, and whoever had files open has them no longer", async () => {
+  test("releases the lock and invalidates open files", async () => {
     const disk = new MemoryFileSystem();
     const file = await durableFile(disk, "/d/a", "old");
     expect(await disk.lock("/d")).not.toBeNull();
@@ -96,7 +96,7 @@ describe("a loss of power", () => {
     expect(await disk.lock("/d")).not.toBeNull();
   });
 
-  test("that comes in the middle of an operation refuses all that follows", async () => {
+  test("during an operation fails that operation and all later ones", async () => {
     const disk = new MemoryFileSystem();
     const file = await durableFile(disk, "/d/a", "old");
     disk.onOperation = () => disk.powerOff();
@@ -109,7 +109,7 @@ describe("a loss of power", () => {
   });
 });
 
-describe("an error that was put in", () => {
+describe("an injected error", () => {
   test("fails one operation and changes nothing", async () => {
     const disk = new MemoryFileSystem();
     const file = await durableFile(disk, "/d/a", "old");
@@ -118,7 +118,7 @@ describe("an error that was put in", () => {
     expect(text(disk, "/d/a")).toBe("old");
   });
 
-  test("at a sync loses the writes for good, though they can be read", async () => {
+  test("in a sync loses the writes at the next crash, although they can be read until then", async () => {
     const disk = new MemoryFileSystem();
     const file = await durableFile(disk, "/d/a", "old");
     await file.write(Buffer.from("new"), 0);
@@ -132,7 +132,7 @@ describe("an error that was put in", () => {
   });
 });
 
-test("a process that dies without the machine loses nothing but its files and locks", async () => {
+test("a killed process loses its open files, but its unsynced writes stay until a power loss", async () => {
   const disk = new MemoryFileSystem();
   const file = await durableFile(disk, "/d/a", "old");
   await file.write(Buffer.from("new"), 0);
@@ -143,7 +143,7 @@ test("a process that dies without the machine loses nothing but its files and lo
   expect(text(disk, "/d/a")).toBe("old");
 });
 
-test("what does not exist is refused", async () => {
+test("a missing path fails with ENOENT, and creating an existing file fails with EEXIST", async () => {
   const disk = new MemoryFileSystem();
   await expect(disk.list("/none")).rejects.toThrow("ENOENT");
   await durableFile(disk, "/d/a", "a");

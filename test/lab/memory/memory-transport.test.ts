@@ -33,7 +33,7 @@ async function three(codec: Codec = createCodec()) {
 }
 
 describe("delivery", () => {
-  test("a broadcast reaches all others, a direct message its receiver alone, and nobody hears itself", async () => {
+  test("a broadcast reaches all other nodes, a direct message only its receiver, and neither reaches the sender", async () => {
     const { network, n1, n2, n3 } = await three();
     n1.transport.send(heartbeat("n1", 1));
     n1.transport.send(heartbeat("n1", 2, "n3"));
@@ -41,7 +41,7 @@ describe("delivery", () => {
     expect([n1.reported.rounds, n2.reported.rounds, n3.reported.rounds]).toEqual([[], [1], [1, 2]]);
   });
 
-  test("nothing arrives before it is delivered", async () => {
+  test("a frame stays in flight until the test delivers it", async () => {
     const { network, n1, n2 } = await three();
     n1.transport.send(heartbeat("n1", 1, "n2"));
     expect(n2.reported.messages).toEqual([]);
@@ -50,7 +50,7 @@ describe("delivery", () => {
     expect(n2.reported.messages).toEqual([heartbeat("n1", 1, "n2")]);
   });
 
-  test("a cut link loses what is sent and what is in flight, in its direction only, until it heals", async () => {
+  test("a cut link drops new and in-flight frames in its direction only, until it is healed", async () => {
     const { network, n1, n2 } = await three();
     n1.transport.send(heartbeat("n1", 1, "n2"));
     network.cut("n1", "n2");
@@ -62,7 +62,7 @@ describe("delivery", () => {
     expect([n1.reported.rounds, n2.reported.rounds]).toEqual([[3], [4]]);
   });
 
-  test("held frames wait for their release, in the order their owner chooses", async () => {
+  test("held frames are delivered in the order in which they are released", async () => {
     const { network, n1, n2 } = await three();
     network.hold("n1", "n2");
     for (const round of [1, 2, 3]) n1.transport.send(heartbeat("n1", round, "n2"));
@@ -77,7 +77,7 @@ describe("delivery", () => {
     expect(network.held).toEqual([]);
   });
 
-  test("a scheduled network delivers at the clock's time, and loses what takes for ever", async () => {
+  test("a scheduled network delivers a frame after its delay, and drops one with an infinite delay", async () => {
     const clock = new VirtualClock();
     const schedule = { clock, delayMs: ({ to }: { to: string }) => (to === "n3" ? Number.POSITIVE_INFINITY : 7) };
     const network = createMemoryNetwork({ codec: createCodec(), clock, schedule });
@@ -90,8 +90,8 @@ describe("delivery", () => {
   });
 });
 
-describe("a node whose connection goes", () => {
-  test("is told, sends nothing, counts what it did not send, and hears nothing of the time between", async () => {
+describe("a node that loses its connection", () => {
+  test("gets an event, counts the frames that it could not send, and receives none from that time", async () => {
     const { network, n1, n2 } = await three();
     n2.transport.send(heartbeat("n2", 1, "n1"));
     n1.transport.disconnect("gone");
@@ -105,7 +105,7 @@ describe("a node whose connection goes", () => {
     expect(n1.transport.counters).toMatchObject({ droppedDisconnected: 1, reconnects: 1 });
   });
 
-  test("says on its return that it is here", async () => {
+  test("broadcasts its presence when it reconnects", async () => {
     const { network, n1 } = await three();
     n1.transport.disconnect();
     n1.transport.connect();
@@ -125,7 +125,7 @@ describe("a node whose connection goes", () => {
   });
 });
 
-describe("what is not for the node is counted and dropped", () => {
+describe("a node drops and counts", () => {
   /** Encodes what a test wants to be sent instead. */
   const lying = (change: (frame: Frame) => Frame): Codec => {
     const codec = createCodec();
@@ -172,7 +172,7 @@ describe("what is not for the node is counted and dropped", () => {
     expect(lines.length).toBe(3); // Each of n1, n2, n3 says it once.
   });
 
-  test("a frame of another cluster in our own name is no duplicate node", async () => {
+  test("a frame of another cluster that uses its node id, without reporting a duplicate node", async () => {
     const { clock, network, n1 } = await three();
     const outsider = await join(network, "n1", { clusterId: "c2" }, "other-boot");
     for (let count = 0; count < 5; count += 1) {
@@ -197,7 +197,7 @@ describe("what is not for the node is counted and dropped", () => {
   });
 });
 
-describe("one id, two machines (SCENARIO 22)", () => {
+describe("two hosts with the same node id (SCENARIO 22)", () => {
   async function goOn(network: MemoryNetwork, clock: VirtualClock, ms: number): Promise<void> {
     for (let passed = 0; passed < ms; passed += 1) {
       network.flush();
@@ -206,7 +206,7 @@ describe("one id, two machines (SCENARIO 22)", () => {
     }
   }
 
-  test("both stop, though each closes as soon as it knows, and neither takes the other's frames for messages", async () => {
+  test("both report a duplicate node, even if one closes at once, and neither handles the other's messages", async () => {
     const clock = new VirtualClock();
     const network = createMemoryNetwork({ codec: createCodec(), clock });
     const twins = [await join(network, "n1", {}, "boot-a")];
@@ -224,7 +224,7 @@ describe("one id, two machines (SCENARIO 22)", () => {
     expect(twins.every(({ transport }) => transport.counters.framesSent < 12)).toBe(true);
   });
 
-  test("a late frame of a former run stops nobody", async () => {
+  test("a late frame from an earlier run is not reported as a duplicate node", async () => {
     const clock = new VirtualClock();
     const network = createMemoryNetwork({ codec: createCodec(), clock });
     const former = await join(network, "n1", {}, "boot-a");
@@ -237,7 +237,7 @@ describe("one id, two machines (SCENARIO 22)", () => {
     expect(observer.reported.count("duplicate")).toBe(0);
   });
 
-  test("our own boot in our own name is an echo", async () => {
+  test("a frame with the node's own id and boot id is ignored as an echo", async () => {
     const clock = new VirtualClock();
     const network = createMemoryNetwork({ codec: createCodec(), clock });
     const first = await join(network, "n1", {}, "same");
@@ -250,7 +250,7 @@ describe("one id, two machines (SCENARIO 22)", () => {
     expect(first.reported.messages).toEqual([]);
   });
 
-  test("another incarnation under our id is counted, logged once, and stops nobody", async () => {
+  test("another incarnation with the same id is counted and logged once, but not reported as a duplicate node", async () => {
     const { clock, network, n1, logged } = await three();
     const other = await join(network, "n1", { incarnation: "new" }, "boot-b");
     network.flush();
@@ -265,7 +265,7 @@ describe("one id, two machines (SCENARIO 22)", () => {
   });
 });
 
-test("a node cannot speak in another's name", async () => {
+test("sending a message with another node's id as the sender throws", async () => {
   const { n1 } = await three();
   expect(() => n1.transport.send(heartbeat("n2", 1))).toThrow(TypeError);
 });

@@ -25,8 +25,8 @@ beforeEach(() => {
   found = [];
 });
 
-describe("election safety", () => {
-  test("one leader a term, as often as it is looked at", () => {
+describe("the election safety checker", () => {
+  test("accepts one leader per term, however often it is checked", () => {
     const checker = new ElectionSafety(report);
     checker.check(view("n1#1", { term: 3, leads: true, entries: [] }));
     checker.check(view("n1#1", { term: 3, leads: true, entries: [] }));
@@ -34,7 +34,7 @@ describe("election safety", () => {
     expect(found).toEqual([]);
   });
 
-  test.each(["n2#1", "n1#2"])("%s leads where n1#1 has led", (instance) => {
+  test.each(["n2#1", "n1#2"])("reports %s leading a term that n1#1 has led", (instance) => {
     const checker = new ElectionSafety(report);
     checker.check(view("n1#1", { term: 3, leads: true, entries: [] }));
     checker.leads(instance, 3);
@@ -42,7 +42,7 @@ describe("election safety", () => {
   });
 });
 
-describe("one vote", () => {
+describe("the one-vote checker", () => {
   const grant = (to: string, term: number, incarnation = "a", granted = true): Message => ({
     from: { id: "n1", incarnation },
     to,
@@ -50,7 +50,7 @@ describe("one vote", () => {
     body: { type: "voteResponse", granted, early: false },
   });
 
-  test("the same vote may be said twice, and a refusal to anybody", () => {
+  test("accepts a repeated vote, and a refusal to another candidate", () => {
     const checker = new OneVote(report);
     for (const sent of [
       grant("n2", 3),
@@ -63,7 +63,7 @@ describe("one vote", () => {
     expect(found).toEqual([]);
   });
 
-  test("two votes in a term are seen", () => {
+  test("reports votes for two candidates in one term", () => {
     const checker = new OneVote(report);
     checker.onSend(grant("n2", 3));
     checker.onSend(grant("n3", 3));
@@ -71,8 +71,8 @@ describe("one vote", () => {
   });
 });
 
-describe("leader append-only", () => {
-  test("a leader that appends, and one that cuts what a snapshot holds", () => {
+describe("the leader append-only checker", () => {
+  test("accepts a leader that appends entries and compacts its log", () => {
     const checker = new LeaderAppendOnly(report);
     const seen = view("n1#1", { term: 3, leads: true, entries: [entry(1, 3)] });
     checker.check(seen);
@@ -83,7 +83,7 @@ describe("leader append-only", () => {
     expect(found).toEqual([]);
   });
 
-  test("a leader that removes", () => {
+  test("reports a leader that removes an entry", () => {
     const checker = new LeaderAppendOnly(report);
     checker.check(view("n1#1", { term: 3, leads: true, entries: [entry(1, 3), entry(2, 3)] }));
     checker.check(view("n1#1", { term: 3, leads: true, entries: [entry(1, 3)] }));
@@ -91,8 +91,8 @@ describe("leader append-only", () => {
   });
 });
 
-describe("log matching", () => {
-  test("logs that differ in their ends match", () => {
+describe("the log matching checker", () => {
+  test("accepts logs whose last entries differ in term", () => {
     const checker = new LogMatching(report);
     checker.check(view("n1#1", { term: 3, entries: [entry(1, 1), entry(2, 2)] }));
     checker.check(view("n2#1", { term: 3, entries: [entry(1, 1), entry(2, 3)] }));
@@ -102,7 +102,7 @@ describe("log matching", () => {
   test.each([
     ["of the same log", 1, []],
     ["of another, where the end stays as it was", 3, [expect.stringContaining("n2#1 holds 2:t2 no-op after t3")]],
-  ])("what stands behind a new beginning %s", (_, term, expected) => {
+  ])("checks the entries again after a new log base %s", (_, term, expected) => {
     const checker = new LogMatching(report);
     const follower = view("n2#1", { term: 3, entries: [entry(1, 1), entry(2, 2)] });
     checker.check(follower);
@@ -120,14 +120,14 @@ describe("log matching", () => {
     ["a command and a no-op", command(2, 2, "a"), entry(2, 2)],
     ["a configuration and a command", members, command(2, 2, "a")],
     ["two configurations", members, otherMembers],
-  ])("%s in the same place", (_, one, other) => {
+  ])("reports %s at the same index and term", (_, one, other) => {
     const checker = new LogMatching(report);
     checker.check(view("n1#1", { term: 3, entries: [entry(1, 1), one] }));
     checker.check(view("n2#1", { term: 3, entries: [entry(1, 1), other] }));
     expect(found).toHaveLength(1);
   });
 
-  test("the same configuration, read twice from bytes, is the same", () => {
+  test("accepts two equal copies of a configuration entry", () => {
     const checker = new LogMatching(report);
     checker.check(view("n1#1", { term: 3, entries: [entry(1, 1), members] }));
     checker.check(view("n2#1", { term: 3, entries: [entry(1, 1), structuredClone(members)] }));
@@ -137,7 +137,7 @@ describe("log matching", () => {
   test.each<[string, Entry[]]>([
     ["another command under the same index and term", [entry(1, 1), command(2, 2, "b")]],
     ["another entry before the same one", [entry(1, 2), command(2, 2, "a")]],
-  ])("%s", (_, entries) => {
+  ])("reports %s", (_, entries) => {
     const checker = new LogMatching(report);
     checker.check(view("n1#1", { term: 3, entries: [entry(1, 1), command(2, 2, "a")] }));
     checker.check(view("n2#1", { term: 3, entries }));
@@ -145,32 +145,32 @@ describe("log matching", () => {
   });
 });
 
-describe("commitment", () => {
+describe("the commitment checker", () => {
   const committed = (instance: string, commitIndex: number, ...entries: Entry[]): ServerView =>
     view(instance, { term: 3, commitIndex, entries });
 
-  test("all commit the same, each in its time", () => {
+  test("accepts nodes that commit the same entries at different times", () => {
     const checker = new Commitment(report, new Ledger());
     checker.check(committed("n1#1", 2, entry(1, 1), entry(2, 1)));
     checker.check(committed("n2#1", 1, entry(1, 1), entry(2, 2)));
     expect(found).toEqual([]);
   });
 
-  test("somebody commits another entry", () => {
+  test("reports two nodes that commit different entries at one index", () => {
     const checker = new Commitment(report, new Ledger());
     checker.check(committed("n1#1", 2, entry(1, 1), entry(2, 1)));
     checker.check(committed("n2#1", 2, entry(1, 1), entry(2, 2)));
     expect(found).toEqual(["n2#1 commits 2:t2 no-op, and n1#1 committed 2:t1 no-op"]);
   });
 
-  test("commitIndex and term go back", () => {
+  test("reports a commitIndex and a term that decrease", () => {
     const checker = new Commitment(report, new Ledger());
     checker.check(committed("n1#1", 2, entry(1, 1), entry(2, 1)));
     checker.check(view("n1#1", { term: 2, commitIndex: 1, entries: [entry(1, 1)] }));
     expect(found).toHaveLength(2);
   });
 
-  test("a leader commits an entry of its own term, and with it those before; or one of an older term alone", () => {
+  test("lets a leader commit an entry of an older term only together with one of its own term", () => {
     const shape = (commitIndex: number) => ({ term: 3, leads: true, commitIndex, entries: [entry(1, 2), entry(2, 3)] });
     const good = new Commitment(report, new Ledger());
     good.check(view("n1#1", shape(0)));
@@ -182,7 +182,7 @@ describe("commitment", () => {
     expect(found).toEqual(["n1#1 leads term 3 and commits 1, an entry of term 2"]);
   });
 
-  test("what a follower knew to be committed when it came to lead may be of any term", () => {
+  test("accepts that a new leader starts with committed entries of older terms", () => {
     const checker = new Commitment(report, new Ledger());
     checker.check(committed("n1#1", 0, entry(1, 1)));
     checker.check(view("n1#1", { term: 4, leads: true, commitIndex: 1, entries: [entry(1, 1)] }));
@@ -190,7 +190,7 @@ describe("commitment", () => {
   });
 });
 
-describe("one change", () => {
+describe("the checker of one membership change at a time", () => {
   const members = (index: number): Entry => ({ type: "configuration", index, term: 3, configuration: MEMBERS });
   const looked = (leads: boolean): string[] => {
     const ledger = new Ledger();
@@ -205,16 +205,16 @@ describe("one change", () => {
     return found;
   };
 
-  test("is under way at a time in a leader's log, not counting what is committed", () => {
+  test("reports two uncommitted changes in a leader's log", () => {
     expect(looked(true)).toEqual(["n1#1 leads term 3 with changes of members at 2 and 3, none of them committed"]);
   });
 
-  test("is no invariant of a follower's", () => {
+  test("accepts two uncommitted changes in a follower's log", () => {
     expect(looked(false)).toEqual([]);
   });
 });
 
-describe("leader completeness", () => {
+describe("the leader completeness checker", () => {
   const ledgerOf = (inTerm: number): Ledger => {
     const ledger = new Ledger();
     ledger.add(entry(1, 1), inTerm, "n1#1");
@@ -222,7 +222,7 @@ describe("leader completeness", () => {
     return ledger;
   };
 
-  test("a later leader holds all; an earlier one need not", () => {
+  test("accepts a later leader with all committed entries, and an earlier leader without them", () => {
     new LeaderCompleteness(report, ledgerOf(2)).check(
       view("n2#1", { term: 3, leads: true, entries: [entry(1, 1), entry(2, 2)] }),
     );
@@ -230,13 +230,13 @@ describe("leader completeness", () => {
     expect(found).toEqual([]);
   });
 
-  test("a later leader lacks one", () => {
+  test("reports a later leader that lacks a committed entry", () => {
     new LeaderCompleteness(report, ledgerOf(2)).check(view("n2#1", { term: 3, leads: true, entries: [entry(1, 1)] }));
     expect(found).toEqual([expect.stringContaining("n2#1 leads term 3 without 2:t2 no-op")]);
   });
 });
 
-describe("remembers", () => {
+describe("the checker of a restarted node's state", () => {
   const from = { id: "n1", incarnation: "n1".repeat(16) };
   const vote = (term: number): Message => ({
     from,
@@ -263,11 +263,11 @@ describe("remembers", () => {
     return found;
   };
 
-  test("its term, its vote in it, and what it has acknowledged in it", () => {
+  test("accepts a node that kept its term, its vote and its acknowledged entries", () => {
     expect(startsWith([vote(3), ack(3, 2)], 3, "n2", [entry(1, 1), entry(2, 3)])).toEqual([]);
   });
 
-  test("in a later term neither: the vote was for another, and entries may have been taken back", () => {
+  test("does not require the vote or the entries of an earlier term", () => {
     expect(startsWith([vote(3), ack(3, 2)], 4, null)).toEqual([]);
     expect(startsWith([ack(3, 2), vote(4)], 4, "n2")).toEqual([]);
   });
@@ -277,15 +277,15 @@ describe("remembers", () => {
     ["its vote", 3, null, [entry(1, 1), entry(2, 3)], "n1#2 starts in term 3 without its vote for n2"],
     ["for whom it was", 3, "n3", [entry(1, 1), entry(2, 3)], "n1#2 starts in term 3 without its vote for n2"],
     ["an entry", 3, "n2", [entry(1, 1)], "n1#2 starts with a log up to 1, but has acknowledged 2 in this term"],
-  ] as const)("or it has forgotten %s", (_what, term, votedFor, entries, problem) => {
+  ] as const)("reports a node that has forgotten %s", (_what, term, votedFor, entries, problem) => {
     expect(startsWith([vote(3), ack(3, 2)], term, votedFor, [...entries])).toEqual([problem]);
   });
 });
 
-describe("same machines", () => {
+describe("the state machine safety checker", () => {
   const bytes = (text: string): Uint8Array => Buffer.from(text);
 
-  test("the same at the same places, and after a snapshot from there on", () => {
+  test("accepts the same commands at the same indexes, also after a snapshot is restored", () => {
     const checker = new StateMachineSafety(report);
     checker.executes("n1#1", 2, bytes("a"), bytes("r"));
     checker.applied("n1#1", 3);
@@ -302,7 +302,7 @@ describe("same machines", () => {
     ["nothing", (checker) => checker.applied("n2#1", 2)],
     ["a command where others executed none", (checker) => checker.executes("n2#1", 1, bytes("a"), bytes("r"))],
     ["one a second time", (checker) => checker.executes("n1#1", 2, bytes("a"), bytes("r"))],
-  ])("%s is seen", (_, breaks) => {
+  ])("reports a node that executes %s", (_, breaks) => {
     const checker = new StateMachineSafety(report);
     checker.executes("n1#1", 2, bytes("a"), bytes("r"));
     breaks(checker);
@@ -310,8 +310,8 @@ describe("same machines", () => {
   });
 });
 
-describe("leases", () => {
-  test("one holder at a time, and then another", () => {
+describe("the lease checker", () => {
+  test("accepts holders that follow one another", () => {
     const checker = new Leases(report);
     checker.held("n1#1", 1, 2);
     checker.held("n1#1", 2, 4);
@@ -320,14 +320,14 @@ describe("leases", () => {
     expect(found).toEqual([]);
   });
 
-  test("what was held first may be told last", () => {
+  test("reports an overlap even if the earlier lease is recorded last", () => {
     const checker = new Leases(report);
     checker.held("n2#1", 5, 9);
     checker.held("n1#1", 1, 6);
     expect(found).toEqual(["n1#1 and n2#1 both hold a lease from 5.000 to 6.000 ms"]);
   });
 
-  test("two at a time are told of once", () => {
+  test("reports two simultaneous holders once", () => {
     const checker = new Leases(report);
     checker.held("n1#1", 1, 2);
     checker.held("n1#1", 2, 4);
@@ -337,7 +337,7 @@ describe("leases", () => {
   });
 });
 
-describe("told truth", () => {
+describe("the checker of client outcomes", () => {
   const put = (outcome: KvOutcome): KvOperation => ({
     client: "c1",
     key: "k",
@@ -359,7 +359,7 @@ describe("told truth", () => {
       { type: "done", revision: 5 },
       [executed, { ...executed, key: "l", revision: 6 }],
     ],
-  ])("%s", (_, outcome, writes) => {
+  ])("accepts a write: %s", (_, outcome, writes) => {
     new ClientOutcomes(report).finish([put(outcome)], writes);
     expect(found).toEqual([]);
   });
@@ -369,12 +369,12 @@ describe("told truth", () => {
     ["acknowledged elsewhere", { type: "done", revision: 4 }, [executed], "an acknowledged write is not in"],
     ["refused and executed", { type: "refused", code: "NO_LEADER" }, [executed], "a refused write was executed"],
     ["executed twice", { type: "unknown" }, [executed, { ...executed, revision: 9 }], "executed 2 times: at 5, 9"],
-  ])("%s", (_, outcome, writes, what) => {
+  ])("reports a write: %s", (_, outcome, writes, what) => {
     new ClientOutcomes(report).finish([put(outcome)], writes);
     expect(found).toEqual([expect.stringContaining(what)]);
   });
 
-  test("a stale read of what nobody wrote", () => {
+  test("reports a stale read of a value that was never written", () => {
     const read = { type: "read", value: "y", revision: 3 } as const;
     new ClientOutcomes(report).finish([{ ...put(read), call: { type: "get" }, isStale: true }], [executed]);
     expect(found).toEqual([expect.stringContaining("a value that was never written")]);

@@ -28,7 +28,7 @@ describe("a named client", () => {
     ["after 1s pause bob for 3s", { type: "clientFault", client: "bob", fault: "pause", forMs: 3_000 }],
     ["begin bob locks invoice", { type: "operate", how: "begin", operation: { type: "byClient", client: "bob" } }],
     ["bob locks invoice if available fails with BUSY within 1s", { how: "fail", code: "BUSY", withinMs: 1_000 }],
-  ])("%s", (line, expected) => {
+  ])("is parsed in the statement %s", (line, expected) => {
     expect(action(line)).toMatchObject(expected);
   });
 
@@ -56,7 +56,7 @@ describe("a named client", () => {
         under: "invoice",
       },
     ],
-  ])("alice %s", (words, call) => {
+  ])("is parsed in the call alice %s", (words, call) => {
     expect(action(`alice ${words}`)).toMatchObject({ operation: { client: "alice", call } });
   });
 
@@ -70,7 +70,7 @@ describe("a named client", () => {
     ["bob saw k = v", { type: "saw", client: "bob", key: "k", change: { type: "put", value: "v" } }],
     ["bob saw k expired", { type: "saw", change: { type: "expired" } }],
     ["bob sees k = nothing", { type: "sees", key: "k", value: null }],
-  ])("expect %s", (words, condition) => {
+  ])("is parsed in the condition expect %s", (words, condition) => {
     expect(action(`expect ${words}`)).toMatchObject({ condition: { type: "ofClients", condition } });
   });
 

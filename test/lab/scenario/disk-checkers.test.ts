@@ -1,4 +1,7 @@
-/** The checkers that compare what servers say, believe and decide with what disks have confirmed, and with one another. */
+/**
+ * The checkers that compare the messages, state and decisions of servers with what their disks have confirmed, and with each
+ * other.
+ */
 import { beforeEach, describe, expect, test } from "vitest";
 import { DurableState, isMajority } from "../../../src/lab/checkers/durable-state.ts";
 import { Ledger } from "../../../src/lab/checkers/ledger.ts";
@@ -48,8 +51,8 @@ const recovered = (entries: readonly Entry[], term = 3, votedFor: string | null 
 
 const NO_SNAPSHOT = { index: 0, term: 0 };
 
-describe("what a disk holds for certain", () => {
-  test("entries replace all from the first on; a snapshot stands for what is before its end", () => {
+describe("the model of durable state", () => {
+  test("replaces the log from the first written entry on, and treats a snapshot as covering the entries before its end", () => {
     const durable = disks({ n1: [log(entry(1, 1), entry(2, 1), entry(3, 1)), log(entry(2, 2))] });
     expect([1, 2, 3].map((index) => durable.termAt(member("n1"), index))).toEqual([1, 2, null]);
     durable.snapshot(member("n1"), { index: 2, term: 2 });
@@ -58,7 +61,7 @@ describe("what a disk holds for certain", () => {
     expect([6, 7, 8].map((index) => durable.holds(member("n1"), index, 3))).toEqual([true, true, false]);
   });
 
-  test("another incarnation's disk is another", () => {
+  test("keeps a separate disk for each incarnation", () => {
     const durable = disks({ n1: [vote(3, "n2"), log(entry(1, 1))] });
     expect(durable.holds(member("n1", "new"), 1, 1)).toBe(false);
     expect(durable.voteOf(member("n1", "new"), 3)).toBeNull();
@@ -67,7 +70,7 @@ describe("what a disk holds for certain", () => {
 
   const before = { n1: [vote(3, "n1"), log(entry(1, 1), entry(2, 3))] };
 
-  test("is found by the next run, what was under way or not", () => {
+  test("accepts a recovery that includes a write which was still in progress", () => {
     const durable = disks(before);
     durable.writing(member("n1"), log(entry(2, 4)));
     expect(durable.found(member("n1"), recovered([entry(1, 1), entry(2, 4)], 4, null), NO_SNAPSHOT)).toBeNull();
@@ -78,11 +81,11 @@ describe("what a disk holds for certain", () => {
     ["the vote", recovered([entry(1, 1), entry(2, 3)], 3, null), "term 3 and the vote for n1 were confirmed"],
     ["an entry", recovered([entry(1, 1)]), "the entry 2:t3 was confirmed, and is not found"],
     ["which entry it was", recovered([entry(1, 1), entry(2, 2)]), "the entry 2:t3 was confirmed, and is not found"],
-  ])("or it has lost %s", (_, now, what) => {
+  ])("reports a recovery that has lost %s", (_, now, what) => {
     expect(disks(before).found(member("n1"), now, NO_SNAPSHOT)).toContain(what);
   });
 
-  test("or its snapshot", () => {
+  test("reports a recovery that has lost a confirmed snapshot", () => {
     const durable = disks({});
     durable.snapshot(member("n1"), { index: 9, term: 1 });
     expect(durable.found(member("n1"), recovered([]), { index: 4, term: 1 })).toContain(
@@ -90,14 +93,14 @@ describe("what a disk holds for certain", () => {
     );
   });
 
-  test("a snapshot that ends in another entry than the log has there leaves nothing of the log, one that ends in the same all behind it", () => {
+  test("lets a snapshot discard the entries after it only if it conflicts with the log", () => {
     const found = (term: number): string | null =>
       disks(before).found(member("n1"), { ...recovered([]), base: { index: 1, term } }, { index: 1, term });
     expect(found(2)).toBeNull();
     expect(found(1)).toBe("the entry 2:t3 was confirmed, and is not found");
   });
 
-  test("a majority is one of the new voters and, while joint, of the old", () => {
+  test("requires a majority of both the new and the old voters in a joint configuration", () => {
     const joint = { ...MEMBERS, outgoing: ["n3", "n4", "n5"].map((id) => member(id)) };
     const among =
       (...ids: string[]) =>
@@ -110,12 +113,12 @@ describe("what a disk holds for certain", () => {
   });
 });
 
-describe("backed", () => {
+describe("the majority backing checker", () => {
   const led = (commitIndex: number) =>
     view("n1#1", { term: 3, leads: true, commitIndex, entries: [entry(1, 1), entry(2, 3)] });
   const elected = { n1: [vote(3, "n1")], n2: [vote(3, "n1")] };
 
-  test("by votes and by copies on the disks of a majority", () => {
+  test("accepts a leader and a commit that the disks of a majority back", () => {
     const durable = disks(elected);
     const checker = new MajorityBacking(report, durable);
     checker.check(led(0));
@@ -128,7 +131,7 @@ describe("backed", () => {
     ["only its own vote", disks({ n1: [vote(3, "n1")] })],
     ["a vote for another", disks({ n1: [vote(3, "n1")], n2: [vote(3, "n3")] })],
     ["a vote in another term", disks({ n1: [vote(3, "n1")], n2: [vote(2, "n1")] })],
-  ])("a leader with %s", (_, durable) => {
+  ])("reports a leader with %s", (_, durable) => {
     new MajorityBacking(report, durable).check(led(0));
     expect(found).toEqual(["n1#1 leads term 3, for which no majority has voted"]);
   });
@@ -138,14 +141,14 @@ describe("backed", () => {
     body: { type: "voteResponse", granted, early: false },
   });
 
-  test("also by a vote that went to the disk together with a later term, and left no more than that there", () => {
+  test("counts a granted vote that a later term has overwritten on the voter's disk", () => {
     const durable = disks({ n1: [vote(3, "n1")], n2: [vote(4, "n3")] });
     durable.onSend(sent(3, "n1"));
     new MajorityBacking(report, durable).check(led(0));
     expect(found).toEqual([]);
   });
 
-  test("not by a vote that was refused", () => {
+  test("does not count a refused vote", () => {
     const durable = disks({ n1: [vote(3, "n1")], n2: [vote(4, "n3")] });
     durable.onSend(sent(3, "n1", false));
     new MajorityBacking(report, durable).check(led(0));
@@ -155,7 +158,7 @@ describe("backed", () => {
   test.each<[string, DurableState]>([
     ["is not on the disk", disks({ n1: [vote(3, "n1")], n2: [vote(2, "n1")] })],
     ["the disk has given to another", disks({ n1: [vote(3, "n1")], n2: [vote(3, "n3"), vote(4, "n3")] })],
-  ])("not by a vote that was said and that %s", (_, durable) => {
+  ])("does not count a granted vote that %s", (_, durable) => {
     durable.onSend(sent(3, "n1"));
     new MajorityBacking(report, durable).check(led(0));
     expect(found).toEqual(["n1#1 leads term 3, for which no majority has voted"]);
@@ -164,7 +167,7 @@ describe("backed", () => {
   test.each<[string, StorageBatch]>([
     ["one copy", nothing],
     ["a copy of another entry", log(entry(1, 1), entry(2, 2))],
-  ])("a commit with its own and %s", (_, other) => {
+  ])("reports a commit that is backed by the leader's own copy and %s", (_, other) => {
     const durable = disks(elected);
     const checker = new MajorityBacking(report, durable);
     checker.check(led(0));
@@ -174,20 +177,20 @@ describe("backed", () => {
     expect(found).toEqual(["n1#1 leads term 3 and commits 2:t3, which no majority holds"]);
   });
 
-  test("what it had heard to be committed before it led, others have counted", () => {
+  test("does not check entries that were committed before the node became leader", () => {
     new MajorityBacking(report, disks(elected)).check(led(1));
     expect(found).toEqual([]);
   });
 });
 
-describe("promises", () => {
+describe("the persist-before-reply checker", () => {
   const sent = (body: Body, term = 3): Message => ({ from: member("n1"), to: "n2", term, body });
   const { state } = view("n1#1", { term: 3, entries: [entry(1, 1), entry(2, 3)] });
   const granted = sent({ type: "voteResponse", granted: true, early: false });
   const acked = sent({ type: "appendAck", matchIndex: 2 });
   const kept = disks({ n1: [vote(3, "n2"), log(entry(1, 1), entry(2, 3))] });
 
-  test("of a vote, a term and entries that are on disk; requests promise nothing", () => {
+  test("accepts responses whose term, vote and entries are on disk, and any request", () => {
     const checker = new PersistBeforeReply(report, kept);
     for (const one of [granted, acked]) checker.onSend("n1#1", one, state);
     checker.onSend("n1#1", sent({ type: "timeoutNow" }, 9), state);
@@ -200,18 +203,18 @@ describe("promises", () => {
     ["vote", granted, disks({ n1: [vote(3, "n3")] }), "its disk has n3"],
     ["entry", acked, disks({ n1: [vote(3, "n2"), log(entry(1, 1))] }), "its disk has less"],
     ["right entry", acked, disks({ n1: [vote(3, "n2"), log(entry(1, 1), entry(2, 2))] }), "its disk has t2"],
-  ])("without the %s", (_, message, durable, what) => {
+  ])("reports a response that is sent without the %s on disk", (_, message, durable, what) => {
     new PersistBeforeReply(report, durable).onSend("n1#1", message, state);
     expect(found).toEqual([expect.stringContaining(what)]);
   });
 
-  test("an acknowledgement of an older term may be of what was overwritten since", () => {
+  test("accepts an acknowledgement from an older term whose entries have since been overwritten", () => {
     const later = view("n1#1", { term: 4, entries: [] }).state;
     new PersistBeforeReply(report, disks({ n1: [vote(4, "n2")] })).onSend("n1#1", acked, later);
     expect(found).toEqual([]);
   });
 
-  test("what is believed to be durable, and is not", () => {
+  test("reports an entry that is treated as durable before the disk confirms it", () => {
     new PersistBeforeReply(report, disks({ n1: [log(entry(1, 1), entry(2, 2))] })).check(
       view("n1#1", { term: 3, entries: [entry(1, 1), entry(2, 3)] }),
     );
@@ -219,7 +222,7 @@ describe("promises", () => {
   });
 });
 
-describe("verified", () => {
+describe("the checker of verifiedIndex", () => {
   const looked = (verifiedIndex: number, ...entries: Entry[]): string[] => {
     const checker = new VerifiedIndex(report);
     checker.check(view("n1#1", { term: 3, leads: true, entries: [entry(1, 1), entry(2, 3)] }));
@@ -229,7 +232,7 @@ describe("verified", () => {
     return found;
   };
 
-  test("what the leader of the term holds; behind it the log may be any", () => {
+  test("accepts a log that matches the leader's up to verifiedIndex, whatever follows", () => {
     expect(looked(2, entry(1, 1), entry(2, 3), entry(3, 2))).toEqual([]);
     expect(looked(1, entry(1, 1), entry(2, 2))).toEqual([]);
     expect(looked(0, entry(1, 2))).toEqual([]);
@@ -239,12 +242,12 @@ describe("verified", () => {
     ["another's entry", 2, [entry(1, 1), entry(2, 2)], "n1#1, its leader, holds t3"],
     ["more than the leader has", 3, [entry(1, 1), entry(2, 3), entry(3, 2)], "n1#1, its leader, has none there"],
     ["more than there is", 2, [entry(1, 1)], "its log ends at 1"],
-  ])("%s", (_, verifiedIndex, entries, what) => {
+  ])("reports a verifiedIndex that covers %s", (_, verifiedIndex, entries, what) => {
     expect(looked(verifiedIndex, ...entries)).toEqual([expect.stringContaining(what)]);
   });
 });
 
-describe("snapshots", () => {
+describe("the snapshot checker", () => {
   const ledger = new Ledger();
   ledger.add({ type: "configuration", index: 1, term: 1, configuration: MEMBERS }, 1, "n1#1");
   ledger.add(entry(2, 2), 2, "n1#1");
@@ -254,7 +257,7 @@ describe("snapshots", () => {
     return seen;
   };
 
-  test("of what was committed, one after the other", () => {
+  test("accepts successive snapshots of committed entries", () => {
     const checker = new Snapshots(report, ledger);
     for (const seen of [withSnapshot(1, 1), withSnapshot(2, 2), withSnapshot(2, 2)]) checker.check(seen);
     expect(found).toEqual([]);
@@ -264,15 +267,15 @@ describe("snapshots", () => {
     ["with a wrong term", [withSnapshot(2, 3)], "n1#1 has a snapshot up to 2:t3, and n1#1 committed 2:t2 no-op"],
     ["with other members", [withSnapshot(2, 2, { ...MEMBERS, voters: [] })], "with other members"],
     ["that goes back", [withSnapshot(2, 2), withSnapshot(1, 1)], "has a snapshot up to 1, and had one up to 2"],
-  ])("%s", (_, seen, what) => {
+  ])("reports a snapshot %s", (_, seen, what) => {
     const checker = new Snapshots(report, ledger);
     for (const one of seen) checker.check(one);
     expect(found).toEqual([expect.stringContaining(what)]);
   });
 });
 
-describe("reads", () => {
-  test("of all that was committed when they were asked, not of what was later", () => {
+describe("the read checker", () => {
+  test("requires a read to include the entries committed before it was requested, but no later ones", () => {
     const ledger = new Ledger();
     ledger.add(entry(1, 1), 1, "n1#1");
     const served = new Reads(report, ledger).begin("n2#1");
@@ -284,7 +287,7 @@ describe("reads", () => {
   });
 });
 
-describe("own commit first", () => {
+describe("the checker that a leader commits before it changes members", () => {
   const change: Entry = { type: "configuration", index: 2, term: 3, configuration: MEMBERS };
   const led = (commitIndex: number, leads = true) => {
     const seen = view("n1#1", { term: 3, leads, commitIndex, entries: [] });
@@ -292,20 +295,20 @@ describe("own commit first", () => {
     return seen;
   };
 
-  test("a leader that has committed in its term may change members; what a follower holds is not its doing", () => {
+  test("accepts a change by a leader that has committed in its term, and any change in a follower's log", () => {
     const checker = new OwnCommitFirst(report);
     checker.check(led(1));
     checker.check(led(0, false));
     expect(found).toEqual([]);
   });
 
-  test("one that has not may not", () => {
+  test("reports a change by a leader that has not committed in its term", () => {
     new OwnCommitFirst(report).check(led(0));
     expect(found).toEqual(["n1#1 leads term 3 and changes members at 2, before it has committed 1"]);
   });
 });
 
-describe("quorum contact", () => {
+describe("the quorum contact checker", () => {
   const { heartbeatMs } = DEFAULT_TIMING;
   const { state } = view("n1#1", { term: 3, leads: true, entries: [] });
   const beat: Message = {
@@ -329,12 +332,12 @@ describe("quorum contact", () => {
     return found;
   };
 
-  test("a leader that is answered by a majority, or soon stops", () => {
+  test("accepts a leader that gets responses from a majority, or has lacked them only briefly", () => {
     expect(lead(200, () => true)).toEqual([]);
     expect(lead(15, () => false)).toEqual([]);
   });
 
-  test("one that leads on without", () => {
+  test("reports a leader that keeps leading without responses from a majority", () => {
     expect(lead(50, (count) => count < 5)).toEqual([
       "n1#1 still leads term 3, although no majority has responded for a long time",
     ]);

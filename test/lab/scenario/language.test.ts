@@ -1,4 +1,4 @@
-/** The scenario language: what it understands, and what it says of what it does not. */
+/** The parser of the scenario language: what it accepts, and how it reports mistakes. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { translatorFor } from "../../../src/i18n/messages.ts";
@@ -132,7 +132,7 @@ describe("a statement", () => {
     ],
     ["expect no acknowledged write lost", { type: "audit" }],
     ["let old be leader", { type: "let", name: "old", value: "leader" }],
-  ])("%s", (line, meant) => {
+  ])("%s is parsed into its action", (line, meant) => {
     expect(action(line)).toEqual(meant);
   });
 
@@ -154,11 +154,11 @@ describe("a statement", () => {
     ["expect read k = nothing", { operation: { type: "read", key: "k", from: null, isStale: false, value: null } }],
     ["transfer", { operation: { type: "transfer", node: null } }],
     ["snapshot n1", { operation: { type: "snapshot", node: "n1" } }],
-  ])("%s", (line, meant) => {
+  ])("%s is parsed into its client operation", (line, meant) => {
     expect(action(line)).toMatchObject({ type: "operate", ...meant });
   });
 
-  test("has its moment, its line and its words", () => {
+  test("keeps its due time, its line number and its text", () => {
     const { statements } = parseScenario("# a story\n\ncluster of 3\nat 2s crash leader # now\n  after 500ms heal\n");
     expect(statements).toMatchObject([
       { line: 4, text: "at 2s crash leader # now", due: { type: "at", ms: 2_000 }, only: null },
@@ -166,7 +166,7 @@ describe("a statement", () => {
     ]);
   });
 
-  test("that needs virtual time says so, and no other does", () => {
+  test("is marked as simulator-only exactly when it needs virtual time", () => {
     const text =
       "cluster of 3\nhold any\nwait held any\nrelease\nwait leader\ncrash n1\nwrite a = 1\nblock any from n2";
     expect(
@@ -176,7 +176,7 @@ describe("a statement", () => {
     ).toEqual([2, 3, 4]);
   });
 
-  test("may use what was named before", () => {
+  test("may use a name that an earlier `let` defined", () => {
     const { statements } = parseScenario(
       "cluster of 3\nlet old be leader\nlet t be term\ncrash old\nwait n2 votes n1 in term after t",
     );
@@ -184,8 +184,8 @@ describe("a statement", () => {
   });
 });
 
-describe("a cluster", () => {
-  test("has its options, and what is not said is as usual", () => {
+describe("the cluster statement", () => {
+  test("sets the given options, and leaves the others at their defaults", () => {
     const text =
       "cluster of 5, election timeout 150ms..300ms, heartbeat 50ms, lease 100ms, snapshot every 20 entries, keep 0 entries," +
       " batches of 1 entries, segments of 4096 bytes, pieces of 100 bytes, network wan, priority n2 5\nadd n7";
@@ -210,7 +210,7 @@ describe("a cluster", () => {
   });
 });
 
-describe("what is not understood is told by line, column and what was expected there", () => {
+describe("a syntax error is reported with its line, its column and what was expected", () => {
   test.each<[string, number, number, string]>([
     ["", 1, 1, "clusterFirst"],
     ["crash leader", 1, 1, "clusterFirst"],
@@ -253,7 +253,7 @@ describe("what is not understood is told by line, column and what was expected t
     expect(errorText("cluster of 3\ncut n1 n2", "zh")).toMatch(/应为 ">" 或 "<>"，实际却是 "n2"。/);
   });
 
-  test("whatever is written: understood or refused at a place that is there, never anything else", () => {
+  test("for any input, at a position inside the text and never as another exception", () => {
     const word = fc.constantFrom(
       ...[
         "cluster of 3\n",
@@ -314,15 +314,15 @@ describe("a number that is out of range is refused at its place, and the message
   });
 });
 
-describe("words", () => {
-  test("every message of the core has one name", () => {
+describe("the scenario vocabulary", () => {
+  test("gives every message type of the core exactly one name", () => {
     const types = Object.values(MESSAGE_KINDS).flat();
     expect(new Set(types).size).toBe(types.length);
     expect(types.length).toBe(14);
     expect(types.map(messageKindOf).every((kind) => Object.hasOwn(MESSAGE_KINDS, kind))).toBe(true);
   });
 
-  test("times, percentages and signs are told apart", () => {
+  test("has distinct tokens for times, ranges, percentages and symbols", () => {
     expect(tokensOf('20ms..80ms 1.5s +1% 5m n1<>n2 "a b" 12 # x').map(({ type, text }) => `${type} ${text}`)).toEqual([
       ...["range 20ms..80ms", "time 1.5s", "percent +1%", "time 5m"],
       ...["word n1", "symbol <>", "word n2", "text a b", "number 12", "end "],

@@ -1,4 +1,4 @@
-/** The player, on a fake backend: what it asks of a backend, and what it tells when a line does not come out as it says. */
+/** The scenario player on a fake backend: the calls that it makes, and how it reports a line that fails. */
 import { describe, expect, test } from "vitest";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 import { failureText } from "../../../src/lab/console/scenario-text.ts";
@@ -89,8 +89,8 @@ const outcomeOf = async (text: string, backend = new FakeBackend()): Promise<str
   return failure === null ? "passed" : failureText(translatorFor("en"), "story", failure);
 };
 
-describe("a play", () => {
-  test("does each line at its moment, with ids for names", async () => {
+describe("the scenario player", () => {
+  test("runs each line at its time, with names resolved to node ids", async () => {
     const backend = new FakeBackend();
     const text = "let old be leader\nat 2s crash old\nafter 500ms pause followers for 1s\ncut leader > follower";
     expect(await outcomeOf(text, backend)).toBe("passed");
@@ -103,7 +103,7 @@ describe("a play", () => {
     ]);
   });
 
-  test("harms nobody who is yet to be added, but parts it from the others", async () => {
+  test("does not crash a node that is yet to be added, but includes it in a partition", async () => {
     const backend = new FakeBackend();
     const reserve = viewed("n4", { isRunning: false, role: null, membership: "none", isReserve: true });
     backend.view = { ...backend.view, nodes: [...backend.view.nodes, reserve] };
@@ -123,7 +123,7 @@ describe("a play", () => {
     ["expect one lease\nexpect n2 has a lease\nexpect n1 has no lease\nexpect n1 has no snapshot"],
     ["write k = 1\nexpect write k acknowledged\nexpect no held any"],
     ["expect leader = n2 for 10s\nwait n1 running"],
-  ])("sees that this is so: %s", async (text) => {
+  ])("passes a true condition: %s", async (text) => {
     expect(await outcomeOf(text)).toBe("passed");
   });
 
@@ -140,11 +140,11 @@ describe("a play", () => {
     ["write k = 1\nexpect no acknowledged write lost", /Expected: k is "1"\. Actual: nothing\./],
     ["write k = 1 fails", /Expected: failure\. Actual: success\./],
     ["expect write k acknowledged", /The condition was false/],
-  ])("sees that this is not so: %s", async (text, expected) => {
+  ])("fails a false condition: %s", async (text, expected) => {
     expect(await outcomeOf(text)).toMatch(expected);
   });
 
-  test("tells a refusal from another, and from what may have been executed", async () => {
+  test("distinguishes error codes, and a refusal from an unknown outcome", async () => {
     const backend = new FakeBackend();
     backend.answer = () => ({ type: "refused", code: "OVERLOADED" });
     expect(await outcomeOf("write k = 1 fails with OVERLOADED\nwrite k = 3 fails\ntry write k = 2", backend)).toBe(
@@ -157,21 +157,21 @@ describe("a play", () => {
     expect(await outcomeOf("write 3 keys", backend)).toMatch(/success\. Actual: UNCERTAIN, may have been executed/);
   });
 
-  test("ends with what a checker finds, before what the line itself says", async () => {
+  test("reports a checker's violation ahead of the line's own failure", async () => {
     const backend = new FakeBackend();
     backend.found.push({ checker: "leases", what: "two at once" });
     expect(await outcomeOf("expect no leader", backend)).toMatch(/The leases checker found: two at once/);
     expect(await outcomeOf("", backend)).toMatch(/The leases checker found/);
   });
 
-  test("says when nobody is meant", async () => {
+  test("fails a line that names the leader when there is none", async () => {
     const backend = new FakeBackend();
     backend.view = { ...backend.view, nodes: [viewed("n1"), viewed("n2")] };
     expect(await outcomeOf("crash leader", backend)).toMatch(/There is no leader now\./);
     expect(await outcomeOf("expect leader != n1", backend)).toMatch(/The condition was false/);
   });
 
-  test("refuses on a live cluster what needs virtual time, before anything has begun", async () => {
+  test("refuses a scenario that needs virtual time on a live cluster, before it runs any line", async () => {
     const backend = new FakeBackend("live");
     expect(await outcomeOf("crash n1\nhold any", backend)).toBe(
       "story:3: failed after 0.000 s: hold any\n  Only the simulator can do this.",
@@ -181,7 +181,7 @@ describe("a play", () => {
   });
 });
 
-describe("what was written", () => {
+describe("the final audit of a key", () => {
   const newHistory = (
     ...writes: readonly (readonly [value: string, begunMs: number, answer: ScenarioAnswer | null, endMs: number])[]
   ) => {
@@ -194,7 +194,7 @@ describe("what was written", () => {
   };
   const done: ScenarioAnswer = { type: "done", value: null };
 
-  test("is the last that was acknowledged, or one that may have come after it", () => {
+  test("allows the last acknowledged write, or a write that may have followed it", () => {
     expect(newHistory(["a", 0, done, 1], ["b", 2, done, 3]).allowed("k")).toEqual(["b"]);
     expect(newHistory(["a", 0, done, 1], ["b", 2, null, 0]).allowed("k")).toEqual(["a", "b"]);
     expect(newHistory(["a", 0, done, 5], ["b", 2, done, 3]).allowed("k")).toEqual(["a", "b"]);
@@ -203,7 +203,7 @@ describe("what was written", () => {
     expect(newHistory(["a", 0, done, 1], ["b", 2, refused, 3], ["c", 4, unknown, 5]).allowed("k")).toEqual(["a", "c"]);
   });
 
-  test("is asked for only where something was acknowledged", () => {
+  test("is made only if a write to the key was acknowledged", () => {
     expect(newHistory(["a", 0, null, 0]).keys()).toEqual([]);
     expect(newHistory(["a", 0, done, 1]).keys()).toEqual(["k"]);
   });

@@ -32,31 +32,37 @@ function grant(recorder: Recorder, claim: string, token: number): void {
 test.each([
   [900, []],
   [1_100, ["one holder"]],
-])("a holder's timer for %d ms fires at 2,000 ms, and its successor is granted at 1,000 ms", (deadlineMs, found) => {
-  const { clock, passTo, runTimers } = busyClock();
-  const recorder = new Recorder(clock, 0);
-  grant(recorder, "a", 1);
-  runTimers();
-  clock.at(deadlineMs, () => recorder.record({ type: "ended", claim: "a" }));
-  passTo(1_000);
-  grant(recorder, "b", 2);
-  passTo(2_000);
-  runTimers();
-  expect(recorder.finish().map(({ checker }) => checker)).toEqual(found);
-});
+])(
+  "a holder whose timer is due at %d ms but fires at 2,000 ms is judged by the due time against a grant at 1,000 ms",
+  (deadlineMs, found) => {
+    const { clock, passTo, runTimers } = busyClock();
+    const recorder = new Recorder(clock, 0);
+    grant(recorder, "a", 1);
+    runTimers();
+    clock.at(deadlineMs, () => recorder.record({ type: "ended", claim: "a" }));
+    passTo(1_000);
+    grant(recorder, "b", 2);
+    passTo(2_000);
+    runTimers();
+    expect(recorder.finish().map(({ checker }) => checker)).toEqual(found);
+  },
+);
 
 test.each([
   [["a", "b"], ["grant order"]],
   [["b"], []],
-])("b overtakes a in the queue, and %j have kept their places", (kept, found) => {
-  const { clock, runTimers } = busyClock();
-  const recorder = new Recorder(clock, 0);
-  recorder.sawQueue(["a", "b"]);
-  for (const [at, claim] of ["b", "a"].entries()) {
-    grant(recorder, claim, at + 1);
-    runTimers();
-    recorder.record({ type: "ended", claim });
-  }
-  for (const claim of kept) recorder.keptPlace(claim);
-  expect(recorder.finish().map(({ checker }) => checker)).toEqual(found);
-});
+])(
+  "when b overtakes a and %j kept their places, the grant order is violated only if a kept its place",
+  (kept, found) => {
+    const { clock, runTimers } = busyClock();
+    const recorder = new Recorder(clock, 0);
+    recorder.sawQueue(["a", "b"]);
+    for (const [at, claim] of ["b", "a"].entries()) {
+      grant(recorder, claim, at + 1);
+      runTimers();
+      recorder.record({ type: "ended", claim });
+    }
+    for (const claim of kept) recorder.keptPlace(claim);
+    expect(recorder.finish().map(({ checker }) => checker)).toEqual(found);
+  },
+);

@@ -9,15 +9,15 @@ const idsOf = (name: string): string[] => {
 };
 const sidesOf = (...sides: string[][]) => resolvedFault({ type: "partition", sides }, idOf, idsOf);
 
-test("one side alone is parted from all others", () => {
+test("a partition with one side separates that side from all other nodes", () => {
   expect(sidesOf(["leader"])).toEqual({ type: "partition", sides: [["n2"], ["n1", "n3"]] });
   expect(sidesOf(["n1", "n2"])).toEqual({ type: "partition", sides: [["n1", "n2"], ["n3"]] });
 });
 
-test("sides that are named are as they are named: who is on none talks to all", () =>
+test("a partition with two named sides leaves the other nodes on neither side", () =>
   expect(sidesOf(["leader"], ["n3"])).toEqual({ type: "partition", sides: [["n2"], ["n3"]] }));
 
-test("a follower runs and does not lead; where nobody leads, or nobody follows, nobody is meant", () => {
+test("`follower` resolves to a running node that is not the leader, and a role that no node has resolves to nothing", () => {
   const cast: NodeRoster = { leader: "n2", ids: NODES, isRunning: (id) => id !== "n1" };
   expect(["leader", "follower", "n1"].map((name) => oneIn(cast, name))).toEqual(["n2", "n3", "n1"]);
   expect(["all", "followers", "n1", "follower"].map((name) => severalIn(cast, name))).toEqual([

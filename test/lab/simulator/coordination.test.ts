@@ -11,7 +11,7 @@ test("a run with the coordination workload has the same trace each time", async 
   expect(await simulate(options)).toEqual(first);
 });
 
-test("twenty seeds use every feature and strike the clients in every way", {
+test("twenty seeds use every coordination feature and inject every kind of client fault", {
   tags: ["long"],
   timeout: 240_000,
 }, async () => {

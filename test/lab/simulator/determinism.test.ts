@@ -1,6 +1,6 @@
 /**
- * One seed, one run: at any time, on any number of threads, on any machine, in any version of Node. The versions themselves are
- * compared by `.ci/run`; here is what they could differ in.
+ * A seed gives the same run on any host, number of threads and version of Node. `.ci/run` compares the versions themselves, and
+ * these tests check the operations in which they could differ.
  */
 import { createHash } from "node:crypto";
 import fc from "fast-check";
@@ -23,8 +23,8 @@ test("the same seeds have the same traces on one, two and three threads", {
   expect(new Set(hashes).size).toBe(1);
 });
 
-describe("powers", () => {
-  test("are those of the engine, to its rounding", () => {
+describe("deterministic arithmetic", () => {
+  test("power() agrees with the ** operator up to rounding", () => {
     const exponent = fc.nat({ max: 2 ** 32 - 1 }).map((bits) => bits / 2 ** 32);
     fc.assert(
       fc.property(fc.double({ min: 1e-9, max: 1e9, noNaN: true }), exponent, (base, part) => {
@@ -34,7 +34,7 @@ describe("powers", () => {
     );
   });
 
-  test("are these very bits, whatever runs them", () => {
+  test("random floats have the same bits on every platform", () => {
     const rng = new Rng("every machine");
     const hash = createHash("sha256");
     for (let round = 0; round < 10_000; round++) {
@@ -47,7 +47,7 @@ describe("powers", () => {
   });
 });
 
-describe("what a run executes", () => {
+describe("the determinism check of the source", () => {
   /** Their last bits, or their order, are left to the engine, its version, or the machine's language. */
   const LEFT_OPEN =
     /\bMath\.(pow|exp|expm1|log|log2|log10|log1p|a?sinh?|a?cosh?|a?tanh?|atan2|cbrt|hypot)\b|\*\*(?! ?\d)|\b(localeCompare|Intl|toLocale\w*)\b/;
@@ -62,7 +62,7 @@ describe("what a run executes", () => {
         LEFT_OPEN.test(line.replace(EXACT, "")) ? [`${path}:${place + 1}: ${line.trim()}`] : [],
       );
 
-  test("computes nothing that two versions of Node may compute otherwise", () => {
+  test("finds no operation in simulated code whose result may differ between versions of Node", () => {
     const folders = [
       ...["bootstrap", "client", "core", "driver", "kv", "ports", "server", "storage", "transport", "wire"].map(
         (name) => `lib/${name}`,
@@ -75,13 +75,13 @@ describe("what a run executes", () => {
   });
 
   test.each(["const a = b ** c;", "Math.exp(a)", "names.sort((a, b) => a.localeCompare(b))", "new Intl.Collator()"])(
-    "%s is seen",
+    "reports %s",
     (text) => {
       expect(leftOpen({ path: "simulator/x.ts", text })).toHaveLength(1);
     },
   );
 
-  test("a power of two numbers that are written down is exact", () => {
+  test("accepts a power of two numeric literals", () => {
     expect(leftOpen({ path: "simulator/x.ts", text: "const a = 2 ** 32;" })).toEqual([]);
   });
 });
@@ -118,11 +118,11 @@ describe("the hash of a trace", () => {
       },
     ],
     ["a line", (trace) => trace.write("\u0001\u0002\u0003")],
-  ])("is another for %s", (_, emit) => {
+  ])("changes with %s", (_, emit) => {
     expect(hashOf(emit)).not.toBe(plain);
   });
 
-  test("is of frames that are larger than what is hashed at once, and of many", () => {
+  test("covers many frames, and frames that are larger than the hash buffer", () => {
     const large = new Uint8Array(100_000).fill(7);
     const twice = (last: number): string =>
       hashOf((trace) => {
@@ -136,7 +136,7 @@ describe("the hash of a trace", () => {
     expect(twice(1)).not.toBe(hashOf((trace) => trace.frame("n1", "n2", large)));
   });
 
-  test("does not depend on whether somebody reads the lines", () => {
+  test("is the same whether or not the lines are printed", () => {
     const lines: string[] = [];
     const trace = new Trace(
       () => 1,

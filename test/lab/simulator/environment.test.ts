@@ -1,4 +1,4 @@
-/** The simulated environment: its rng, its time, its network, and the wall around it. */
+/** The simulated environment: its rng, its time, its network, and its guard against nondeterminism. */
 import { createHash, randomBytes } from "node:crypto";
 import { afterEach, describe, expect, test } from "vitest";
 import { Rng } from "../../../src/lab/scenario/rng.ts";
@@ -10,14 +10,14 @@ import { cutLink, LATENCIES, LinkConditions } from "../../../src/lab/simulator/l
 import { matches } from "../../../src/lib/wire/subject-pattern.ts";
 
 describe("rng", () => {
-  test("throw the same for the same name, on every machine", () => {
+  test("gives the same numbers for the same name on every platform", () => {
     const rng = new Rng("seed 1");
     const throws = Array.from({ length: 1_000 }, () => rng.bits());
     const digest = createHash("sha256").update(throws.join()).digest("hex").slice(0, 16);
     expect(digest).toBe("9a91659fa55c3903");
   });
 
-  test("of a part do not depend on what else has been thrown", () => {
+  test("gives a fork numbers that do not depend on how many the parent has drawn", () => {
     const quiet = new Rng("a");
     const busy = new Rng("a");
     for (let count = 0; count < 100; count++) busy.bits();
@@ -25,7 +25,7 @@ describe("rng", () => {
     expect(quiet.fork("disk").bits()).not.toBe(quiet.fork("net").bits());
   });
 
-  test("are fair enough", () => {
+  test("is close to uniform", () => {
     const rng = new Rng("fair");
     const counts = [0, 0, 0, 0, 0, 0];
     for (let count = 0; count < 60_000; count++) {
@@ -37,7 +37,7 @@ describe("rng", () => {
 });
 
 describe("virtual time", () => {
-  test("runs what is due in the order of its moment, then of its being asked for, and stops where it is told", async () => {
+  test("runs events by due time and then in scheduling order, and stops at the given time", async () => {
     const loop = new EventLoop();
     const seen: string[] = [];
     loop.at(5, () => seen.push(`b at ${loop.nowMs}`));
@@ -75,7 +75,7 @@ describe("virtual time", () => {
     expect(seen).toHaveLength(2_000);
   });
 
-  test("takes hops in their order among the rest, and looks only after what is behind them", async () => {
+  test("runs hops in order with other events, and calls afterEvent only for the other events", async () => {
     const loop = new EventLoop();
     const seen: string[] = [];
     loop.afterEvent = () => seen.push("look");
@@ -91,7 +91,7 @@ describe("virtual time", () => {
     expect([loop.nowMs, loop.events]).toEqual([5, 4]);
   });
 
-  test("ends with what an event throws", async () => {
+  test("rejects with the error that an event throws", async () => {
     const loop = new EventLoop();
     loop.at(1, () => {
       throw new Error("from within");
@@ -100,7 +100,7 @@ describe("virtual time", () => {
   });
 });
 
-describe("the wall around it", () => {
+describe("the guard against nondeterminism", () => {
   let guard: DeterminismGuard | null = null;
   afterEach(() => guard?.lift());
 
@@ -111,7 +111,7 @@ describe("the wall around it", () => {
     ["now", () => Date.now()],
     ["now", () => performance.now()],
     ["randomBytes", () => randomBytes(1)],
-  ])("%s cannot be reached", (name, reach) => {
+  ])("makes %s throw until it is lifted", (name, reach) => {
     guard = forbidNondeterminism();
     expect(reach).toThrow("not deterministic");
     expect(guard.caught).toEqual([name]);
@@ -120,8 +120,8 @@ describe("the wall around it", () => {
   });
 });
 
-describe("a paused process", () => {
-  test("does nothing until it goes on: then timers, then input, then what waits for input", async () => {
+describe("a simulated process", () => {
+  test("runs nothing while it is paused, and then runs timers, input and afterInput callbacks in that order", async () => {
     const loop = new EventLoop();
     const host = new Host({ loop, clockRate: 1, onTurn: () => undefined });
     const seen: string[] = [];
@@ -136,7 +136,7 @@ describe("a paused process", () => {
     expect(seen).toEqual(["timer", "input", "after input"]);
   });
 
-  test("that dies does nothing more", async () => {
+  test("handles no more input after it dies", async () => {
     const loop = new EventLoop();
     const host = new Host({ loop, clockRate: 1, onTurn: () => undefined });
     const seen: string[] = [];
@@ -146,7 +146,7 @@ describe("a paused process", () => {
     expect(seen).toEqual([]);
   });
 
-  test("a timer never fires before its moment by its own clock, however that drifts", async () => {
+  test("never fires a timer early by its own clock, whatever the drift", async () => {
     const loop = new EventLoop();
     const rng = new Rng("timers");
     let early = 0;
@@ -204,7 +204,7 @@ describe("the simulated NATS", () => {
     expect(seen).toEqual(Array.from({ length: 20 }, (_, at) => String(at)));
   });
 
-  test("one of a queue group is asked, and a request to nobody is answered so", async () => {
+  test('a request goes to one member of a queue group, and a request without subscribers gets "no responders"', async () => {
     const { loop, connect } = network();
     const [a, b, c] = [connect("a"), connect("b"), connect("c")];
     let received = 0;
@@ -219,7 +219,7 @@ describe("the simulated NATS", () => {
     expect(answers).toEqual([true]);
   });
 
-  test("a cut link passes nothing one way; a lost connection tells its client, and comes back with its subscriptions", async () => {
+  test("a cut link drops messages, and a lost connection notifies its client and returns with its subscriptions", async () => {
     const { loop, connect, weather: conditions } = network();
     const [a, b] = [connect("a"), connect("b")];
     const seen: string[] = [];
@@ -239,7 +239,7 @@ describe("the simulated NATS", () => {
     expect(seen).toEqual(["down", "up", "heard"]);
   });
 
-  test("a clogged line holds what is said, and then brings all of it", async () => {
+  test("a clogged connection holds its messages, and delivers all of them when the clog ends", async () => {
     const { loop, connect } = network();
     const [a, b] = [connect("a"), connect("b")];
     const seen: string[] = [];

@@ -1,4 +1,4 @@
-/** What goes wrong: how often each kind, and what the new ones do. */
+/** The simulator's faults: how often each kind is drawn, and the effects of some kinds. */
 import { describe, expect, test } from "vitest";
 import { Rng } from "../../../src/lab/scenario/rng.ts";
 import { drawWeights, PROFILES, pickWeighted } from "../../../src/lab/simulator/faults/profiles.ts";
@@ -7,14 +7,14 @@ import { simulate } from "../../../src/lab/simulator/run.ts";
 
 const KINDS = ["kill", "partition", "suspend", "slowDisk", "transfer", "storm"];
 
-describe("a profile", () => {
-  test("the same seed draws the same weights, and another seed others", () => {
+describe("a fault profile", () => {
+  test("draws the same weights for the same seed, and different weights for another", () => {
     const drawn = (name: string) => [...drawWeights(new Rng(name), "any", KINDS)];
     expect(drawn("a")).toEqual(drawn("a"));
     expect(new Set(["a", "b", "c", "d"].map((name) => JSON.stringify(drawn(name)))).size).toBe(4);
   });
 
-  test("what it is about weighs more, and other kinds happen as well", () => {
+  test("gives its own kinds of fault most of the weight, and other kinds some", () => {
     let [main, rest] = [0, 0];
     for (let seed = 0; seed < 300; seed++)
       for (const [kind, weight] of drawWeights(new Rng(`w${seed}`), "network", KINDS))
@@ -24,7 +24,7 @@ describe("a profile", () => {
     expect(rest).toBeGreaterThan(0);
   });
 
-  test("kinds are picked as often as they weigh", () => {
+  test("picks each kind of fault in proportion to its weight", () => {
     const rng = new Rng("pick");
     const weights = new Map([
       ["often", 3],
@@ -36,13 +36,13 @@ describe("a profile", () => {
     expect(often).toBeLessThan(3_150);
   });
 
-  test("there is always something that may happen", () => {
+  test("always enables at least one kind of fault", () => {
     for (let seed = 0; seed < 300; seed++)
       expect(drawWeights(new Rng(`s${seed}`), "any", KINDS).size).toBeGreaterThan(0);
   });
 });
 
-test("a path that takes no large frames passes the small ones, the other way all", () => {
+test("a link that drops large frames passes small ones, and all frames in the other direction", () => {
   const climate = LATENCIES.machine;
   if (climate === undefined) throw new Error("no climate");
   const conditions = new LinkConditions(new Rng("w"), climate);
@@ -54,7 +54,7 @@ test("a path that takes no large frames passes the small ones, the other way all
   ]).toEqual([[{ extraMs: null }], [], [{ extraMs: null }]]);
 });
 
-test("of nodes whose log or snapshot has a flipped bit some refuse to start, and come back as new members", {
+test("a node with a flipped bit in its log may refuse to start, and then gets a new disk", {
   tags: ["long"],
   timeout: 120_000,
 }, async () => {

@@ -1,5 +1,5 @@
 /**
- * Seeds that failed once, and what each has found. What a seed draws may change with the code; what it found has a test of its own.
+ * Seeds that once failed, with the bug that each found. A seed's run may change with the code, so each bug also has its own test.
  *
  * @module-tag long
  */

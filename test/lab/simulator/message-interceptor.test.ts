@@ -55,7 +55,7 @@ function post() {
 }
 
 describe("messages", () => {
-  test("that are held wait until they are let go, by kind, sender and receiver", async () => {
+  test("that match a hold by kind, sender and receiver wait until they are delivered", async () => {
     const { interceptor, received, send, pass } = post();
     await pass();
     interceptor.hold({ kind: "Heartbeat", from: "n1", to: "n2" });
@@ -74,7 +74,7 @@ describe("messages", () => {
     expect(interceptor.held).toEqual([]);
   });
 
-  test("that are dropped never arrive; after the release nothing is held", async () => {
+  test("that are dropped from a hold never arrive, and a release delivers the rest and ends the hold", async () => {
     const { interceptor, received, send, pass } = post();
     await pass();
     interceptor.hold(ANY);
@@ -89,7 +89,7 @@ describe("messages", () => {
     expect(received).toEqual(["n2 2", "n2 3"]);
   });
 
-  test("that are held go to whoever has the receiver's name by then", async () => {
+  test("that are held go to the receiver's new connection if it has reconnected", async () => {
     const { interceptor, broker, links, received, send, pass, listen, connect } = post();
     await pass();
     interceptor.hold(ANY);
@@ -105,7 +105,7 @@ describe("messages", () => {
     expect(received).toEqual(["n2 7"]);
   });
 
-  test("that are blocked are lost until all is healed", async () => {
+  test("that are blocked are lost until heal", async () => {
     const { interceptor, received, send, pass } = post();
     await pass();
     interceptor.block({ kind: "Heartbeat", from: "n1", to: null });
@@ -117,7 +117,7 @@ describe("messages", () => {
     expect(received).toEqual(["n2 2"]);
   });
 
-  test("that are late are so by as much as was said, and keep their order on their link", async () => {
+  test("that are delayed arrive within the given range, and keep their order on the link", async () => {
     const { loop, interceptor, received, send, pass } = post();
     await pass();
     interceptor.delay({ from: "n1", to: "n2", minMs: 50, maxMs: 200 });
@@ -132,7 +132,7 @@ describe("messages", () => {
 });
 
 describe("a clock", () => {
-  test("that is made faster or slower goes on from what it shows, sleeps included", async () => {
+  test("continues without a jump when its rate changes, and stands still during a suspend", async () => {
     const loop = new EventLoop();
     const host = new Host({ loop, clockRate: 1, onTurn: () => undefined });
     const bornMs = host.clock.nowMs();
@@ -150,7 +150,7 @@ describe("a clock", () => {
     expect(Math.round(host.trueTimeMs(bornMs + 600))).toBe(600);
   });
 
-  test("never lets a timer fire before its moment, and lets it fire soon after, whatever becomes of its rate", async () => {
+  test("fires a timer neither early nor much later when its rate changes", async () => {
     const loop = new EventLoop();
     const host = new Host({ loop, clockRate: 1.01, onTurn: () => undefined });
     const dueMs = host.clock.nowMs() + 100;
@@ -176,7 +176,7 @@ describe("a disk", () => {
     return { loop, synced, sync };
   }
 
-  test("that is slow takes so much longer for a sync", async () => {
+  test("that is slow adds its delay to a sync", async () => {
     const state: DiskState = { syncMs: [1, 2], stuckUntilMs: 0, slowMs: 200 };
     const { loop, synced, sync } = await disk(state);
     loop.at(0, sync);
@@ -186,7 +186,7 @@ describe("a disk", () => {
     expect(synced).toHaveLength(1);
   });
 
-  test("that is stuck answers when it is well again", async () => {
+  test("that is stuck completes a sync only after it is healed", async () => {
     const state: DiskState = { syncMs: [1, 2], stuckUntilMs: 0, stuck: [] };
     const { loop, synced, sync } = await disk(state);
     loop.at(0, sync);

@@ -28,7 +28,7 @@ const DEPTH = 10;
 const OPTIONS: ModelOptions = { depth: DEPTH, statesMax: 5_000_000, termMax: 2, crashes: 1 };
 
 describe("the election of three servers", () => {
-  test(`breaks no rule in any of the states that ${DEPTH} events can lead to`, {
+  test(`violates no invariant in any state that is reachable in ${DEPTH} events`, {
     tags: ["long"],
     timeout: 120_000,
   }, () => {
@@ -41,7 +41,7 @@ describe("the election of three servers", () => {
     expect(termsLed).toEqual([1]);
   });
 
-  test("goes on also where who hears a request has not heard its leader for long", {
+  test("also explores the states in which a receiver has had no recent contact with its leader", {
     tags: ["long"],
     timeout: 120_000,
   }, async () => {
@@ -55,18 +55,18 @@ describe("the election of three servers", () => {
     expect(checkFresh(OPTIONS).states).toBeLessThan(checkModel(OPTIONS).states);
   });
 
-  test("is the same whenever it is explored", () => {
+  test("gives the same result each time it is explored", () => {
     const options = { ...OPTIONS, depth: 7 };
     expect(checkModel(options)).toEqual(checkModel(options));
   });
 
-  test("has an end where nobody may enter a term, and the search says so", () => {
+  test("is explored completely if no server may enter a new term", () => {
     const verdict = checkModel({ ...OPTIONS, depth: 1_000, termMax: 0, crashes: 0 });
     expect(verdict).toMatchObject({ isComplete: true, isCut: false, violation: null });
     expect(verdict.depth).toBeLessThan(20);
   });
 
-  test("is given up where there are more states than were to be kept", () => {
+  test("is cut short when the number of states exceeds the limit", () => {
     const verdict = checkModel({ ...OPTIONS, statesMax: 100 });
     expect(verdict).toMatchObject({ isCut: true, isComplete: false, depth: 4 });
   });
@@ -147,7 +147,7 @@ describe("the search", () => {
     expect(counts).toEqual(naiveCounts(depth));
   });
 
-  test("may take servers for each other: none of them does other things for its name", { tags: ["long"] }, () => {
+  test("may treat servers as symmetric, because no server's behaviour depends on its id", { tags: ["long"] }, () => {
     const random = { seed: 1 };
     const pick = <T>(from: readonly T[]): T | undefined => from[Math.floor(nextRandom(random) * from.length)];
     const received = new Set<string>();
@@ -177,7 +177,7 @@ describe("the search", () => {
     expect([...received]).toContain("heartbeat");
   });
 
-  test("tells states apart that differ in one word, wherever", () => {
+  test("distinguishes states that differ in any one 32-bit word", () => {
     const table = new StateTable();
     let added = 0;
     for (let word = 0; word < 12; word++)
@@ -207,7 +207,7 @@ describe("a known bug", () => {
     expect(lines.filter((line) => /^ +\d+\. /.test(line))).toHaveLength(9);
   });
 
-  test("that an election of three cannot meet is not found, and the hunt says so", { tags: ["long"] }, () => {
+  test("that an election of three cannot trigger is not found, and the runner exits with 1", { tags: ["long"] }, () => {
     const args = [MUTANTS, "--mutants", "--model", "--only", "no-sessions", "--depth", "4", "--json"];
     expect(spawnSync(process.execPath, args, { encoding: "utf8" }).status).toBe(1);
   });
@@ -222,7 +222,7 @@ describe("the command", () => {
     return { code, ...reported };
   };
 
-  test("prints the states of each depth, and a summary of one line where that is asked for", async () => {
+  test("prints the number of states at each depth, or a one-line summary with --json", async () => {
     expect(await run("--depth", "4")).toMatchObject({
       code: 0,
       out: expect.stringMatching(/^1 event: 3 states\n(.*\n)*all 69 states within 4 events are sound/),
@@ -232,7 +232,7 @@ describe("the command", () => {
     expect((await run("--depth", "4", "--lang", "zh")).out).toContain("4 个事件以内的全部 69 个状态都没有问题");
   });
 
-  test("exits with 3 where it had to give up, and with 2 where it is not understood", async () => {
+  test("exits with 3 at the state limit, and with 2 for invalid arguments", async () => {
     expect(await run("--depth", "9", "--states", "500")).toMatchObject({
       code: 3,
       out: expect.stringContaining("stopped after"),

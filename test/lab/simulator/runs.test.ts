@@ -1,4 +1,4 @@
-/** Whole runs: the same for the same seed, as they were asked for, and the command that starts them. */
+/** Whole simulator runs: their determinism, their options, and the command that starts them. */
 import { describe, expect, test } from "vitest";
 import { seedFailureText } from "../../../src/cli/commands/simulate/command.ts";
 import { parseSummary } from "../../../src/cli/commands/simulate/summary.ts";
@@ -7,8 +7,8 @@ import { PROFILES } from "../../../src/lab/simulator/faults/profiles.ts";
 import { simulate } from "../../../src/lab/simulator/run.ts";
 import { runSimulateCommand } from "../../cli/commands.ts";
 
-describe("a run", () => {
-  test("has the same trace whenever it is run, and another with another seed", { tags: ["long"] }, async () => {
+describe("a simulator run", () => {
+  test("has the same trace for the same seed, and a different trace for another seed", { tags: ["long"] }, async () => {
     const lines: string[] = [];
     const first = await simulate({ seed: 7, nodes: null, onLine: (line) => lines.push(line) });
     const again = await simulate({ seed: 7, nodes: null });
@@ -18,7 +18,7 @@ describe("a run", () => {
     expect((await simulate({ seed: 8, nodes: null })).traceHash).not.toBe(first.traceHash);
   });
 
-  test("can be about what is wanted: above all those faults happen", { tags: ["long"] }, async () => {
+  test("with a fault profile injects mostly that profile's faults", { tags: ["long"] }, async () => {
     const { faults } = await runCampaign({
       from: 1,
       count: 4,
@@ -33,13 +33,13 @@ describe("a run", () => {
     expect(times(true)).toBeGreaterThan(times(false));
   });
 
-  test("can be of as many nodes as are wanted", { tags: ["long"] }, async () => {
+  test("has the requested number of nodes", { tags: ["long"] }, async () => {
     const lines: string[] = [];
     await simulate({ seed: 3, nodes: 6, onLine: (line) => lines.push(line) });
     expect(lines.filter((line) => /^\S+ n6#1 starts/.test(line))).toHaveLength(1);
   });
 
-  test("tells in its trace what the nodes say to each other", async () => {
+  test("records the messages between nodes in its trace", async () => {
     const lines: string[] = [];
     await simulate({ seed: 42, nodes: 3, onLine: (line) => lines.push(line) });
     const traceLine = (what: RegExp) => expect.stringMatching(new RegExp(`^\\S+ n\\d > n\\d t\\d+ ${what.source}`));
@@ -68,8 +68,8 @@ function setup(...args: readonly string[]) {
   };
 }
 
-describe("the command", () => {
-  test("tells its summary as one line of JSON", { tags: ["long"] }, async () => {
+describe("the simulate command", () => {
+  test("prints its summary as one line of JSON with --json", { tags: ["long"] }, async () => {
     const requested = setup("--seeds", "2", "--seed", "5", "--json");
     expect(await runSimulateCommand(requested)).toBe(0);
     const summary: unknown = JSON.parse(requested.out.join(""));
@@ -81,7 +81,7 @@ describe("the command", () => {
     expect(parseSummary(requested.out.join(""))).toMatchObject({ firstSeed: 5, nextSeed: 7 });
   });
 
-  test("once it is stopped tells what came out so far, and where to go on", { tags: ["long"] }, async () => {
+  test("prints the partial summary and how to resume when it is stopped", { tags: ["long"] }, async () => {
     const requested = setup("--seeds", "40", "--seed", "5", "--json", "--threads", "1");
     expect(await runSimulateCommand({ ...requested, isStopped: () => true })).toBe(130);
     expect(JSON.parse(requested.out.join(""))).toMatchObject({ seeds: 0, firstSeed: 5, nextSeed: 5 });
@@ -91,14 +91,14 @@ describe("the command", () => {
     expect(byTime.errors).toEqual(["stopped; resume with --seed 1\n"]);
   });
 
-  test("that is stopped when all have run has nothing to go on with", { tags: ["long"] }, async () => {
+  test("prints no resume hint if it is stopped after the last seed", { tags: ["long"] }, async () => {
     const requested = setup("--seeds", "1", "--json", "--threads", "1");
     let checks = 0;
     expect(await runSimulateCommand({ ...requested, isStopped: () => ++checks > 1 })).toBe(0);
     expect(requested.errors).toEqual([]);
   });
 
-  test("begins no more runs once its minutes are over, and says nothing of its progress in a pipe", {
+  test("starts no more runs after --minutes, and prints no progress into a pipe", {
     tags: ["long"],
   }, async () => {
     const requested = setup("--minutes", "1", "--json", "--threads", "1");
@@ -108,7 +108,7 @@ describe("the command", () => {
     expect(requested.errors).toEqual([]);
   });
 
-  test("on a terminal says how far it is, how fast, and how much time it has simulated", {
+  test("shows its progress, its rate and the simulated time on a terminal", {
     tags: ["long"],
   }, async () => {
     const requested = setup("--seeds", "20", "--threads", "1");
@@ -124,7 +124,7 @@ describe("the command", () => {
     expect(requested.files.get("t.txt")).toMatch(/is leader in term/);
   });
 
-  test("writes a trace of one seed without some of its faults, and with an early end of them", {
+  test("writes a trace with faults left out by --skip and ended early by --fault-ms", {
     tags: ["long"],
   }, async () => {
     const requested = setup("--seed", "5", "--trace", "t.txt", "--skip", "1-200", "--fault-ms", "400");
@@ -151,7 +151,7 @@ describe("the command", () => {
     expect(requested.errors.join("")).toMatch(message);
   });
 
-  test("tells the same options in English and in Chinese, by --lang or as the environment has it", async () => {
+  test("lists the same options in its English and Chinese help, chosen by --lang or the environment", async () => {
     const help = async (language: "en" | "zh", ...args: readonly string[]): Promise<string> => {
       const requested = { ...setup("--help", ...args), language };
       expect(await runSimulateCommand(requested)).toBe(0);
@@ -167,7 +167,7 @@ describe("the command", () => {
     expect(await help("zh", "--lang", "en")).toBe(english);
   });
 
-  test("names the seed first where one fails, and how to replay it", () => {
+  test("reports a failure with the seed first, and with the command that replays it", () => {
     const violations = [{ checker: "election safety", atMs: 12, what: "n1 and n2 both lead term 3" }];
     const verdict = {
       seed: 42,

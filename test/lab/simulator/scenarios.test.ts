@@ -1,6 +1,6 @@
 /**
- * The scenarios in test/scenarios: each passes. That it does with other seeds, and fails with the bug that it guards against, is
- * asked in test/long.
+ * Each scenario in test/scenarios passes. test/long checks that it also passes with other seeds, and fails with the bug that it
+ * guards against.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -24,16 +24,16 @@ const outcome = async (file: string, seed: number): Promise<string> => {
 };
 
 describe("each scenario", () => {
-  test.each(files.filter((file) => !LONG.includes(file)))("%s comes out as it says", async (file) => {
+  test.each(files.filter((file) => !LONG.includes(file)))("%s passes", async (file) => {
     expect(await outcome(file, 1)).toBe("passed");
   });
 
-  test.each(files)("%s opens with a description, and can be read", (file) => {
+  test.each(files)("%s opens with a description, and parses", (file) => {
     expect(textOf(file)).toMatch(/^# .+/);
     expect(parseScenario(textOf(file)).statements.length).toBeGreaterThan(3);
   });
 
-  test("has the same trace whenever it is played, and another with another seed", async () => {
+  test("has the same trace for the same seed, and a different trace for another seed", async () => {
     const scenario = parseScenario(textOf("04-figure-8.scenario"));
     const lines: string[] = [];
     const first = await simulateScenario(scenario, { seed: 3, onLine: (line) => lines.push(line) });
@@ -44,7 +44,7 @@ describe("each scenario", () => {
   });
 });
 
-describe("a scenario in which nothing goes wrong any more", () => {
+describe("a scenario with its faults removed", () => {
   const FAULT =
     /^(crash|restart|stop|pause|suspend|power|wipe|cut|partition|isolate|link|heal|clog|disconnect|broker|clock|disk|corrupt)\b/;
   const isFault = (line: string): boolean => FAULT.test(line);
@@ -53,7 +53,7 @@ describe("a scenario in which nothing goes wrong any more", () => {
     .filter((file) => /^(paper|outage|thesis)-/.test(file) && file !== "paper-wall-clock.scenario")
     .filter((file) => textOf(file).split("\n").some(isFault));
 
-  test.each(scenarios)("%s does not come out as it says", { tags: ["long"] }, async (file) => {
+  test.each(scenarios)("%s fails", { tags: ["long"] }, async (file) => {
     const lines = textOf(file).split("\n");
     const harmless = parseScenario(lines.filter((line) => !isFault(line)).join("\n"));
     expect((await simulateScenario(harmless, { seed: 1 })).failure).not.toBeNull();
@@ -63,17 +63,17 @@ describe("a scenario in which nothing goes wrong any more", () => {
 describe.each(["docs/scenarios.md", "docs/scenarios.zh.md"])("%s", (path) => {
   const text = readFileSync(`${root}${path}`, "utf8");
 
-  test("has an example that comes out as it says", async () => {
+  test("has an example scenario that passes", async () => {
     const [, example = ""] = /^```\n([\s\S]*?)^```$/m.exec(text) ?? [];
     const { failure } = await simulateScenario(parseScenario(example), { seed: 1 });
     expect(failure).toBeNull();
   });
 
-  test("names every word that a statement may begin with", () => {
+  test("names every keyword that can begin a statement", () => {
     expect(STATEMENT_KEYWORDS.filter((word) => !new RegExp(`(\`|^ .*)${word}\\b`, "m").test(text))).toEqual([]);
   });
 
-  test("has clusters that can be read", () => {
+  test("has cluster statements that parse", () => {
     const clusters = text.match(/^ {4}cluster of .*$/gm) ?? [];
     expect(clusters.length).toBeGreaterThan(2);
     for (const cluster of clusters) expect(parseScenario(cluster).statements).toEqual([]);
@@ -88,7 +88,7 @@ describe("the table of test/scenarios", () => {
     expect(rows.filter(([, , mutants = ""]) => !/^`[a-z-]+`/.test(mutants))).toEqual([]);
   });
 
-  test("has 25 or more that live clusters can play as well", () => {
+  test("has at least 25 scenarios that live clusters can play too", () => {
     const common = files.filter((file) => parseScenario(textOf(file)).statements.every(({ only }) => only === null));
     expect(common.length).toBeGreaterThanOrEqual(25);
   });

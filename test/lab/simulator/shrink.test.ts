@@ -1,4 +1,4 @@
-/** A run that fails, made smaller: what is left out, and that what is left is the same run. */
+/** Shrinking a failing run: which faults are left out, and that the rest replays the same run. */
 import { describe, expect, test } from "vitest";
 import { shrunkJson, shrunkText } from "../../../src/cli/commands/simulate/shrink-report.ts";
 import type { RecordedFault } from "../../../src/lab/simulator/faults.ts";
@@ -26,8 +26,8 @@ async function planOf(
 
 const faultLines = (lines: readonly string[]): string[] => lines.filter((line) => / fault \w+: /.test(line));
 
-describe("a plan", () => {
-  test.each([3, 11])("of seed %i, played whole, is the same run", async (seed) => {
+describe("a fault plan", () => {
+  test.each([3, 11])("of seed %i reproduces the same run when it is replayed in full", async (seed) => {
     const drawn = await planOf({ seed, nodes: null });
     expect(drawn.plan.length).toBeGreaterThan(3);
     const again = await planOf({ seed, nodes: null, plan: drawn.plan });
@@ -36,7 +36,7 @@ describe("a plan", () => {
     expect(again.plan).toEqual(drawn.plan);
   });
 
-  test("with a fault left out has none of it, and the first of the others as they were", {
+  test("with faults left out injects no more than the rest, and keeps the first fault unchanged", {
     tags: ["long"],
   }, async () => {
     const { plan, lines } = await planOf({ seed: 11, nodes: 3 });
@@ -49,7 +49,7 @@ describe("a plan", () => {
     expect((await planOf({ seed: 11, nodes: 3, plan: [] })).verdict.faults).toEqual({});
   });
 
-  test("ends when it is told to", async () => {
+  test("ends its faults after faultMs", async () => {
     const calmAtMs = async (faultMs: number): Promise<number> => {
       const { lines } = await planOf({ seed: 11, nodes: 3, faultMs });
       return Number.parseFloat(lines.find((line) => line.endsWith(" calm")) ?? "");
@@ -84,7 +84,7 @@ const needsBoth = (plan: readonly RecordedFault[]): boolean =>
 const LIMITS = { runsMax: 300 };
 
 describe("shrinking", () => {
-  test("leaves what is needed, and nothing else, and the command that replays it", async () => {
+  test("keeps only the faults that the failure needs, and gives the command that replays it", async () => {
     const run = paper((plan, { nodes }) => needsBoth(plan) && nodes !== 3);
     const shrunk = await shrink({ seed: 42, nodes: null, profile: null }, LIMITS, run);
     expect(shrunk?.faults.map(({ number }) => number)).toEqual([7, 18]);
@@ -102,7 +102,7 @@ describe("shrinking", () => {
     });
   });
 
-  test("takes no other failure for the same", async () => {
+  test("does not accept a violation of another checker as the same failure", async () => {
     const run: Simulate = async (options) => {
       const verdict = await paper(() => true)(options);
       const checker = needsBoth(options.plan ?? PLAN) && options.nodes === null ? "leases" : "other";
@@ -113,7 +113,7 @@ describe("shrinking", () => {
     expect(shrunk?.recipe.nodes).toBeNull();
   });
 
-  test("stops after as many runs as it may take, and gives up on what does not fail", async () => {
+  test("stops at its limit of runs, and returns null for a run that does not fail", async () => {
     let runs = 0;
     const onRun = (count: number): void => {
       runs = count;
@@ -130,7 +130,7 @@ describe("shrinking", () => {
     ).toBeNull();
   });
 
-  test("of a failure that needs no fault leaves none", async () => {
+  test("keeps no fault if the failure needs none", async () => {
     const shrunk = await shrink(
       { seed: 1, nodes: 3, profile: null },
       LIMITS,
@@ -140,14 +140,14 @@ describe("shrinking", () => {
   });
 });
 
-describe("numbers of faults", () => {
-  test("are told as ranges, and read again", () => {
+describe("a list of fault numbers", () => {
+  test("is printed as ranges, and parsed back", () => {
     expect(rangesText([7, 1, 2, 3, 9, 8])).toBe("1-3,7-9");
     expect(parseRanges("1-3,7")).toEqual([1, 2, 3, 7]);
     expect(rangesText([])).toBe("");
   });
 
-  test.each(["", "a", "3-1", "1,,2", "-3"])("%j is no such list", (text) => {
+  test.each(["", "a", "3-1", "1,,2", "-3"])("%j is refused", (text) => {
     expect(() => parseRanges(text)).toThrow(/--skip/);
   });
 });

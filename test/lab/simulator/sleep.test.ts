@@ -1,4 +1,4 @@
-/** A machine that sleeps, and whose wall clock is set: what its clocks show, and for how long it holds a lease. */
+/** A host that is suspended or whose wall clock is set: what its clocks show, and how long it holds a lease. */
 import { describe, expect, test } from "vitest";
 import { EventLoop } from "../../../src/lab/simulator/event-loop.ts";
 import { Host } from "../../../src/lab/simulator/host.ts";
@@ -10,8 +10,8 @@ const machine = (clockRate = 1) => {
   return { loop, host: new Host({ loop, clockRate, onTurn: () => undefined }) };
 };
 
-describe("a suspended machine", () => {
-  test("has a clock that stands still, and a wall clock that goes on", async () => {
+describe("a suspended host", () => {
+  test("stops its monotonic clock, while its wall clock continues", async () => {
     const { loop, host } = machine();
     const [nowMs, wallMs] = [host.clock.nowMs(), host.clock.wallMs()];
     loop.at(10, () => host.suspend());
@@ -21,7 +21,7 @@ describe("a suspended machine", () => {
     expect(host.clock.wallMs() - wallMs).toBe(150);
   });
 
-  test("a timer waits for its moment by that clock, whether set before or asleep in between", async () => {
+  test("delays a timer by the length of the suspend", async () => {
     const { loop, host } = machine(0.99);
     const fired: number[] = [];
     const dueMs = host.clock.nowMs() + 99;
@@ -35,7 +35,7 @@ describe("a suspended machine", () => {
     expect(fired[0]).toBeGreaterThanOrEqual(dueMs);
   });
 
-  test("a timer that is called off while it waits anew does not fire", async () => {
+  test("does not fire a timer that is cancelled after it resumes", async () => {
     const { loop, host } = machine();
     let fired = false;
     const timer = host.clock.at(host.clock.nowMs() + 50, () => {
@@ -49,7 +49,7 @@ describe("a suspended machine", () => {
   });
 });
 
-describe("a lease is held", () => {
+describe("a lease counts as held", () => {
   const holding = (clockRate = 1) => {
     const { loop, host } = machine(clockRate);
     const held: (readonly [number, number])[] = [];
@@ -70,7 +70,7 @@ describe("a lease is held", () => {
     return { loop, host, held, hold, lease };
   };
 
-  test("from when it is told, or begins, until it is over or taken back", async () => {
+  test("from its grant or its start, whichever is later, until it expires or is revoked", async () => {
     const { loop, held, hold, lease } = holding();
     loop.at(10, () => hold.set(lease(0, 100)));
     loop.at(50, () => hold.set(lease(70, 120)));
@@ -85,7 +85,7 @@ describe("a lease is held", () => {
     ]);
   });
 
-  test("for longer, in true time, where the clock is slow", async () => {
+  test("for longer in true time if the host's clock is slow", async () => {
     const { loop, held, hold, lease } = holding(0.5);
     loop.at(0, () => hold.set(lease(0, 100)));
     loop.at(500, () => hold.set(null));
@@ -93,7 +93,7 @@ describe("a lease is held", () => {
     expect(held).toEqual([[0, 200]]);
   });
 
-  test("until the machine sleeps, and not after a sleep that its wall clock shows", async () => {
+  test("until the host is suspended, and not after a suspend that the wall clock reveals", async () => {
     const { loop, host, held, hold, lease } = holding();
     loop.at(0, () => hold.set(lease(0, 100)));
     loop.at(20, () => {
@@ -109,7 +109,7 @@ describe("a lease is held", () => {
     expect(held).toEqual([[0, 20]]);
   });
 
-  test("no more once the wall clock is set forward by more than the margin", async () => {
+  test("until the wall clock is set forward by more than the margin", async () => {
     const { loop, host, held, hold, lease } = holding();
     const setWall = (aheadMs: number) => () => {
       hold.pause();

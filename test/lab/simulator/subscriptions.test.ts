@@ -12,7 +12,7 @@ const step = fc.record({
   requested: fc.constantFrom(...SUBJECTS),
 });
 
-test("who is subscribed is what a search of all finds, in their order, whoever has come and gone", () => {
+test("the simulated subscriptions match like a linear search, in order, after any adds and removals", () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 20 }), (steps) => {
       let all: { id: number; subject: string[] }[] = [];

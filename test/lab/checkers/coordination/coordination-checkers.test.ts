@@ -42,7 +42,7 @@ const reset = (revision: number, ...changes: SeenChange[]): CoordinationEvent =>
 });
 const batch = (...changes: SeenChange[]): CoordinationEvent => ({ ...watch, type: "changes", changes });
 
-describe("one holder", () => {
+describe("the checker `one holder`", () => {
   it("allows a successor at the same instant, and holders of other locks", () => {
     expect(broken([hold("b", 2, 5, 9), hold("a", 1, 1, 5), hold("c", 3, 1, 9, { lock: "other" })])).toEqual([]);
   });
@@ -78,21 +78,21 @@ describe("one holder", () => {
   });
 });
 
-describe("grant order", () => {
+describe("the checker `grant order`", () => {
   const grants = [hold("a", 1, 3, 4, { atMs: 2 }), hold("b", 2, 5, 6)];
 
-  it("follows the queue", () => {
+  it("accepts grants in queue order, and reports any other order", () => {
     expect(broken([...grants, { type: "queue", atMs: 2, claims: ["gone", "a", "b"] }])).toEqual([]);
     expect(broken([...grants, { type: "queue", atMs: 2, claims: ["b", "a"] }])).toEqual(["grant order"]);
   });
 
-  it("puts a waiting claim ahead of later requests only", () => {
+  it("reports a waiting claim that is overtaken by a later request, but not by an earlier one", () => {
     expect(broken([...grants, { type: "queue", atMs: 1, claims: ["b"] }])).toEqual(["grant order"]);
     expect(broken([...grants, { type: "queue", atMs: 2.5, claims: ["b"] }])).toEqual([]);
   });
 });
 
-describe("tokens grow", () => {
+describe("the checker `tokens grow`", () => {
   it("reports a token that goes back or repeats", () => {
     expect(broken([hold("a", 2, 1, 2), hold("b", 1, 3, 4)])).toEqual(["tokens grow"]);
     expect(broken([hold("a", 2, 1, 2), hold("b", 2, 3, 4, { isFencedOnly: true })])).toEqual(["tokens grow"]);
@@ -105,7 +105,7 @@ describe("tokens grow", () => {
   });
 });
 
-describe("fencing", () => {
+describe("the fencing checker", () => {
   const write = (claim: string, revision: number): CoordinationEvent => ({
     type: "fenced-write",
     atMs: 9,
@@ -126,7 +126,7 @@ describe("fencing", () => {
   });
 });
 
-describe("watch", () => {
+describe("the watch checker", () => {
   const [a1, a2, ab2, a4] = [put("a", 1), put("a", 2), put("ab", 2), put("a", 4)];
   const history = written(a1, a2, ab2, put("other", 3), a4);
 
@@ -172,7 +172,7 @@ describe("watch", () => {
   });
 });
 
-describe("early expiry", () => {
+describe("the checker `early expiry`", () => {
   const called = { type: "put", atMs: 0, key: "a", value: "v1" } as const;
   const expiresAt = (atMs: number): CoordinationEvent[] => [
     reset(1, put("a", 1)),
@@ -201,7 +201,7 @@ describe("early expiry", () => {
   });
 });
 
-describe("once", () => {
+describe("the checker `once`", () => {
   const finished: CoordinationEvent = { type: "finished", atMs: 2, claim: "a" };
   const returned = { type: "once", atMs: 3, claim: "a", ran: true, keepMs: 100 } as const;
 
@@ -222,7 +222,7 @@ describe("once", () => {
   });
 });
 
-describe("call order", () => {
+describe("the checker `call order`", () => {
   const calls = (...values: string[]): CoordinationEvent[] =>
     values.map((value) => ({ type: "put", atMs: 0, client: "c", key: "a", value }));
 

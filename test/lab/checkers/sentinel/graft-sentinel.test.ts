@@ -1,4 +1,4 @@
-/** The sentinel of protocol graft, by messages made by hand and by the codec's own bytes. */
+/** The sentinel of protocol graft, tested with constructed messages in the codec's encoding. */
 import { describe, expect, test } from "vitest";
 import { GraftSentinel } from "../../../../src/lab/checkers/sentinel/graft-sentinel.ts";
 import { decodeElection, encodeElection } from "../../../../src/lib/compat/election-codec.ts";
@@ -27,24 +27,24 @@ function invariantsBrokenBy(...messages: readonly ElectionMessage[]): string[] {
 }
 
 describe("the sentinel of protocol graft", () => {
-  test("finds nothing where each term has one leader", () => {
+  test("reports nothing when each term has one leader", () => {
     expect(invariantsBrokenBy(vote("b", "a", 1), heartbeat("a", 1), heartbeat("b", 2), heartbeat("a", 3))).toEqual([]);
   });
 
-  test("tells of two leaders in a term", () => {
+  test("reports two leaders in one term", () => {
     expect(invariantsBrokenBy(heartbeat("a", 2), heartbeat("b", 2))).toEqual(["oneLeader"]);
   });
 
-  test("tells of a named voter that votes twice, also of a leader that votes for another", () => {
+  test("reports a voter that votes twice in a term, and a leader that votes for another node", () => {
     expect(invariantsBrokenBy(vote("c", "a", 2), vote("c", "b", 2))).toEqual(["oneVote"]);
     expect(invariantsBrokenBy(heartbeat("a", 2), vote("a", "b", 2))).toEqual(["oneVote"]);
   });
 
-  test("cannot hold anonymous votes against anybody", () => {
+  test("does not report two anonymous votes as a double vote", () => {
     expect(invariantsBrokenBy(vote(null, "a", 2), vote(null, "b", 2))).toEqual([]);
   });
 
-  test("tells of a term that goes back", () => {
+  test("reports a term that decreases", () => {
     expect(invariantsBrokenBy(heartbeat("a", 3), heartbeat("a", 2))).toEqual(["term"]);
     expect(invariantsBrokenBy(vote("c", "a", 3), vote("c", "b", 2))).toEqual(["term"]);
   });

@@ -1,4 +1,4 @@
-/** What a scenario sees of a cluster that lives. */
+/** A scenario's view of a live cluster. */
 import { expect, test } from "vitest";
 import { LiveView } from "../../../../src/lab/scenario/live/view.ts";
 import type { NodeReport } from "../../../../src/lib/driver/report.ts";
@@ -12,7 +12,7 @@ const reportOf = (id: string): NodeReport =>
     ...{ role: "follower", commitIndex: 9, appliedIndex: 9, snapshotIndex: 0, traffic: { otherCluster: 0 } },
   }) as unknown as NodeReport;
 
-test("a voter that has just started again, and was not heard yet, is one still, and has applied nothing", async () => {
+test("a restarted voter that has not reported yet is still shown as a voter, with applied index 0", async () => {
   const answers = new Map([["n1", reportOf("n1")]]);
   const node = (id: string) => ({
     id,
