@@ -20,7 +20,7 @@ function options(...args: string[]) {
 }
 
 describe("the command line of the benchmarks", () => {
-  test("takes a broker beside peers", () => {
+  test("accepts --broker together with --peers", () => {
     expect(options("failover", "--peers", "graft", "--broker", "nats-server").options.broker).toBe("nats-server");
   });
 
@@ -31,7 +31,7 @@ describe("the command line of the benchmarks", () => {
     }
   });
 
-  test("takes what is asked for", () => {
+  test("parses the given options", () => {
     expect(
       options("failover", "--trials", "7", "--case", "kill,crash", "--broker=nats-server", "--out", "x"),
     ).toMatchObject({
@@ -76,7 +76,7 @@ describe("the command line of the benchmarks", () => {
     expect(problem(...args)).toContain(expected);
   });
 
-  test("names as owners only benchmarks that there are", () => {
+  test("assigns options only to benchmarks that exist", () => {
     expect(
       Object.values(OWNERS)
         .flat()
@@ -85,11 +85,11 @@ describe("the command line of the benchmarks", () => {
   });
 });
 
-describe("what the command says", () => {
+describe("the messages of the benchmark command", () => {
   const placeholders = (text: string): string[] =>
     [...text.matchAll(/\{([A-Za-z0-9]+)\}/g)].map(([, name]) => name ?? "").sort();
 
-  test("stands in both languages, with the same placeholders", () => {
+  test("exist in both languages, with the same placeholders", () => {
     expect(Object.keys(BENCH_CATALOGS.zh)).toEqual(Object.keys(BENCH_CATALOGS.en));
     for (const [key, text] of Object.entries(BENCH_CATALOGS.en))
       expect([
@@ -98,7 +98,7 @@ describe("what the command says", () => {
       ]).toEqual([key, placeholders(text)]);
   });
 
-  test("has the same options in the help of both, and every benchmark", () => {
+  test("list every benchmark and the same options in the help of both languages", () => {
     const named = (text: string): string[] => text.match(/--[a-z-]+/g) ?? [];
     expect(named(BENCH_CATALOGS.zh.help)).toEqual(named(BENCH_CATALOGS.en.help));
     for (const name of Object.keys(BENCHES)) {

@@ -34,8 +34,8 @@ const PICTURES: readonly Picture[] = [
   { type: "bars", title: "CPU", unit: "% of a core", bars: [{ name: "idle", value: 2.5 }] },
 ];
 
-describe("a picture", () => {
-  test.each(PICTURES)("of $type is drawn as SVG with its names in it, and as PNG", async (picture) => {
+describe("a chart", () => {
+  test.each(PICTURES)("of type $type is drawn as an SVG with its labels, and as a PNG", async (picture) => {
     const { svg, png } = await draw(picture);
     expect(svg.startsWith("<svg ")).toBe(true);
     expect(svg).toContain(picture.title);
@@ -46,7 +46,7 @@ describe("a picture", () => {
     expect(png.length).toBeGreaterThan(5_000);
   });
 
-  test("is drawn the same again", async () => {
+  test("gives the same SVG when it is drawn twice", async () => {
     const [picture] = PICTURES;
     if (picture === undefined) throw new Error("none");
     const ids = /zr\d+|-?cls-\d+/g;
@@ -55,8 +55,8 @@ describe("a picture", () => {
   });
 });
 
-describe("what is drawn", () => {
-  test("of a distribution are few points, that rise from the least to all, with the tail in them", () => {
+describe("the points of a chart", () => {
+  test("for a distribution are few, rise from the minimum to 100%, and include the tail", () => {
     const { points } = distributionOf("x", many);
     expect(points.length).toBeLessThan(130);
     expect(points[0]).toEqual([1, 0.01]);
@@ -68,11 +68,11 @@ describe("what is drawn", () => {
     }
   });
 
-  test("of a single sample is that one", () => {
+  test("for a single sample are one point at 100%", () => {
     expect(distributionOf("x", [5]).points).toEqual([[5, 100]]);
   });
 
-  test("of cases with a place are lines, in the order of x", () => {
+  test("for cases with an x position form lines, sorted by x", () => {
     const record = new Recorder();
     for (const x of [16, 1]) record.rate(`r${x}`, "c/s", x * 10, { better: "more", place: { line: "3", x } });
     record.rate("elsewhere", "c/s", 7, { better: "more" });

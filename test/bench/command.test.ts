@@ -50,15 +50,15 @@ async function command(
   return { code, out: out.join(""), err: err.join("") };
 }
 
-describe("a benchmark's command", () => {
-  test("prints each case, and what it was measured under; nothing else in a pipe", async () => {
+describe("the benchmark command", () => {
+  test("prints each case and the measuring conditions, and no progress into a pipe", async () => {
     const { code, out, err } = await command(["transfer"]);
     expect([code, err]).toEqual([0, ""]);
     expect(out).toContain("wait: n 4, p50 2, p90 4, p99 4, max 4, mean 2.5 ms\n");
     expect(out).toMatch(/load [\d.]+ before, [\d.]+ after; \d+ cores, .*; node v\d+.*; sync: none\n$/);
   });
 
-  test("shows on a terminal how far it is, and takes that away at the end", async () => {
+  test("shows its progress on a terminal, and erases it at the end", async () => {
     const { err } = await command(["transfer"], counting(), { isTTY: true });
     expect(err).toContain("\r4/4");
     expect(err.endsWith("\r\u001b[K")).toBe(true);
@@ -77,7 +77,7 @@ describe("a benchmark's command", () => {
     );
   });
 
-  test("writes samples and picture, and compares a later run with them", async () => {
+  test("writes samples and charts with --out, and compares a later run with them with --against", async () => {
     const first = await command(["transfer", "--trials", "300", "--out", folder]);
     expect(first.code).toBe(0);
     expect(readdirSync(folder).sort()).toEqual(["transfer.json", "transfer.png", "transfer.svg"]);
@@ -92,14 +92,14 @@ describe("a benchmark's command", () => {
     expect(err).toContain("wait: p50 1.00 times (within noise)");
   });
 
-  test("says that an earlier run was of another size, where it is compared with that", async () => {
+  test("warns when the run that it compares with had a different number of nodes", async () => {
     await command(["transfer", "--out", folder]);
     const against = ["transfer", "--against", join(folder, "transfer.json")];
     expect((await command(against)).out).not.toContain("compare with care");
     expect((await command([...against, "--nodes", "5"])).out).toContain("used nodes 3, and this one uses nodes 5");
   });
 
-  test("that has measured nothing takes the place of no earlier run", async () => {
+  test("does not overwrite earlier results if it has measured nothing", async () => {
     await command(["transfer", "--out", folder]);
     const samples = readFileSync(join(folder, "transfer.json"), "utf8");
     const stop = new AbortController();
@@ -108,7 +108,7 @@ describe("a benchmark's command", () => {
     expect(readFileSync(join(folder, "transfer.json"), "utf8")).toBe(samples);
   });
 
-  test("is refused with exit code 2 before anything is measured, in the language asked for", async () => {
+  test("refuses bad arguments with exit code 2 before it measures, in the requested language", async () => {
     const started = counting(() => {
       throw new Error("it has begun");
     });
@@ -122,7 +122,7 @@ describe("a benchmark's command", () => {
     expect((await command(["tranfser", "--lang", "zh"])).err).toContain("是不是 transfer");
   });
 
-  test("that is told to stop ends with what was measured so far", async () => {
+  test("reports the samples so far when it is stopped", async () => {
     const stop = new AbortController();
     const stopping = counting((_, trial) => {
       if (trial === 2) stop.abort();
@@ -134,7 +134,7 @@ describe("a benchmark's command", () => {
     expect(existsSync(join(folder, "transfer.json"))).toBe(true);
   });
 
-  test("that fails tells what was measured before, and then fails", async () => {
+  test("prints the samples so far before it fails", async () => {
     const failing = counting((_, trial) => {
       if (trial === 3) throw new Error("the cluster is gone");
     });
@@ -153,19 +153,19 @@ describe("a benchmark's command", () => {
     expect(out.join("")).toContain("wait: n 3,");
   });
 
-  test("says where it cannot write, and fails", async () => {
+  test("exits with 1 and names the folder if --out cannot be written", async () => {
     const { code, err } = await command(["transfer", "--out", "/dev/null/nowhere"]);
     expect(code).toBe(1);
     expect(err).toContain("--out /dev/null/nowhere: ");
   });
 
-  test("helps in both languages", async () => {
+  test("prints its help in both languages", async () => {
     expect((await command(["--help"])).out).toContain("Common options:");
     expect((await command(["transfer", "--help", "--lang=zh"])).out).toContain("通用选项");
   });
 });
 
-test("of a folder of profiles those count that the run has left, and not those of earlier ones", () => {
+test("the profile summary counts only this run's profiles, and not earlier ones in the same folder", () => {
   const leave = (name: string, functionName: string, tookUs: number): void => {
     const nodes = [{ id: 1, callFrame: { functionName, url: "", lineNumber: 0 } }];
     writeFileSync(join(folder, name), JSON.stringify({ nodes, samples: [1], timeDeltas: [tookUs] }));

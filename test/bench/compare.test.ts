@@ -14,7 +14,7 @@ const around = (middle: number, count: number): number[] =>
   Array.from({ length: count }, (_, place) => middle * (0.9 + (0.2 * place) / count));
 
 describe("a comparison", () => {
-  test("calls the same samples the same", () => {
+  test("rates identical samples as noise", () => {
     const many = fc.array(fc.double({ min: 0.1, max: 1000, noNaN: true }), { minLength: 1, maxLength: 300 });
     fc.assert(
       fc.property(many, (samples) => {
@@ -25,7 +25,7 @@ describe("a comparison", () => {
     );
   });
 
-  test("calls less time better, and a lower rate worse, where chance does not explain it", () => {
+  test("rates a clearly shorter time or higher rate as better, and the reverse as worse", () => {
     const [slow, fast] = [around(20, 1000), around(10, 1000)];
     expect(compare(spreadOf(fast), spreadOf(slow))).toMatchObject([
       { p50: { verdict: "better" }, p99: { verdict: "better" } },
@@ -36,19 +36,19 @@ describe("a comparison", () => {
     expect(compare(spreadOf(slow, "more"), spreadOf(fast, "more"))).toMatchObject([{ p50: { verdict: "better" } }]);
   });
 
-  test("does not trust a p99 of few samples, however far apart", () => {
+  test("rates a p99 of few samples as noise, however large the difference", () => {
     expect(compare(spreadOf(around(10, 50)), spreadOf(around(100, 50)))).toMatchObject([
       { p50: { verdict: "better" }, p99: { verdict: "noise" } },
     ]);
   });
 
-  test("calls a difference of less than 5% noise, however many samples say so", () => {
+  test("rates a difference below 5% as noise, however many samples there are", () => {
     expect(compare(spreadOf(around(10.4, 100_000)), spreadOf(around(10, 100_000)))).toMatchObject([
       { p50: { verdict: "noise" } },
     ]);
   });
 
-  test("calls rates different only where more than 10% lies between them", () => {
+  test("rates two rates as different only if they are more than 10% apart", () => {
     const rate = (value: number, better: Better) => {
       const record = new Recorder();
       record.rate("r", "x", value, { better });
@@ -61,7 +61,7 @@ describe("a comparison", () => {
     expect(compare(rate(0, "less"), rate(0, "less"))).toMatchObject([{ rate: { ratio: 1, verdict: "noise" } }]);
   });
 
-  test("says of a case that the earlier run lacks, or has in another unit, that it is missing", () => {
+  test("reports a case as missing if the earlier run lacks it or has another unit", () => {
     const record = new Recorder();
     record.rate("x", "MiB", 1, { better: "less" });
     expect(compare(spreadOf([1]), [])).toEqual([{ name: "x", type: "missing" }]);
@@ -71,8 +71,8 @@ describe("a comparison", () => {
   });
 });
 
-describe("the interval of a percentile", () => {
-  test("holds the true one 19 times of 20, or oftener", () => {
+describe("the confidence interval of a percentile", () => {
+  test("contains the true value in about 95% of trials", () => {
     let held = 0;
     for (let round = 0; round < 1_000; round += 1) {
       const samples = Array.from({ length: 200 }, Math.random).sort((a, b) => a - b);
@@ -82,7 +82,7 @@ describe("the interval of a percentile", () => {
     expect(held).toBeGreaterThan(920);
   });
 
-  test("has no end where its rank lies beyond the last sample", () => {
+  test("has no upper bound if there are too few samples", () => {
     expect(interval(around(1, 100), 0.99).high).toBe(Number.POSITIVE_INFINITY);
     expect(interval(around(1, 1000), 0.99).high).toBeLessThan(2);
   });

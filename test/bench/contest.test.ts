@@ -9,14 +9,14 @@ function optionsOf(...words: readonly string[]) {
   return parsed.options;
 }
 
-describe("how hard a client presses", () => {
-  test("by default: one by one, and up to 1024 at a time, from 128 on also on 8 connections", () => {
+describe("the concurrency of a benchmark client", () => {
+  test("defaults to 1 to 1024 outstanding requests, from 128 up also on 8 connections", () => {
     expect(pressures(optionsOf()).map(({ outstanding, connections }) => `${outstanding}x${connections}`)).toEqual([
       ...["1x1", "16x1", "128x1", "128x8", "256x1", "256x8", "1024x1", "1024x8"],
     ]);
   });
 
-  test("several connections are used only where each has enough to do", () => {
+  test("uses several connections only if each gets enough outstanding requests", () => {
     const given = optionsOf("--outstanding", "1,15,64", "--connections", "1,4");
     expect(pressures(given)).toEqual([
       { outstanding: 1, connections: 1 },
@@ -26,13 +26,13 @@ describe("how hard a client presses", () => {
     ]);
   });
 
-  test("of many at a time, many rounds are measured, and never fewer than asked for", () => {
+  test("raises the number of operations when it is high, and never lowers the requested number", () => {
     expect(countOf({ outstanding: 1, connections: 1 }, 500)).toBe(500);
     expect(countOf({ outstanding: 1024, connections: 1 }, 500)).toBe(20_480);
     expect(countOf({ outstanding: 1024, connections: 1 }, 50_000)).toBe(50_000);
   });
 
-  test("a title says both, in words", () => {
+  test("is titled with its outstanding requests and its connections", () => {
     expect(titleOf({ outstanding: 1, connections: 1 })).toBe("1 outstanding on 1 connection");
     expect(titleOf({ outstanding: 256, connections: 8 })).toBe("256 outstanding on 8 connections");
   });

@@ -22,7 +22,7 @@ const (
 const CLUSTER_MS_MAX = 120_000;
 
 describe("Go graft's timeouts", () => {
-  test("are replaced, and nothing else", () => {
+  test("are replaced in its source without changing other constants", () => {
     const text = withTimeouts(CONSTANTS, { minMs: 12, maxMs: 24, heartbeatMs: 3 });
     expect(text).toContain("MIN_ELECTION_TIMEOUT = 12 * time.Millisecond\n");
     expect(text).toContain("MAX_ELECTION_TIMEOUT = 24 * time.Millisecond\n");
@@ -31,15 +31,16 @@ describe("Go graft's timeouts", () => {
     expect(text).toContain('NO_VOTE   = ""');
   });
 
-  test("are not taken for replaced where the library has none of that name", () => {
+  test("cause an error if the source has no constant of the expected name", () => {
     expect(() => withTimeouts("package graft\n", SHORT_TIMEOUTS)).toThrow("no constant MIN_ELECTION_TIMEOUT");
   });
 });
 
 describe.each([["graft-ts", graftTs] as const, ["Go graft", goGraft] as const])("processes of %s", (_name, kind) => {
-  test("elect another leader when theirs is killed, twice", { tags: ["long"], timeout: CLUSTER_MS_MAX }, async ({
-    skip,
-  }) => {
+  test("elect a new leader after the leader is killed, twice in a row", {
+    tags: ["long"],
+    timeout: CLUSTER_MS_MAX,
+  }, async ({ skip }) => {
     const reason = kind.absent();
     skip(reason !== null, `${kind.name}: ${reason}`);
     const cluster = await ElectionCluster.start(kind, { minMs: 150, maxMs: 300, heartbeatMs: 30 }, 3);
@@ -52,7 +53,7 @@ describe.each([["graft-ts", graftTs] as const, ["Go graft", goGraft] as const])(
   });
 });
 
-test("our nodes in threads elect another leader when theirs crashes, twice", {
+test("our nodes in threads elect a new leader after the leader crashes, twice in a row", {
   tags: ["long"],
   timeout: CLUSTER_MS_MAX,
 }, async () => {
@@ -86,7 +87,7 @@ if (number === "0" && !existsSync(file)) {
 } else setInterval(() => {}, 1000);
 `;
 
-test("the last words of a leader that was killed are not taken for another's", { tags: ["long"] }, async ({ skip }) => {
+test("late output of a killed leader is not mistaken for a new leader's", { tags: ["long"] }, async ({ skip }) => {
   const reason = graftTs.absent();
   skip(reason !== null, `${reason}`);
   const talkative: ElectionKind = {

@@ -1,4 +1,4 @@
-/** What becomes of the long benchmark when it is told to stop, or of one of its processes when the other has gone. */
+/** What the endurance benchmark does when it is stopped, and when one of its two processes dies. */
 import { type ChildProcess, fork } from "node:child_process";
 import { EventEmitter, once } from "node:events";
 import { existsSync, mkdtempSync } from "node:fs";
@@ -20,7 +20,7 @@ const request = (): Promise<unknown> =>
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test("Ctrl-C while a follower is caught up leaves no rejection that nobody hears, which would end the process", async () => {
+test("Ctrl-C while a follower is catching up causes no unhandled rejection", async () => {
   const unheard = vi.fn();
   process.on("unhandledRejection", unheard);
   const stop = new AbortController();
@@ -41,7 +41,7 @@ test("Ctrl-C while a follower is caught up leaves no rejection that nobody hears
   expect(unheard).not.toHaveBeenCalled();
 });
 
-test("a cluster that ends by itself ends the benchmark, which would wait for its word for ever", async () => {
+test("the benchmark fails instead of waiting forever when its cluster process dies", async () => {
   const child = Object.assign(new EventEmitter(), { send: () => child.emit("exit", null, "SIGKILL") });
   const run = { record: new Recorder(), signal: new AbortController().signal } as unknown as BenchRun;
   const ended = expect(
@@ -51,7 +51,7 @@ test("a cluster that ends by itself ends the benchmark, which would wait for its
   await ended;
 });
 
-test("the cluster ends, and its data with it, when the benchmark has gone", async () => {
+test("the cluster process exits and removes its data when the benchmark disconnects", async () => {
   vi.useRealTimers();
   const dataDir = mkdtempSync(join(tmpdir(), "graft-bench-test-"));
   const program = fileURLToPath(new URL("../../dist/bench.js", import.meta.url));

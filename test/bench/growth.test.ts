@@ -8,7 +8,10 @@ import { GROWTH, type GrowthJob, type GrowthResult } from "../../bench/growth.ts
 import { runJob } from "../../bench/job-process.ts";
 import { findNatsServer } from "../../src/lab/broker/nats-server.ts";
 
-test("clients see their changes, and a follower restarts", { timeout: 120_000 }, async ({ skip, signal }) => {
+test("a small growth run measures a rate above zero and the restart of a follower", { timeout: 120_000 }, async ({
+  skip,
+  signal,
+}) => {
   skip((await findNatsServer()) === null, "there is no nats-server on PATH");
   const results: GrowthResult[] = [];
   const job: GrowthJob = { type: "clients", size: 5, operations: 50, restarts: 1 };

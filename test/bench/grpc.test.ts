@@ -1,4 +1,4 @@
-/** The client of etcd, against Node's own HTTP/2. */
+/** The benchmark's gRPC client for etcd, tested against Node's HTTP/2 server. */
 import { once } from "node:events";
 import { createServer, type Http2Server, type ServerHttp2Stream } from "node:http2";
 import { createServer as createTcpServer, type Socket } from "node:net";
@@ -65,7 +65,7 @@ const PING = Buffer.from("0000080600000000000000000000000000", "hex");
 const WIDER = Buffer.from("00000408000000000000200000", "hex");
 
 describe("flow control", () => {
-  test("no more is sent than the connection's window, until the other side widens it", async () => {
+  test("sends no more than the connection's window until the server widens it", async () => {
     let received = Buffer.alloc(0);
     const dataBytes = (): number =>
       framesIn(received).reduce((sum, { type, length }) => sum + (type === 0 ? length : 0), 0);
@@ -93,14 +93,14 @@ describe("flow control", () => {
 });
 
 describe("a unary call", () => {
-  test("sends its path and message, and gets the answer's", async () => {
+  test("sends its path and message, and receives the response", async () => {
     const connection = await connected((stream, path, request) =>
       answer(stream, Buffer.from(`${path} ${request.subarray(5)}`)),
     );
     expect(await called(connection, Buffer.from("ping"))).toBe("/a.B/C ping");
   });
 
-  test("is answered for itself, where many are under way and answers come in another order", async () => {
+  test("gets its own response when many concurrent calls are answered out of order", async () => {
     const open: (() => void)[] = [];
     const connection = await connected((stream, _path, request) => {
       open.push(() => answer(stream, Buffer.from(request.subarray(5))));
@@ -110,30 +110,30 @@ describe("a unary call", () => {
     expect(await Promise.all(requested.map((text) => called(connection, Buffer.from(text))))).toEqual(requested);
   });
 
-  test("may be one of so many that the other side's window holds them back", async () => {
+  test("completes when many concurrent calls exceed the server's window", async () => {
     const connection = await connected((stream, _path, request) => answer(stream, Buffer.from(`${request.length}`)));
     const calls = Array.from({ length: 40 }, () => called(connection, Buffer.alloc(30_000)));
     expect(new Set(await Promise.all(calls))).toEqual(new Set(["30005"]));
   });
 
-  test("gets an answer that comes in many frames", async () => {
+  test("receives a response that spans many frames", async () => {
     const connection = await connected((stream) => answer(stream, Buffer.alloc(200_000, "x")));
     expect(await called(connection, Buffer.from("all"))).toBe("x".repeat(200_000));
   });
 
-  test("that fails has trailers and no message: an error", async () => {
+  test("fails if the response has only trailers with an error status", async () => {
     const connection = await connected((stream) =>
       stream.respond({ ":status": 200, "grpc-status": "14" }, { endStream: true }),
     );
     expect(await called(connection, Buffer.from("x"))).toBe("gRPC: the call failed");
   });
 
-  test("that is reset is an error", async () => {
+  test("fails if its stream is reset", async () => {
     const connection = await connected((stream) => stream.close(2));
     expect(await called(connection, Buffer.from("x"))).toMatch(/^gRPC: /);
   });
 
-  test("on a connection that ends is an error, and so is one after it", async () => {
+  test("fails if the connection ends, and so does the next call", async () => {
     const connection = await connected((stream) => stream.session?.destroy());
     expect(await called(connection, Buffer.from("x"))).toMatch(/^gRPC: /);
     expect(await called(connection, Buffer.from("x"))).toMatch(/^gRPC: /);

@@ -49,8 +49,8 @@ const load = (more: Partial<BenchLoad>): BenchLoad => ({
   ...more,
 });
 
-describe("the load that all peers get", () => {
-  test("keeps so many under way, no more and no fewer, until all are asked", async () => {
+describe("the load generator", () => {
+  test("keeps exactly the configured number of operations outstanding until all are sent", async () => {
     const peer = new FakePeer(2);
     const driven = drive(peer, load({}), NEVER);
     expect(peer.waiting.length).toBe(4);
@@ -62,7 +62,7 @@ describe("the load that all peers get", () => {
     expect(peer.requested.length).toBe(20);
   });
 
-  test("is spread evenly over as many connections as it is to use", async () => {
+  test("spreads operations evenly over the configured connections", async () => {
     const peer = new FakePeer(8);
     const driven = drive(peer, load({ connections: 4, outstanding: 8 }), NEVER);
     expect(peer.requested.map(({ by }) => by)).toEqual([0, 1, 2, 3, 0, 1, 2, 3]);
@@ -71,7 +71,7 @@ describe("the load that all peers get", () => {
     expect(new Set(peer.requested.map(({ by }) => by))).toEqual(new Set([0, 1, 2, 3]));
   });
 
-  test("reads what it is told to read", async () => {
+  test("sends only gets when the operation is get", async () => {
     const peer = new FakePeer(1);
     const driven = drive(peer, load({ operation: "get", connections: 1 }), NEVER);
     peer.answerAll();
@@ -79,21 +79,21 @@ describe("the load that all peers get", () => {
     expect(new Set(peer.requested.map(({ operation }) => operation))).toEqual(new Set(["get"]));
   });
 
-  test("counts the CPU of what it caused", async () => {
+  test("reports the CPU time that the peer used during the run", async () => {
     const peer = new FakePeer(1);
     const driven = drive(peer, load({ connections: 1 }), NEVER);
     peer.answerAll();
     expect((await driven).cpuUs).toBe(20);
   });
 
-  test("ends with the error of an operation that failed", async () => {
+  test("rejects with the error of a failed operation", async () => {
     const peer = new FakePeer(1);
     const driven = drive(peer, load({ connections: 1 }), NEVER);
     peer.answerAll(new Error("no such key"));
     await expect(driven).rejects.toThrow("no such key");
   });
 
-  test("that is broken off tells what was answered by then", async () => {
+  test("returns the results so far when it is aborted", async () => {
     const peer = new FakePeer(1);
     const controller = new AbortController();
     const driven = drive(peer, load({ connections: 1 }), controller.signal);
@@ -104,7 +104,7 @@ describe("the load that all peers get", () => {
     expect(peer.requested.length).toBe(7);
   });
 
-  test("that was broken off before it began asks nothing", async () => {
+  test("sends nothing if it is aborted before it starts", async () => {
     const peer = new FakePeer(1);
     expect((await drive(peer, load({ connections: 1 }), AbortSignal.abort())).tookMs.length).toBe(0);
     expect(peer.requested).toEqual([]);

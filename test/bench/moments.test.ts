@@ -10,25 +10,25 @@ import type { RecordedStep } from "../../src/lib/diagnostics/recorder/recording.
 import { type ErrorCode, GraftError } from "../../src/lib/errors.ts";
 
 describe("the longest wait of a client", () => {
-  test("is the longest between two answers that ends after the fault, wherever it began", () => {
+  test("is the longest gap between two responses that ends after the fault, even if it began before", () => {
     expect(longestGap([0, 10, 11, 12, 20, 21], 11.5, 12)).toEqual({ beganMs: 12, endedMs: 20 });
     expect(longestGap([0, 1, 9, 10], 5, 7)).toEqual({ beganMs: 1, endedMs: 9 });
   });
 
-  test("is none that began when another led", () => {
+  test("ignores a gap that began after the new leader was elected", () => {
     expect(longestGap([0, 10, 20, 29, 120], 11, 25)).toEqual({ beganMs: 10, endedMs: 20 });
   });
 
-  test("is none before that, and none of a single answer", () => {
+  test("is null if no gap ends after the fault, or if there is only one response", () => {
     expect(longestGap([0, 10, 11], 12, 13)).toBeNull();
     expect(longestGap([5], 0, 1)).toBeNull();
   });
 });
 
-describe("what a trial waits for", () => {
+describe("a wait in a trial", () => {
   const never = new Promise<never>(() => undefined);
 
-  test("is given up when the run is told to stop, also where that was before", async () => {
+  test("rejects when the run is stopped, even if it was stopped before the wait", async () => {
     const stop = new AbortController();
     const waiting = withDeadline("nothing", never, stop.signal);
     stop.abort(new Error("stopped"));
@@ -36,7 +36,7 @@ describe("what a trial waits for", () => {
     await expect(withDeadline("nothing", never, stop.signal)).rejects.toThrow("stopped");
   });
 
-  test("is given up after a minute, and named", async () => {
+  test("times out after a minute, and names what it waited for", async () => {
     vi.useFakeTimers();
     const waiting = withDeadline("a new leader", never, new AbortController().signal);
     const refused = expect(waiting).rejects.toThrow("waited 60000 ms for a new leader");
@@ -49,7 +49,7 @@ describe("what a trial waits for", () => {
 describe("a trial", () => {
   const never = new Promise<never>(() => undefined);
 
-  test("fails with its fault, if no new leader can come", async () => {
+  test("fails with the fault's error if the fault cannot be injected", async () => {
     const leader = { node: "n1", term: 1 };
     const trialCluster: TrialCluster = {
       ...{ servers: [], heartbeatMs: 0, healthy: async () => leader, isStillLeader: () => true },
@@ -62,8 +62,8 @@ describe("a trial", () => {
   });
 });
 
-describe("a cluster to be measured", () => {
-  test("of processes, one of which ends by itself, says so, and can be closed all the same", async () => {
+describe("a benchmark cluster", () => {
+  test("reports a process that exits unexpectedly, and can still be closed", async () => {
     const { execPath } = process;
     process.execPath = "/bin/false";
     onTestFinished(() => void Object.assign(process, { execPath }));
@@ -72,7 +72,7 @@ describe("a cluster to be measured", () => {
     await trialCluster.close();
   });
 
-  test("is not led still by who has lost leadership and won it again: a term was not without a leader", async () => {
+  test("does not count a leader that was re-elected after a crash as still leading", async () => {
     const trialCluster = await WorkerCluster.open({ nodes: 1, broker: "embedded" });
     onTestFinished(() => trialCluster.close());
     const leader = await trialCluster.healthy();
@@ -84,7 +84,7 @@ describe("a cluster to be measured", () => {
   });
 });
 
-describe("a hand-over that is measured", () => {
+describe("a measured leadership transfer", () => {
   const failing = (...codes: readonly ErrorCode[]): (() => Promise<void>) => {
     const left = [...codes];
     return async () => {
@@ -94,14 +94,14 @@ describe("a hand-over that is measured", () => {
   };
   const { signal } = new AbortController();
 
-  test("is asked for again where the successor was late, until another leads", async () => {
+  test("is retried after a timeout until another node leads", async () => {
     const handOver = vi.fn(failing("TIMED_OUT", "TIMED_OUT"));
     await untilTaken(handOver, signal);
     expect(handOver).toHaveBeenCalledTimes(3);
     await untilTaken(failing("TIMED_OUT", "NOT_LEADER"), signal);
   });
 
-  test("fails with whatever else goes wrong, and ends with the run", async () => {
+  test("fails on any other error, and is not attempted after the run is stopped", async () => {
     await expect(untilTaken(failing("TIMED_OUT", "NODE_STOPPED"), signal)).rejects.toThrow("NODE_STOPPED");
     const handOver = vi.fn(failing());
     await untilTaken(handOver, AbortSignal.abort());
@@ -119,7 +119,7 @@ describe("gaps between heartbeats", () => {
     } as RecordedStep["event"],
   });
 
-  test("are of one leader, after a moment, and of heartbeats alone", () => {
+  test("are measured only between heartbeats of the same leader, after the given time", () => {
     const steps = [
       received("heartbeat", "n1", 100),
       received("heartbeat", "n1", 200),

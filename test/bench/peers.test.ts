@@ -1,5 +1,5 @@
 /**
- * Each peer that is here does what a benchmark asks of it, and is gone afterwards.
+ * Each installed peer serves a benchmark's operations, and leaves nothing behind.
  *
  * @module-tag long
  */

@@ -37,8 +37,8 @@ function result(): ResultFile {
 
 const changed = (change: object): string => JSON.stringify({ ...result(), ...change });
 
-describe("the JSON of a run", () => {
-  test("comes back as it was written, its samples rounded to thousandths", () => {
+describe("the result file of a run", () => {
+  test("is read back as written, with its samples rounded to three decimals", () => {
     const kept = result();
     const [latency, rate] = kept.cases;
     const read = parseResult(resultText(result()));
@@ -59,7 +59,7 @@ describe("the JSON of a run", () => {
       changed({ cases: [{ name: "x", unit: "s", better: "odd", rate: 1 }] }),
       'better is "odd"',
     ],
-  ])("is refused where it is %s", (_, text, reason) => {
+  ])("is refused if it has %s", (_, text, reason) => {
     expect(() => parseResult(text)).toThrow(reason);
   });
 });

@@ -1,4 +1,4 @@
-/** What a benchmark has started is gone when it ends, however it ends. */
+/** A benchmark's folders and processes are removed however the benchmark ends. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
@@ -33,15 +33,15 @@ function isAlive(pid: number): boolean {
   }
 }
 
-describe("scratch", () => {
-  test("a folder is there until it is removed, with all that is in it", () => {
+describe("a benchmark's temporary resources", () => {
+  test("removing a scratch folder also removes its contents", () => {
     const scratch = new Scratch();
     writeFileSync(join(scratch.path, "data"), "x");
     scratch.remove();
     expect(existsSync(scratch.path)).toBe(false);
   });
 
-  test("what is there when the process exits goes with it: the folder, and the process that was started", async () => {
+  test("the scratch folder and the child process are removed when their owner exits", async () => {
     const place = new Scratch();
     const program = bundled(OWNER, place.path);
     const output: string[] = [];
@@ -56,7 +56,7 @@ describe("scratch", () => {
     place.remove();
   });
 
-  test("a process that is closed has ended, and told its lines before", async () => {
+  test("a child process reports its output lines, and has ended after close", async () => {
     const lines: string[] = [];
     const server = new ServerProcess(process.execPath, ["-e", SLEEP], (line) => lines.push(line));
     await expect.poll(() => lines).toEqual(["there"]);
@@ -65,24 +65,24 @@ describe("scratch", () => {
     expect(server.alive).toBe(false);
   });
 
-  test("a process that could not be started has ended", async () => {
+  test("a process that could not be started counts as ended", async () => {
     const server = new ServerProcess("/no/such/program", []);
     await server.close();
     expect(server.alive).toBe(false);
   });
 
-  test("ports are free, and all different", async () => {
+  test("freePorts returns distinct ports", async () => {
     const ports = await freePorts(20);
     expect(new Set(ports).size).toBe(20);
     expect(Math.min(...ports)).toBeGreaterThan(0);
   });
 
-  test("a program is found where it is, and nowhere else", () => {
+  test("findProgram returns the path of an installed program, and null for a missing one", () => {
     expect(findProgram("sh")).toMatch(/\/sh$/);
     expect(findProgram("no-such-program")).toBeNull();
   });
 
-  test("the CPU of a process grows with what it does, and is none once it has gone", async () => {
+  test("the CPU time of a process grows while it runs, and is 0 after it is killed", async () => {
     const busy = new ServerProcess(process.execPath, ["-e", "for (;;);"]);
     await expect.poll(() => cpuUsOfOther(busy.pid), { timeout: 10_000 }).toBeGreaterThan(50_000);
     await busy.kill();

@@ -1,5 +1,5 @@
 /**
- * The built command, as a user runs it: a trial or two of what takes little.
+ * The built benchmark command, run as a user runs it, with one trial of each short benchmark.
  *
  * @module-tag long
  */
@@ -25,13 +25,18 @@ async function bench(...args: string[]): Promise<Summary> {
 }
 
 describe("npm run bench", () => {
-  test("-- election: from the start of a process to its leader", { tags: ["sample"], timeout: 100_000 }, async () => {
+  test("election measures the time from a process start to a leader", {
+    tags: ["sample"],
+    timeout: 100_000,
+  }, async () => {
     const { cases } = await bench("election", "--trials", "1");
     expect(cases.map(({ n }) => n)).toEqual([1, 1]);
     expect(cases[0]?.p50).toBeGreaterThan(cases[1]?.p50 ?? 0);
   });
 
-  test("-- failover: to leadership, then to the lease and to a write", { timeout: 100_000 }, async () => {
+  test("failover measures the time to a new leader, to its lease and to the first write", {
+    timeout: 100_000,
+  }, async () => {
     const { cases } = await bench("failover", "--case", "crash,kill", "--trials", "1");
     expect(cases.map(({ name }) => name.split(": ")[1])).toEqual(
       ["crash", "kill"].flatMap(() => [
@@ -49,18 +54,18 @@ describe("npm run bench", () => {
     }
   });
 
-  test("-- transfer: a hand-over, and the gap that a client sees", { timeout: 100_000 }, async () => {
+  test("transfer measures a leadership transfer and the gap that a client sees", { timeout: 100_000 }, async () => {
     const { cases } = await bench("transfer", "--trials", "1");
     expect(cases.map(({ n }) => n)).toEqual([1, 1, 1, 1]);
   });
 
-  test("-- coordination: the start of a successor", { timeout: 100_000 }, async () => {
+  test("coordination measures the time until a successor starts", { timeout: 100_000 }, async () => {
     const { cases } = await bench("coordination", "--nodes", "1", "--case", "drain", "--trials", "1");
     expect(cases.map(({ n }) => n)).toEqual([1]);
     for (const { p50 } of cases) expect(p50).toBeGreaterThan(0);
   });
 
-  test("-- heartbeat: gaps at the followers, and CPU", { timeout: 100_000 }, async () => {
+  test("heartbeat measures the gaps between heartbeats at the followers, and CPU", { timeout: 100_000 }, async () => {
     const { cases } = await bench("heartbeat", "--trials", "1", "--case", "idle,cpu");
     expect(cases[0]?.n).toBeGreaterThan(5);
     expect(cases.at(-1)?.p50).toBeGreaterThan(0);

@@ -5,7 +5,7 @@ import { Samples } from "../../bench/samples.ts";
 import { atShare, lineOf, summarise } from "../../bench/summary.ts";
 
 describe("samples", () => {
-  test("keep all up to their capacity; number, mean and maximum are of all beyond it too", () => {
+  test("are kept up to the capacity, while count, mean and maximum cover all of them", () => {
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 0, max: 1000 }), { minLength: 1 }),
@@ -23,7 +23,7 @@ describe("samples", () => {
     );
   });
 
-  test("of more than there is space for, each is kept by the same chance", () => {
+  test("beyond the capacity are each kept with equal probability", () => {
     const keptTimes = Array.from({ length: 20 }, () => 0);
     for (let round = 0; round < 4_000; round += 1) {
       const samples = new Samples({ keptMax: 5 });
@@ -35,8 +35,8 @@ describe("samples", () => {
   });
 });
 
-describe("a spread", () => {
-  test("is by nearest rank: half are not above the median, and 99 of 100 not above the p99", () => {
+describe("a percentile", () => {
+  test("is computed by nearest rank", () => {
     const hundred = Array.from({ length: 100 }, (_, place) => 100 - place);
     expect(summarise("x", "ms", hundred)).toEqual({
       name: "x",
@@ -52,7 +52,7 @@ describe("a spread", () => {
     expect(summarise("x", "ms", [7])).toMatchObject({ p50: 7, p99: 7, max: 7 });
   });
 
-  test("agrees with a count, whatever the samples", () => {
+  test("agrees with a direct count for any samples", () => {
     const many = fc.array(fc.double({ min: 0, max: 100, noNaN: true }), { minLength: 1 });
     fc.assert(
       fc.property(many, fc.double({ min: 0.01, max: 1, noNaN: true }), (values, share) => {
@@ -66,8 +66,8 @@ describe("a spread", () => {
   });
 });
 
-describe("the record", () => {
-  test("holds the cases in the order in which they were first spoken of; one without a sample is none", () => {
+describe("the recorder", () => {
+  test("lists cases in the order of their first use, and omits a case without samples", () => {
     const record = new Recorder();
     const first = record.spread("first", "ms");
     record.spread("never", "ms");
