@@ -1,4 +1,4 @@
-/** `--chaos`: what is asked of the cluster, what is shown, and the exit code. */
+/** `--chaos`: the options that it passes to the cluster, its output, and its exit code. */
 import { describe, expect, test } from "vitest";
 import { parseArguments } from "../../src/cli/args/cluster-arguments.ts";
 import type { ChaosReport } from "../../src/lab/chaos/report.ts";
@@ -31,7 +31,7 @@ async function started(report: ChaosReport, options: FakeEnvironmentOptions) {
 }
 
 describe("--chaos", () => {
-  test("asks for the level, the seed, the time and the file", async () => {
+  test("passes the level, the seed, the duration and the history file to the cluster", async () => {
     const args = ["--chaos", "rough", "--seed", "7", "--duration", "10m", "--history", "h.jsonl"];
     const { requested, end, ended } = await started(REPORT, { args });
     expect(requested).toMatchObject([{ level: "rough", seed: 7, durationMs: 600_000, historyFile: "h.jsonl" }]);
@@ -39,7 +39,7 @@ describe("--chaos", () => {
     expect(await ended).toBe(0);
   });
 
-  test("chooses a seed where none is given, and says which before anything is broken", async () => {
+  test("chooses a seed if none is given, and prints it at the start", async () => {
     const { fake, requested, end, ended } = await started(REPORT, { args: ["--chaos", "gentle"] });
     const [{ seed } = { seed: -1 }] = requested;
     expect(seed).toBeGreaterThanOrEqual(0);
@@ -48,7 +48,7 @@ describe("--chaos", () => {
     await ended;
   });
 
-  test("into a pipe says how it begins and ends, and what is found, and no more", async () => {
+  test("prints into a pipe its start, violations and verdict, but no state changes", async () => {
     const { fake, requested, end, ended } = await started(VIOLATED, { args: ["--chaos", "rough", "--seed", "7"] });
     fake.emit({ type: "stateChange", node: "n1", from: "follower", to: "leader", term: 1, cause: "electionWon" });
     requested[0]?.onTimeline?.({
@@ -66,7 +66,7 @@ describe("--chaos", () => {
     expect(fake.stdout.text).toMatch(/verdict: 1 violation\nto repeat the same faults: --chaos rough --seed 7\n$/);
   });
 
-  test("at a terminal shows what becomes of the cluster as well", async () => {
+  test("also prints the cluster's state changes on a terminal", async () => {
     const terminal = { columns: 100, rows: 30 };
     const { fake, end, ended } = await started(REPORT, { args: ["--chaos", "rough", "--seed", "7"], terminal });
     fake.emit({ type: "stateChange", node: "n1", from: "follower", to: "candidate", term: 1, cause: "started" });
@@ -77,7 +77,7 @@ describe("--chaos", () => {
     expect(fake.stdout.text).toContain("verdict: no violation");
   });
 
-  test("as JSON ends with a summary under the names that programs know", async () => {
+  test("with --json ends with a summary object that has the verdict and the counts", async () => {
     const { fake, end, ended } = await started(VIOLATED, { args: ["--chaos", "rough", "--seed", "7", "--json"] });
     end();
     expect(await ended).toBe(1);
@@ -94,7 +94,7 @@ describe("--chaos", () => {
     });
   });
 
-  test("Ctrl-C ends it with a verdict of what was seen so far, a second one at once", async () => {
+  test("ends with a verdict on Ctrl-C, and at once on a second Ctrl-C", async () => {
     const first = await started(REPORT, { args: ["--chaos", "rough", "--seed", "7"] });
     first.fake.signal("SIGINT");
     expect(await first.ended).toBe(0);
@@ -108,7 +108,7 @@ describe("--chaos", () => {
     expect(await second.ended).toBe(130);
   });
 
-  test("that cannot begin says why, and the cluster is ended in good order", async () => {
+  test("reports why it cannot start, and closes the cluster", async () => {
     const fake = new FakeEnvironment({ args: ["--chaos", "rough", "--history", "/nowhere/h"] });
     const refused = new GraftError("INVALID_OPTION", "no", {
       option: "historyFile",
@@ -121,7 +121,7 @@ describe("--chaos", () => {
     expect(fake.stderr.text).toContain("/nowhere/h");
   });
 
-  test("goes on while no node runs: that is what faults do", async () => {
+  test("continues while all nodes are down", async () => {
     const { fake, end, ended } = await started(REPORT, { args: ["--chaos", "brutal"] });
     for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error: null });
     await fake.settle();
@@ -130,7 +130,7 @@ describe("--chaos", () => {
     expect(await ended).toBe(0);
   });
 
-  test("speaks Chinese", async () => {
+  test("prints its verdict in Chinese with --lang zh", async () => {
     const { fake, end, ended } = await started(REPORT, { args: ["--chaos", "rough", "--lang", "zh"] });
     end();
     await ended;
@@ -142,14 +142,14 @@ describe("--chaos", () => {
     [["--seed", "3"], "needsChaos"],
     [["--history", "f"], "needsChaos"],
     [["--chaos", "rough", "--seed", "-1"], "badValue"],
-  ])("%j is misused: %s", (args, problem) => {
+  ])("%j is a usage error: %s", (args, problem) => {
     expect(parseArguments(args, {})).toMatchObject({ type: "misused", problem: { type: problem } });
   });
 
   test.each([
     ["en", "incomplete"],
     ["zh", "内容不全"],
-  ])("says in %s that the history file is not whole, and keeps to the verdict", async (lang, words) => {
+  ])("warns in %s that the history file is incomplete, and keeps the exit code of the verdict", async (lang, words) => {
     const args = ["--chaos", "rough", "--history", "h", "--lang", lang];
     const { fake, end, ended } = await started({ ...REPORT, historyFailure: "ENOSPC: no space" }, { args });
     end();

@@ -128,11 +128,11 @@ describe("flags from the environment", () => {
       { GRAFT_SEED: "2", GRAFT_SEEDS: "9", GRAFT_NO_SHRINK: "1" },
       { seed: 3, seeds: 9, shrink: false },
     ],
-  ])("%s with %j", async (line, env, settings) => {
+  ])("are read for %s with %j", async (line, env, settings) => {
     expect(await parse(line, env)).toMatchObject({ type: "run", settings });
   });
 
-  test.each(["members list", "simulate"])("%s takes --json and --lang from there", async (line) => {
+  test.each(["members list", "simulate"])("%s takes --json and --lang from the environment", async (line) => {
     const env = { GRAFT_JSON: "1", GRAFT_LANG: "zh", LANG: "C" };
     expect(await parse(line, env)).toMatchObject({ json: true, language: "zh" });
     expect(await parse(`${line} --lang en`, env)).toMatchObject({ language: "en" });
@@ -149,7 +149,7 @@ describe("flags from the environment", () => {
     expect([code, errors, errors.includes("s3cret")]).toEqual([2, expect.stringContaining(message), false]);
   });
 
-  test("a confirmation never comes from there, and neither does the address of a Kubernetes service", () => {
+  test("a confirmation never comes from the environment, and neither does the address of a Kubernetes service", () => {
     const flags = [switchFlag("yes"), switchFlag("force"), valueFlag("port", "PORT")];
     const given = (env: EnvVars) => flags.map(({ name }) => new GivenValues(new Map(), flags, env).get(name));
     expect(given({ GRAFT_YES: "1", GRAFT_FORCE: "1", GRAFT_PORT: "80" })).toEqual([undefined, undefined, "80"]);

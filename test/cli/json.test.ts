@@ -93,7 +93,7 @@ describe("the summary", () => {
     });
   });
 
-  test("forgives a node that was started again", () => {
+  test("does not list a node as failed after it has restarted", () => {
     const failed = tallied(EMPTY_TALLY, stopped("n1", true), 1);
     expect(failed.failedNodes).toEqual(["n1"]);
     const restarted = tallied(failed, { type: "nodeStarted", node: "n1" }, 2);

@@ -72,7 +72,7 @@ describe("a line of spans", () => {
   });
 });
 
-test("what a person typed is printed without control characters", () => {
+test("user input is printed without control characters", () => {
   expect(printable("a\tb\x1b[0m\u009b")).toBe("a\\x09b\\x1b[0m\\x9b");
 });
 
@@ -100,9 +100,9 @@ test.each([
   [3_599_400, "59 m 59 s"],
   [3_599_600, "1 h 00 m"],
   [7_380_000, "2 h 03 m"],
-])("a span of %d ms is told as %s", (spanMs, text) => expect(formatSpan(spanMs)).toBe(text));
+])("a span of %d ms is formatted as %s", (spanMs, text) => expect(formatSpan(spanMs)).toBe(text));
 
-test("a moment is in seconds, to the millisecond", () => {
+test("a moment is formatted in seconds with three decimals", () => {
   expect(formatMoment(12.3456)).toBe("   0.012");
   expect(formatMoment(7_200_000)).toBe("7200.000");
 });
@@ -117,7 +117,7 @@ describe("the edit distance", () => {
     ["", "size", 4],
   ])("of %s and %s is %i", (a, b, distance) => expect(editDistance(a, b)).toBe(distance));
 
-  test("is symmetric, zero for equals only, and at most the longer length", () => {
+  test("is symmetric, zero only for equal strings, and at most the longer length", () => {
     const word = fc.string({ unit: fc.constantFrom("a", "b", "c"), maxLength: 8 });
     fc.assert(
       fc.property(word, word, (a, b) => {
@@ -130,7 +130,7 @@ describe("the edit distance", () => {
   });
 });
 
-test("a time is as a clock on the wall shows it, summer or winter", () => {
+test("a time is formatted as local time, in summer and in winter", () => {
   for (const month of [0, 6]) {
     const wallMs = new Date(2026, month, 2, 3, 4, 5, 6).getTime();
     expect(formatTime(wallMs)).toBe(`2026-0${month + 1}-02 03:04:05.006`);

@@ -3,7 +3,7 @@ import { exitWith, stopSignal } from "../../src/cli/this-process.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
-test("one Ctrl-C that comes twice, as npm makes it, asks to stop; a second one ends the process", async () => {
+test("one Ctrl-C that npm delivers twice requests a stop, and a second Ctrl-C ends the process", async () => {
   const exit = vi.spyOn(process, "exit").mockImplementation((() => undefined) as never);
   const now = vi.spyOn(performance, "now").mockReturnValue(1_000);
   const signal = stopSignal();

@@ -56,7 +56,7 @@ describe("a duration", () => {
     expect(signedDurationOf("jumpMs", "-1m30s")).toBe(-90_000);
   });
 
-  test("without a unit keeps the meaning of its place, and is not guessed elsewhere", () => {
+  test("without a unit is accepted only by options that have a default unit", () => {
     expect([durationOption("minutes", "2", "m", 1, 100), durationOption("fault-ms", "2", "ms", 0, 100)]).toEqual([
       120_000, 2,
     ]);
@@ -77,7 +77,7 @@ describe("a command line", () => {
     ["－－size　５　　--json", "--size 5 --json"],
     ["--size 5　--data　数据，１", "--size 5 --data 数据，１"],
     ["--nats a：1，b:２", "--nats a:1,b:2"],
-  ])("%s is %s", (typed, plain) => {
+  ])("%s is parsed like %s", (typed, plain) => {
     expect(cluster(plain).type).not.toBe("misused");
     expect(cluster(typed)).toEqual(cluster(plain));
   });
@@ -96,7 +96,7 @@ describe("a command line", () => {
     expect(kv("put", "flag", "-v").type).toBe("misused");
   });
 
-  test("of the simulator is read the same way", () => {
+  test("of the simulator accepts full-width characters too", () => {
     expect(plainSimulateArguments(["--skip　１－３，７", "--trace＝１，２"])).toEqual([
       "--skip",
       "1-3,7",

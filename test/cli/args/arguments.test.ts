@@ -23,8 +23,8 @@ function misuseOf(args: readonly string[], env = ENGLISH) {
   return invocation;
 }
 
-describe("what is understood", () => {
-  test("without options it is three nodes named graft on the embedded broker, until told to stop", () => {
+describe("valid arguments", () => {
+  test("no options means the default cluster named graft on the embedded broker, with no time limit", () => {
     expect(parseArguments([], ENGLISH)).toEqual({
       type: "run",
       language: "en",
@@ -78,16 +78,16 @@ describe("what is understood", () => {
   });
 
   test("a value may follow an equals sign", () => expect(settingsOf("--size=7").size).toBe(7));
-  test("the last of two equal options counts", () => expect(settingsOf("--size", "3", "--size", "5").size).toBe(5));
-  test("both ends of the size are allowed", () => {
+  test("the last value of a repeated option wins", () => expect(settingsOf("--size", "3", "--size", "5").size).toBe(5));
+  test("the minimum and the maximum of --size are accepted", () => {
     expect(settingsOf("--size", "1").size).toBe(1);
     expect(settingsOf("--size", "99").size).toBe(99);
   });
-  test("both ends of --snapshot-every are allowed", () => {
+  test("the minimum and the maximum of --snapshot-every are accepted", () => {
     expect(settingsOf("--snapshot-every", "100").snapshotEvery).toBe(100);
     expect(settingsOf("--snapshot-every", "1000000000").snapshotEvery).toBe(1_000_000_000);
   });
-  test("a heartbeat of exactly a third of the minimum is allowed", () =>
+  test("a heartbeat of exactly a third of the minimum election timeout is accepted", () =>
     expect(settingsOf("--election-timeout", "12-24", "--heartbeat", "4").timing.heartbeatMs).toBe(4));
 
   test.each([
@@ -96,7 +96,7 @@ describe("what is understood", () => {
     ["n1:4222, tls://n2.example:4223", ["n1:4222", "tls://n2.example:4223"]],
     ["[::1]:4222", ["[::1]:4222"]],
     ["nats://user:secret@host:4222/", ["nats://user:secret@host:4222/"]],
-  ])("--nats %s is understood", (text, urls) => expect(settingsOf("--nats", text).nats).toEqual({ servers: urls }));
+  ])("--nats %s is accepted", (text, urls) => expect(settingsOf("--nats", text).nats).toEqual({ servers: urls }));
 
   test.each([
     [["--help"]],
@@ -107,7 +107,7 @@ describe("what is understood", () => {
     [["--version", "--help"]],
   ])("%j asks for help", (args) => expect(parseArguments(args, CHINESE)).toEqual({ type: "help", language: "zh" }));
 
-  test("--version wins over mistakes", () =>
+  test("--version takes precedence over invalid arguments", () =>
     expect(parseArguments(["--size", "0", "--version"], ENGLISH)).toEqual({ type: "version" }));
 });
 
@@ -129,7 +129,7 @@ const badValues: [string, string[]][] = [
   ["lang", ["fr", "fr_FR", "english"]],
 ];
 
-describe("what is refused", () => {
+describe("invalid arguments", () => {
   test.each(badValues.flatMap(([option, values]) => values.map((value) => [option, value] as const)))(
     "--%s %j: the option, the value and what is allowed are named, in both languages",
     (option, value) => {
@@ -180,7 +180,7 @@ describe("what is refused", () => {
   });
 
   test.each([[["3"]], [["--size", "3", "5"]], [["--json", "yes"]], [["--", "x"]]])(
-    "a word that is no option is refused: %j",
+    "an unexpected positional argument is refused: %j",
     (args) => {
       const { problem } = misuseOf(args);
       expect(problem).toEqual({ type: "unexpectedArgument", value: args.at(-1) });
@@ -198,43 +198,44 @@ describe("what is refused", () => {
     },
   );
 
-  test("an option swallowed as a value still decides how the error is told", () => {
+  test("--json in the place of a missing value still makes the error JSON", () => {
     expect(misuseOf(["--size", "--json"]).json).toBe(true);
     expect(misuseOf(["--size", "json"]).json).toBe(false);
   });
 
-  test("a switch takes no value", () =>
+  test("a value given to a switch is refused", () =>
     expect(misuseOf(["--json=yes"]).problem).toEqual({ type: "unexpectedValue", option: "json", value: "yes" }));
 
-  test.each(["1000-500", "500-500"])("the timeouts %s are reversed", (value) =>
-    expect(misuseOf(["--election-timeout", value]).problem).toEqual({ type: "timeoutsReversed", value }),
+  test.each(["1000-500", "500-500"])(
+    "the election timeout range %s is refused because its minimum is not below its maximum",
+    (value) => expect(misuseOf(["--election-timeout", value]).problem).toEqual({ type: "timeoutsReversed", value }),
   );
 
-  test("a heartbeat above a third of the minimum is refused with the limit, also where it is the default", () => {
+  test("a heartbeat above a third of the minimum election timeout is refused with the limit, even the default heartbeat", () => {
     const problem = { type: "heartbeatTooSlow", heartbeatMs: 167, minMs: 500, limitMs: 166 };
     expect(misuseOf(["--heartbeat", "167"]).problem).toEqual(problem);
     expect(settingsOf("--heartbeat", "166").timing.heartbeatMs).toBe(166);
     expect(misuseOf(["--election-timeout", "150-300"]).problem).toMatchObject({ heartbeatMs: 100, limitMs: 50 });
   });
 
-  test("--nats and --broker exclude each other, even the default one", () =>
+  test("--nats is refused together with --broker, even with the default broker", () =>
     expect(misuseOf(["--nats", "localhost", "--broker", "embedded"]).problem).toEqual({ type: "natsAndBroker" }));
 
-  test("a bad --lang is told in the language chosen otherwise", () => {
+  test("a bad --lang is reported in the language of the environment", () => {
     expect(misuseOf(["--lang", "fr"], CHINESE).language).toBe("zh");
     expect(misuseOf(["--lang", "fr"], ENGLISH).language).toBe("en");
     expect(misuseOf(["--lang", "zh", "--size", "0"], ENGLISH).language).toBe("zh");
   });
 
-  test("control characters in a value are shown, not obeyed", () => {
+  test("control characters in a value are escaped in the message", () => {
     const { problem } = misuseOf(["--name", "\x1b[31mred"]);
     expect(usageMessage(translatorFor("en"), problem)).toContain("\\x1b[31mred");
   });
 
-  test("an endless value is cut in the message", () =>
+  test("a very long value is truncated in the message", () =>
     expect(usageMessage(translatorFor("en"), misuseOf(["--name", "x".repeat(9999)]).problem).length).toBeLessThan(300));
 
-  test("no words whatever make the parser throw, and whatever runs is in range", () => {
+  test("no arguments make the parser throw, and an accepted size is at least 1", () => {
     const word = fc.oneof(
       fc.string(),
       fc.constantFrom(...FLAGS.map(({ name }) => `--${name}`), "--", "-", "3", "500-1000", "10s"),
@@ -252,7 +253,7 @@ describe("what is refused", () => {
 test.each([
   ["--lang", "fr"],
   ["--creds", "/no/such/file"],
-])("%s %s is refused beside --sentinel as well", async (option, value) => {
+])("%s %s is refused with --sentinel too", async (option, value) => {
   const { environment, stderr } = new FakeEnvironment({ args: ["--sentinel", "--nats", "127.0.0.1:1", option, value] });
   expect(await runSentinelCommand({ ...environment, wallMs: () => 0 })).toBe(2);
   expect(stderr.text).toContain(option.slice(2));

@@ -5,7 +5,7 @@ import { WAIT_MS_MAX } from "../../../src/lib/core/types.ts";
 
 const UNITS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 } as const;
 
-test("a whole number with a unit is that many of the unit, up to the limit", () => {
+test("a whole number with a unit parses to that duration, up to the limit", () => {
   const units = fc.constantFrom(...(Object.keys(UNITS) as (keyof typeof UNITS)[]));
   fc.assert(
     fc.property(fc.nat({ max: 2_000_000_000 }), units, (amount, unit) => {
@@ -42,7 +42,7 @@ test("text that is no duration is refused", () => {
   );
 });
 
-test("a range is two waits with one hyphen between them", () => {
+test("a range is two durations separated by one hyphen", () => {
   const wait = fc.integer({ min: 3, max: WAIT_MS_MAX });
   fc.assert(
     fc.property(wait, wait, (minMs, maxMs) => {

@@ -18,7 +18,7 @@ function securityOf(args: readonly string[], env: EnvVars = {}): object | null {
   return security;
 }
 
-describe("who we are to NATS", () => {
+describe("NATS credentials and TLS settings", () => {
   test.each<[string, string[], object]>([
     ["user and password", ["--user", "me", "--password", "pw"], { user: "me", pass: "pw" }],
     ["a token", ["--token", "t"], { token: "t" }],
@@ -32,7 +32,7 @@ describe("who we are to NATS", () => {
     ["creds with a token", ["--creds", "c", "--token", "t"], { credsFile: "c", token: "t" }],
     ["an inbox prefix", ["--inbox-prefix", "_INBOX_{node}"], { inboxPrefix: "_INBOX_{node}" }],
     ["nothing", [], {}],
-  ])("by options: %s", (_, args, security) => expect(securityOf([...NATS, ...args])).toEqual(security));
+  ])("are read from options: %s", (_, args, security) => expect(securityOf([...NATS, ...args])).toEqual(security));
 
   test.each<[EnvVars, object]>([
     [
@@ -44,9 +44,9 @@ describe("who we are to NATS", () => {
     [{ NATS_CREDS: "c" }, { credsFile: "c" }],
     [{ NATS_CA: "ca", NATS_CERT: "c", NATS_KEY: "k" }, { tls: { caFile: "ca", certFile: "c", keyFile: "k" } }],
     [{ NATS_USER: "", NATS_CA: "" }, {}],
-  ])("by the environment: %j", (env, security) => expect(securityOf(NATS, env)).toEqual(security));
+  ])("are read from the environment: %j", (env, security) => expect(securityOf(NATS, env)).toEqual(security));
 
-  test("an option, or a URL, that says who we are leaves the variables for that alone", () => {
+  test("credentials in an option or a URL override those in the environment", () => {
     const env = {
       NATS_USER: "other",
       NATS_PASSWORD: "pw",
@@ -83,7 +83,7 @@ describe("who we are to NATS", () => {
     expect(usageMessage(translatorFor("en"), misuse.problem)).toMatch(/^--no-tls cannot/);
   });
 
-  test("without --nats the variables mean nothing to the cluster, and the options are refused", () => {
+  test("without --nats the cluster ignores the variables and refuses the options", () => {
     expect(securityOf([], { NATS_TOKEN: "t" })).toBeNull();
     for (const language of ["en", "zh"] as const) {
       const misuse = parseArguments(["--creds", "c"], {});
@@ -94,7 +94,7 @@ describe("who we are to NATS", () => {
 });
 
 test.each(["nats://me:s3cret@h/x", "nats://me:s3cret@h:99999", "http://s3cret@h", "nats://a:s3cret@h,b c"])(
-  "of the address %j that cannot be read, no password is repeated",
+  "the error for the invalid address %j does not repeat its password",
   (url) => {
     const [cluster, kv] = [parseArguments(["--nats", url], {}), KV_COMMAND.parse(["get", "k", "--nats", url], {})];
     if (cluster.type !== "misused" || kv.type !== "misused") throw new Error("it was understood");

@@ -14,8 +14,8 @@ async function started(options: FakeEnvironmentOptions = {}) {
 
 const UNREACHABLE = new GraftError("NATS_UNREACHABLE", "connect ECONNREFUSED", { servers: "nats://127.0.0.1:1" });
 
-describe("what is asked of the cluster", () => {
-  test("are the settings, with the defaults that the command line documents", async () => {
+describe("the options passed to the cluster", () => {
+  test("are the documented defaults when there are no arguments", async () => {
     const { fake } = await started();
     expect(fake.startOptions).toMatchObject({
       snapshotEvery: 100_000,
@@ -32,7 +32,7 @@ describe("what is asked of the cluster", () => {
     expect(fake.startOptions).not.toHaveProperty("size");
   });
 
-  test("no broker is named where servers are given, and the folder is passed on", async () => {
+  test("include the servers and the data folder, and no broker when --nats is given", async () => {
     const { fake } = await started({ args: ["--nats", "a:1,b:2", "--data", "d"] });
     expect(fake.startOptions).toMatchObject({ nats: { servers: ["a:1", "b:2"] }, dataDir: "d" });
     expect(fake.startOptions).not.toHaveProperty("broker");
@@ -40,7 +40,7 @@ describe("what is asked of the cluster", () => {
 });
 
 describe("recordings", () => {
-  test("go where the data is, and to the present folder where that is removed at the end", async () => {
+  test("go to the data folder, or to the current folder if the data folder is temporary", async () => {
     const kept = await started({ args: ["--record", "--data", "d"] });
     expect(kept.fake.startOptions).toMatchObject({ record: true });
     const temporary = await started({ args: ["--record"] });
@@ -48,7 +48,7 @@ describe("recordings", () => {
   });
 });
 
-describe("why the leader has changed", () => {
+describe("the cause of a leader change", () => {
   const evidence = { silenceMs: 500, hint: null, campaign: "electionTimeout", askedMs: 1, steppedDown: null } as const;
   const rest = { syncMaxMs: null, reconnects: null, natsEchoMs: null, errorCode: null, missedBy: [] };
   const unknown: Why = {
@@ -57,7 +57,7 @@ describe("why the leader has changed", () => {
   };
 
   test.each([null, { columns: 100, rows: 30 }])(
-    "is told again only where more is known (terminal: %j)",
+    "is printed again only if a refinement changes the sentence (terminal: %j)",
     async (terminal) => {
       const { fake } = await started({ terminal });
       const emit = (why: Why, refined: boolean): string => {
@@ -102,7 +102,7 @@ describe("the end of a run", () => {
     expect(jsonLines(fake.stdout.text).at(-1)).toMatchObject({ type: "clusterStopped", killed: true, durationMs: 500 });
   });
 
-  test("the echo of one key press, as npm makes it, is not a second signal", async () => {
+  test("a duplicate of one Ctrl-C, as npm forwards it, does not count as a second signal", async () => {
     const { fake, ended } = await started();
     let closed = () => {};
     fake.cluster.close = () =>
@@ -118,7 +118,7 @@ describe("the end of a run", () => {
     expect(fake.cluster.calls).toEqual([]);
   });
 
-  test("a signal during the start closes the cluster as soon as it is there", async () => {
+  test("a signal during the start closes the cluster as soon as it has started", async () => {
     const fake = new FakeEnvironment();
     let ready = () => {};
     fake.start = () =>
@@ -154,7 +154,7 @@ describe("the end of a run", () => {
     expect(jsonLines(fake.stdout.text).at(-1)).toMatchObject({ type: "clusterStopped", durationMs: 10_000 });
   });
 
-  test("a signal before the time is up leaves no timer and no listener behind", async () => {
+  test("a signal before the duration is over leaves no timer and no listener behind", async () => {
     const { fake, ended } = await started({ args: ["--duration", "10s"] });
     fake.signal("SIGINT");
     expect(await ended).toBe(0);
@@ -173,7 +173,7 @@ describe("the end of a run", () => {
     expect(jsonLines(fake.stdout.text).at(-1)).toMatchObject({ failedNodes: ["n2"] });
   });
 
-  test("when the last node has failed there is nothing to wait for", async () => {
+  test("the run ends with 1 when all nodes have failed", async () => {
     const { fake, ended } = await started();
     const error = { code: "STORAGE_FAILED", message: "EIO", values: { reason: "EIO" } } as const;
     for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error });
@@ -181,7 +181,7 @@ describe("the end of a run", () => {
     expect(fake.stdout.text).toContain("n3 stopped: writing to disk failed (EIO); the node has stopped.");
   });
 
-  test("a node that died by itself may come back; one that is given up does not, and makes it exit 1", async () => {
+  test("the run continues while a dead node may be restarted, and ends with 1 when the node is given up", async () => {
     const { fake, ended } = await started({ args: ["--size", "1"] });
     const died = { code: "NODE_STOPPED", message: "boom", values: { node: "n1", reason: "boom" } } as const;
     for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error: died });
@@ -197,7 +197,7 @@ describe("the end of a run", () => {
     expect(fake.stdout.text).toContain("n1 will not be restarted: n1 has crashed more than 3 times within 60000 ms");
   });
 
-  test("also when it failed before the start was over", async () => {
+  test("the run ends with 1 if all nodes fail before the start has finished", async () => {
     const fake = new FakeEnvironment();
     const start = fake.start;
     fake.start = () => {
@@ -210,7 +210,7 @@ describe("the end of a run", () => {
     expect(fake.cluster.calls).toEqual(["close"]);
   });
 
-  test("a close that fails is said and exits 1", async () => {
+  test("a failed close is reported, and the exit code is 1", async () => {
     const { fake, ended } = await started();
     fake.cluster.close = () => Promise.reject(new Error("boom"));
     fake.signal("SIGINT");
@@ -221,8 +221,8 @@ describe("the end of a run", () => {
   });
 });
 
-describe("a reader that goes away", () => {
-  test.each(["EPIPE", "EIO"])("(%s) ends the run quietly", async (code) => {
+describe("a write error on the output", () => {
+  test.each(["EPIPE", "EIO"])("%s ends the run quietly with exit code 0", async (code) => {
     const { fake, ended } = await started({ args: ["--json"] });
     fake.stdout.take();
     fake.stdout.emit("error", Object.assign(new Error(code), { code }));
@@ -232,7 +232,7 @@ describe("a reader that goes away", () => {
     expect(fake.stdout.text + fake.stderr.text).toBe("");
   });
 
-  test("is not the same as a full disk, which is a failure", async () => {
+  test("ENOSPC is reported, and the exit code is 1", async () => {
     const { fake, ended } = await started({ env: { LANG: "zh_CN" } });
     fake.stdout.emit("error", Object.assign(new Error("no space"), { code: "ENOSPC" }));
     expect(await ended).toBe(1);
@@ -269,27 +269,27 @@ describe("a start that fails", () => {
     );
   });
 
-  test("is said in Chinese to who reads Chinese", async () => {
+  test("is reported in Chinese under a Chinese locale", async () => {
     const { fake } = await failing({ env: { LANG: "zh_CN.UTF-8" } });
     expect(fake.stderr.text).toBe(
       "graft-cluster: nats://127.0.0.1:1 上没有 NATS 服务器应答；请先启动它，或改正 --nats。\n",
     );
   });
 
-  test("is with --json also the only object on stdout", async () => {
+  test("is also printed as the only object on stdout with --json", async () => {
     const { fake, exitCode } = await failing({ args: ["--json"] });
     expect(exitCode).toBe(1);
     expect(jsonLines(fake.stdout.text)).toMatchObject([{ type: "error", code: "NATS_UNREACHABLE" }]);
     expect(fake.stderr.text.split("\n")).toHaveLength(2);
   });
 
-  test("on a terminal shows the cursor and no table", async () => {
+  test("draws no table on a terminal", async () => {
     const { fake } = await failing({ terminal: { columns: 80, rows: 24 } });
     expect(fake.stdout.text).toBe("");
     expect(fake.stderr.text.split("\n")).toHaveLength(2);
   });
 
-  test("shows its stack only to who asked for debug logs", async () => {
+  test("shows its stack only with --log-level debug", async () => {
     const error = new Error("boom");
     const { fake } = await failing({ args: ["--log-level", "debug"] }, error);
     expect(fake.stderr.text).toContain("unexpected failure: boom");
@@ -297,13 +297,13 @@ describe("a start that fails", () => {
     expect((await failing({}, error)).fake.stderr.text).not.toContain("\n    at ");
   });
 
-  test("over an option is a usage error", async () => {
+  test("because of an invalid option exits with 2", async () => {
     const { exitCode } = await failing({}, new GraftError("INVALID_OPTION", "size", {}));
     expect(exitCode).toBe(2);
   });
 });
 
-describe("what needs no cluster", () => {
+describe("without starting a cluster", () => {
   test.each(["en", "zh"])("--help in %s is on stdout and exits 0", async (language) => {
     const fake = new FakeEnvironment({ args: ["--help", "--lang", language] });
     expect(await runClusterCommand(fake.environment)).toBe(0);

@@ -196,7 +196,7 @@ describe("a bad file writes nothing, and the message names the line", () => {
       Buffer.concat([Buffer.from(LIST), Buffer.from('{"key":"n","value":"é"}', "latin1")]),
       "line 5: the text is not in UTF-8",
     ],
-  ])("%#", async (file, message) => {
+  ])("in case %#", async (file, message) => {
     expect(await runImport(file)).toMatchObject({
       code: 2,
       stored: new Map(),

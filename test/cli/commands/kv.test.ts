@@ -79,7 +79,7 @@ describe("the command", () => {
     expect([exitCode, chunks, out.length, err]).toEqual([0, [value], 5, ""]);
   });
 
-  test("get --json tells text as text, and what is none in base64", async () => {
+  test("get --json prints text as text, and other bytes in base64", async () => {
     expect(jsonLines((await run(["get", "k", "--json"])).out)).toEqual([
       { at: 1, type: "get", key: "k", revision: 7, value: "hello" },
     ]);
@@ -87,7 +87,7 @@ describe("the command", () => {
     expect(jsonLines(binary.out)).toEqual([{ at: 1, type: "get", key: "k", revision: 7, valueBase64: "/w==" }]);
   });
 
-  test.each([["get"], ["delete"]])("%s of a key that is not there says so, and exits 3", async (command) => {
+  test.each([["get"], ["delete"]])("%s of a missing key says so, and exits 3", async (command) => {
     expect(await run([command, "none"])).toMatchObject({
       exitCode: 3,
       out: "",
@@ -98,41 +98,41 @@ describe("the command", () => {
     expect(jsonLines(json.out)).toEqual([{ at: 1, type: "notFound", key: "none" }]);
   });
 
-  test("on a terminal a value ends its line, so that the shell's prompt stands on the next", async () => {
+  test("get ends the value with a newline on a terminal", async () => {
     const stdout = Object.assign(new BinaryStream(), { isTTY: true });
     await run(["get", "k"], { stdout });
     await run(["get", "k", "--json"], { stdout });
     expect(stdout.text.split("\n").map((line) => line.slice(0, 5))).toEqual(["hello", '{"at"', ""]);
   });
 
-  test("put takes its value from the line, from a file, or from behind --", async () => {
+  test("put takes its value from an argument, from a file, or after --", async () => {
     expect(await run(["put", "k", ""])).toMatchObject({ exitCode: 0, out: "revision 8\n", calls: [["put", "k", ""]] });
     expect((await run(["put", "k", "--file", "f"])).calls).toEqual([["put", "k", "content of f"]]);
     expect((await run(["put", "--json", "--", "-k", "--json"])).calls).toEqual([["put", "-k", "--json"]]);
   });
 
-  test("cas exits 0 where it was done, and 3 with what is there where it was not", async () => {
+  test("cas exits 0 on success, and 3 with the current revision on a conflict", async () => {
     expect(await run(["cas", "k", "--expect", "7", "v"])).toMatchObject({ exitCode: 0, out: "revision 8\n" });
     const conflict = await run(["cas", "k", "--absent", "v"]);
     expect(conflict).toMatchObject({ exitCode: 3, out: "", calls: [["cas", "k", { type: "absent" }, "v"]] });
     expect(conflict.err).toBe("graft-kv: k is at revision 7; nothing was changed.\n");
   });
 
-  test("delete --expect deletes what is at that revision, and nothing else", async () => {
+  test("delete --expect deletes a key only at that revision", async () => {
     expect(await run(["delete", "k", "--expect", "7"])).toMatchObject({ exitCode: 0, out: "", err: "" });
     const conflict = await run(["delete", "k", "--expect", "6"]);
     expect(conflict).toMatchObject({ exitCode: 3, err: "graft-kv: k is at revision 7; nothing was changed.\n" });
     expect((await run(["delete", "none", "--expect", "6"])).err).toBe("graft-kv: there is no key none.\n");
   });
 
-  test("list goes through all pages, a key a line, safe to print", async () => {
+  test("list reads all pages, and prints one escaped key per line", async () => {
     expect(await run(["list"])).toMatchObject({ exitCode: 0, out: "k\nl\\x0a\n" });
     const lines = jsonLines((await run(["list", "--json"])).out);
     expect(lines.map((line) => line.type)).toEqual(["item", "item", "list"]);
     expect(lines.at(-1)).toMatchObject({ prefix: "", count: 2 });
   });
 
-  test("list asks for no more pages once its reader has left", async () => {
+  test("list requests no more pages once its output is closed", async () => {
     const stdout = new BinaryStream();
     const requested: (string | null)[] = [];
     const client: KvStore = {
@@ -150,7 +150,7 @@ describe("the command", () => {
     expect([exitCode, requested]).toEqual([0, ["", "k1"]]);
   });
 
-  test("passes on where the cluster is, and how long to wait", async () => {
+  test("passes the cluster's address and the timeout to the client", async () => {
     const { targets, calls } = await run([
       "get",
       "k",
@@ -167,7 +167,7 @@ describe("the command", () => {
     expect(calls).toEqual([["get", "k", "stale"]]);
   });
 
-  test("tells a failure in the language asked for, and to programs by its code", async () => {
+  test("reports a failure in the requested language, and by its code in JSON", async () => {
     const connect = () => Promise.reject(new GraftError("NO_LEADER", "nobody leads"));
     const { exitCode, out, err } = await run(["get", "k", "--json", "--lang", "zh"], { connect });
     expect(exitCode).toBe(1);
@@ -186,7 +186,7 @@ describe("the command", () => {
     },
   );
 
-  test("an endless value on the standard input is told the limit of a value, and exits 2", async () => {
+  test("an endless value on the standard input is refused with the size limit, and exits 2", async () => {
     const endless = new Readable({ read: () => void endless.push(Buffer.alloc(65_536)) });
     const sourceOf = () => new NamedStream("-", endless);
     const { exitCode, out, err, targets } = await run(["put", "k", "--file", "-", "--json"], { sourceOf });
@@ -203,7 +203,7 @@ describe("the command", () => {
   });
 });
 
-describe("a command line that is not understood", () => {
+describe("an invalid command line", () => {
   test.each([
     [[], "noCommand"],
     [["gte", "k"], "unknownCommand"],
@@ -248,12 +248,15 @@ test.each([
     ["put", "k", "-1"],
     "there is no option -1. Write -- before a value that begins with a dash, and all options before the --.",
   ],
-])("%j is told what would have been good", async (args, text) => expect((await run(args)).err).toContain(text));
+])("the usage error for %j says what is allowed", async (args, text) => expect((await run(args)).err).toContain(text));
 
-test.each(["en", "zh"])("the help in %s names every command and option, and wins over mistakes", async (lang) => {
-  const { exitCode, out } = await run(["nonsense", "--lang", lang, "--help"]);
-  expect(exitCode).toBe(0);
-  for (const { name } of KV_COMMAND.subcommands ?? []) expect(out).toContain(`  ${name} `);
-  for (const flag of KV_COMMAND.flags ?? []) expect(out).toContain(`--${flag.name}`);
-  expect(out).not.toMatch(/kv\.help|\{/);
-});
+test.each(["en", "zh"])(
+  "the help in %s names every command and option, and takes precedence over invalid arguments",
+  async (lang) => {
+    const { exitCode, out } = await run(["nonsense", "--lang", lang, "--help"]);
+    expect(exitCode).toBe(0);
+    for (const { name } of KV_COMMAND.subcommands ?? []) expect(out).toContain(`  ${name} `);
+    for (const flag of KV_COMMAND.flags ?? []) expect(out).toContain(`--${flag.name}`);
+    expect(out).not.toMatch(/kv\.help|\{/);
+  },
+);

@@ -38,7 +38,7 @@ async function run(args: readonly string[], changes: Partial<MembersOperations> 
   return { exitCode, out: stdout.text, err: stderr.text, requested, targets };
 }
 
-test("list says of each member what it is, and what is amiss", async () => {
+test("list shows each member's role, and whether it is silent or behind", async () => {
   const { exitCode, out } = await run(["list"]);
   expect(exitCode).toBe(0);
   expect(out).toBe(
@@ -49,12 +49,12 @@ test("list says of each member what it is, and what is amiss", async () => {
   expect(lines.at(-1)).toEqual({ at: 1, type: "members", cluster: "zy", term: 7, count: 4 });
 });
 
-test("what answers may be anybody: no name moves the cursor", async () => {
+test("list escapes control characters in a member's id", async () => {
   const list = async () => ({ cluster: "zy", term: 7, members: [{ ...MEMBERS[1], id: "n\x1b[2J" } as MemberReport] });
   expect((await run(["list"], { list })).out).toBe("n\\x1b[2J  leader\n");
 });
 
-test("remove and lead say what they did", async () => {
+test("remove and lead print a confirmation", async () => {
   const removed = "n1 is no longer a member\n";
   expect(await run(["remove", "n1"])).toMatchObject({ out: removed, requested: [["remove", "n1"]] });
   expect(await run(["lead"])).toMatchObject({ out: "leadership was transferred\n", requested: [["lead", null]] });
@@ -62,12 +62,12 @@ test("remove and lead say what they did", async () => {
   expect([jsonLines(out), requested]).toEqual([[{ at: 1, type: "lead", id: "n3" }], [["lead", "n3"]]]);
 });
 
-test("passes on where the cluster is, and how long to wait", async () => {
+test("the servers, the cluster name and the timeout are passed to the client", async () => {
   const { targets } = await run(["list", "--nats", "a:1,b:2", "--name", "z", "--timeout", "2s"]);
   expect(targets).toEqual([{ servers: ["a:1", "b:2"], cluster: "z", callTimeoutMs: 2000 }]);
 });
 
-test("a refusal is told in the language asked for, and exits 1", async () => {
+test("a refusal is printed in the requested language, and exits 1", async () => {
   const remove = () => Promise.reject(new GraftError("TOO_FEW_VOTERS", "too few", { node: "n2" }));
   const { exitCode, err, out } = await run(["remove", "n2", "--json", "--lang", "zh"], { remove });
   expect([exitCode, jsonLines(out)]).toMatchObject([1, [{ type: "error", code: "TOO_FEW_VOTERS" }]]);
@@ -78,7 +78,7 @@ test.each([
   ["noHeir", "leadership cannot be transferred; nothing was changed"],
   ["notTakenOver", "no other node took over leadership in time"],
   ["heirIsSilent", "n2 did not take over leadership in time"],
-])("leadership that is not taken over is told as that: %s", async (reason, text) => {
+])("a leadership transfer that times out is reported with its reason: %s", async (reason, text) => {
   const lead = () => Promise.reject(new GraftError("TIMED_OUT", "late", { timeoutMs: 500, node: "n2", reason }));
   const { exitCode, err, out } = await run(["lead", "--json"], { lead });
   expect([exitCode, jsonLines(out)]).toMatchObject([1, [{ type: "error", code: "TIMED_OUT" }]]);
@@ -94,7 +94,7 @@ test.each([
   [["remove", "n1", "n2"]],
   [["lead", "n 1"]],
   [["lead", "n1", "--file", "f"]],
-])("%j is not understood: exits 2, and connects to nothing", async (args) => {
+])("%j is a usage error: exits 2, and connects to nothing", async (args) => {
   for (const lang of ["en", "zh"]) {
     const { exitCode, err, targets } = await run(["--lang", lang, ...args]);
     expect([exitCode, targets]).toEqual([2, []]);

@@ -108,7 +108,7 @@ describe("graft-node", () => {
     expect(environment.stderr.lines).toEqual([expect.stringMatching(warning)]);
   });
 
-  test("reports the size of the cluster that it has joined, before the events that came meanwhile", async () => {
+  test("reports the size of the cluster that it has joined before the events that arrived during the join", async () => {
     const environment = new FakeEnvironment("--data", "d", "--join", "--json");
     const { node, stdout } = environment;
     node.report = async () => {
@@ -123,7 +123,7 @@ describe("graft-node", () => {
     ]);
   });
 
-  test("says what happens, a line each, and closes its node on Ctrl-C", async () => {
+  test("prints one line per event, and closes its node on Ctrl-C", async () => {
     const environment = new FakeEnvironment(...GOOD);
     expect(await run(environment, act)).toBe(0);
     expect(environment.node.closed).toBe(1);
@@ -136,7 +136,7 @@ describe("graft-node", () => {
     ]);
   });
 
-  test("with --json says the same as objects, the last one nodeStopped", async () => {
+  test("prints one object per event with --json, ending with nodeStopped", async () => {
     const environment = new FakeEnvironment(...GOOD, "--json", "--name", "zy");
     expect(await run(environment, act)).toBe(0);
     expect(environment.stdout.lines.map((line) => JSON.parse(line))).toEqual([
@@ -153,7 +153,7 @@ describe("graft-node", () => {
     ]);
   });
 
-  test("ends with 1 where its node stops by itself", async () => {
+  test("exits with 1 if its node stops with an error", async () => {
     const environment = new FakeEnvironment(...GOOD);
     const ending = runNodeCommand(environment);
     await turn();
@@ -161,7 +161,7 @@ describe("graft-node", () => {
     expect(await ending).toBe(1);
   });
 
-  test("goes on where a disk has no space for its lines, and writes them again once there is", async () => {
+  test("keeps running when its output's disk is full, and resumes writing once there is space", async () => {
     const environment = new FakeEnvironment(...GOOD);
     const exitCode = await run(environment, (node) => {
       const full = Object.assign(new Error("no space"), { code: "ENOSPC" });
@@ -181,7 +181,7 @@ describe("graft-node", () => {
   const unheard = (environment: FakeEnvironment) =>
     environment.stdout.emit("error", Object.assign(new Error("EPIPE"), { code: "EPIPE" }));
 
-  test("ends where nobody reads its lines any more, and has failed then, so that it is started again", async () => {
+  test("stops and exits with 1 when its output has no reader any more", async () => {
     const environment = new FakeEnvironment(...GOOD);
     const ending = runNodeCommand(environment);
     await turn();
@@ -193,7 +193,7 @@ describe("graft-node", () => {
     ]);
   });
 
-  test("has not failed where one Ctrl-C ends it and its reader, in whichever order it hears of them", async () => {
+  test("exits with 0 when one Ctrl-C ends both it and its reader, in either order", async () => {
     for (const isFirst of [true, false]) {
       const environment = new FakeEnvironment(...GOOD);
       const ending = runNodeCommand(environment);
@@ -206,7 +206,7 @@ describe("graft-node", () => {
     }
   });
 
-  test("has failed too where its reader goes away before there is a cluster", async () => {
+  test("exits with 1 if its reader goes away before the cluster has formed", async () => {
     const environment = new FakeEnvironment("--data", "d/n1");
     environment.waits = [{ type: "members", known: ["n1"], size: 3 }];
     const ending = runNodeCommand(environment);
@@ -215,7 +215,7 @@ describe("graft-node", () => {
     expect(await ending).toBe(1);
   });
 
-  test("is stopped at once by a second Ctrl-C, where its end takes long", async () => {
+  test("exits at once on a second Ctrl-C during a slow close", async () => {
     const environment = new FakeEnvironment(...GOOD, "--json");
     environment.node.close = () => new Promise(() => undefined);
     const ending = runNodeCommand(environment);
@@ -234,7 +234,7 @@ describe("graft-node", () => {
   test.each([
     [new GraftError("NATS_UNREACHABLE", "m", { servers: "nats://h:1" }), 1, "no NATS server answers at nats://h:1"],
     [new GraftError("INVALID_OPTION", "m", { option: "id", value: "x", allowed: "y" }), 2, "id"],
-  ])("tells why it could not start: %s", async (failure, code, text) => {
+  ])("reports why it could not start: %s", async (failure, code, text) => {
     const environment = new FakeEnvironment(...GOOD, "--json");
     environment.failure = failure;
     expect(await runNodeCommand(environment)).toBe(code);
@@ -252,7 +252,7 @@ describe("graft-node", () => {
     [[...GOOD, "--id", "a.b"], '--id cannot be "a.b"'],
     [[...GOOD, "--broker", "embedded"], "there is no option --broker"],
     [[...GOOD, "--heartbeat", "400"], "--heartbeat 400 is too slow"],
-  ])("of %j says what is wrong, and where to read more", async (args, text) => {
+  ])("refuses %j with the reason and a pointer to --help", async (args, text) => {
     const environment = new FakeEnvironment(...args);
     expect(await runNodeCommand(environment)).toBe(2);
     expect(environment.stderr.text).toContain(text);
@@ -300,7 +300,7 @@ describe("graft-node", () => {
         /追上日志后/,
       ],
     ],
-  ])("says on whom it waits before there is a cluster, and is given up by Ctrl-C (%s)", async (language, texts) => {
+  ])("prints what it waits for until the cluster forms, and stops on Ctrl-C (%s)", async (language, texts) => {
     const environment = new FakeEnvironment("--data", "d/n1", "--lang", language);
     environment.waits = WAITS;
     expect(await run(environment)).toBe(0);
@@ -310,7 +310,7 @@ describe("graft-node", () => {
     expect(environment.stdout.lines).toHaveLength(WAITS.length + 1);
   });
 
-  test("tells the same as JSON", async () => {
+  test("prints what it waits for as objects with --json", async () => {
     const environment = new FakeEnvironment("--data", "d/n1", "--json");
     environment.waits = WAITS;
     expect(await run(environment)).toBe(0);
@@ -320,7 +320,7 @@ describe("graft-node", () => {
     ]);
   });
 
-  test("takes every setting", () => {
+  test("parses every option into its setting", () => {
     const words =
       "--size 5 --name zy --id n2 --nats nats://h:1,nats://i:2 --election-timeout 50-90 --heartbeat 9 --user u-{node} --tlsca ca.pem";
     expect(
@@ -340,7 +340,7 @@ describe("graft-node", () => {
     });
   });
 
-  test("a cluster of Go nodes may have a name with dots, one of protocol raft may not", () => {
+  test("accepts a cluster name with dots for protocol graft, but not for protocol raft", () => {
     const words = ["--data", "d", "--name", "health.manager"];
     expect(parseNodeArguments([...words, "--protocol", "graft"], {})).toMatchObject({
       settings: { name: "health.manager" },
@@ -348,7 +348,7 @@ describe("graft-node", () => {
     expect(parseNodeArguments(words, {})).toMatchObject({ problem: { type: "badValue", option: "name" } });
   });
 
-  test("says at once who leads, where that is known when the node has started", async () => {
+  test("prints the leader at once if it is already known when the node has started", async () => {
     const environment = new FakeEnvironment("--data", "d", "--join");
     environment.node.leader = "n2";
     expect(await run(environment)).toBe(0);

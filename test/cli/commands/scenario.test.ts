@@ -1,4 +1,4 @@
-/** `--scenario`: from its words to its exit code. */
+/** `--scenario`: its arguments, its output and its exit code. */
 import { describe, expect, test } from "vitest";
 import type { ScenarioVerdict } from "../../../src/cli/commands/scenario.ts";
 import type { Scenario } from "../../../src/lab/scenario/language/syntax.ts";
@@ -58,7 +58,7 @@ describe("npm run simulate -- --scenario", () => {
     expect(out.join("")).toContain("--trace");
   });
 
-  test("fails with 1, the line, and how to see all of it", async () => {
+  test("exits with 1 on a failure, and prints the line and the command that traces it", async () => {
     const { run, errors } = setup(["--scenario=good.scenario"], FAILURE);
     expect(await run()).toBe(1);
     expect(errors.join("")).toBe(
@@ -67,7 +67,7 @@ describe("npm run simulate -- --scenario", () => {
     );
   });
 
-  test("fails with 2 where a file is not understood, and plays none", async () => {
+  test("exits with 2 and plays nothing if any file has a syntax error", async () => {
     const { run, errors, played } = setup(["--scenario", "good.scenario", "--scenario", "bad.scenario"]);
     expect(await run()).toBe(2);
     expect(errors.join("")).toMatch(/^bad\.scenario:2:1: expected a statement/);
@@ -94,7 +94,7 @@ describe("npm run simulate -- --scenario", () => {
     expect(played).toEqual([]);
   });
 
-  test("tells a line of JSON a scenario, and a summary", async () => {
+  test("prints one line of JSON per scenario and a summary with --json", async () => {
     const { run, out } = setup(["--scenario", "good.scenario", "--scenario", "good.scenario", "--json"], FAILURE);
     expect(await run()).toBe(1);
     const [first, , summary] = out.map((line): unknown => JSON.parse(line));
@@ -109,13 +109,13 @@ describe("npm run simulate -- --scenario", () => {
     expect(summary).toEqual({ scenarios: 2, failures: 2, seed: 1 });
   });
 
-  test("tells a line of JSON also of what it refuses", async () => {
+  test("prints a usage error as JSON with --json", async () => {
     const { run, out } = setup(["--scenario", "good.scenario", "--seed", "x", "--json"]);
     expect(await run()).toBe(2);
     expect(JSON.parse(out.join(""))).toMatchObject({ error: { code: "INVALID_OPTION" } });
   });
 
-  test("writes the trace, shows its progress on a terminal, and speaks Chinese", async () => {
+  test("writes the trace, shows its progress on a terminal, and follows --lang zh", async () => {
     const { run, out, errors, written } = setup(
       ["--scenario", "good.scenario", "--trace", "t", "--lang", "zh"],
       null,
@@ -127,7 +127,7 @@ describe("npm run simulate -- --scenario", () => {
     expect(out.join("")).toMatch(/good\.scenario：通过/);
   });
 
-  test("explains itself", async () => {
+  test("prints its options and exit codes with --help", async () => {
     const { run, out } = setup(["--scenario", "x", "--help"]);
     expect(await run()).toBe(0);
     expect(out.join("")).toMatch(/--scenario FILE .*\n(.*\n)*Exit codes: 0/);
@@ -157,14 +157,14 @@ describe("graft-cluster --scenario", () => {
     return { out, errors, places, run };
   };
 
-  test("plays a file where it is told to, and says how long it took", async () => {
+  test("plays a file on the chosen broker, and says how long it took", async () => {
     const { run, out, places } = live(["--scenario", "good.scenario", "--broker", "nats-server"]);
     expect(await run()).toBe(0);
     expect(out.join("")).toBe("good.scenario: passed; 2 statements, 2.3 s\n");
     expect(places).toEqual([{ nats: null, broker: "nats-server" }]);
   });
 
-  test("takes servers that are there, and who we are to them", async () => {
+  test("passes on the servers of --nats and the credentials", async () => {
     const { run, places } = live(["--scenario", "good.scenario", "--nats", "127.0.0.1:4222", "--user", "ann"]);
     expect(await run()).toBe(0);
     expect(places).toMatchObject([{ nats: { servers: [expect.stringContaining("127.0.0.1:4222")], user: "ann" } }]);
@@ -183,12 +183,12 @@ describe("graft-cluster --scenario", () => {
   test.each<[ErrorCode, number]>([
     ["INVALID_OPTION", 2],
     ["NATS_UNREACHABLE", 1],
-  ])("where the cluster cannot be started for %s, fails with %i", async (code, exitCode) => {
+  ])("exits after a start that fails with %s with code %i", async (code, exitCode) => {
     const { run } = live(["--scenario", "good.scenario"], new GraftError(code, "no"));
     expect(await run()).toBe(exitCode);
   });
 
-  test("does not tell to replay a run that time has decided", async () => {
+  test("suggests no replay in the simulator when a live run fails", async () => {
     const { run, errors } = live(["--scenario", "good.scenario"], FAILURE);
     expect(await run()).toBe(1);
     expect(errors.join("")).not.toMatch(/simulate/);

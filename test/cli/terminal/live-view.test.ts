@@ -87,7 +87,7 @@ describe("the live view", () => {
     `);
   });
 
-  test("marks a node that does not answer in time, and takes its late answer", async () => {
+  test("marks a node that does not answer in time, and shows its answer when it arrives", async () => {
     let answer = () => {};
     fake.cluster.node("n3").report = () =>
       new Promise((resolve) => {
@@ -111,7 +111,7 @@ describe("the live view", () => {
     expect(requested).toBe(1);
   });
 
-  test("shows a node that is down, also where nobody told, and that it is back", async () => {
+  test("shows a node as down even without an event, and as running after it restarts", async () => {
     fake.cluster.node("n2").running = false;
     await fake.advance(POLL_PERIOD_MS);
     expect(seen()).toMatch(/n2 +down/);
@@ -122,7 +122,7 @@ describe("the live view", () => {
     expect(seen()).toMatch(/n2 +follower/);
   });
 
-  test("a report that is refused does not end the run", async () => {
+  test("shows a node whose report fails as not answering, and keeps running", async () => {
     fake.cluster.node("n2").report = () => Promise.reject(new Error("gone"));
     await fake.advance(2 * POLL_PERIOD_MS);
     expect(seen()).toMatch(/n2 +no answer/);
@@ -134,21 +134,21 @@ describe("the live view", () => {
     expect(fake.stdout.text.endsWith("\x1b[J")).toBe(true);
   });
 
-  test("leaves the table alone where the logs go elsewhere", () => {
+  test("does not redraw the table for a log line if stderr is not the terminal", () => {
     fake.stdout.take();
     fake.stderr.isTTY = false;
     fake.startOptions?.onLog?.('{"msg":"hello"}');
     expect(fake.stdout.text).toBe("");
   });
 
-  test("writes nothing while nothing changes but the clock's fraction", async () => {
+  test("writes nothing if nothing visible has changed", async () => {
     await fake.advance(POLL_PERIOD_MS * 400);
     fake.stdout.take();
     await fake.advance(POLL_PERIOD_MS);
     expect(fake.stdout.text).toBe("");
   });
 
-  test("takes its lines back and shows the cursor when it ends", async () => {
+  test("erases the table and shows the cursor when it ends", async () => {
     await fake.advance(1500);
     expect(fake.stdout.text.split(HIDE)).toHaveLength(2);
     fake.signal("SIGINT");
@@ -167,12 +167,12 @@ describe("the live view", () => {
     expect(fake.timersArmed).toBe(0);
   });
 
-  test("shows the cursor also where the process ends on its own", () => {
+  test("also shows the cursor if the process exits unexpectedly", () => {
     fake.exits.emit("exit");
     expect(fake.stdout.text.lastIndexOf(SHOW)).toBeGreaterThan(fake.stdout.text.lastIndexOf(HIDE));
   });
 
-  test("gives the terminal back while suspended, and draws again afterwards", () => {
+  test("restores the terminal while suspended, and draws again afterwards", () => {
     fake.stdout.take();
     fake.signal("SIGTSTP");
     expect(fake.stdout.take()).toMatch(/\p{Cc}\[J\p{Cc}\[\?25h$/u);
@@ -194,17 +194,14 @@ describe("the live view", () => {
   });
 });
 
-test.each([2, 3, 4, 8])(
-  "takes no more than the %i lines that there are, or it would scroll at each drawing",
-  async (rows) => {
-    await live({ terminal: { columns: 72, rows }, keyboard: true });
-    const active = { id: 1, fault: { type: "crash", nodes: ["n2"] }, beganAtMs: 0, endsAtMs: null } as const;
-    fake.emit({ type: "faultBegan", statement: "crash n2", active });
-    await fake.advance(2 * POLL_PERIOD_MS);
-    const moved = [...fake.stdout.text.matchAll(/\p{Cc}\[(\d+)A/gu)].map(([, up]) => Number(up));
-    expect(Math.max(...moved)).toBeLessThan(rows);
-  },
-);
+test.each([2, 3, 4, 8])("the live view fits a terminal of %i rows, so that a redraw does not scroll", async (rows) => {
+  await live({ terminal: { columns: 72, rows }, keyboard: true });
+  const active = { id: 1, fault: { type: "crash", nodes: ["n2"] }, beganAtMs: 0, endsAtMs: null } as const;
+  fake.emit({ type: "faultBegan", statement: "crash n2", active });
+  await fake.advance(2 * POLL_PERIOD_MS);
+  const moved = [...fake.stdout.text.matchAll(/\p{Cc}\[(\d+)A/gu)].map(([, up]) => Number(up));
+  expect(Math.max(...moved)).toBeLessThan(rows);
+});
 
 describe("colours", () => {
   test("are used on a terminal", async () => {
@@ -222,7 +219,7 @@ describe("colours", () => {
     expect(fake.stdout.text).toMatch(/\p{Cc}\[\d+m/u);
   });
 
-  test("and the table are left out on a terminal that can do neither", async () => {
+  test("and the table are left out on a terminal that supports neither", async () => {
     await live({ env: { TERM: "dumb" } });
     await fake.advance(1000);
     expect(fake.stdout.text).not.toContain("\x1b");

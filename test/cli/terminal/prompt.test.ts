@@ -61,13 +61,13 @@ const above = (): string =>
 describe("the prompt", () => {
   beforeEach(() => live());
 
-  test("ends the run in good order when the window of the terminal is closed", async () => {
+  test("closes the cluster gracefully when the terminal window is closed", async () => {
     fake.stdin.destroy(Object.assign(new Error("read EIO"), { code: "EIO" }));
     expect(await ended).toBe(0);
     expect(fake.cluster.calls).toEqual(["close"]);
   });
 
-  test("stands under the table, with the cursor in it, and says how to begin", async () => {
+  test("appears under the table, with the cursor and a hint about help", async () => {
     await fake.advance(POLL_PERIOD_MS);
     expect(lines().slice(-3)).toEqual([
       expect.stringMatching(/^n3 /),
@@ -79,7 +79,7 @@ describe("the prompt", () => {
     expect(fake.stdin.raw).toBe(true);
   });
 
-  test("what is being typed stays while the table is drawn anew and lines scroll by above", async () => {
+  test("keeps the typed text while the table is redrawn and lines scroll above it", async () => {
     await type("crash le");
     fake.cluster.node("n2").report = async () => reportOf("n2", { role: "leader", term: 7 });
     await fake.advance(3 * POLL_PERIOD_MS);
@@ -91,7 +91,7 @@ describe("the prompt", () => {
     expect(above()).toMatch(/n2 leads term 7$/);
   });
 
-  test("a key alone does not draw the table anew", async () => {
+  test("does not redraw the table on a key press", async () => {
     await type("sta");
     fake.stdout.take();
     await type("t");
@@ -99,7 +99,7 @@ describe("the prompt", () => {
     expect(fake.stdout.text).toContain("> stat");
   });
 
-  test("is edited as anywhere: Ctrl-A, Ctrl-E, Ctrl-K, Ctrl-U, and the arrows bring back what was typed", async () => {
+  test("supports Ctrl-A, Ctrl-E, Ctrl-K and Ctrl-U, and history with the arrow keys", async () => {
     await type("heal", CTRL_A, "x", CTRL_E, "y");
     expect(foot()).toBe("> xhealy");
     await type(CTRL_U);
@@ -114,7 +114,7 @@ describe("the prompt", () => {
     expect(foot()).toBe(">");
   });
 
-  test("Tab completes a word, and shows what there is where there is more than one", async () => {
+  test("completes a word on Tab, and lists the choices if there are several", async () => {
     await type("par", TAB);
     expect(foot()).toBe("> partition");
     expect(terminal().cursor.column).toBe(12);
@@ -127,7 +127,7 @@ describe("the prompt", () => {
     expect(lines().at(-2)).toBe("");
   });
 
-  test("a mistake is marked where it stands, and what is possible is said", async () => {
+  test("marks a mistake at its position, and says what was expected", async () => {
     await fake.advance(1_500);
     await type("pause n9 3s", ENTER);
     expect(above().split("\n").slice(-4)).toEqual([
@@ -139,7 +139,7 @@ describe("the prompt", () => {
     expect(foot()).toBe(">");
   });
 
-  test("Ctrl-C empties the line; on an empty one it ends the cluster in good order", async () => {
+  test("clears the line on Ctrl-C, and closes the cluster gracefully if the line is empty", async () => {
     await type("crash all", CTRL_C);
     expect(foot()).toBe(">");
     expect(fake.cluster.calls).toEqual([]);
@@ -156,19 +156,19 @@ describe("the prompt", () => {
     ["quit", ["quit", ENTER]],
     ["exit", ["exit", ENTER]],
     ["Ctrl-D", [CTRL_D]],
-  ])("%s ends it as well", async (_, keys) => {
+  ])("closes the cluster on %s", async (_, keys) => {
     await type(...keys);
     expect(await ended).toBe(0);
     expect(fake.cluster.calls).toEqual(["close"]);
   });
 
-  test("Ctrl-D on a line that is not empty ends nothing", async () => {
+  test("ignores Ctrl-D at the end of a line that is not empty", async () => {
     await type("heal", CTRL_D);
     expect(foot()).toBe("> heal");
     expect(fake.cluster.calls).toEqual([]);
   });
 
-  test("while it ends, a Ctrl-C of the terminal stops it at once", async () => {
+  test("kills the cluster on Ctrl-C while it is closing", async () => {
     fake.cluster.close = () => new Promise(() => {});
     await type("quit", ENTER);
     await fake.advance(500);
@@ -177,7 +177,7 @@ describe("the prompt", () => {
     expect(fake.cluster.calls).toEqual(["kill"]);
   });
 
-  test("Ctrl-Z gives the terminal back, and it is taken again afterwards", async () => {
+  test("restores the terminal on Ctrl-Z, and resumes with the typed text", async () => {
     await type("crash", CTRL_Z);
     expect(fake.suspended).toBe(1);
     expect(fake.stdin.raw).toBe(false);
@@ -187,7 +187,7 @@ describe("the prompt", () => {
     expect(foot()).toBe("> crash");
   });
 
-  test("a terminal that changes its size keeps the line", async () => {
+  test("keeps the typed text when the terminal is resized", async () => {
     await type("partition leader | followers");
     fake.stdout.take();
     fake.stdout.resize(60, 12);
@@ -198,10 +198,10 @@ describe("the prompt", () => {
   });
 });
 
-describe("what comes of a command", () => {
+describe("the output of a prompt command", () => {
   beforeEach(() => live());
 
-  test("is told under its echo; the fault that it began is not told twice, and stands under the table", async () => {
+  test("appears under the command's echo, and its fault is announced once and listed under the table", async () => {
     fake.cluster.inject = async (fault, options) => {
       fake.cluster.calls.push(JSON.stringify([fault, options]));
       const active = { id: 1, fault, beganAtMs: 0, endsAtMs: 3_000 };
@@ -218,12 +218,12 @@ describe("what comes of a command", () => {
     expect(terminal().text()).not.toContain("\nfaults ");
   });
 
-  test("help takes the width of the terminal", async () => {
+  test("help uses the full width of the terminal", async () => {
     await type("help", ENTER);
     expect(above()).toMatch(/\nmore: isolate n1 5s · .{60,94}\n/);
   });
 
-  test("a fault that nobody typed is told as ever", async () => {
+  test("a fault that was not typed at the prompt is still announced", async () => {
     fake.emit({ type: "faultBegan", statement: "crash n2", active: ACTIVE });
     expect(above()).toMatch(/fault: crash n2$/);
   });
@@ -231,7 +231,7 @@ describe("what comes of a command", () => {
   test.each([
     ["an operating error", new GraftError("CHANGE_UNDER_WAY", "no"), "a membership or leader change"],
     ["a failure that nobody foresaw", new TypeError("boom"), "unexpected failure: boom"],
-  ])("%s is an answer, and ends nothing", async (_, error, expected) => {
+  ])("%s is printed, and the prompt keeps working", async (_, error, expected) => {
     fake.cluster.add = () => Promise.reject(error);
     await type("add", ENTER);
     expect(above()).toContain(expected);
@@ -240,7 +240,7 @@ describe("what comes of a command", () => {
     expect(fake.cluster.calls).toEqual([]);
   });
 
-  test("what throws at once is an answer as well", async () => {
+  test("a synchronous exception is printed, and later events still appear", async () => {
     fake.cluster.inject = () => {
       throw new RangeError("boom");
     };
@@ -250,13 +250,13 @@ describe("what comes of a command", () => {
     expect(above()).toMatch(/fault: crash n2$/);
   });
 
-  test("where nobody leads, the leader cannot be named", async () => {
+  test("a command that names the leader is refused while there is none", async () => {
     fake.cluster.leader = null;
     await type("crash leader", ENTER);
     expect(above()).toContain("there is no leader now; the nodes are n1, n2, n3.");
   });
 
-  test("a hand-over is done when another leads, and names who that is", async () => {
+  test("transfer reports success only once another node leads, and names that node", async () => {
     await type("transfer", ENTER);
     fake.cluster.leader = null; // who gave it up has told so, and nobody has won yet
     await settled();
@@ -266,7 +266,7 @@ describe("what comes of a command", () => {
     expect(above()).toMatch(/n3 leads now$/);
   });
 
-  test("a hand-over that nobody has taken, and a change of members that nobody leads, say so", async () => {
+  test("a transfer or a membership change that times out says why", async () => {
     const late = (values: ErrorValues): Promise<never> => Promise.reject(new GraftError("TIMED_OUT", "late", values));
     fake.cluster.node("n1").transferLeadership = () => late({ timeoutMs: 500, reason: "notTakenOver" });
     await type("transfer", ENTER);
@@ -279,7 +279,7 @@ describe("what comes of a command", () => {
     expect(above()).toContain("there is no leader, and none was elected within 10.0 s");
   });
 
-  test("an answer that is long in coming says that it waits, and later to what it belongs", async () => {
+  test("a slow command says that it is not done yet, and its result later names the command", async () => {
     let done = (): void => {};
     fake.cluster.remove = () =>
       new Promise((resolve) => {
@@ -301,7 +301,7 @@ describe("what comes of a command", () => {
     expect(above()).toContain("not answering: n3");
   });
 
-  test("the cluster goes on without a node, for as long as somebody can start them again", async () => {
+  test("the prompt keeps working after all nodes have stopped", async () => {
     for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error: null });
     await type("heal", ENTER);
     expect(above()).toContain("no fault is active");
@@ -310,7 +310,7 @@ describe("what comes of a command", () => {
   });
 });
 
-test("who broke a node on purpose and then quits has not failed", async () => {
+test("quit at the prompt exits with 0 although a node has failed", async () => {
   await live();
   const error = { code: "STORAGE_FAILED", message: "", values: { reason: "EIO" } } as const;
   fake.emit({ type: "nodeStopped", node: "n2", error });
@@ -335,7 +335,7 @@ describe("there is no prompt", () => {
   });
 });
 
-describe("the line that is typed, as it is drawn", () => {
+describe("the rendering of the input line", () => {
   const drawn = (text: string, caret = text.length, columns = 20) => inputLineOf({ text, caret }, columns);
 
   test("a Chinese character takes two columns", () => {
@@ -343,7 +343,7 @@ describe("the line that is typed, as it is drawn", () => {
     expect(drawn("put 键 值", 5).caret).toBe(2 + 6);
   });
 
-  test("longer than the terminal is wide, it is cut so that the caret is in sight", () => {
+  test("a line wider than the terminal is cut so that the caret stays visible", () => {
     const long = "partition n1 n2 n3 | n4 n5 键";
     for (let caret = 0; caret <= long.length; caret += 1) {
       const foot = drawn(long, caret);
@@ -353,7 +353,7 @@ describe("the line that is typed, as it is drawn", () => {
     }
   });
 
-  test("what was pasted cannot move the cursor", () => {
+  test("pasted control characters are escaped", () => {
     expect(spansText(drawn("a\x1b[2J", 5, 40).line, false)).toBe("> a\\x1b[2J");
   });
 });

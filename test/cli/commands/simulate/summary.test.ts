@@ -1,4 +1,4 @@
-/** Summaries of campaigns: what they hold, and that parts add up to the whole. */
+/** Summaries of campaigns: their contents, and that the summaries of parts add up to that of the whole. */
 import { describe, expect, test } from "vitest";
 import {
   parseSummary,
@@ -28,7 +28,7 @@ const summary = (more: Partial<Summary>): Summary => ({
 });
 
 describe("the summary of a campaign", () => {
-  test("says how much was simulated, what went wrong, how fast it was and how long a cluster was away in the calm", async () => {
+  test("has the number of seeds, the speed and the longest outage in a calm phase", async () => {
     const requested = await campaign(3, 1);
     const reported = summaryOf(requested, 2_000, 1_000);
     expect(reported).toMatchObject({ seeds: 1, firstSeed: 3, nextSeed: 4, seconds: 2, cpuSeconds: 1 });
@@ -40,7 +40,7 @@ describe("the summary of a campaign", () => {
     expect(parseSummary(JSON.stringify(reported))).toEqual(reported);
   });
 
-  test("of parts is, added up, that of the whole", { tags: ["long"] }, async () => {
+  test("equals the sum of the summaries of its parts", { tags: ["long"] }, async () => {
     const [whole, first, second] = [await campaign(3, 2), await campaign(3, 1), await campaign(4, 1)];
     const sum = summed([summaryOf(second, 3_000, 500), summaryOf(first, 1_000, 1_500)]);
     const { traceHash: _, simulatedHours, timesRealTimePerCore, ...rest } = summaryOf(whole, 4_000, 2_000);
@@ -50,7 +50,7 @@ describe("the summary of a campaign", () => {
   });
 });
 
-describe("the sum", () => {
+describe("the sum of summaries", () => {
   test("does not depend on the order of its parts", () => {
     const parts = [summary({}), summary({ firstSeed: 11, nextSeed: 21, traceHash: "cd", faults: { cut: 1, kill: 1 } })];
     const sum = summed(parts);
@@ -58,7 +58,7 @@ describe("the sum", () => {
     expect(summed([...parts].reverse())).toEqual(sum);
   });
 
-  test("counts no seed twice", () => {
+  test("refuses overlapping seed ranges and an empty list", () => {
     expect(() => summed([summary({}), summary({ firstSeed: 8, nextSeed: 30 })])).toThrow(
       /from 8 to 10 would count twice/,
     );
@@ -79,7 +79,7 @@ describe("the command", () => {
   const a = `${JSON.stringify(summary({}))}\n`;
   const b = `something before\n${JSON.stringify(summary({ firstSeed: 11, nextSeed: 21, violations: 1 }))}\n`;
 
-  test("adds up the last lines of files", async () => {
+  test("adds up the summaries in the last lines of the given files", async () => {
     expect(await requested({ a }, "a")).toMatchObject({
       code: 0,
       out: expect.stringMatching(/^10 seeds, 0 violations\n/),
