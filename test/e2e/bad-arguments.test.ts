@@ -1,4 +1,4 @@
-/** What JavaScript callers pass by mistake to a node or a cluster is answered with a GraftError, and harms nothing. */
+/** A node or a cluster refuses wrong arguments from JavaScript callers with a GraftError, and keeps working. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { checkOptions } from "../../src/lab/cluster/options.ts";
@@ -41,22 +41,25 @@ const OF_ANY_NODE: readonly Call[] = [
   ["file", "dumpRecording", 1],
 ];
 
-test.each(["same", "worker"] as const)("a node (thread: %s)", async (thread) => {
-  const { leader } = await ownCluster(1, { thread });
-  await expectRefusals(leader, [
-    ...OF_ANY_NODE,
-    ["event", "on", "leader", work],
-    ["event", "off", "toString", work],
-    ["listener", "on", "error"],
-    ["leave", "close", { leave: "yes" }],
-    ["timeoutMs", "close", { leave: true, timeoutMs: 0 }],
-    ["consistency", "read", new Uint8Array(), "linearisable"],
-  ]);
-  await expect(leader.lead(work, AbortSignal.abort("given without braces") as never)).rejects.toMatch("braces");
-  expect(await leader.lead(() => "still leads")).toBe("still leads");
-});
+test.each(["same", "worker"] as const)(
+  "a node refuses wrong arguments, and keeps leading (thread: %s)",
+  async (thread) => {
+    const { leader } = await ownCluster(1, { thread });
+    await expectRefusals(leader, [
+      ...OF_ANY_NODE,
+      ["event", "on", "leader", work],
+      ["event", "off", "toString", work],
+      ["listener", "on", "error"],
+      ["leave", "close", { leave: "yes" }],
+      ["timeoutMs", "close", { leave: true, timeoutMs: 0 }],
+      ["consistency", "read", new Uint8Array(), "linearisable"],
+    ]);
+    await expect(leader.lead(work, AbortSignal.abort("given without braces") as never)).rejects.toMatch("braces");
+    expect(await leader.lead(() => "still leads")).toBe("still leads");
+  },
+);
 
-test("a supervised cluster and its nodes", async () => {
+test("a supervised cluster and its nodes refuse wrong arguments, and keep working", async () => {
   const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent" });
   onTestFinished(() => cluster.close());
   const node = cluster.node(await cluster.waitForLeader(20_000 as never));

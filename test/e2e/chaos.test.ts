@@ -1,5 +1,5 @@
 /**
- * Chaos on a live cluster: short, but whole. The long runs are `test/long/chaos.test.ts`.
+ * Short but complete chaos runs on a live cluster. The long runs are in `test/long/chaos.test.ts`.
  *
  * @module-tag long
  */
@@ -22,7 +22,9 @@ async function chaosCluster() {
   return cluster;
 }
 
-test("a few seconds of chaos find nothing, and everything watched", { timeout: 90_000 }, async () => {
+test("a short chaos run finds no violation, and reports its operations, faults and history", {
+  timeout: 90_000,
+}, async () => {
   const folder = mkdtempSync(join(tmpdir(), "graft-test-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const historyFile = join(folder, "history.jsonl");
@@ -41,7 +43,7 @@ test("a few seconds of chaos find nothing, and everything watched", { timeout: 9
   expect(JSON.parse(lines[0] ?? "")).toMatchObject({ client: expect.any(String), outcome: expect.any(String) });
 });
 
-test("it can be ended at any time, and checks what it has seen", { timeout: 90_000 }, async () => {
+test("an aborted chaos run heals its faults, and still gives a verdict", { timeout: 90_000 }, async () => {
   const cluster = await chaosCluster();
   const ending = new AbortController();
   const report = await runChaos(cluster, {
@@ -57,7 +59,7 @@ test("it can be ended at any time, and checks what it has seen", { timeout: 90_0
   expect(cluster.nodeIds.every((id) => cluster.node(id).running)).toBe(true);
 });
 
-test("a second run of the same seed is not confused by what the first has left behind", {
+test("a second chaos run with the same seed passes despite the data that the first one left", {
   tags: ["sample"],
 }, async () => {
   const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent" });
@@ -78,7 +80,7 @@ test("below feature level 2, the load only reads and writes", async () => {
   expect(report.operations).toBeGreaterThan(0);
 });
 
-test("it ends where somebody closes the cluster", async () => {
+test("chaos rejects with CLUSTER_STOPPED when the cluster is closed", async () => {
   const cluster = await chaosCluster();
   const running = runChaos(cluster, {
     level: "gentle",
@@ -90,7 +92,7 @@ test("it ends where somebody closes the cluster", async () => {
   await expect(running).rejects.toMatchObject({ code: "CLUSTER_STOPPED" });
 });
 
-test("it writes nothing to a cluster with a state machine of its own, which may not bear that", async () => {
+test("chaos refuses a cluster with a custom state machine, and writes nothing to it", async () => {
   const stateMachine = new URL("machines/fragile.mjs", import.meta.url);
   const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent", stateMachine });
   onTestFinished(() => cluster.close());
@@ -103,7 +105,9 @@ test("it writes nothing to a cluster with a state machine of its own, which may 
   expect((await node.report()).lastIndex).toBe(lastIndex);
 });
 
-test("a disk is lost, and members come and go, while clients write", { timeout: 90_000 }, async () => {
+test("chaos that wipes a disk and changes members while clients write finds no violation", {
+  timeout: 90_000,
+}, async () => {
   const cluster = await startCluster({ size: 5, timing: TIMING, logLevel: "silent" });
   onTestFinished(() => cluster.close());
   await cluster.waitForLeader();

@@ -67,7 +67,7 @@ describe("node dist/cluster.js", () => {
     expect(mostMiB).toBeLessThan(220);
   });
 
-  test("comes back from its data, in a later term", { tags: ["sample"] }, async () => {
+  test("restarts from its data folder in a later term", { tags: ["sample"] }, async () => {
     const data = mkdtempSync(join(tmpdir(), "graft-data-"));
     const first = await runCluster("--data", data, "--duration", "1s", "--json");
     const second = await runCluster("--data", data, "--duration", "1s", "--json");
@@ -78,10 +78,10 @@ describe("node dist/cluster.js", () => {
   });
 });
 
-describe("what cannot be started says so in one line and exits with 1", () => {
+describe("a cluster that cannot start prints one line and exits with 1", () => {
   const oneLine = /^[^\n]+\n$/;
 
-  test("NATS that is not there: within 3 s, with its address", async () => {
+  test("if NATS is unreachable, within 3 s and with the address", async () => {
     const startedMs = performance.now();
     const { code, stderr } = await runCluster("--nats", "nats://127.0.0.1:9");
     expect(performance.now() - startedMs).toBeLessThan(3_000);
@@ -90,7 +90,7 @@ describe("what cannot be started says so in one line and exits with 1", () => {
     expect(stderr).toContain("127.0.0.1:9");
   });
 
-  test("no nats-server on PATH: what to install", async () => {
+  test("if nats-server is not on PATH", async () => {
     const running = new Running(["--broker", "nats-server"], { PATH: "/nonexistent" });
     const { code, stderr } = await running.finished();
     expect(code).toBe(1);
@@ -99,7 +99,7 @@ describe("what cannot be started says so in one line and exits with 1", () => {
     expect(running.leftBehind()).toEqual([]);
   });
 
-  test("a data folder in use", async () => {
+  test("if the data folder is in use", async () => {
     const data = mkdtempSync(join(tmpdir(), "graft-data-"));
     const holder = new Running(["--data", data, "--json"]);
     await holder.line(leads);
@@ -112,7 +112,7 @@ describe("what cannot be started says so in one line and exits with 1", () => {
     rmSync(data, { recursive: true });
   });
 
-  test("a data folder of another cluster, in Chinese", async () => {
+  test("if the data folder belongs to another cluster, in Chinese with --lang zh", async () => {
     const data = mkdtempSync(join(tmpdir(), "graft-data-"));
     await runCluster("--data", data, "--duration", "200ms", "--json");
     const { code, stderr } = await runCluster("--data", data, "--name", "other", "--lang", "zh");
@@ -123,7 +123,7 @@ describe("what cannot be started says so in one line and exits with 1", () => {
     rmSync(data, { recursive: true });
   });
 
-  test("a cluster of another size in the folder", async () => {
+  test("if --size differs from the stored cluster's size", async () => {
     const data = mkdtempSync(join(tmpdir(), "graft-data-"));
     await runCluster("--data", data, "--duration", "200ms", "--json");
     const { code, stderr } = await runCluster("--data", data, "--size", "5");
@@ -134,7 +134,7 @@ describe("what cannot be started says so in one line and exits with 1", () => {
     rmSync(data, { recursive: true });
   });
 
-  test("a folder whose members have changed: without --size it comes back with those, a removed one's folder is told of", async () => {
+  test("if --size predates a member's removal, while without --size it starts and reports the removed node", async () => {
     const data = mkdtempSync(join(tmpdir(), "graft-data-"));
     const cluster = await startCluster({ size: 3, dataDir: data, logLevel: "silent", onLog: () => undefined });
     await cluster.waitForLeader();
@@ -150,7 +150,7 @@ describe("what cannot be started says so in one line and exits with 1", () => {
     rmSync(data, { recursive: true });
   });
 
-  test("a data folder that is a file", async () => {
+  test("if the data folder is a file", async () => {
     const folder = mkdtempSync(join(tmpdir(), "graft-data-"));
     const file = join(folder, "file");
     writeFileSync(file, "");
@@ -161,15 +161,18 @@ describe("what cannot be started says so in one line and exits with 1", () => {
     rmSync(folder, { recursive: true });
   });
 
-  test.skipIf(process.getuid?.() === 0)("a data folder without permissions (skipped: root may read all)", async () => {
-    const folder = mkdtempSync(join(tmpdir(), "graft-data-"));
-    chmodSync(folder, 0o000);
-    const { code, stderr } = await runCluster("--data", folder);
-    expect(code).toBe(1);
-    expect(stderr).toMatch(oneLine);
-    chmodSync(folder, 0o700);
-    rmSync(folder, { recursive: true });
-  });
+  test.skipIf(process.getuid?.() === 0)(
+    "if the data folder is not accessible (skipped: root may read all)",
+    async () => {
+      const folder = mkdtempSync(join(tmpdir(), "graft-data-"));
+      chmodSync(folder, 0o000);
+      const { code, stderr } = await runCluster("--data", folder);
+      expect(code).toBe(1);
+      expect(stderr).toMatch(oneLine);
+      chmodSync(folder, 0o700);
+      rmSync(folder, { recursive: true });
+    },
+  );
 
   test.each([
     ["--bogus"],
@@ -178,7 +181,7 @@ describe("what cannot be started says so in one line and exits with 1", () => {
     ["--size", "100"],
     ["--snapshot-every", "99"],
     ["--election-timeout", "1000-500"],
-  ])("usage errors exit with 2: %s %s", async (...args) => {
+  ])("but a usage error exits with 2: %s %s", async (...args) => {
     const { code, stderr, lines } = await runCluster(...args.filter((arg) => arg !== undefined));
     expect(code).toBe(2);
     expect(stderr).not.toContain("    at ");
@@ -186,15 +189,12 @@ describe("what cannot be started says so in one line and exits with 1", () => {
   });
 });
 
-test.each(["cluster", "simulate"])(
-  "%s plays a scenario to its end though nobody reads what it says",
-  async (command) => {
-    const folder = mkdtempSync(join(tmpdir(), "graft-test-"));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const scenario = join(folder, "story");
-    writeFileSync(scenario, "cluster of 1\nwait leader\n");
-    const running = new Running(["--scenario", scenario, "--scenario", scenario], {}, command);
-    running.child.stdout?.destroy();
-    expect(await running.finished()).toMatchObject({ code: 0, stderr: "" });
-  },
-);
+test.each(["cluster", "simulate"])("%s plays a scenario to its end although its stdout is closed", async (command) => {
+  const folder = mkdtempSync(join(tmpdir(), "graft-test-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const scenario = join(folder, "story");
+  writeFileSync(scenario, "cluster of 1\nwait leader\n");
+  const running = new Running(["--scenario", scenario, "--scenario", scenario], {}, command);
+  running.child.stdout?.destroy();
+  expect(await running.finished()).toMatchObject({ code: 0, stderr: "" });
+});

@@ -1,5 +1,5 @@
 /**
- * A cluster whose nodes sign what they say to each other; and two clusters that were given one name (SCENARIO 19).
+ * A cluster whose nodes sign their frames, and two clusters with the same name (SCENARIO 19).
  *
  * @module-tag long
  */
@@ -72,7 +72,7 @@ const reportsOf = (cluster: Cluster) => Promise.all(cluster.nodeIds.map((id) => 
 const trafficOf = async (cluster: Cluster) => (await reportsOf(cluster)).map(({ traffic }) => traffic);
 const termsOf = async (cluster: Cluster) => (await reportsOf(cluster)).map(({ term }) => term);
 
-test("frames that nobody signed, or that were altered, are counted, complained of once, and change nothing", {
+test("unsigned or altered frames are counted, logged once per node, and change nothing", {
   tags: ["sample"],
 }, async () => {
   const url = await servers();
@@ -107,7 +107,7 @@ test("frames that nobody signed, or that were altered, are counted, complained o
   expect(watched.logs.join()).not.toContain(A);
 });
 
-test("keys are exchanged while clients write: no write fails, no frame is dropped, the leader stays", async () => {
+test("rotating the cluster key while clients write fails no write, drops no frame, and keeps the leader", async () => {
   const url = await servers();
   const keys = keyFile();
   keys.put(A);
@@ -134,7 +134,7 @@ test("keys are exchanged while clients write: no write fails, no frame is droppe
   expect(watched.leaderChanges).toBe(1);
 });
 
-test("the command signs by --cluster-key-file, prints no key, and refuses a file that is none", async () => {
+test("the command runs with --cluster-key-file without printing the key, and refuses an invalid key file", async () => {
   const keys = keyFile();
   keys.put(A);
   const flag = ["--cluster-key-file", keys.path, "--json"];

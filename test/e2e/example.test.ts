@@ -11,7 +11,7 @@ import { startBroker } from "../../src/lab/broker/server.ts";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const EXAMPLE = join(root, "examples/one-at-a-time.js");
 
-test("one process at a time works, and where it is killed another goes on, with a greater token", async () => {
+test("one process works at a time, and after it is killed another continues with a greater token", async () => {
   const broker = await startBroker();
   const folder = await mkdtemp(join(tmpdir(), "graft-test-"));
   const children = new Map<string, ChildProcess>();
@@ -44,7 +44,7 @@ test("one process at a time works, and where it is killed another goes on, with 
   expect(works.map(({ token }) => holders.get(token))).toEqual(works.map(({ id }) => id));
 });
 
-test.each(["docs/node.md", "docs/node.zh.md"])("%s shows it as it stands", async (name) => {
+test.each(["docs/node.md", "docs/node.zh.md"])("%s shows the example's current source", async (name) => {
   const [, program = "missing"] = (await readFile(EXAMPLE, "utf8")).split("*/\n");
   expect(await readFile(join(root, name), "utf8")).toContain(program);
 });

@@ -1,5 +1,5 @@
 /**
- * Failover on what NATS tells, on real workers: who is gone is followed at once; who only stands still is not taken for gone.
+ * Failover on NATS disconnect events, with real workers: a crashed leader is replaced at once.
  *
  * @module-tag long
  */
@@ -22,7 +22,7 @@ async function cluster(size: number, events: ClusterEvent[]): Promise<Cluster> {
   return started;
 }
 
-test("a leader that crashes is followed without any timeout, as often as it happens", async () => {
+test("a crashed leader is replaced without an election timeout, five times in a row", async () => {
   const events: ClusterEvent[] = [];
   const nodes = await cluster(3, events);
   for (let crash = 0; crash < 5; crash += 1) {

@@ -1,5 +1,5 @@
 /**
- * The replicated log end to end: real workers, disks and NATS; what a client was told is written stays written.
+ * The replicated log end to end, with real workers, disks and NATS: an acknowledged write is never lost.
  *
  * @module-tag long
  */
@@ -101,7 +101,7 @@ test("a killed process comes back with all that it had acknowledged", async () =
   }
 }, 60_000);
 
-test("a cluster that was stopped in good order comes back with its log: written by one command, read by another", async () => {
+test("a value written before a graceful stop of the cluster is read after its restart", async () => {
   const data = mkdtempSync(join(tmpdir(), "graft-data-"));
   onTestFinished(() => rmSync(data, { recursive: true, force: true }));
   const reported: string[] = [];

@@ -1,5 +1,5 @@
 /**
- * The lease on real workers: one node at a time says that it leads, and none that hangs, is dead, or has lost NATS.
+ * The lease on real workers: at most one node holds it, and never one that hangs, is dead, or has lost NATS.
  *
  * @module-tag long
  */
@@ -39,7 +39,7 @@ function anyLead(running: Cluster, ids: readonly string[] = running.nodeIds) {
 }
 
 describe("the lease", () => {
-  test("is held by the leader alone, and goes on for as long as it leads", async () => {
+  test("is held only by the leader, and is renewed while it leads", async () => {
     const running = await cluster();
     const { id, fencingToken } = await anyLead(running);
     expect(holders(running)).toEqual([id]);
@@ -53,7 +53,7 @@ describe("the lease", () => {
     expect([...seen]).toEqual([id]);
   });
 
-  test("passes to another after a crash, with a larger token, and never to two", { tags: ["sample"] }, async () => {
+  test("passes to exactly one other node after a crash, with a larger token", { tags: ["sample"] }, async () => {
     const running = await cluster();
     const { id, fencingToken, lost } = await anyLead(running);
     const others = running.nodeIds.filter((other) => other !== id);
@@ -66,7 +66,7 @@ describe("the lease", () => {
     expect(holders(running)).toEqual([successor.id]);
   });
 
-  test("after a transfer begins when the old work has returned", async () => {
+  test("begins on the successor of a transfer after the old work has returned", async () => {
     const running = await cluster();
     const { id, lost } = await anyLead(running);
     const [target = ""] = running.nodeIds.filter((other) => other !== id);
@@ -77,7 +77,7 @@ describe("the lease", () => {
     expect([order, holders(running)]).toEqual([["returned", "began"], [target]]);
   });
 
-  test("after a transfer begins only when the old one must be over, if the old work still runs", async () => {
+  test("begins on the successor of a transfer only after the old lease has expired, if the old work still runs", async () => {
     const running = await cluster({ drainMs: 0 });
     const { id, lost } = await anyLead(running);
     await new Promise((began) => void running.node(id).lead(() => new Promise(() => began(null))));
@@ -91,7 +91,7 @@ describe("the lease", () => {
     expect(holders(running)).toEqual([target]);
   });
 
-  test("does not exist where the cluster was formed without, and lead() waits", async () => {
+  test("is never granted with leaseMs 0, so lead() keeps waiting", async () => {
     const running = await cluster({ leaseMs: 0 });
     await running.waitForLeader();
     const waiting = new AbortController();

@@ -72,7 +72,7 @@ const followerOf = (cluster: Cluster, leader: NodeId): NodeId =>
   cluster.nodeIds.find((id) => id !== leader) ?? expect.fail("no follower");
 
 describe("a node is added", () => {
-  test("under the next id; it votes when the call resolves, and holds the same state", {
+  test("under the next id, is a voter when the call resolves, and has the same state", {
     tags: ["sample"],
   }, async () => {
     const { cluster, client } = await live({ size: 3 });
@@ -84,14 +84,14 @@ describe("a node is added", () => {
     await sameState(cluster);
   });
 
-  test("at once after the first election, and to a cluster of one", async () => {
+  test("to a single-node cluster right after its first election, and becomes a voter", async () => {
     const { cluster } = await live({ size: 1 });
     expect(await cluster.add()).toBe("n2");
     expect(await cluster.add()).toBe("n3");
     expect(await voters(cluster)).toEqual(["n1", "n2", "n3"]);
   });
 
-  test("behind a snapshot that its log does not reach back over", async () => {
+  test("to a cluster that has a snapshot, and reaches the same state", async () => {
     const { cluster, client } = await live({ size: 1, snapshotEvery: 100 });
     await Promise.all(Array.from({ length: 64 }, (_, i) => client.put(`key-${i}`, bytes(`value-${i}`))));
     await cluster.add();
@@ -127,7 +127,7 @@ describe("a node is removed", () => {
 });
 
 describe("a node whose disk is lost", () => {
-  test("comes back as another incarnation and votes; what was left of its folder is kept aside", async () => {
+  test("comes back as a voter with a new incarnation, and its old folder is kept aside", async () => {
     const dataDir = await testFolder();
     const { cluster, client } = await live({ size: 3, dataDir });
     const leader = await cluster.waitForLeader();
@@ -144,7 +144,7 @@ describe("a node whose disk is lost", () => {
     await sameState(cluster);
   });
 
-  test("may lead afterwards, and is followed by one that was away while it was replaced", async () => {
+  test("can lead after its replacement, and is followed by a node that was down meanwhile", async () => {
     const { cluster, client } = await live({ size: 5 });
     const leader = await cluster.waitForLeader();
     const [lost = "", away = ""] = cluster.nodeIds.filter((id) => id !== leader);
@@ -160,8 +160,8 @@ describe("a node whose disk is lost", () => {
   });
 });
 
-describe("a cluster that comes back after its members have changed", () => {
-  test("has its present members; the removed one's folder is not started, and it says so", async () => {
+describe("a cluster that restarts after a membership change", () => {
+  test("starts its current members, and reports the removed node without starting it", async () => {
     const dataDir = await testFolder();
     const first = await live({ size: 3, dataDir });
     await first.client.put("key", bytes("value"));
@@ -182,8 +182,8 @@ describe("a cluster that comes back after its members have changed", () => {
   });
 });
 
-describe("a cluster that comes back without one member's folder", () => {
-  test("takes that member in again under a new incarnation, and loses nothing", async () => {
+describe("a cluster that restarts without one member's folder", () => {
+  test("readmits that member under a new incarnation, and loses nothing", async () => {
     const dataDir = await testFolder();
     const first = await live({ size: 3, dataDir });
     await first.client.put("key", bytes("value"));
@@ -208,8 +208,8 @@ describe("a cluster that comes back without one member's folder", () => {
   });
 });
 
-describe("what is refused changes nothing", () => {
-  test("adding a member twice, removing an unknown one or the last voter, a change that names nobody", async () => {
+describe("a cluster refuses, without any effect,", () => {
+  test("adding a member twice, removing an unknown node or the last voter, and a change without an id", async () => {
     const { cluster } = await live({ size: 1 });
     const node = cluster.node("n1");
     const { incarnation } = await node.report();
@@ -227,7 +227,7 @@ describe("what is refused changes nothing", () => {
     expect(cluster.node("n1").running).toBe(true);
   });
 
-  test("a change of a follower, a replacement of a node that runs, one without a leader", async () => {
+  test("a membership change sent to a follower, and the replacement of a running node", async () => {
     const dataDir = await testFolder();
     const { cluster } = await live({ size: 3, dataDir });
     const leader = await cluster.waitForLeader();
@@ -239,7 +239,7 @@ describe("what is refused changes nothing", () => {
     expect(readdirSync(dataDir).sort()).toEqual(["n1", "n2", "n3"]);
   });
 
-  test("a replacement of a node that somebody starts while a leader is waited for: it keeps its folder", async () => {
+  test("the replacement of a node that is restarted while the call waits for a leader", async () => {
     const dataDir = await testFolder();
     const { cluster } = await live({ size: 3, dataDir });
     const leader = await cluster.waitForLeader();
@@ -253,7 +253,7 @@ describe("what is refused changes nothing", () => {
     expect(readdirSync(dataDir).sort()).toEqual(["n1", "n2", "n3"]);
   });
 
-  test("a second change while one is open; the first may yet commit, and says so", async () => {
+  test("a second membership change while the first is pending, which itself ends as UNCERTAIN", async () => {
     // Long enough that the leader still leads when the others have been taken away.
     const timing = { ...STEADY, electionTimeoutMinMs: 20_000, electionTimeoutMaxMs: 30_000 };
     const { cluster, client } = await live({ size: 3, timing });
@@ -268,7 +268,7 @@ describe("what is refused changes nothing", () => {
     await doubt;
   });
 
-  test("a hand-over to an unknown node, or to one that only learns", async () => {
+  test("a leadership transfer to an unknown node or to a learner", async () => {
     const { cluster } = await live({ size: 1 });
     const node = cluster.node("n1");
     const learner = { id: "n9", incarnation: "nobody" };
@@ -288,7 +288,7 @@ describe("what is refused changes nothing", () => {
   });
 });
 
-test("over NATS the members of a supervised cluster are shown, and changed by its program alone", async () => {
+test("a members client can list a supervised cluster and transfer its leadership, but not remove a member", async () => {
   const { cluster, events } = await live();
   const started = events.find((event) => event.type === "clusterStarted");
   const { client, close } = await connectMembers({ servers: started?.nats ?? "", name: "test", cluster: "graft" });

@@ -7,14 +7,14 @@ import { runCluster } from "./run-cluster.ts";
 const missing = spawnSync("nats-server", ["--version"]).error !== undefined;
 
 describe.skipIf(missing)("with a real nats-server (skipped where none is on PATH)", () => {
-  test("--broker nats-server starts one and ends it", { tags: ["sample"] }, async () => {
+  test("--broker nats-server starts a server on which the cluster elects a leader", { tags: ["sample"] }, async () => {
     const { code, lines, stderr } = await runCluster("--broker", "nats-server", "--duration", "2s", "--json");
     expect(stderr).toBe("");
     expect(code).toBe(0);
     expect(lines.filter(({ type }) => type === "leaderChange")).toHaveLength(1);
   });
 
-  test("--nats uses one that is there", async () => {
+  test("--nats uses a running server", async () => {
     const server = await startNatsServer();
     const { code, lines, stderr } = await runCluster("--nats", server.url, "--duration", "2s", "--json");
     expect(stderr).toBe("");

@@ -1,5 +1,5 @@
 /**
- * `startNode` under protocol raft: nodes that nobody supervises, over one broker.
+ * `startNode` under protocol raft: unsupervised nodes on one broker.
  *
  * @module-tag long
  */
@@ -92,7 +92,7 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
     expect(nodes.filter((node) => node.isLeader()).map(({ id }) => id)).toEqual([leader]);
   });
 
-  test("a closed node comes back on its folder without a size, and hands over first where it leads", {
+  test("a closed leader stops serving, and restarts from its folder without a size and with its data", {
     tags: ["sample"],
   }, async () => {
     const { start } = await bench();
@@ -109,7 +109,7 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
     expect((await kvOf(back).get("key"))?.value).toEqual(bytes("value"));
   });
 
-  test("a leader that is closed executes what its own work asks for until it has handed over", async () => {
+  test("a closing leader executes the writes of its own lead() work until it has handed over", async () => {
     const { start } = await bench();
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread, timing: STEADY })));
     const leader = await leaderOf(nodes[0] as RaftNode);
@@ -128,7 +128,7 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
   });
 });
 
-test("a node serves its program until it has stopped, however long that takes, and is closed but once", async () => {
+test("a closing node serves calls until it has stopped, and repeated close() calls close it once", async () => {
   const { start, url } = await bench();
   await start("n1", { thread: "same", timing: STEADY, cluster: { name: "zy", size: 1 } });
   let closes = 0;
@@ -154,7 +154,7 @@ test("a node serves its program until it has stopped, however long that takes, a
   await expect(node.propose(bytes(""))).rejects.toMatchObject({ code: "NODE_STOPPED" });
 });
 
-test("a leader whose thread dies leads no more, and says so like any other", async () => {
+test("a leader whose thread dies emits the change to stopped and the loss of its leadership", async () => {
   const node = new RaftNode({ id: "n2", clusterName: "zy", engine: {} as NodeEngine, nats: { servers: "" } });
   const reported: unknown[] = [];
   node.on("stateChange", ({ to }) => reported.push(to)).on("leaderChange", ({ leader }) => reported.push(leader));
@@ -172,8 +172,8 @@ test("a node of either protocol is an ElectedNode", () => {
   expectTypeOf<GraftNode>().toExtend<ElectedNode>();
 });
 
-describe("a node by itself", () => {
-  test("is refused where the cluster has its members, with their names; its folder stays free", async () => {
+describe("an unsupervised node", () => {
+  test("is refused with CLUSTER_FULL and the members' names if the cluster is complete", async () => {
     const { start } = await bench();
     const thread = "same";
     const [, , third] = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread })));
@@ -184,7 +184,7 @@ describe("a node by itself", () => {
     });
   });
 
-  test("takes commands and queries as they are at the call, also before it has a connection for them", async () => {
+  test("copies commands and queries at the call, so later changes to the buffers have no effect", async () => {
     const { start } = await bench();
     const node = await start("n1", { thread: "same", timing: STEADY, cluster: { name: "zy", size: 1 } });
     const query = encodeQuery({ type: "get", key: "a" });
@@ -196,7 +196,7 @@ describe("a node by itself", () => {
     expect(results).toEqual(["absent", "written"]);
   });
 
-  test("needs a size where its folder is new", async () => {
+  test("requires cluster.size if its folder is new", async () => {
     const { start } = await bench();
     await expect(start("n1", { cluster: { name: "zy" } })).rejects.toMatchObject({
       code: "INVALID_OPTION",
@@ -204,7 +204,7 @@ describe("a node by itself", () => {
     });
   });
 
-  test("is refused where an option is none, by the name that it was given under", async () => {
+  test("refuses an invalid option under the name that the caller used", async () => {
     const { start } = await bench();
     const wrongs = {
       id: { id: 1 },
@@ -219,7 +219,7 @@ describe("a node by itself", () => {
       });
   });
 
-  test("that stops for a fault leaves nothing open that would keep its process running", async () => {
+  test("leaves no socket open after it stops with an error", async () => {
     const { start } = await bench();
     const sockets = (): number => process.getActiveResourcesInfo().filter((type) => type.startsWith("TCP")).length;
     const before = sockets();
@@ -232,7 +232,7 @@ describe("a node by itself", () => {
     await expect.poll(sockets).toBe(before);
   });
 
-  test("stops where the connection that it was lent is given up for good", async () => {
+  test("stops with NATS_CLOSED when its borrowed connection closes for good", async () => {
     const { start } = await bench();
     const broker = await startBroker();
     onTestFinished(() => broker.close());
@@ -249,33 +249,36 @@ describe("a node by itself", () => {
     expect([await reported, await stopped]).toMatchObject([error, { error }]);
   });
 
-  test("waits for no cluster where that connection is closed", async () => {
+  test("stops waiting for a cluster when its borrowed connection is closed", async () => {
     const { start, url } = await bench();
     const connection = await connect({ servers: url });
     const starting = start("n1", { thread: "same", nats: { connection }, onWait: () => void connection.close() });
     await expect(starting).rejects.toMatchObject({ code: "NATS_CLOSED" });
   });
 
-  test.each(["same", "worker"] as const)("says on whom it waits, and can be given up (thread: %s)", async (thread) => {
-    const { start } = await bench();
-    const controller = new AbortController();
-    const waits: FormationWait[] = [];
-    const reason = new Error("enough");
-    const starting = start("n1", {
-      thread,
-      signal: controller.signal,
-      onWait: (on) => {
-        waits.push(on);
-        controller.abort(reason);
-      },
-    });
-    await expect(starting).rejects.toBe(reason);
-    expect(waits).toEqual([{ type: "members", known: ["n1"], size: 3 }]);
-    const again = await start("n1", { thread, cluster: { name: "zy", size: 1 } });
-    expect(await leaderOf(again)).toBe("n1");
-  });
+  test.each(["same", "worker"] as const)(
+    "reports which nodes it waits for, and its start can be aborted (thread: %s)",
+    async (thread) => {
+      const { start } = await bench();
+      const controller = new AbortController();
+      const waits: FormationWait[] = [];
+      const reason = new Error("enough");
+      const starting = start("n1", {
+        thread,
+        signal: controller.signal,
+        onWait: (on) => {
+          waits.push(on);
+          controller.abort(reason);
+        },
+      });
+      await expect(starting).rejects.toBe(reason);
+      expect(waits).toEqual([{ type: "members", known: ["n1"], size: 3 }]);
+      const again = await start("n1", { thread, cluster: { name: "zy", size: 1 } });
+      expect(await leaderOf(again)).toBe("n1");
+    },
+  );
 
-  test("is given up also while its machine is loaded", async () => {
+  test("can be aborted while its state machine is loading", async () => {
     const { start } = await bench();
     const controller = new AbortController();
     const starting = start("n1", { thread: "same", stateMachine: COUNTER, signal: controller.signal });
@@ -284,7 +287,7 @@ describe("a node by itself", () => {
     await expect(starting).rejects.toBe(reason);
   });
 
-  test("is given up whenever it waits for NATS, also in its last step", async () => {
+  test("can be aborted at every wait for NATS during its start, including the last", async () => {
     const { start, url } = await bench();
     const connection = await connect({ servers: url });
     onTestFinished(() => connection.close());
@@ -310,7 +313,7 @@ describe("a node by itself", () => {
     expect(count).toBeGreaterThan(2);
   });
 
-  test("uses a connection that is there, and leaves it open", async () => {
+  test("uses a borrowed connection, and leaves it open", async () => {
     const { start, url } = await bench();
     const connection = await connect({ servers: url });
     onTestFinished(() => connection.close());
@@ -324,7 +327,7 @@ describe("a node by itself", () => {
     expect(connection.isClosed()).toBe(false);
   });
 
-  test("steps down without NATS, though the application's own callback throws", async () => {
+  test("steps down when it loses NATS, even if the application's onLog throws", async () => {
     const { start, url } = await bench();
     const thrown = uncaught();
     const connection = await connect({ servers: url });
@@ -345,7 +348,7 @@ describe("a node by itself", () => {
     expect(thrown).toContain(mine);
   });
 
-  test("refuses a connection over which a leader would not hear its own program", async () => {
+  test("refuses a borrowed connection with noEcho", async () => {
     const { start, url } = await bench();
     const connection = await connect({ servers: url, noEcho: true });
     onTestFinished(() => connection.close());
@@ -353,7 +356,7 @@ describe("a node by itself", () => {
     await expect(starting).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option: "noEcho" } });
   });
 
-  test("a connection goes with no thread but the caller's", async () => {
+  test('refuses a borrowed connection unless thread is "same"', async () => {
     const { start, url } = await bench();
     const connection = await connect({ servers: url });
     onTestFinished(() => connection.close());
@@ -367,7 +370,7 @@ describe("a node by itself", () => {
     ["same", true],
     ["worker", false],
   ] as const)(
-    "that was removed while it was down is told so when it comes back (thread: %s, join: %s)",
+    "fails to restart with NODE_REMOVED if it was removed while down (thread: %s, join: %s)",
     async (thread, join) => {
       const { start } = await bench();
       const options = { thread, timing: STEADY };
@@ -384,7 +387,7 @@ describe("a node by itself", () => {
     },
   );
 
-  test("that joins, and is removed before it votes, waits for that no more, nor when it is started again", async () => {
+  test("fails with NODE_REMOVED if it is removed before it becomes a voter, and again at the next start", async () => {
     const { start, url } = await bench();
     const one = await start("n1", { thread: "same", timing: STEADY, cluster: { name: "zy", size: 1 } });
     await leaderOf(one);
@@ -404,7 +407,7 @@ describe("a node by itself", () => {
     await expect(again).rejects.toMatchObject({ code: "NODE_REMOVED" });
   });
 
-  test("whose removal is in its log, and was never done, comes back: the others may need its vote for that", async () => {
+  test("restarts while its removal is unfinished, because the others may need its vote to finish it", async () => {
     const { start, url } = await bench();
     const cluster = { name: "zy", size: 2 };
     const connection = await connect({ servers: url });
@@ -433,7 +436,7 @@ describe("a node by itself", () => {
     await expect(second).rejects.toMatchObject({ code: "NODE_REMOVED" });
   });
 
-  test("that was removed joins with an empty folder", async () => {
+  test("can join again with an empty folder after it was removed", async () => {
     const { start } = await bench();
     const options = { thread: "same", timing: STEADY } as const;
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, options)));
@@ -449,7 +452,7 @@ describe("a node by itself", () => {
     expect((await back.report()).voters.map((voter) => voter.id)).toContain(id);
   });
 
-  test("neither writes nor tidies up where another runs on the same data, also if that answers late", async () => {
+  test("changes nothing in its folder if a duplicate node runs, even one that answers late", async () => {
     const { start, url } = await bench();
     const [dataDir, same] = [join(await testFolder(), "n1"), join(await testFolder(), "n1")];
     const options = { thread: "same", timing: QUICK, cluster: { name: "zy", size: 1 } } as const;
@@ -473,7 +476,7 @@ describe("a node by itself", () => {
     expect(await reported).toMatchObject({ code: "DUPLICATE_ID" });
   });
 
-  test("is given up also while it looks for a duplicate node", async () => {
+  test("can be aborted while it checks for a duplicate node", async () => {
     const { start, url } = await bench();
     const options = { thread: "same", cluster: { name: "zy", size: 1 } } as const;
     await (await start("n1", options)).close();
@@ -488,7 +491,7 @@ describe("a node by itself", () => {
     expect(await leaderOf(await start("n1", options))).toBe("n1");
   });
 
-  test("keeps what it proposed in its folder", async () => {
+  test("stores its formation proposal in its folder", async () => {
     const folder = await testFolder();
     const { start } = await bench();
     const dataDir = join(folder, "n1");
@@ -498,7 +501,7 @@ describe("a node by itself", () => {
     expect(record).toMatchObject({ version: 1, record: { stance: "proposing" } });
   });
 
-  test("neither reads nor writes that once it is formed: no damage to it, and no full disk, stops its start", async () => {
+  test("neither reads nor rewrites formation.json once the cluster has formed, so a damaged file does not stop it", async () => {
     const dataDir = join(await testFolder(), "n1");
     const { start } = await bench();
     const options = { thread: "same", dataDir, cluster: { name: "zy", size: 1 } } as const;
@@ -509,8 +512,8 @@ describe("a node by itself", () => {
   });
 });
 
-describe("beside a cluster that a supervisor runs", () => {
-  test("no node takes its name, or joins it by itself; nor is a second one started there", async () => {
+describe("beside a supervised cluster", () => {
+  test("a node cannot form a cluster of the same name or join it, and a second supervised cluster is refused", async () => {
     const { start, url } = await bench();
     const options = { name: "zy", nats: [url], timing: QUICK, logLevel: "silent" } as const;
     const cluster = await startCluster(options);
@@ -532,7 +535,7 @@ describe("beside a cluster that a supervisor runs", () => {
   });
 });
 
-test("nodes that nobody supervises tell each other why leadership has passed on", async () => {
+test("unsupervised nodes agree on the cause of a leader change", async () => {
   const { start } = await bench();
   const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { timing: STEADY })));
   const [first] = await Promise.all(nodes.map(leaderOf));

@@ -1,5 +1,5 @@
 /**
- * `node dist/node.js`: a cluster of processes that nobody supervises.
+ * `node dist/node.js`: a cluster of unsupervised processes.
  *
  * @module-tag long
  */
@@ -44,7 +44,7 @@ const follows = ({ type }: Line): boolean => type === "leaderChange";
 const started = ({ type }: Line): boolean => type === "nodeStarted";
 
 describe("three processes", () => {
-  test("form a cluster, survive kill -9 of the leader, and take it back on its data, without a size", {
+  test("form a cluster, survive kill -9 of the leader, and take it back when it restarts without a size", {
     tags: ["sample"],
   }, async () => {
     const { start, kv } = await house();
@@ -66,7 +66,7 @@ describe("three processes", () => {
     await client.put("key", new Uint8Array([3]));
   });
 
-  test("a fourth is told that the cluster has its members, and ends with 1", async () => {
+  test("refuse a fourth with CLUSTER_FULL, and it exits with 1", async () => {
     const { start } = await house();
     const nodes = ["n1", "n2", "n3"].map((id) => start(id, "--size", "3"));
     await Promise.all(nodes.map((node) => node.line(started)));
@@ -81,8 +81,8 @@ describe("three processes", () => {
   });
 });
 
-describe("a process that joins", () => {
-  test("in the place of one whose disk is lost: it votes again, and comes back on its data like any other", async () => {
+describe("a process with --join", () => {
+  test("replaces a member whose disk is lost, votes, and later restarts from its own data", async () => {
     const { start, kv, folderOf } = await house();
     const [first, , third] = ["n1", "n2", "n3"].map((id) => start(id, "--size", "3"));
     await Promise.all([first?.line(started), third?.line(started)]);
@@ -104,7 +104,7 @@ describe("a process that joins", () => {
     await client.put("key", new Uint8Array([2]));
   });
 
-  test("as a fourth, and not under the id of a member that runs", async () => {
+  test("becomes a fourth member, but is refused under the id of a running member", async () => {
     const { start, kv } = await house();
     const nodes = ["n1", "n2", "n3"].map((id) => start(id, "--size", "3"));
     await Promise.all(nodes.map((node) => node.line(started)));
@@ -122,7 +122,7 @@ describe("graft-members", () => {
   const idsOf = (lines: readonly Line[]): unknown[] =>
     lines.filter(({ type }) => type === "member").map(({ id }) => id);
 
-  test("shows who is silent, removes it for good, and hands leadership over", async () => {
+  test("shows a silent member, removes it, and transfers leadership", async () => {
     const { start, members } = await house();
     const nodes = new Map(["n1", "n2", "n3", "n4"].map((id) => [id, start(id, "--size", "4", ...PATIENT)]));
     const [reported] = await Promise.all([...nodes.values()].map((node) => node.line(follows)));
@@ -147,7 +147,7 @@ describe("graft-members", () => {
     expect(after?.id).toBe(successor);
   });
 
-  test("says that nobody leads, once its time is over", async () => {
+  test("reports that there is no leader when its timeout is over", async () => {
     const { members } = await house();
     const { code, lines, stderr } = await members("remove", "n1", "--timeout", "300ms");
     expect([code, lines.at(-1)?.code]).toEqual([1, "NO_LEADER"]);
@@ -156,7 +156,7 @@ describe("graft-members", () => {
 });
 
 describe("a process that waits for others", () => {
-  test("says for how many, and ends with 0 when it is asked to stop", async () => {
+  test("reports how many nodes it needs, and exits with 0 on SIGINT", async () => {
     const { start } = await house();
     const running = start("n1", "--size", "3");
     const line = await running.line(({ type }) => type === "waiting");

@@ -1,6 +1,6 @@
 /**
- * A pause is no reason to campaign: a thread that was frozen finds its timer expired and the leader's heartbeats unread. It
- * must read them before it looks at the clock. n3 is the one that is frozen, so it runs in the test's own thread.
+ * A pause must not cause an election. A thread that was frozen finds its timer expired and the leader's heartbeats unread, and
+ * must read them before it checks the timer. The frozen node is n3, so it runs in the test's own thread.
  *
  * @module-tag long
  */
@@ -108,7 +108,7 @@ class Three {
   }
 }
 
-test("a node that is frozen for two election timeouts, ten times, never campaigns: it hears what waited first", async () => {
+test("a follower that is frozen for two election timeouts, ten times, reads the queued heartbeats and never campaigns", async () => {
   const three = new Three();
   const driver = await three.start();
   const first = await three.agreedOn(() => true);

@@ -31,7 +31,7 @@ async function setUp() {
   return { root: await testFolder(), servers: broker.url, options };
 }
 
-describe.skipIf(process.platform === "win32")("with a umask that hides nothing", () => {
+describe.skipIf(process.platform === "win32")("with a umask of 0", () => {
   beforeEach(() => {
     const before = process.umask(0);
     return () => void process.umask(before);

@@ -1,5 +1,5 @@
 /**
- * Commands of the prompt, done to a cluster of worker threads.
+ * The prompt's commands, run against a cluster of worker threads.
  *
  * @module-tag long
  */
@@ -119,7 +119,9 @@ const statements = (): string[] => faults.seen(0).map(({ statement }) => stateme
 const follower = (leader: string): string => cluster.nodeIds.find((id) => id !== leader) ?? "";
 
 describe("faults", () => {
-  test("a leader that is cut off is followed by another one, and why says so", { tags: ["sample"] }, async () => {
+  test("a partitioned leader is replaced, and `why` names the partition as the cause", {
+    tags: ["sample"],
+  }, async () => {
     const leader = await cluster.waitForLeader();
     // A node that starts after the leader's last contact with a majority looks like one that crashed and came back.
     for (const id of cluster.nodeIds)
@@ -170,14 +172,14 @@ describe("faults", () => {
     ["disconnect n3 2s", /^n3 has no connection to NATS for 2\.0 s$/, ["disconnect n3 for 2000ms"]],
     ["stop n2 5s", /^n2 has stopped gracefully for 5\.0 s$/, ["stop n2"]],
     ["crash n2", /^n2 has crashed, until heal$/, ["crash n2"]],
-  ])("%s", async (line, expected, active) => {
+  ])("%s is confirmed, and stays active until heal", async (line, expected, active) => {
     expect(await did(line)).toMatch(expected);
     expect(statements()).toEqual(active);
     await did("heal");
     expect(statements()).toEqual([]);
   });
 
-  test("what would break the quorum is refused, and says how to do it all the same; then nobody leads, and keys say so in time", async () => {
+  test("a fault that would break the quorum needs force, and a put then fails in time", async () => {
     expect(await refused("crash followers")).toMatch(
       /^crash n\d n\d would break the quorum: .* end the line with "force"\.$/,
     );
@@ -191,14 +193,14 @@ describe("faults", () => {
     expect(await did("put a 2")).toMatch(/^a = 2, revision \d+$/);
   });
 
-  test("a wiped disk is made up for when all is healed", async () => {
+  test("heal replaces a wiped disk", async () => {
     await cluster.waitForLeader();
     expect(await did("wipe follower")).toMatch(/^n\d has crashed, and its disk is lost, until heal$/);
     await did("heal");
     expect(await did("status")).toContain("3 of 3 nodes answer");
   });
 
-  test("a second disk of three is not lost, though both nodes are down already", async () => {
+  test("wiping a second disk of three is refused, even when both nodes are already down", async () => {
     await did("crash n1");
     await did("crash n2 force");
     await did("wipe n1");
@@ -207,14 +209,14 @@ describe("faults", () => {
     expect(await did("status")).toContain("3 of 3 nodes answer");
   });
 
-  test("the broker comes back", async () => {
+  test("the broker comes back after `broker restart`, and `broker stop` needs force", async () => {
     expect(await did("broker restart 20ms")).toBe("the broker was down for 20 ms, and is back");
     expect(await refused("broker stop 1s")).toContain('end the line with "force"');
   });
 });
 
 describe("keys", () => {
-  test("are written, read and deleted as any client does", async () => {
+  test("can be written, read and deleted", async () => {
     expect(await did("put 颜色 blue and green")).toMatch(/^颜色 = blue and green, revision \d+$/);
     expect(await did("get 颜色")).toMatch(/^颜色 = blue and green, revision \d+$/);
     expect(await did("delete 颜色")).toBe("颜色 is deleted");
@@ -222,14 +224,14 @@ describe("keys", () => {
     expect(await did("delete 颜色")).toBe("there is no key 颜色.");
   });
 
-  test("a value cannot move the cursor", async () => {
+  test("control characters in a value are escaped", async () => {
     await did("put evil \x1b[2J");
     expect(await did("get evil")).toContain("evil = \\x1b[2J");
   });
 });
 
 describe("leaders and members", () => {
-  test("leadership is handed over", async () => {
+  test("transfer moves leadership to the named node", async () => {
     const handOver = async () => (await answer(`transfer ${follower(await cluster.waitForLeader())}`)).lines[0];
     await expect.poll(handOver, { timeout: 15_000 }).toMatch(/^n\d leads now$/);
     const next = await cluster.waitForLeader();
@@ -246,14 +248,14 @@ describe("leaders and members", () => {
     expect(cluster.nodeIds).not.toContain(nextId);
   });
 
-  test("who runs is not replaced, and whom nobody knows not removed: an answer, not the end", async () => {
+  test("replacing a running node or removing an unknown one is refused without ending the prompt", async () => {
     expect(await refused("replace n1")).toContain("n1 is running");
     expect(await executor.execute({ type: "remove", node: "n9" })).toMatchObject({ ok: false });
   });
 });
 
 describe("chaos", () => {
-  test("runs besides, one at a time, and gives its verdict when it is told to end", async () => {
+  test("runs in the background, one run at a time, and gives its verdict after `chaos off`", async () => {
     expect(await did("chaos off")).toBe("no chaos is running");
     await did("chaos on gentle seed 3");
     expect(await did("chaos on brutal")).toBe("chaos gentle is running already; chaos off ends it");
@@ -267,7 +269,7 @@ describe("chaos", () => {
   });
 });
 
-test("help and quit", async () => {
+test("help prints the commands, and quit ends the prompt", async () => {
   expect(await did("help")).toContain("crash leader");
   expect(await did("help pause")).toMatch(/^pause: freeze/);
   expect(quits).toBe(0);

@@ -1,4 +1,4 @@
-/** The prompt as a person meets it: the built program, on a terminal, with keys pressed one after the other. */
+/** The prompt of the built program, on a terminal, driven by key presses. */
 import { describe, expect, test } from "vitest";
 import { hasTerminal, Terminal } from "./run-terminal.ts";
 
@@ -9,7 +9,7 @@ describe.skipIf(!hasTerminal)(
   "on a terminal (skipped: there is no `script` of util-linux)",
   { timeout: 90_000 },
   () => {
-    test("a leader is cut off, another one is seen, all is healed, and why is read", async () => {
+    test("a user partitions the leader, sees a new leader, heals, and reads the cause with `why`", async () => {
       const terminal = new Terminal(["--size", "3"]);
       const [, first] = await terminal.seen(LEADS);
       terminal.type("partition leader\r");
@@ -26,7 +26,7 @@ describe.skipIf(!hasTerminal)(
       expect(terminal.text()).toMatch(/cluster stopped after [^\n]*$/);
     });
 
-    test("Ctrl-C empties the line, and on an empty one ends the cluster in good order", async () => {
+    test("Ctrl-C clears the line, and closes the cluster gracefully if the line is empty", async () => {
       const terminal = new Terminal(["--size", "1", "--lang", "zh"]);
       await terminal.seen(/n1 领导任期 \d+/);
       terminal.type("crash 领");
@@ -39,7 +39,7 @@ describe.skipIf(!hasTerminal)(
       expect(terminal.text()).not.toContain("> crash");
     });
 
-    test("there is no prompt where --no-prompt says so: what is typed is nobody's, and Ctrl-C is the terminal's", async () => {
+    test("with --no-prompt typed text is not executed, and Ctrl-C stops the cluster", async () => {
       const terminal = new Terminal(["--size", "1", "--no-prompt"]);
       await terminal.seen(/n1 leads term \d+/);
       terminal.type("quit\r");

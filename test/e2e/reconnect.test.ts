@@ -1,4 +1,4 @@
-/** The server goes away and comes back: what a leader without NATS is, and how the cluster finds itself again. */
+/** The NATS server stops and restarts: the leader steps down, and the cluster recovers. */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
@@ -39,7 +39,7 @@ async function followedByAll(cluster: Cluster): Promise<{ node: string; term: nu
   return others.every((one) => one.leader === leader && one.term === term) ? { node: leader, term } : null;
 }
 
-test("a leader that loses NATS steps down and says so; when the server is back there is one leader, a term or two later", async () => {
+test("a leader that loses NATS steps down, and one leader is elected within three terms after the server returns", async () => {
   const first = await startBroker();
   const { port, url } = first;
   const events = new Events();

@@ -1,6 +1,5 @@
 /**
- * Recordings of real nodes, in their threads: asked for, and left behind by a node that broke an invariant; each replayed by the
- * command that a user has.
+ * Recordings of real nodes, written on request or after a violated invariant, and replayed with the user's command.
  *
  * @module-tag long
  */
@@ -75,7 +74,7 @@ async function started(options: ClusterOptions): Promise<Started> {
 }
 
 describe("a cluster that records", () => {
-  test("writes down what a node has done when it is asked, and that replays bit for bit", {
+  test("writes a node's recording on request, and the recording replays bit for bit", {
     tags: ["sample"],
   }, async () => {
     const dataDir = testFolder();
@@ -106,7 +105,7 @@ describe("a cluster that records", () => {
     expect(chinese.stdout).toContain("逐位相同");
   });
 
-  test("finds its folders as they were when it comes back, recordings and all", async () => {
+  test("restarts on folders that hold recordings, and continues their numbering", async () => {
     const dataDir = testFolder();
     const first = await started({ dataDir, record: true });
     const leader = await first.cluster.waitForLeader();
@@ -117,7 +116,7 @@ describe("a cluster that records", () => {
     expect(await second.cluster.node(leader).dumpRecording()).toMatch(/-2\.graft$/);
   });
 
-  test("keeps what a node did before it broke an invariant, in the folder that was named", async () => {
+  test("writes the recording of a node that violates an invariant to the configured folder", async () => {
     const folder = testFolder();
     const { cluster, nats, fault } = await started({ record: { folder } });
     const leader = await cluster.waitForLeader();
@@ -149,7 +148,7 @@ describe("a cluster that records", () => {
     expect(reported.stdout).toMatch(/throws: invariant electionSafety is broken/);
   });
 
-  test("by the command line keeps them beside the data", async () => {
+  test("with --record writes no recording after a run without a failure", async () => {
     const data = testFolder();
     const running = new Running(["--size", "1", "--json", "--record", "--data", data, "--log-level", "silent"]);
     await running.line(({ type }) => type === "leaderChange");
@@ -160,14 +159,14 @@ describe("a cluster that records", () => {
 });
 
 describe("a node that does not record", () => {
-  test("says so", async () => {
+  test("refuses dumpRecording with NOT_RECORDING", async () => {
     const { cluster } = await started({ size: 1 });
     await expect(cluster.node("n1").dumpRecording()).rejects.toMatchObject({ code: "NOT_RECORDING" });
   });
 });
 
-describe("the command", () => {
-  test("refuses a damaged file and one that is not there, with exit code 2 and a reason, in both languages", async () => {
+describe("the replay command", () => {
+  test("refuses a damaged or missing file with exit code 2 and a reason, in both languages", async () => {
     const { cluster } = await started({ size: 1, record: true });
     await cluster.waitForLeader();
     const file = await cluster.node("n1").dumpRecording();

@@ -1,5 +1,5 @@
 /**
- * The built commands against servers that ask who they are: what they are told stays secret, whatever they print.
+ * The built commands against servers that require authentication. No output reveals a secret.
  *
  * @module-tag long
  */
@@ -123,27 +123,30 @@ const MODES = modes();
 
 for (const kind of REAL_SERVERS) {
   describe.skipIf(kind.missing)(kind.name, () => {
-    test.each(MODES)("the commands with $name", async ({ configuration, right, wrong, env, secrets }) => {
-      const { url } = await serve(kind.executable, configuration);
-      const at = ["--nats", url];
-      const running = new Running([...at, ...right, "--json", "--log-level", "trace"], env);
-      await running.line(({ type }) => type === "leaderChange");
-      expect(await kv(env, "put", "k", "v", ...at, ...right)).toMatchObject({ code: 0 });
-      const get = ["get", "k", ...at, ...wrong];
-      const [failed, ...refused] = await Promise.all([
-        new Running([...at, ...wrong, "--json", "--log-level", "trace"]).finished(),
-        kv({}, ...get),
-        kv({}, ...get, "--json"),
-      ]);
-      running.child.kill("SIGINT");
-      const ended = await running.finished();
-      const reported = [...refused.map((each) => each.reported), JSON.stringify([ended, failed])].join("\n");
-      expect([...refused.map(({ code }) => code), ended.code, failed.code]).toEqual([1, 1, 0, 1]);
-      expect(failed.lines.at(-1)).toMatchObject({ type: "error", code: "NATS_REFUSED" });
-      for (const { reported: line } of refused)
-        expect(line).toMatch(/Authorization Violation|does not accept the TLS client certificate/);
-      for (const secret of secrets) expect(reported.includes(secret)).toBe(false);
-    });
+    test.each(MODES)(
+      "the commands connect with $name, report wrong credentials, and print no secret",
+      async ({ configuration, right, wrong, env, secrets }) => {
+        const { url } = await serve(kind.executable, configuration);
+        const at = ["--nats", url];
+        const running = new Running([...at, ...right, "--json", "--log-level", "trace"], env);
+        await running.line(({ type }) => type === "leaderChange");
+        expect(await kv(env, "put", "k", "v", ...at, ...right)).toMatchObject({ code: 0 });
+        const get = ["get", "k", ...at, ...wrong];
+        const [failed, ...refused] = await Promise.all([
+          new Running([...at, ...wrong, "--json", "--log-level", "trace"]).finished(),
+          kv({}, ...get),
+          kv({}, ...get, "--json"),
+        ]);
+        running.child.kill("SIGINT");
+        const ended = await running.finished();
+        const reported = [...refused.map((each) => each.reported), JSON.stringify([ended, failed])].join("\n");
+        expect([...refused.map(({ code }) => code), ended.code, failed.code]).toEqual([1, 1, 0, 1]);
+        expect(failed.lines.at(-1)).toMatchObject({ type: "error", code: "NATS_REFUSED" });
+        for (const { reported: line } of refused)
+          expect(line).toMatch(/Authorization Violation|does not accept the TLS client certificate/);
+        for (const secret of secrets) expect(reported.includes(secret)).toBe(false);
+      },
+    );
 
     describe("examples/nats-server.conf", () => {
       const users = new Map(["n1", "n2", "n3", "client", "admin"].map((name) => [name, newNkeyUser()]));
@@ -181,7 +184,7 @@ for (const kind of REAL_SERVERS) {
         return reported.join();
       }
 
-      test("and one that names no node's own subjects for clients serves them all the same, and says so", {
+      test("without the direct and discovery subjects still serves clients, and the nodes log the missing permissions", {
         tags: ["sample"],
       }, async () => {
         const { url } = await serve(
@@ -209,7 +212,7 @@ for (const kind of REAL_SERVERS) {
           expect(line).toMatch(/NATS does not let this node subscribe to (its direct|the discovery) subject/);
       });
 
-      test("lets a cluster and its clients do all that they do, and nobody speak as another", async () => {
+      test("permits everything that a cluster and its clients need, and lets nobody publish as another node", async () => {
         const { url } = await serve(kind.executable, configured());
         for (const [name, { seed }] of users) file(`${name}.nk`, seed);
         const complaints: string[] = [];

@@ -1,5 +1,5 @@
 /**
- * A sentinel beside live clusters: it hears, finds nothing in an honest one, and tells of a liar.
+ * A sentinel beside live clusters: it reports nothing for a correct cluster, and reports frames that violate an invariant.
  *
  * @module-tag long
  */
@@ -53,7 +53,7 @@ const keyFile = (): string => {
   return join(folder, "key");
 };
 
-test("it follows an honest cluster through a crash, and compares what the nodes have applied", {
+test("the sentinel finds no violation in a correct cluster through a crash, and compares the applied entries", {
   tags: ["sample"],
 }, async () => {
   const { cluster, server } = await clusterWith();
@@ -71,7 +71,7 @@ test("it follows an honest cluster through a crash, and compares what the nodes 
   expect(breaches).toEqual([]);
 });
 
-test("of a cluster with a key it believes what is signed, and without the key nothing", async () => {
+test("the sentinel reads a signed cluster's frames with the right key, and none with a wrong key", async () => {
   const file = keyFile();
   const { cluster, server } = await clusterWith({ clusterKeyFile: file });
   const knowing = await watching(server, { clusterKeyFile: file });
@@ -84,7 +84,7 @@ test("of a cluster with a key it believes what is signed, and without the key no
   expect(strange.watch.sighted).toMatchObject({ frames: 0, comparisons: 0 });
 });
 
-test("the command tells of two leaders, and exits with 1", async () => {
+test("the sentinel command reports two leaders in one term, and exits with 1", async () => {
   const { server } = await clusterWith({ size: 1, name: "other" });
   const sentinel = new Running(["--sentinel", "--nats", server, "--json", "--duration", "20s"]);
   await sentinel.line(({ type }) => type === "listening");
@@ -102,7 +102,7 @@ test("the command tells of two leaders, and exits with 1", async () => {
 test.each([
   ["ENOSPC", "the output cannot be written: no space."],
   ["EPIPE", "the output has no reader any more, so the sentinel has stopped."],
-])("the command fails where what it has to tell cannot be written (%s)", async (code, problem) => {
+])("the sentinel command exits with 1 if its output cannot be written (%s)", async (code, problem) => {
   const { server } = await clusterWith({ size: 1, name: "other" });
   const full = Object.assign(new Error("no space"), { code });
   const stdout = Object.assign(new EventEmitter(), {
@@ -115,7 +115,7 @@ test.each([
   expect(sent).toEqual([`graft-cluster: ${problem}\n`]);
 });
 
-test("neither the sentinel nor a cluster shows a password that stands in an address", async () => {
+test("neither the sentinel nor a cluster prints the password of a NATS URL", async () => {
   const { server } = await clusterWith({ size: 1, name: "other" });
   const nats = server.replace("nats://", "NATS://me:p@ss:s3cret@");
   const sentinel = new Running(["--sentinel", "--nats", nats, "--json", "--duration", "20s"]);
@@ -127,7 +127,7 @@ test("neither the sentinel nor a cluster shows a password that stands in an addr
   expect(events[0]).toMatchObject({ type: "clusterStarted", nats: shown });
 });
 
-test("who speaks in another's name, or to another, is not believed", async () => {
+test("the sentinel counts a frame as unreadable if its sender differs from its subject", async () => {
   const { server } = await clusterWith({ size: 1, name: "other" });
   const { watch, breaches } = await watching(server);
   const nats = await connect({ servers: server });
@@ -139,7 +139,7 @@ test("who speaks in another's name, or to another, is not believed", async () =>
   expect(breaches).toEqual([]);
 });
 
-test("it listens to protocol graft, where votes come by the candidate's name", async () => {
+test("the sentinel detects a double vote in protocol graft, where votes go to the candidate's subject", async () => {
   const { server } = await clusterWith({ size: 1, name: "other" });
   const { watch, breaches } = await watching(server, { protocol: "graft" });
   const nats = await connect({ servers: server });

@@ -1,4 +1,4 @@
-/** Nodes as a micro service of NATS, asked by the client's own tools for that, on every server. */
+/** Nodes as a NATS micro service, queried with the NATS client's service API on every server. */
 import { connect, type NatsConnection, RequestStrategy } from "nats";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
@@ -68,7 +68,7 @@ for (const kind of SERVER_KINDS) {
       }
     });
 
-    test("what is asked in the name of the cluster's own subjects is not answered there", {
+    test("a service request whose reply subject is one of the cluster's own subjects is not answered", {
       tags: ["long"],
     }, async () => {
       const { cluster, connection } = await setup();

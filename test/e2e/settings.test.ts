@@ -44,7 +44,7 @@ test("the lease follows the timeouts up and down in rolling restarts", { timeout
   expect(warnings()).toEqual([]);
 });
 
-test("an option that the cluster overrides is warned of, and the node starts", { tags: ["sample"] }, async () => {
+test("an option that the cluster overrides causes a warning, and the node starts", { tags: ["sample"] }, async () => {
   const { start, warnings } = await setUp();
   const [first] = await Promise.all(IDS.map((id) => start(id)));
   await eventually(async () => expect((await first?.report())?.featureLevel).toBe(3));
@@ -62,7 +62,7 @@ test("an option that the cluster overrides is warned of, and the node starts", {
   expect((await again.report()).leaseMs).toBe(300);
 });
 
-test("a supervised cluster that is held at feature level 1 keeps its lease, and says so", async () => {
+test("a supervised cluster at feature level 1 keeps its lease duration, and warns that leaseMs has no effect", async () => {
   const options = { size: 1, dataDir: await testFolder(), featureLevel: 1 };
   await (await startCluster(options)).close();
   const lines: string[] = [];

@@ -1,5 +1,5 @@
 /**
- * A machine of the user's own, loaded by each worker.
+ * A custom state machine, loaded by each worker.
  *
  * @module-tag long
  */
@@ -31,8 +31,8 @@ async function live(
 const bytes = (text: string): Uint8Array => Buffer.from(text);
 const textOf = ({ result }: { readonly result: Uint8Array }): string => Buffer.from(result).toString();
 
-describe("a state machine of the user's own", () => {
-  test("executes commands and answers queries, and is there again after a restart, snapshot and all", {
+describe("a custom state machine", () => {
+  test("executes commands, answers queries, and recovers its state from a snapshot after a restart", {
     tags: ["sample"],
   }, async () => {
     const dataDir = await testFolder();
@@ -50,7 +50,7 @@ describe("a state machine of the user's own", () => {
     expect(textOf(await second.client.execute(bytes("what?")))).toBe("11300");
   });
 
-  test("that throws on a committed command stops its nodes, which name the entry, rather than let them diverge", async () => {
+  test("that throws on a committed command stops its node with APPLY_FAILED", async () => {
     const { client, events, cluster } = await live({ size: 1, stateMachine: machine("fragile") });
     expect(textOf(await client.execute(bytes("fine")))).toBe("fine");
     await expect(client.execute(bytes("boom"))).rejects.toMatchObject({ code: "UNCERTAIN" });
@@ -59,7 +59,7 @@ describe("a state machine of the user's own", () => {
     expect(cluster.node("n1").running).toBe(false);
   });
 
-  test("is given a plain array of its own, and may change it, wherever the log has the command from", async () => {
+  test("gets a command or query as a plain Uint8Array even if it was a Buffer, and may modify the command", async () => {
     const rough = (await loadMachine(machineUrl(machine("rough"))))();
     for (const command of [Buffer.from("a"), new Uint8Array([97])]) {
       expect(textOf({ result: rough.apply(command, 1) })).toBe("97");
@@ -71,7 +71,7 @@ describe("a state machine of the user's own", () => {
     ["absent", /Cannot find module/],
     ["none", /exports no function createStateMachine/],
     ["half", /must return an object with the methods apply, query, snapshot, restore/],
-  ])("that cannot be used (%s) starts nothing, and the error names file and reason", async (name, reason) => {
+  ])("that is unusable (%s) fails the start with an error that names the file and the reason", async (name, reason) => {
     await expect(startCluster({ size: 1, stateMachine: machine(name), logLevel: "silent" })).rejects.toMatchObject({
       code: "MACHINE_UNUSABLE",
       values: { file: expect.stringContaining(`${name}.mjs`), reason: expect.stringMatching(reason) },

@@ -162,7 +162,7 @@ describe("the option stateMachine", () => {
     await expect(starting).rejects.toMatchObject({ code: "MACHINE_UNUSABLE", values });
   });
 
-  test.each(["node", "cluster"])("is --state-machine of graft-%s", async (program) => {
+  test.each(["node", "cluster"])("is available as --state-machine in graft-%s", async (program) => {
     const servers = await brokerUrl();
     const flags = ["--size", "1", "--nats", servers, "--data", join(await testFolder(), "n1"), "--json"];
     const args = [inRepository(`dist/${program}.js`), ...flags, "--state-machine", await counterFile(ADD)];
@@ -211,7 +211,7 @@ describe("the example", () => {
   });
 
   test.each(["state-machines.md", "state-machines.zh.md"])(
-    "is shown in %s as it stands",
+    "is shown in %s with its current source",
     { tags: ["sample"] },
     async (name) => {
       const [, program = "missing"] = (await readFile(inRepository("examples/stock-machine.ts"), "utf8")).split("*/\n");
