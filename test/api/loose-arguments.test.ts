@@ -1,4 +1,4 @@
-/** Arguments that the types do not allow, but whose meaning is clear, get the answer that the caller means. */
+/** Arguments that the types do not allow, but whose meaning is clear, are handled as the caller intended. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { type Cluster, connectKv, KvClient, runChaos, startCluster, startNode } from "../../src/index.ts";
 import { checkChaosOptions } from "../../src/lab/chaos/options.ts";
@@ -37,7 +37,7 @@ test.each([
   await expect(client.get("key", untyped(given))).rejects.toBe(consistency);
 });
 
-test("slow takes its lifetime from the first argument too", async () => {
+test("slow accepts forMs inside its first argument too", async () => {
   onTestFinished(() => cluster.heal());
   await cluster.node("n1").slow({ busyMs: 1, forMs: "2h" });
   expect(cluster.faults.map(({ fault }) => fault)).toMatchObject([{ busyMs: 1, forMs: 7_200_000 }]);

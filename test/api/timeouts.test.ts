@@ -1,4 +1,4 @@
-/** A wait that times out names its cluster and the last thing that was in its way. */
+/** A wait that times out names its cluster and the last thing that blocked it. */
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
@@ -37,13 +37,13 @@ test("connect rejects with the reason of its signal, which says that NATS could 
   expect(reason.message).not.toContain("secret");
 });
 
-test("a reason of the application's own is not changed", async () => {
+test("connect rejects with the application's own abort reason, unchanged", async () => {
   const reason = new Error("the user has left");
   await expect(connect({ cluster: "billing", servers, signal: AbortSignal.abort(reason) })).rejects.toBe(reason);
   expect(reason.message).toBe("the user has left");
 });
 
-test("startNode says how many nodes it has seen", async () => {
+test("a startNode that times out says how many nodes it has seen", async () => {
   const { signal, expire: onWait } = timeout();
   const options = { id: "n1", cluster: { name: "lonely", size: 3 }, nats: { servers }, dataDir: await testFolder() };
   await expect(startNode({ ...options, thread: "same", onWait, signal })).rejects.toThrow(
@@ -51,7 +51,7 @@ test("startNode says how many nodes it has seen", async () => {
   );
 });
 
-test("lead says which role the node has, but leaves a timeout of the work itself alone", async () => {
+test("a lead that times out names the node's role, but a timeout inside the work is passed on unchanged", async () => {
   const options = { id: "n1", cluster: { name: "single", size: 1 }, nats: { servers }, dataDir: await testFolder() };
   const node = await startNode({ ...options, thread: "same" });
   onTestFinished(() => node.close());
@@ -66,7 +66,7 @@ test("lead says which role the node has, but leaves a timeout of the work itself
   await expect(node.transferLeadership()).rejects.toMatchObject({ code: "TIMED_OUT", values: { cluster: "single" } });
 });
 
-test("backup says from which node it was copying", async () => {
+test("a backup that times out names the node that it was copying from", async () => {
   const { signal, expire: onProgress } = timeout();
   const file = join(await testFolder(), "late.backup");
   await cluster.waitForLeader();
@@ -75,7 +75,7 @@ test("backup says from which node it was copying", async () => {
   );
 });
 
-test("a members client names a cluster that nobody leads", async () => {
+test("a members client that finds no leader names the cluster", async () => {
   const { client, close } = await connectMembers({ cluster: "biling", servers, name: "test", callTimeoutMs: 200 });
   onTestFinished(close);
   await expect(client.list()).rejects.toMatchObject({

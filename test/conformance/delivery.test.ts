@@ -1,4 +1,4 @@
-/** Who gets what, in which order: random conversations of several clients, against a naive account of what NATS promises. */
+/** Message delivery and ordering: random conversations of several clients, compared with a naive model of NATS. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { CONNECT, RawClient } from "./raw-client.ts";
 import { randomOf } from "./rng.ts";
@@ -138,12 +138,12 @@ for (const kind of SERVER_KINDS) {
     });
     afterAll(() => server.close());
 
-    test("random conversations bring each message to whom it is due, once", { tags: ["long"] }, async () => {
+    test("in random conversations each message reaches exactly its subscribers, once", { tags: ["long"] }, async () => {
       const random = randomOf(SEED);
       for (let conversation = 0; conversation < 20; conversation++) await converse(server.port, random, 80);
     });
 
-    test("what one client publishes arrives in its order, on one subject and over several", async () => {
+    test("the messages of one publisher arrive in order, on one subject and across several", async () => {
       const [writer, reader] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
       await reader.exchange(`${CONNECT}SUB o.> 1\r\nSUB o.1 2\r\nSUB o.* g 3\r\n`);
       await writer.exchange(CONNECT);
@@ -165,7 +165,7 @@ for (const kind of SERVER_KINDS) {
       await Promise.all([writer.end(), reader.end()]);
     });
 
-    test("a message goes to the members of a queue group that are left when one goes away", async () => {
+    test("after a member of a queue group disconnects, the remaining member gets all messages", async () => {
       const [requester, ...members] = await Promise.all([0, 1, 2].map(() => RawClient.connect(server.port)));
       const [first, second] = members;
       if (requester === undefined || first === undefined || second === undefined) throw new Error("unreachable");

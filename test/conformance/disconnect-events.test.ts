@@ -36,7 +36,7 @@ for (const kind of SERVER_KINDS) {
       return event;
     }
 
-    test("a clean close is told with the client's id and name", async () => {
+    test("a clean close emits a disconnect event with the client's id and name", async () => {
       const watcher = await watch("graft.disconnect");
       const client = await RawClient.connect(server.port);
       await client.exchange(
@@ -57,7 +57,7 @@ for (const kind of SERVER_KINDS) {
       await watcher.end();
     });
 
-    test("a connection that is torn down is told too", async () => {
+    test("a connection reset emits a disconnect event with the reason Read Error", async () => {
       const watcher = await watch("graft.disconnect");
       const client = await RawClient.connect(server.port);
       await client.exchange(connectLine({ name: "n2" }));
@@ -68,7 +68,7 @@ for (const kind of SERVER_KINDS) {
       await watcher.end();
     });
 
-    test("a connection that the server ends is told with the reason", async () => {
+    test("a connection that the server closes emits a disconnect event with the reason", async () => {
       const watcher = await watch("graft.disconnect");
       const client = await RawClient.connect(server.port);
       client.send(`${connectLine({ name: "n3" })}PUB a 9999999\r\n`);
@@ -79,7 +79,7 @@ for (const kind of SERVER_KINDS) {
     });
 
     test.skipIf(!kind.embedded)(
-      "the same event goes to nats-server's own subject, which is protected as well",
+      "the disconnect event also goes to the $SYS subject, on which clients may not publish",
       async () => {
         const watcher = await watch("$SYS.ACCOUNT.*.DISCONNECT");
         const client = await RawClient.connect(server.port);

@@ -1,5 +1,5 @@
 /**
- * What a server does to a client that takes too much, says too little, or may not come in.
+ * How a server treats a client that exceeds a limit, stays silent, or is not authorized.
  *
  * @module-tag long
  */
@@ -37,7 +37,7 @@ for (const kind of SERVER_KINDS) {
   describe.skipIf(kind.missing)(kind.name, () => {
     const start = async (limits: ServerLimits = {}): Promise<TestServer> => kept(await kind.start(0, limits));
 
-    test("the largest message is told in INFO and goes through; one byte more ends the connection", {
+    test("a message of INFO's max_payload is delivered, and one byte more closes the connection", {
       tags: ["sample"],
     }, async () => {
       const server = await start({ payloadBytesMax: 1000, pendingBytesMax: 64 * MIB });
@@ -53,7 +53,7 @@ for (const kind of SERVER_KINDS) {
       expect(await client.exchange("PUB a 1\r\nz\r\n")).toBe("MSG a 1 1\r\nz\r\n");
     });
 
-    test("who reads nothing is cut off, with the reason told, and the others miss nothing", async () => {
+    test("a client that does not read is disconnected as a slow consumer, and the others miss nothing", async () => {
       const server = await start({ pendingBytesMax: 4 * MIB });
       const deaf = await RawClient.connect(server.port);
       await deaf.exchange(`${connectLine({ name: "deaf" })}SUB load 1\r\n`);
@@ -77,7 +77,7 @@ for (const kind of SERVER_KINDS) {
       deaf.socket.destroy();
     });
 
-    test("who says nothing is pinged, and cut off as stale where it does not answer", async () => {
+    test("a silent client is pinged, and disconnected as stale if it does not answer", async () => {
       const server = await start({ pingIntervalMs: 100, pingsOutMax: 2 });
       const [silent, polite] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
       const answer = () => polite.send("PONG\r\n");
@@ -91,7 +91,7 @@ for (const kind of SERVER_KINDS) {
       expect((await polite.exchange("")).replaceAll("PING\r\n", "")).toBe("");
     });
 
-    test("a connection too many is refused in words", async () => {
+    test("a connection over the limit is refused with an error message", async () => {
       const server = await start({ connectionsMax: 2 });
       const clients = [await admitted(server), await admitted(server)];
       const third = await RawClient.connect(server.port);
@@ -101,7 +101,7 @@ for (const kind of SERVER_KINDS) {
       for (const client of clients) expect(await client.exchange("")).toBe("");
     });
 
-    test(`${CONNECTIONS} connections hear a broadcast once each, and answer one by one`, async () => {
+    test(`${CONNECTIONS} connections each receive a broadcast once, and their own direct message`, async () => {
       const server = await start();
       const clients: RawClient[] = [];
       for (let i = 0; i < CONNECTIONS; i += 50) {
@@ -121,7 +121,7 @@ for (const kind of SERVER_KINDS) {
       await Promise.all(clients.map((client) => client.end()));
     });
 
-    test.runIf(kind.embedded)("nobody needs to say who it is, and whoever says so is let in", async () => {
+    test.runIf(kind.embedded)("the embedded broker requires no credentials, and accepts any", async () => {
       const server = await start();
       const client = await RawClient.connect(server.port);
       expect(client.info.auth_required).toBeUndefined();
@@ -132,7 +132,7 @@ for (const kind of SERVER_KINDS) {
       ["a wrong password", { user: "me", pass: "wrong" }],
       ["an unknown user", { user: "you", pass: "right" }],
       ["no credentials", {}],
-    ])("%s is refused in words, and the connection ended", async (_, input) => {
+    ])("%s is refused with Authorization Violation, and the connection is closed", async (_, input) => {
       const executable = kind.executable ?? "";
       const configuration = 'authorization { user: "me", password: "right" }\n';
       const server = kept(await startNatsServer({ executable, configuration }));

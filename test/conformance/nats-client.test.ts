@@ -60,7 +60,7 @@ for (const kind of SERVER_KINDS) {
       expect(seen.reduce((sum, count) => sum + count)).toBe(100);
     });
 
-    test("a request that nobody hears fails with 503 at once", async () => {
+    test("a request without subscribers fails with 503 at once", async () => {
       const connection = await client();
       await expect(connection.request("nobody.here", undefined, { timeout: 20_000 })).rejects.toMatchObject({
         code: "503",
@@ -90,7 +90,7 @@ for (const kind of SERVER_KINDS) {
       expect(received).toEqual(Array.from({ length: 100 }, (_, i) => String(i)));
     });
 
-    test("an echo can be declined", async () => {
+    test("a connection with noEcho does not receive its own messages", async () => {
       const own = await connect({ servers: server.url, noEcho: true });
       const other = await client();
       connections.push(own);
@@ -105,7 +105,7 @@ for (const kind of SERVER_KINDS) {
       expect(received).toEqual(["other"]);
     });
 
-    test("a refused publication is reported, and the connection lives on", async () => {
+    test("a refused publish is reported, and the connection stays open", async () => {
       const connection = await client();
       const reported = (async () => {
         for await (const status of connection.status()) if (status.type === Events.Error) return status.data;
@@ -116,7 +116,7 @@ for (const kind of SERVER_KINDS) {
       await connection.flush();
     });
 
-    test("the end of a connection is told with its name and ids", async () => {
+    test("closing a connection emits a disconnect event with its name and ids", async () => {
       const [watching, ending] = [await client("watching"), await client("n7")];
       const events = watching.subscribe("graft.disconnect", { max: 1 });
       await watching.flush();

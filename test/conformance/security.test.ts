@@ -1,5 +1,5 @@
 /**
- * Every way to prove who we are, to real servers: the right one is let in, and of a wrong one the error names the cause.
+ * Every authentication method against real servers: valid credentials connect, and the error for invalid ones names the cause.
  *
  * @module-tag long
  */
@@ -68,7 +68,9 @@ for (const kind of REAL_SERVERS) {
 
     const VIOLATION = /Authorization Violation/;
 
-    test("user and password", { tags: ["sample"] }, async () => {
+    test("the right password connects, and a wrong one is refused without appearing in the error", {
+      tags: ["sample"],
+    }, async () => {
       const server = await serve('authorization { users: [ {user: "me", password: "s3cret-right"} ] }\n');
       await admitted(server, { user: "me", pass: "s3cret-right" });
       const { port } = server;
@@ -83,7 +85,7 @@ for (const kind of REAL_SERVERS) {
       }
     });
 
-    test("a token", async () => {
+    test("the right token connects, and a wrong one is refused without appearing in the error", async () => {
       const server = await serve('authorization { token: "s3cret-right" }\n');
       await admitted(server, { token: "s3cret-right" });
       const error = await refusal(server, { token: "s3cret-wrong" });
@@ -91,7 +93,7 @@ for (const kind of REAL_SERVERS) {
       expectSilence(error, "s3cret-wrong");
     });
 
-    test("an nkey, read anew at each connection", async () => {
+    test("an nkey file is read again at each connection, and a wrong seed is refused", async () => {
       const [right, wrong] = [newNkeyUser(), newNkeyUser()];
       const server = await serve(`authorization { users: [ {nkey: ${right.publicKey}} ] }\n`);
       const nkeyFile = file("user.nk", `# of a test\n${right.seed}\n`);
@@ -102,7 +104,7 @@ for (const kind of REAL_SERVERS) {
       expectSilence(error, wrong.seed);
     });
 
-    test("an account that has as many connections as it may", async () => {
+    test("a connection over the account's limit is refused with that reason", async () => {
       const limits = "limits { max_connections: 1 }";
       const server = await serve(`accounts { A { users: [ {user: me, password: pw} ], ${limits} } }\n`);
       await admitted(server, { user: "me", pass: "pw" });
@@ -111,7 +113,7 @@ for (const kind of REAL_SERVERS) {
       expect(error.values.reason).toMatch(/maximum account active connections exceeded/);
     });
 
-    test("creds", async () => {
+    test("a creds file of the server's operator connects, and one of another operator is refused", async () => {
       const operator = new Operator();
       const server = await serve(operator.configuration());
       await admitted(server, { credsFile: file("right.creds", operator.newUser("me")) });
@@ -134,7 +136,7 @@ for (const kind of REAL_SERVERS) {
       const tlsBlock = ({ cert, key }: Signed, more = ""): string =>
         `tls {\n cert_file: "${cert}"\n key_file: "${key}"\n ${more}\n}\n`;
 
-      test("a CA of one's own vouches for the server", async () => {
+      test("a server certificate from a private CA is accepted only with that CA's file", async () => {
         const server = await serve(tlsBlock(own));
         await admitted(server, { tls: { caFile: authority.cert } });
         await admitted(server, { tls: { caFile: authority.cert } }, `tls://127.0.0.1:${server.port}`);
@@ -145,14 +147,14 @@ for (const kind of REAL_SERVERS) {
         }
       });
 
-      test("the server's certificate must be for the name that was asked for", async () => {
+      test("a server certificate for another host name is refused", async () => {
         const server = await serve(tlsBlock(authority.sign("elsewhere", "DNS:elsewhere")));
         const error = await refusal(server, { tls: { caFile: authority.cert } });
         expect(error.code).toBe("NATS_REFUSED");
         expect(error.values.reason).toMatch(/is for another name .*127\.0\.0\.1/);
       });
 
-      test("a server asks for our own certificate", async () => {
+      test("a server that verifies clients accepts a valid client certificate, and a missing or foreign one is refused", async () => {
         const server = await serve(tlsBlock(own, `ca_file: "${authority.cert}"\n verify: true`));
         const [mine, forged] = [authority.sign("me", "DNS:me"), other.sign("me", "DNS:me")];
         const caFile = authority.cert;
@@ -165,7 +167,7 @@ for (const kind of REAL_SERVERS) {
         expect(bad.values.reason).toMatch(/does not accept the TLS client certificate/);
       });
 
-      test("a server that wants TLS before anything else", async () => {
+      test("handshakeFirst connects to a TLS-first server, and a mismatch on either side is explained", async () => {
         const old = await serve("");
         const [, major, minor] = /^(\d+)\.(\d+)/.exec(old.version) ?? [];
         if (Number(major) === 2 && Number(minor) < 11) return; // it does not know the setting
@@ -182,7 +184,7 @@ for (const kind of REAL_SERVERS) {
         expect(plain.values.reason).toMatch(/does not begin with TLS/);
       });
 
-      test("TLS that a server merely offers can be declined", async () => {
+      test("tls: null connects without TLS to a server on which TLS is optional", async () => {
         const server = await serve(`${tlsBlock(own)}allow_non_tls: true\n`);
         await admitted(server, { tls: null });
         expect((await refusal(server, {})).values.reason).toContain("--no-tls");
@@ -196,7 +198,7 @@ for (const kind of REAL_SERVERS) {
         }
       });
 
-      test("a server without TLS is refused where a file for TLS is given", async () => {
+      test("a server without TLS is refused if a CA file is given", async () => {
         const server = await serve("");
         await admitted(server, {});
         const error = await refusal(server, { tls: { caFile: authority.cert } });
@@ -206,7 +208,7 @@ for (const kind of REAL_SERVERS) {
   });
 }
 
-describe("before anything is connected", () => {
+describe("before connecting", () => {
   const nowhere = "nats://127.0.0.1:1";
   const seed = newNkeyUser().seed;
   const typo = seed.slice(0, 30) + (seed[30] === "A" ? "B" : "A") + seed.slice(31);
@@ -232,7 +234,7 @@ describe("before anything is connected", () => {
       { tls: { certFile: file("cert2.pem", "s3cret"), keyFile: file("key2.pem", "s3cret") } },
       "tls.certFile",
     ],
-  ])("%s is refused by name, and what is secret is not repeated", async (_, security, option) => {
+  ])("%s is refused with the option's name, and without repeating the secret", async (_, security, option) => {
     const error: unknown = await connectNats({ servers: [nowhere], name: "test", ...security }).catch(
       (reason: unknown) => reason,
     );

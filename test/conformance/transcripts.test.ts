@@ -43,13 +43,13 @@ for (const kind of SERVER_KINDS) {
       });
     }
 
-    test("a conversation sent one byte at a time is answered alike", async () => {
+    test("a conversation sent one byte at a time gets the same responses", async () => {
       const transcript = TRANSCRIPTS.find(({ name }) => name === "headers with a reply");
       if (transcript === undefined) throw new Error("no such transcript");
       expect(await replay(server.port, transcript, [...transcript.input])).toBe(transcript.answer);
     });
 
-    test("in whatever packets a conversation comes, it is answered alike", async () => {
+    test("a conversation gets the same responses however it is split into packets", async () => {
       const seed = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
       const random = randomOf(seed);
       const short = TRANSCRIPTS.filter(
@@ -62,7 +62,7 @@ for (const kind of SERVER_KINDS) {
       }
     });
 
-    test("many conversations in one packet are answered one after the other", async () => {
+    test("many messages in one packet are all delivered", async () => {
       const client = await RawClient.connect(server.port);
       const answer = await client.exchange(`${CONNECT}SUB a 1\r\n${"PUB a 3\r\nabc\r\n".repeat(5000)}`);
       expect(answer).toBe("MSG a 1 3\r\nabc\r\n".repeat(5000));
@@ -78,7 +78,7 @@ for (const kind of SERVER_KINDS) {
       await client.end();
     });
 
-    test("who cannot read headers gets the message without them", async () => {
+    test("a client without header support receives the message without its headers", async () => {
       const [reader, writer] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
       await reader.exchange('CONNECT {"verbose":false,"headers":false}\r\nSUB a 1\r\n');
       await writer.exchange(`${CONNECT}HPUB a 12 14\r\nNATS/1.0\r\n\r\nhi\r\n`);
@@ -87,7 +87,7 @@ for (const kind of SERVER_KINDS) {
       await Promise.all([reader.end(), writer.end()]);
     });
 
-    test("each client is told another client id, and the same server id", async () => {
+    test("clients get different client ids and the same server id", async () => {
       const [one, two] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
       expect(one.info.server_id).toBe(two.info.server_id);
       expect(one.info.client_id).not.toBe(two.info.client_id);
@@ -96,7 +96,7 @@ for (const kind of SERVER_KINDS) {
       await Promise.all([one.end(), two.end()]);
     });
 
-    test("the subscriptions of a client end with it", async () => {
+    test("a client's subscriptions end when it disconnects", async () => {
       const [gone, requester] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
       await requester.exchange(`${CONNECT}SUB graft.disconnect 1\r\nSUB r 2\r\n`);
       await gone.exchange(`${CONNECT}SUB x 1\r\n`);

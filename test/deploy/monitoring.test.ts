@@ -1,5 +1,5 @@
 /**
- * A cluster of real processes diverges, and the log, `graft status`, the metrics and a real Prometheus tell of it.
+ * A cluster of real processes diverges, and the log, `graft status`, the metrics and a real Prometheus report it.
  *
  * @module-tag long
  */
@@ -48,7 +48,7 @@ beforeAll(async () => {
 }, TIMEOUT.timeout);
 afterAll(() => cluster.close());
 
-test("every node logs the odd node and the first index, and has them in its metrics", TIMEOUT, async () => {
+test("every node logs the diverged node and the first index, and has them in its metrics", TIMEOUT, async () => {
   for (const node of nodes) {
     await node.prints(new RegExp(`n3 has diverged: its result of entry ${firstIndex} differs from that of n1, n2`));
     const lines = (await metricsOf(node)).split("\n").filter((line) => /^graft_.*diverged/.test(line));
@@ -59,7 +59,7 @@ test("every node logs the odd node and the first index, and has them in its metr
   }
 });
 
-test("graft status names them too, and finds the cluster degraded", TIMEOUT, async () => {
+test("graft status names the diverged node and the index, and reports the cluster as degraded", TIMEOUT, async () => {
   const status = await cluster.run("status", "--json");
   expect(status.code).toBe(3);
   expect(status.json[0]?.alarms).toMatchObject([{ type: "diverged", node: "n3", values: { index: firstIndex } }]);

@@ -37,7 +37,7 @@ describe("links", () => {
     );
   });
 
-  test("a missing file or heading is found", () => {
+  test("the check detects a missing file or heading", () => {
     expect(isBroken("README.md", "docs/store.md#watch")).toBe(false);
     expect(isBroken("README.md", "docs/store.md#no-such-heading")).toBe(true);
     expect(isBroken("docs/store.md", "no-such-page.md")).toBe(true);

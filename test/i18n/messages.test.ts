@@ -117,19 +117,19 @@ const CHINESE_TEXT = /\p{Script=Han}/u;
 describe("the catalogues", () => {
   test("have the same keys in the same order", () => expect(Object.keys(ZH)).toEqual(Object.keys(EN)));
 
-  test.each(keys)("%s says something in both languages, with the same placeholders", (key) => {
+  test.each(keys)("%s is not empty in either language, and has the same placeholders", (key) => {
     expect(EN[key].trim()).not.toBe("");
     expect(ZH[key].trim()).not.toBe("");
     expect(placeholdersOf(ZH[key]).sort()).toEqual(placeholdersOf(EN[key]).sort());
   });
 
-  test("are each in their own language", () => {
+  test("have no Chinese in English messages, and no untranslated Chinese message", () => {
     for (const key of keys) expect(EN[key], key).not.toMatch(CHINESE_TEXT);
     const untranslated = keys.filter((key) => !CHINESE_TEXT.test(ZH[key]));
     expect(untranslated).toEqual([]);
   });
 
-  test("call a revision by one name in Chinese", () => {
+  test("use one Chinese term for a revision", () => {
     const named = keys.filter((key) => EN[key].includes("{revision}"));
     expect(named.length).toBeGreaterThan(1);
     for (const key of named) expect(ZH[key], key).toContain("版本");
@@ -161,7 +161,7 @@ describe("the catalogues", () => {
 
 describe("an operating error", () => {
   test.each(Object.entries(ERRORS) as [ErrorCode, ErrorValues][])(
-    "%s is one line with its values, in both",
+    "%s is one line with its values in both languages",
     (code, values) => {
       const english = operatingErrorMessage("en", { code, values, message: "fallback" });
       const chinese = operatingErrorMessage("zh", { code, values, message: "fallback" });
@@ -173,12 +173,12 @@ describe("an operating error", () => {
     },
   );
 
-  test("whose values do not fill its sentence speaks by its own message", () =>
+  test("falls back to its own message if a placeholder has no value", () =>
     expect(operatingErrorMessage("zh", { code: "LOG_DAMAGED", values: { file: "f" }, message: "bad log\nmore" })).toBe(
       "bad log",
     ));
 
-  test("over an option names it as it is typed", () => {
+  test("about an option names the command-line flag, and truncates a long value", () => {
     const values = { option: "credsFile", value: "/no (ENOENT)", allowed: "a file that can be read" };
     const message = operatingErrorMessage("en", { code: "INVALID_OPTION", values, message: "" });
     expect(message).toBe('the setting --creds cannot be "/no (ENOENT)"; allowed: a file that can be read.');
@@ -186,12 +186,12 @@ describe("an operating error", () => {
     expect(operatingErrorMessage("en", { code: "INVALID_OPTION", values: long, message: "" }).length).toBeLessThan(300);
   });
 
-  test("of a later version, which this one does not know, speaks by its own message", () => {
+  test("with an unknown code from a later version falls back to its own message", () => {
     const error = JSON.parse('{ "code": "MOON_TOO_FULL", "values": { "phase": 1 }, "message": "wait a week" }');
     expect(operatingErrorMessage("zh", error)).toBe("wait a week");
   });
 
-  test("over somebody else's folder names both owners", () => {
+  test("about another node's folder names both owners", () => {
     const values = {
       folder: "/d",
       expectedClusterName: "a",
@@ -204,7 +204,7 @@ describe("an operating error", () => {
     expect(operatingErrorMessage("zh", error)).toContain("/d 属于 集群 b 的 n2，而不是 集群 a 的 n1；");
   });
 
-  test("of a worker that died says what of", () =>
+  test("about a dead worker gives the cause", () =>
     expect(
       operatingErrorMessage("en", {
         code: "NODE_STOPPED",
@@ -213,7 +213,7 @@ describe("an operating error", () => {
       }),
     ).toBe("its worker failed: out of memory"));
 
-  test("cannot forge a line or an escape sequence by its values", () => {
+  test("has control characters in its values escaped", () => {
     const error = new GraftError("STORAGE_FAILED", "m", { reason: "a\nb\x1b[2J" });
     expect(failureMessage("en", error)).not.toMatch(/\p{Cc}/u);
   });
@@ -234,7 +234,7 @@ test.each([
   expect(operatingErrorMessage("zh", error)).toMatch(chinese);
 });
 
-test("a failure that nobody foresaw is one line without a stack, and says where it arose", () => {
+test("an unexpected failure is one line with its source location and no stack", () => {
   const message = failureMessage("en", new Error("boom\n    at secret (file.js:1:1)"));
   expect(message).toMatch(/^unexpected failure: boom \(at messages\.test\.ts:\d+:\d+\)\.$/);
   expect(failureMessage("zh", new Error("boom"))).toMatch(/^意外故障：boom（出处 messages\.test\.ts:\d+:\d+）。$/);
@@ -242,13 +242,13 @@ test("a failure that nobody foresaw is one line without a stack, and says where 
   expect(failureMessage("en", Object.assign(new Error("boom"), { stack: "boom" }))).toBe("unexpected failure: boom.");
 });
 
-test("a sentence with a placeholder that has no value is not filled", () => {
+test("fill returns null if a placeholder has no value", () => {
   expect(fill("{a} and {b}", { a: 1 })).toBeNull();
   expect(fill("{a} and {toString}", { a: 1 })).toBeNull();
   expect(fill("{a} and {b}", { a: "{b}", b: "$&" })).toBe("{b} and $&");
 });
 
-test("values are put in as they are, whatever they contain", () => {
+test("values are inserted unchanged, whatever they contain", () => {
   fc.assert(
     fc.property(fc.string(), (node) => {
       expect(translatorFor("en")("line.nodeStarted", { node })).toBe(`${node} started`);

@@ -1,6 +1,6 @@
 /**
- * The faults of nats-io/graft, shown on the original, and the same script played to ours: what Go answers is what the tables in
- * docs/graft-protocol.md say of it, and ours answers otherwise.
+ * The faults of nats-io/graft, shown on the original, and the same script played to our node. Go responds as the tables in
+ * docs/graft-protocol.md say, and our node responds differently.
  *
  * The script is a peer of which only the messages are there. Go reads each subject by itself, so the script asks again until it
  * gets the answer that it waits for, or has had enough.
@@ -105,7 +105,7 @@ describe.skipIf(isMissing).each(KINDS)(
       return { place, node };
     }
 
-    test(`a candidate that hears a heartbeat of its own term ${isFaulty ? "votes again in it" : "keeps its vote"}`, async () => {
+    test(`a candidate that receives a heartbeat of its own term ${isFaulty ? "votes again in it" : "keeps its vote"}`, async () => {
       const cluster = `heartbeat-${kind}`;
       const requester = firstRequest(cluster);
       const observer = await Observer.of(server.url, cluster);
@@ -124,7 +124,7 @@ describe.skipIf(isMissing).each(KINDS)(
       expect(observer.doubleVotes(ours)).toEqual([]);
     });
 
-    test(`a node that was closed in good order ${isFaulty ? "votes again" : "remembers its vote"}`, async () => {
+    test(`a node that is closed gracefully and restarted ${isFaulty ? "votes again" : "remembers its vote"}`, async () => {
       const { place, node } = await placed("restart");
       expect(await isGranted(place.cluster, "first", 50)).toBe(true);
       await node.close(end);

@@ -118,7 +118,7 @@ describe.skipIf(missing.length > 0)("mixed clusters (skipped where there is no G
     (mix) => killAndCheck(mix, KILLS),
   );
 
-  test("Go leads by our vote, and ours by Go's: each side's messages are understood by the other", async () => {
+  test("a Go node wins with our node's vote, and our node wins with a Go node's vote", async () => {
     for (const [cluster, timeouts, leads] of [
       ["go-leads", "20000-30000", "go"],
       ["ours-leads", "200-300", "ours"],
@@ -141,7 +141,7 @@ describe.skipIf(missing.length > 0)("mixed clusters (skipped where there is no G
 describe.skipIf(missing.length > 0)("state files (skipped where there is no Go or no nats-server)", () => {
   const timing = { electionTimeoutMinMs: 60, electionTimeoutMaxMs: 90, heartbeatMs: 20 };
 
-  test("Go reads ours: the same term and the same vote", async () => {
+  test("Go reads our file, and gets the same term and vote", async () => {
     const nats = { servers: server.url };
     const dataDir = join(folder, "written-by-us");
     const node = await startNode({ protocol: "graft", cluster: { name: "ours", size: 1 }, nats, dataDir, timing });
@@ -153,7 +153,7 @@ describe.skipIf(missing.length > 0)("state files (skipped where there is no Go o
     expect(await other.started()).toMatchObject({ term: node.term, votedFor: node.id });
   });
 
-  test("we read Go's: the same term and the same vote", async () => {
+  test("our node reads Go's file, and gets the same term and vote", async () => {
     const place = { cluster: "go-alone", size: 1, url: server.url, folder: join(folder, "written-by-go") };
     const observer = await Observer.of(server.url, place.cluster);
     const other = startGo(program, place);
@@ -169,7 +169,7 @@ describe.skipIf(missing.length > 0)("state files (skipped where there is no Go o
     expect([node.term, node.report().votedFor]).toEqual([1, id]);
   });
 
-  test("Go deletes its own where it closes in good order, and ours stays", async () => {
+  test("Go deletes its file on a graceful close, and our node keeps its own", async () => {
     const place = { cluster: "closing", size: 3, url: server.url, folder: join(folder, "closing") };
     const [own, other] = [startOurs(place), startGo(program, place)];
     await Promise.all([own.started(), other.started()]);

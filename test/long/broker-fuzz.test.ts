@@ -1,7 +1,4 @@
-/**
- * Byte streams that nobody should send: the broker neither dies nor grows. A million with GRAFT_FULL=1; replay with
- * FUZZ_SEED=<seed>.
- */
+/** Malformed byte streams: the broker neither dies nor grows. GRAFT_FULL=1 sends a million, and FUZZ_SEED=<seed> replays a run. */
 import { setImmediate as turn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -34,7 +31,9 @@ async function settledBytes(): Promise<number> {
   return least;
 }
 
-test(`${STREAMS} mangled streams`, { timeout: 1_800_000 }, async () => {
+test(`${STREAMS} mangled streams leave nothing behind in the broker, and its memory does not grow`, {
+  timeout: 1_800_000,
+}, async () => {
   const random = randomOf(SEED);
   const used: number[] = [];
   for (let round = 0; round < ROUNDS; round++) {

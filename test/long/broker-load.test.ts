@@ -44,7 +44,9 @@ class Counter {
   }
 }
 
-test(`${MESSAGES} messages of 128 bytes`, { timeout: 600_000 }, async () => {
+test(`${MESSAGES} messages of 128 bytes all arrive through the broker, with bounded memory`, {
+  timeout: 600_000,
+}, async () => {
   const worker = new Worker(fileURLToPath(new URL("../../dist/workers/broker.js", import.meta.url)), {
     workerData: { options: {} },
   });

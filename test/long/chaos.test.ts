@@ -9,7 +9,7 @@ const SECONDS = Number(process.env.GRAFT_CHAOS_SECONDS ?? 30) / 2;
 const SEED = String(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 1e9));
 
 test.each(["rough", "brutal"])(
-  `%s chaos with seed ${SEED} breaks nothing`,
+  `%s chaos with seed ${SEED} finds no violation`,
   {
     timeout: (SECONDS + 240) * 1000,
   },

@@ -129,7 +129,7 @@ describe.skipIf(missing)("on the real file system", () => {
     ["EIO on a write", WRITE, EIO],
     ["EIO on a sync", SYNC, EIO],
     ["ENOSPC on a sync", SYNC, ENOSPC],
-  ])("%s stops the node; nothing is acknowledged that is not there later", async (_, name, errno) => {
+  ])("%s stops the node, and every acknowledged command survives the restart", async (_, name, errno) => {
     const data = newData();
     const node = await start(data);
     await node.propose(20, 300);
@@ -146,7 +146,7 @@ describe.skipIf(missing)("on the real file system", () => {
     await expectKept(data, node.acknowledged);
   });
 
-  test("ENOSPC on a write refuses commands and keeps the node; what it had taken is done when there is space", async () => {
+  test("ENOSPC on a write makes the node refuse commands, and the accepted ones commit once there is space", async () => {
     const data = newData();
     const node = await start(data);
     await node.propose(20, 300);
@@ -169,7 +169,7 @@ describe.skipIf(missing)("on the real file system", () => {
     await expectKept(data, node.acknowledged);
   });
 
-  test("ENOSPC where the next segment is made refuses commands, and loses none that was taken", async () => {
+  test("ENOSPC on creating the next segment makes the node refuse commands, and loses no acknowledged one", async () => {
     const data = newData();
     const node = await start(data);
     node.fault("enable", OPEN, ENOSPC);

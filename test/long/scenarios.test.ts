@@ -10,7 +10,7 @@ import { repeats } from "../support/repeats.ts";
 
 const runner = fileURLToPath(new URL("../mutants/run.mjs", import.meta.url));
 
-test("each scenario passes whatever messages and disks take: with other seeds", {
+test("each scenario passes with other seeds, which vary the timing of messages and disks", {
   timeout: 1_200_000,
 }, async () => {
   const folder = fileURLToPath(new URL("../scenarios", import.meta.url));

@@ -1,6 +1,6 @@
 /**
- * Five nodes on three nats-servers that are joined by routes. Servers die and come back: what was acknowledged stays, and who
- * leads changes only where the leader lost its server.
+ * Five nodes on three nats-servers that are joined by routes. Servers die and come back: no acknowledged write is lost, and the
+ * leader changes only if it lost its server.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -114,7 +114,7 @@ for (const kind of REAL_SERVERS) {
       return { nats, five, client };
     }
 
-    test("each server is killed and comes back: the leader changes only where it, or the majority, was on that one", async () => {
+    test("when each server is killed in turn, the leader changes only if it or a majority was connected to that server", async () => {
       const { nats, five, client } = await setup();
       const first = await Promise.all(NODES.map((id) => nats.serverOf(`graft-routes-${id}`)));
       expect(first).toEqual(NODES.map((_, i) => nats.servers[i % 3]));
@@ -139,7 +139,7 @@ for (const kind of REAL_SERVERS) {
       expect(items).toHaveLength(7);
     }, 180_000);
 
-    test("the leader's server dies: another leads, once, and the old leader follows it from another server", async () => {
+    test("when the leader's server dies, one new leader is elected, and the old leader follows it from another server", async () => {
       const { nats, five, client } = await setup();
       for (let round = 0; round < 5; round++) {
         const before = await five.agreed();
@@ -159,7 +159,7 @@ for (const kind of REAL_SERVERS) {
       }
     }, 180_000);
 
-    test("all servers are gone for 10 s and come back: one leader, no old frames, no run of terms (SCENARIO 17)", async () => {
+    test("after all servers are down for 10 s, the cluster has one leader, with no stale frames and few new terms (SCENARIO 17)", async () => {
       const { nats, five, client } = await setup();
       const before = await five.agreed();
       const changes = five.leads.length;

@@ -20,7 +20,9 @@ const machineThatAnswers = (answer: string): string => `export const createState
 describe.skipIf(releasedMissing)(`beside a released node${releasedSkipNote}`, () => {
   beforeAll(() => distOf("0.1.0"), 180_000);
 
-  test("two members find that they differ", { timeout: 60_000 }, async () => {
+  test("two upgraded members detect their divergence, and the released member is not disturbed", {
+    timeout: 60_000,
+  }, async () => {
     const folder = await testFolder();
     const write = (name: string, content: string | Uint8Array): string => {
       writeFileSync(join(folder, name), content, { mode: 0o600 });

@@ -76,7 +76,7 @@ async function inject(cluster: Cluster, sabotage: Sabotage, leader: string, harm
 }
 
 test(
-  `${COUNT} random single faults are named, seed ${SEED}`,
+  `the why record names the cause of ${COUNT} random single faults, and never blames the wrong node, seed ${SEED}`,
   async () => {
     const roll = seededRandom(SEED);
     const sabotage = new Sabotage({ size: 3, restart: { max: 1_000, withinMs: 60_000 } });

@@ -32,7 +32,7 @@ function unreached(sources: readonly Source[], entries: readonly string[]): stri
 describe("dead files", () => {
   const sources = sourcesUnder("src", "workers", "bench");
 
-  test("there are none: every file is reached from a command, a package entry, or a worker", () => {
+  test("every file is reached from a command, a package entry, or a worker", () => {
     const entries = sources.map(({ path }) => path).filter(isEntry);
     expect(entries.length).toBeGreaterThan(2);
     expect(unreached(sources, [...entries, ...STAND_INS, ...INJECTED])).toEqual([]);
@@ -71,7 +71,7 @@ describe("every file opens with a doc comment", () => {
     expect(silent.map(({ path }) => path)).toEqual([]);
   });
 
-  test("a plain comment, or one further down, is none", () => {
+  test("a plain comment, or a doc comment further down, does not count", () => {
     expect(opens({ path: "x", text: "/* head */\nimport x;\n\n/** late */" })).toBe(false);
     expect(opens({ path: "x", text: "#!/usr/bin/env node\n/** head */" })).toBe(true);
   });

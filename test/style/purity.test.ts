@@ -37,12 +37,12 @@ describe("purity of the core", () => {
     ["node:fs", 'import fs from "node:fs";'],
     ["nats", 'import { connect } from "nats";'],
     ["Date", ["const text = `$", "{new Date()}`;"].join("")],
-  ])("%s is seen", (word, text) => {
+  ])("the check reports %s", (word, text) => {
     expect(impurities({ path: "core/x.ts", text })).toEqual([expect.stringContaining(word)]);
   });
 
   test.each(["// await the Date\n", "/** A Promise\n * of `process` */", 'const word = "await";'])(
-    "%s is no code",
+    "the check ignores %s, which is a comment or a string",
     (text) => {
       expect(impurities({ path: "core/x.ts", text })).toEqual([]);
     },
