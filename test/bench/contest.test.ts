@@ -9,14 +9,14 @@ function optionsOf(...words: readonly string[]) {
   return parsed.options;
 }
 
-describe("the concurrency of a benchmark client", () => {
-  test("defaults to 1 to 1024 outstanding requests, from 128 up also on 8 connections", () => {
+describe("the load settings of a benchmark client", () => {
+  test("default to 1 to 1024 outstanding requests, from 128 up also on 8 connections", () => {
     expect(pressures(optionsOf()).map(({ outstanding, connections }) => `${outstanding}x${connections}`)).toEqual([
       ...["1x1", "16x1", "128x1", "128x8", "256x1", "256x8", "1024x1", "1024x8"],
     ]);
   });
 
-  test("uses several connections only if each gets enough outstanding requests", () => {
+  test("use several connections only if each gets enough outstanding requests", () => {
     const given = optionsOf("--outstanding", "1,15,64", "--connections", "1,4");
     expect(pressures(given)).toEqual([
       { outstanding: 1, connections: 1 },
@@ -26,13 +26,13 @@ describe("the concurrency of a benchmark client", () => {
     ]);
   });
 
-  test("raises the number of operations when it is high, and never lowers the requested number", () => {
+  test("raise the number of operations at high concurrency, and never lower the requested number", () => {
     expect(countOf({ outstanding: 1, connections: 1 }, 500)).toBe(500);
     expect(countOf({ outstanding: 1024, connections: 1 }, 500)).toBe(20_480);
     expect(countOf({ outstanding: 1024, connections: 1 }, 50_000)).toBe(50_000);
   });
 
-  test("is titled with its outstanding requests and its connections", () => {
+  test("are titled with their outstanding requests and connections", () => {
     expect(titleOf({ outstanding: 1, connections: 1 })).toBe("1 outstanding on 1 connection");
     expect(titleOf({ outstanding: 256, connections: 8 })).toBe("256 outstanding on 8 connections");
   });

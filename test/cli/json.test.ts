@@ -35,7 +35,7 @@ describe("a JSON line", () => {
       { type: "nodeStopped", node: "n1", error: { code: "STORAGE_FAILED", message: "m", values: {} } } as const,
       '{"at":1.235,"type":"nodeStopped","node":"n1","error":{"code":"STORAGE_FAILED","message":"m","values":{}}}\n',
     ],
-  ])("of %j has exactly its fields", (event, line) => expect(eventJson(event, 1.23456)).toBe(line));
+  ])("for the event %j has exactly that event's fields", (event, line) => expect(eventJson(event, 1.23456)).toBe(line));
 
   test("of an error carries the code, the English message and the values", () => {
     const error = new GraftError("NATS_UNREACHABLE", "m", { servers: "nats://h:1" });

@@ -28,7 +28,7 @@ function seen(): string {
 describe("the live view", () => {
   beforeEach(() => live());
 
-  test("draws the table under the lines, and again in place five times a second", async () => {
+  test("draws the table under the event lines, and redraws it in place five times a second", async () => {
     await fake.advance(POLL_PERIOD_MS);
     expect(seen()).toMatchInlineSnapshot(`
       "

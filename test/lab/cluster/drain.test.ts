@@ -142,7 +142,7 @@ describe("the drain before a stop", () => {
   });
 });
 
-describe("run", () => {
+describe("the run() loop", () => {
   test("calls the work again after it returns and after each loss, and ignores errors that follow an abort", async () => {
     const { guard, setTerm, calls, work } = leader();
     const running = watch(guard.run(work));

@@ -145,7 +145,7 @@ describe("a node drops and counts", () => {
     expect(n2.transport.counters.misaddressed).toBe(1);
   });
 
-  test("a body that names another receiver than its subject, or none, or one where the subject has none", async () => {
+  test("a body whose receiver does not match its subject", async () => {
     for (const [given, meant] of [
       ["n2", "n3"],
       ["n2", null],

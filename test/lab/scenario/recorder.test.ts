@@ -1,4 +1,4 @@
-/** The recorder must not mistake a busy thread for a broken promise, nor excuse a holder that really is told late. */
+/** The recorder must not mistake a busy thread for a violation, nor excuse a holder that really is notified late. */
 import { expect, test } from "vitest";
 import { Recorder } from "../../../src/lab/scenario/clients/recorder.ts";
 import type { Clock } from "../../../src/lib/ports/clock.ts";

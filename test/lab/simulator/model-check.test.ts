@@ -27,7 +27,7 @@ import { runModelCommand } from "../../cli/commands.ts";
 const DEPTH = 10;
 const OPTIONS: ModelOptions = { depth: DEPTH, statesMax: 5_000_000, termMax: 2, crashes: 1 };
 
-describe("the election of three servers", () => {
+describe("the model of an election of three servers", () => {
   test(`violates no invariant in any state that is reachable in ${DEPTH} events`, {
     tags: ["long"],
     timeout: 120_000,

@@ -18,7 +18,7 @@ afterEach(() => {
   vi.resetModules();
 });
 
-test(`what ${SEEDS} simulated clusters do is recorded in little space, and replays bit for bit`, {
+test(`the recordings of ${SEEDS} simulated clusters stay small, and replay bit for bit`, {
   timeout: 120_000,
 }, async () => {
   const recorders = new Map<ServerState, FlightRecorder>();
