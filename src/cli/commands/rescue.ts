@@ -63,7 +63,8 @@ export const RESCUE_COMMAND: Command<RescueSettings, RescueEnvironment> = define
       return settings.yes || (canAsk && (await ask(run, stdin)));
     };
     const { rescued } = await runRescue(settings.dataDir, {
-      ...settings,
+      stateMachine: settings.stateMachine,
+      maxTtlMs: settings.maxTtlMs,
       confirm,
       onProgress: ({ bytes, totalBytes }) => bar.show(label(run.language), bytes, totalBytes),
     }).finally(() => bar.clear());
