@@ -171,6 +171,25 @@ describe("reads", () => {
     expect(answers.indexOf("b get ok")).toBe(1);
   });
 
+  test("a pause of the thread during a small read does not put its client behind the large reads of others", () => {
+    const { clock, uplink, scheduler, makeRoom, a, b } = rig();
+    const order: string[] = [];
+    const queue = (client: ClientAccount, bytes: number, pauseMs = 0) => {
+      const serve = () => {
+        order.push(client.id);
+        client.bytes += bytes;
+        clock.freeze(pauseMs);
+      };
+      scheduler.sendInTurn(client, serve, () => {}, bytes);
+    };
+    uplink.hasRoom = false;
+    for (let at = 0; at < 3; at++) queue(a, 200_000);
+    queue(b, 10, 100);
+    queue(b, 10);
+    makeRoom();
+    expect(order.join("")).toBe("bbaaa");
+  });
+
   test("expensive reads give the event loop a turn every few ms, and those that have waited too long are refused", () => {
     const { clock, answers, read, a } = rig({ eachMs: 3 });
     let [lastMs, longestMs] = [clock.now, 0];

@@ -176,7 +176,8 @@ export class ReadScheduler {
     const tookMs = clock.nowMs() - startMs;
     this.#spentMs += tookMs;
     client.cpuMs += tookMs;
-    return REQUEST_COST + (client.bytes - bytesBefore) + tookMs * COST_PER_MS;
+    // A garbage collection or a descheduled thread must not cost the client that happened to be served its next turns.
+    return REQUEST_COST + (client.bytes - bytesBefore) + Math.min(tookMs, TURN_MS) * COST_PER_MS;
   }
 }
 
