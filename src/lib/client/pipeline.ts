@@ -36,6 +36,9 @@ import {
 import type { Fallback } from "./fallback.ts";
 import { CLIENT_WINDOW, nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
 
+/** On a line that takes longer than this, a second large command would keep a renewal waiting too long. */
+const SECOND_COMMAND_DELAY_MS_MAX = 500;
+
 export interface PipelineOptions {
   /** The most commands in flight. */
   readonly commandsMax: number;
@@ -210,12 +213,14 @@ export class Pipeline {
     round.end();
   }
 
-  #maySend(call: Call, { session }: Round): boolean {
+  #maySend(call: Call, { session, inFlight }: Round): boolean {
     if (this.#isOverdue(call) || this.#needsStoreCheck(call)) return false;
     if (call === this.#oldest) return true;
     const sequence = call.sequence || session.lastSequence + 1;
     const commandsMax = this.#fallback.isActive ? 1 : this.#options.commandsMax;
-    return sequence - (this.#oldest?.sequence ?? 0) < commandsMax && this.#window.roomBytes > 0;
+    // A large command fills the window alone. Without a second one on its way, the leader's line would idle between the two.
+    const hasRoom = this.#window.roomBytes > 0 || (inFlight < 2 && this.#window.delayMs < SECOND_COMMAND_DELAY_MS_MAX);
+    return sequence - (this.#oldest?.sequence ?? 0) < commandsMax && hasRoom;
   }
 
   async #attempt(call: Call, round: Round): Promise<void> {

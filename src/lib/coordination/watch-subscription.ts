@@ -7,6 +7,9 @@ import { HOLD_MS } from "./store-access.ts";
 const BUFFERED_BYTES_MAX = 256 * 1024;
 const CHANGE_OVERHEAD_BYTES = 128;
 
+/** So is a watch whose consumer has been busy for this long, because it may have been abandoned. */
+const BUSY_MS_MAX = 60_000;
+
 /** A consumer that has waited about as long as a read is held gets a batch without changes, which keeps its cursor fresh. */
 const QUIET_MS = 0.8 * HOLD_MS;
 
@@ -56,7 +59,7 @@ export class WatchSubscription {
   /** Whether the consumer is so slow that the shared read should go on without this watch. */
   get isBehind(): boolean {
     if (this.#wake !== null) return false;
-    return this.#bufferedBytes >= BUFFERED_BYTES_MAX || this.#clock.nowMs() - this.#sinceMs >= HOLD_MS;
+    return this.#bufferedBytes >= BUFFERED_BYTES_MAX || this.#clock.nowMs() - this.#sinceMs >= BUSY_MS_MAX;
   }
 
   /** Takes the changes of the prefix up to `cursor`. They may begin before this watch's cursor, if another watch is further behind. */

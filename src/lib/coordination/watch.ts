@@ -16,7 +16,7 @@ import { ChangeKind, type Cursor, type Decoded, type Watch, type WatchResult } f
 import { checkedOptions, checkedSignal } from "./arguments.ts";
 import type { ClientContext } from "./context.ts";
 import { linkSignals, onAbort } from "./signals.ts";
-import { type Progress, type WatchSubscription, withOwnValue } from "./watch-subscription.ts";
+import { type WatchSubscription, withOwnValue } from "./watch-subscription.ts";
 
 /** The options of `Kv.watch`. */
 export interface WatchOptions {
@@ -48,6 +48,12 @@ export type WatchBatch =
 
 type Page = Decoded<WatchResult>;
 
+/** A batch, and the cursor from which the watch continues after it. */
+interface Step {
+  readonly batch: WatchBatch;
+  readonly cursor: Page["cursor"];
+}
+
 export async function* watch(
   context: ClientContext,
   cluster: string,
@@ -70,21 +76,17 @@ export async function* watch(
     for (;;) {
       const isShared = sharedReads.isAvailable;
       const page = await request({ after }, !isShared);
-      if (page.reset || page.cursor === null) {
-        const { entries, cursor } = await readState(page, request);
-        after = cursor;
-        yield { type: "reset", entries, cursor: formatCursor(scope, after) };
-        continue;
-      }
-      const progress = { changes: page.changes.map(withOwnValue), cursor: page.cursor };
-      if (isShared && !page.moreChanges) {
-        const subscription = sharedReads.subscribe(prefix, page.cursor, hadPlace);
-        yield* follow(scope, progress, subscription, signal);
+      const isReset = page.reset || page.cursor === null;
+      const { batch, cursor } = isReset ? await readReset(scope, page, request) : changesIn(scope, page);
+      if (isShared && !page.moreChanges && cursor !== null) {
+        // Subscribing before the consumer gets the batch lets watches that begin together receive the next change once.
+        const subscription = sharedReads.subscribe(prefix, cursor, hadPlace);
+        yield* follow(scope, isReset || page.changes.length > 0 ? batch : null, subscription, signal);
         ({ cursor: after, hadPlace } = subscription);
       } else {
-        hadPlace ||= !isShared;
-        if (page.cursor.position !== after?.position) yield batchOf(scope, progress);
-        after = page.cursor;
+        hadPlace ||= !isShared && !isReset;
+        if (isReset || cursor?.position !== after?.position) yield batch;
+        after = cursor;
       }
     }
   } catch (error) {
@@ -94,17 +96,18 @@ export async function* watch(
   }
 }
 
-/** Yields `first` if it has changes, and then what the subscription brings, until that ends. */
+/** Yields `first` if there is one, and then what the subscription brings, until that ends. */
 async function* follow(
   scope: Scope,
-  first: Progress,
+  first: WatchBatch | null,
   subscription: WatchSubscription,
   signal: AbortSignal,
 ): AsyncGenerator<WatchBatch, void> {
   const stopListening = onAbort(signal, () => subscription.end());
   try {
-    let progress = first.changes.length > 0 ? first : await subscription.next();
-    for (; progress !== null && !signal.aborted; progress = await subscription.next()) yield batchOf(scope, progress);
+    if (first !== null) yield first;
+    for (let next = await subscription.next(); next !== null && !signal.aborted; next = await subscription.next())
+      yield batchOf(scope, next.changes, next.cursor);
   } finally {
     stopListening();
     subscription.end();
@@ -112,7 +115,7 @@ async function* follow(
 }
 
 /** Collects the pages of a reset. Each page also brings the earlier ones up to date, so the result is the state at one moment. */
-async function readState(first: Page, request: (query: Watch) => Promise<Page>) {
+async function readReset(scope: Scope, first: Page, request: (query: Watch) => Promise<Page>): Promise<Step> {
   const state = new Map<string, StoredEntry>();
   let listed = "";
   for (let page = first; ; page = await request({ after: page.cursor, listing: true, listed })) {
@@ -127,7 +130,12 @@ async function readState(first: Page, request: (query: Watch) => Promise<Page>) 
       state.set(key, entryOf(key, revision, new Uint8Array(value)));
       listed = key;
     }
-    if (!page.moreEntries) return { entries: byKeyBytes([...state.values()]), cursor: page.cursor };
+    if (page.moreEntries) continue;
+    const { cursor } = page;
+    return {
+      batch: { type: "reset", entries: byKeyBytes([...state.values()]), cursor: formatCursor(scope, cursor) },
+      cursor,
+    };
   }
 }
 
@@ -137,7 +145,12 @@ const byKeyBytes = (entries: StoredEntry[]): StoredEntry[] =>
     .sort((a, b) => (a.bytes < b.bytes ? -1 : 1))
     .map(({ entry }) => entry);
 
-const batchOf = (scope: Scope, { changes, cursor }: Progress): WatchBatch => ({
+const changesIn = (scope: Scope, { changes, cursor }: Page): Step => ({
+  batch: batchOf(scope, changes.map(withOwnValue), cursor),
+  cursor,
+});
+
+const batchOf = (scope: Scope, changes: Page["changes"], cursor: Page["cursor"]): WatchBatch => ({
   type: "changes",
   changes: changes.map(changeOf),
   cursor: formatCursor(scope, cursor),

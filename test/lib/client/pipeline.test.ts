@@ -66,10 +66,10 @@ function rig(answer: (line: string, request: ClientRequest) => Reply | null) {
   return { client, store: storeClientOf(client), sent, pass, outcomes, execute };
 }
 
-test("a new client has about 8 KiB in flight, and the commands that it never sent are not uncertain", async () => {
+test("a new client has about 8 KiB or two commands in flight, and the commands that it never sent are not uncertain", async () => {
   for (const [bytes, inFlight] of [
     [1000, 8],
-    [250_000, 1],
+    [250_000, 2],
   ] as const) {
     const { sent, pass, outcomes, execute } = rig(() => null);
     const all = outcomes(execute(inFlight + 5, bytes), 0);

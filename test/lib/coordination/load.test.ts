@@ -105,6 +105,18 @@ test(
 );
 
 test(
+  "a client receives a value once, although the consumers of its watches are busy when it is written",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const all = times(10, () => Object.assign(follow(client, "config/"), { stalled: sim.sleep(10_000) }));
+    await sim.sleep(8000);
+    await sim.client().kv.put("config/all", "x".repeat(100_000));
+    await sim.until(() => all.every(({ lines }) => lines.length === 2));
+    expect(client.traffic.received).toBeLessThan(102_000);
+  }, "cluster of 1"),
+);
+
+test(
   "watches that begin at different times share a read, and each sees exactly the changes after its first batch",
   simulated(async (sim) => {
     const [writer, client] = [sim.client(), sim.client()];

@@ -61,12 +61,15 @@ test(
     const stall = deferred();
     seen.stalled = stall.promise;
     await sim.until(() => seen.lines.length === 1);
+    // This is more than the client buffers for a watch.
+    for (const value of [LARGE, LARGE]) await writer.kv.put("a/doomed", value);
+    await sim.sleep(100);
     await writer.kv.delete("a/doomed");
     await churn(writer);
     await writer.kv.put("a/later", "y");
     stall.resolve();
     await sim.until(() => seen.state.has("a/later"));
-    expect(seen.lines).toEqual(["reset", "reset"]);
+    expect(seen.lines.map((line) => line.split("=")[0])).toEqual(["reset", "a/doomed", "a/doomed", "reset"]);
     expect([...seen.state.keys()]).toEqual(["a/later"]);
   }, "cluster of 1"),
 );

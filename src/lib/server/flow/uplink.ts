@@ -8,7 +8,7 @@ import { FlowWindow } from "../../platform/flow-window.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { NatsLink } from "../../ports/nats-link.ts";
 
-const WINDOW = { targetMs: 10, bytesMin: 8 * 1024, bytesMax: 1024 * 1024 };
+const WINDOW = { targetMs: 20, bytesMin: 8 * 1024, bytesMax: 1024 * 1024 };
 
 /** A ping follows each such part of the window. The answers that no ping follows therefore never fill the window. */
 const PINGS_PER_WINDOW = 4;
