@@ -103,10 +103,10 @@ export class SessionClient implements ProposalClient {
 
   async queryStore(query: Uint8Array, options: StoreQueryOptions = {}): Promise<Outcome> {
     const { consistency = "linearizable", waitMs = 0, timeoutMs = this.#timeoutMs, signal } = options;
-    const deadlineMs = this.#deps.clock.nowMs() + waitMs + timeoutMs;
     const request: ReadRequest = { type: "read", consistency, query, store: { waitMs } };
     const isUrgent = priorityOf(query) === "renewal";
     if (isUrgent || waitMs > 0) {
+      const deadlineMs = this.#deps.clock.nowMs() + waitMs + timeoutMs;
       const retries = { subject: "read", deadlineMs, holdMs: waitMs, isUrgent, signal } as const;
       return await retry(this.#deps, this.#deps.codec.encodeRequest(request), retries);
     }

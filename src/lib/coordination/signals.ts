@@ -9,12 +9,34 @@ export function sharedController(): AbortController {
   return controller;
 }
 
+/**
+ * The callbacks of one signal, behind a single listener. Adding a listener to a signal takes time in proportion to the listeners that
+ * it has, and thousands of lock requests may wait for one signal.
+ */
+class AbortCallbacks extends Set<{ readonly callback: (reason: unknown) => void }> {
+  handleEvent({ target }: Event): void {
+    for (const { callback } of this) callback((target as AbortSignal).reason);
+    this.clear();
+  }
+}
+
+const callbacksOf = new WeakMap<AbortSignal, AbortCallbacks>();
+const doNothing = (): void => {};
+
 /** Calls `callback` when `signal` aborts, or at once if it has. Returns a function that cancels this. */
 export function onAbort(signal: AbortSignal | undefined, callback: (reason: unknown) => void): () => void {
-  const listener = (): void => callback(signal?.reason);
-  if (signal?.aborted) listener();
-  else signal?.addEventListener("abort", listener, { once: true });
-  return () => signal?.removeEventListener("abort", listener);
+  if (signal?.aborted) callback(signal.reason);
+  if (signal === undefined || signal.aborted) return doNothing;
+  const callbacks = callbacksOf.get(signal) ?? new AbortCallbacks();
+  if (callbacks.size === 0) {
+    callbacksOf.set(signal, callbacks);
+    signal.addEventListener("abort", callbacks, { once: true });
+  }
+  const entry = { callback };
+  callbacks.add(entry);
+  return () => {
+    if (callbacks.delete(entry) && callbacks.size === 0) signal.removeEventListener("abort", callbacks);
+  };
 }
 
 /** Returns a signal that aborts with the first of `signals`, until `unlink` is called. */

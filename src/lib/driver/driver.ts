@@ -311,7 +311,7 @@ export class Driver {
   /** Handles a request from a local or remote client. `respond` is called exactly once, possibly synchronously. */
   request(request: ClientRequest, respond: Respond, inTurn: InTurn = atOnce): void {
     if (this.#stopping !== null) return respond(STOPPED);
-    const timed: InTurn = (serve, ...rest) => inTurn(() => this.#asClientWork(serve), ...rest);
+    const timed: InTurn = (serve, refuse, bytes) => inTurn(() => this.#asClientWork(serve), refuse, bytes);
     this.#asClientWork(() => this.#admission.request(request, respond, timed));
   }
 
