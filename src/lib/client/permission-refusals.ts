@@ -2,9 +2,10 @@
  * Remembers the subjects that the NATS server has refused, so that requests fail at once instead of timing out. A subject is tried
  * again every few seconds, because NATS does not announce that an operator has corrected the permissions.
  */
+
 import type { GraftError } from "../errors.ts";
 import type { Clock } from "../ports/clock.ts";
-import { RETRY_WAIT_MS } from "../transport/link-transport.ts";
+import { RETRY_WAIT_MS } from "../ports/nats-link.ts";
 
 export class PermissionRefusals {
   readonly #clock: Clock;

@@ -10,6 +10,7 @@
  * derive that subject from the candidate's id. Go subscribes to votes for each election; this transport stays
  * subscribed.
  */
+
 import type { NodeId } from "../core/types.ts";
 import type { GraftError } from "../errors.ts";
 import { natsRefused, natsUnreachable } from "../nats/errors.ts";
@@ -17,7 +18,7 @@ import { within } from "../platform/deadline.ts";
 import { realClock } from "../platform/real-clock.ts";
 import type { Clock, Timer, WallClock } from "../ports/clock.ts";
 import type { LinkFrame, NatsLink } from "../ports/nats-link.ts";
-import { RETRY_WAIT_MS } from "../transport/link-transport.ts";
+import { RETRY_WAIT_MS } from "../ports/nats-link.ts";
 import { decodeElection, encodeElection, lastTermAt } from "./election-codec.ts";
 import { heartbeats, isVoteResponses, voteRequests, voteResponses } from "./election-subjects.ts";
 import type { ElectionCounters, ElectionHandlers, ElectionMessage, ElectionTransport } from "./ports.ts";

@@ -5,7 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { type FileHandle, open, unlink } from "node:fs/promises";
 import { join } from "node:path";
-import { PRIVATE_FILE } from "../storage/permissions.ts";
+import { PRIVATE_FILE } from "../platform/permissions.ts";
 
 export const SPOOL_MEMORY_BYTES = 16 * 2 ** 20;
 const READ_BYTES = 64 * 1024;

@@ -1,8 +1,7 @@
 /** `checkDeterminism`, a helper for an application's tests. It needs no cluster. */
 import { GraftError, invalidOption, isRecord, reasonOf } from "../errors.ts";
-import { type CommandInput, valueIn } from "./client.ts";
-import { isMachineDefinition, type MachineDefinition } from "./definition.ts";
-import { decodeResult, encodeCall } from "./format.ts";
+import { type CommandInput, isMachineDefinition, type MachineDefinition } from "./definition.ts";
+import { decodeResult, encodeCall, valueIn } from "./format.ts";
 import { JSON_ALLOWED, NotJson } from "./json.ts";
 import type { TypedMachine as Machine } from "./typed-machine.ts";
 

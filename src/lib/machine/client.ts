@@ -6,27 +6,16 @@ import { GraftError, invalidOption } from "../errors.ts";
 import { checkOptionNames } from "../input/unknown-options.ts";
 import type { Consistency } from "../ports/client-listener.ts";
 import {
-  type InputSchema,
+  type CommandInput,
+  type HandlerInput,
+  type HandlerOutput,
   isHandlerName,
   type MachineDefinition,
   NAME_CHARACTERS_MAX,
   RESERVED_NAMES,
 } from "./definition.ts";
-import { type CallKind, decodeResult, encodeCall } from "./format.ts";
+import { type CallKind, encodeCall, valueIn } from "./format.ts";
 import { JSON_ALLOWED, NotJson } from "./json.ts";
-
-/** The parameters of a handler after the state. */
-export type HandlerInput<Handler> = Handler extends (state: never, ...input: infer Input) => unknown ? Input : never;
-
-export type HandlerOutput<Handler> = Handler extends (...parameters: never) => infer Output ? Output : never;
-
-/** The parameters of a command's method. A command with a schema takes the schema's input. */
-export type CommandInput<Definition extends MachineDefinition, Name extends keyof Definition["commands"]> =
-  Definition["schemas"] extends Readonly<Record<Name, InputSchema<infer Input, unknown>>>
-    ? undefined extends Input
-      ? [input?: Input]
-      : [input: Input]
-    : HandlerInput<Definition["commands"][Name]>;
 
 /** The options of a typed state machine's query. */
 export interface QueryOptions {
@@ -97,21 +86,4 @@ function requestOf(kind: CallKind, name: string, input: unknown): Uint8Array {
   } catch (error) {
     throw error instanceof NotJson ? invalidOption(error.path, error.found, JSON_ALLOWED, { handler: name }) : error;
   }
-}
-
-/**
- * Returns the value in a handler's encoded result.
- * @throws GraftError MACHINE_REJECTED
- */
-export function valueIn(kind: CallKind, handler: string, bytes: Uint8Array): unknown {
-  const result = decodeResult(bytes);
-  if (result === null) {
-    const reason = "the cluster's state machine was not made with defineMachine";
-    // That state machine has executed the command's bytes, with unknown effect.
-    throw new GraftError(kind === "command" ? "UNCERTAIN" : "INVALID_REQUEST", reason, { reason });
-  }
-  if (result.ok) return result.value;
-  const { cause, reason, errorCode } = result;
-  const values = { handler, cause, reason, ...(errorCode === undefined ? {} : { errorCode }) };
-  throw new GraftError("MACHINE_REJECTED", `the ${kind} ${handler} was rejected: ${reason}`, values);
 }

@@ -123,3 +123,16 @@ function checkSchemas(schemas: unknown, commands: object): void {
       throw invalidOption(`schemas.${name}`, schema, "a Standard Schema validator");
   }
 }
+
+/** The parameters of a handler after the state. */
+export type HandlerInput<Handler> = Handler extends (state: never, ...input: infer Input) => unknown ? Input : never;
+
+export type HandlerOutput<Handler> = Handler extends (...parameters: never) => infer Output ? Output : never;
+
+/** The parameters of a command's method. A command with a schema takes the schema's input. */
+export type CommandInput<Definition extends MachineDefinition, Name extends keyof Definition["commands"]> =
+  Definition["schemas"] extends Readonly<Record<Name, InputSchema<infer Input, unknown>>>
+    ? undefined extends Input
+      ? [input?: Input]
+      : [input: Input]
+    : HandlerInput<Definition["commands"][Name]>;

@@ -9,7 +9,7 @@
  *
  * Invariant: what counts as a command never changes. Otherwise nodes of two versions would apply one log differently.
  */
-import { isRecord } from "../errors.ts";
+import { GraftError, isRecord } from "../errors.ts";
 import { isKnownOrLater, isText, oneOf, optional, shaped } from "../wire/json-checks.ts";
 import { isHandlerName, NAME_CHARACTERS_MAX } from "./definition.ts";
 import { canonicalOrAbsent, type Json, NotJson } from "./json.ts";
@@ -103,4 +103,21 @@ const isRejected = shaped<Rejection>({
 export function decodeResult(bytes: Uint8Array): Result | null {
   const result = decode(bytes);
   return isAccepted(result) || isRejected(result) ? result : null;
+}
+
+/**
+ * Returns the value in a handler's encoded result.
+ * @throws GraftError MACHINE_REJECTED
+ */
+export function valueIn(kind: CallKind, handler: string, bytes: Uint8Array): unknown {
+  const result = decodeResult(bytes);
+  if (result === null) {
+    const reason = "the cluster's state machine was not made with defineMachine";
+    // That state machine has executed the command's bytes, with unknown effect.
+    throw new GraftError(kind === "command" ? "UNCERTAIN" : "INVALID_REQUEST", reason, { reason });
+  }
+  if (result.ok) return result.value;
+  const { cause, reason, errorCode } = result;
+  const values = { handler, cause, reason, ...(errorCode === undefined ? {} : { errorCode }) };
+  throw new GraftError("MACHINE_REJECTED", `the ${kind} ${handler} was rejected: ${reason}`, values);
 }

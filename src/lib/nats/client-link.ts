@@ -4,11 +4,12 @@
  * Invariant: nothing is published while the connection is down. A client would buffer such messages during its next
  * handshake, and old frames that arrive together seconds late look like a storm of elections.
  */
+
 import { randomBytes } from "node:crypto";
 import { within } from "../platform/deadline.ts";
 import type { NatsClientConnection, NatsMessage, NatsSubscription } from "../ports/nats-connection.ts";
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../ports/nats-link.ts";
-import { connectionName } from "../transport/failure-detector.ts";
+import { connectionName } from "../ports/nats-link.ts";
 import { isConnected, serverErrorOf } from "./clients.ts";
 
 const FLUSH_WAIT_MS = 800;

@@ -1,6 +1,12 @@
 /** The port to NATS. Transports, listeners and clients use it, whether a real connection or the simulator is behind it. */
 import type { GraftError } from "../errors.ts";
 
+/** How long to wait before retrying an operation that the server refused. */
+export const RETRY_WAIT_MS = 3000;
+
+/** Names a connection by the server id and the client id in the server's INFO. */
+export const connectionName = (serverId: string, clientId: number): string => `${serverId}/${clientId}`;
+
 /** Receives the status events of a link. Every handler is optional. */
 export interface LinkWatcher {
   onDown?(reason: string): void;

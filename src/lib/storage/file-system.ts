@@ -14,12 +14,12 @@ import { writeSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { codeOf } from "../errors.ts";
+import { PRIVATE_FILE, PRIVATE_FOLDER } from "../platform/permissions.ts";
 import type { File, FileLock, FileSystem, OpenMode } from "../ports/file-system.ts";
 import { lockFolder } from "./folder-lock.ts";
 import { type ExpectedFile, FolderWatch } from "./folder-watch.ts";
 import { io } from "./io.ts";
 import type { Io } from "./io-calls.ts";
-import { PRIVATE_FILE, PRIVATE_FOLDER } from "./permissions.ts";
 
 /** A write of this size reaches the page cache in about 50 us. A larger one could delay a heartbeat. */
 const WRITTEN_AT_ONCE_BYTES_MAX = 256 * 1024;

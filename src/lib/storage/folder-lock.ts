@@ -19,9 +19,9 @@ import { chmodSync, closeSync, openSync } from "node:fs";
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { PRIVATE_FILE } from "../platform/permissions.ts";
 import type { FileLock } from "../ports/file-system.ts";
 import { io } from "./io.ts";
-import { PRIVATE_FILE } from "./permissions.ts";
 
 const TAKEOVERS_MAX = 3;
 const NAME_IN_FOLDER = /^in-use-[0-9a-f]+\.sock$/;

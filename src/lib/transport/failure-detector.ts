@@ -11,11 +11,13 @@
  * it again. This happens if the peer may not subscribe, or if its subscription has not crossed a route yet. A missing
  * 503 proves nothing, because an observer may subscribe to all subjects.
  */
+
 import type { NodeId } from "../core/types.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
 import { DISCONNECTS, liveness } from "../nats/subjects.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { LinkFrame, NatsLink } from "../ports/nats-link.ts";
+import { connectionName } from "../ports/nats-link.ts";
 import type { DetectorReport, HintSources } from "../ports/transport.ts";
 import { objectIn } from "../wire/json.ts";
 
@@ -166,6 +168,3 @@ function endedConnection(bytes: Uint8Array): string | null {
 
 const idOf = (value: unknown): unknown =>
   typeof value === "object" && value !== null && "id" in value ? value.id : undefined;
-
-/** Names a connection by the server id and the client id in the server's INFO. */
-export const connectionName = (serverId: string, clientId: number): string => `${serverId}/${clientId}`;

@@ -9,6 +9,7 @@
  * An epoch begins whenever the link comes up, and ends when the link goes down, comes up again or closes. A result that
  * was awaited in an earlier epoch is ignored.
  */
+
 import type { Message } from "../core/message.ts";
 import type { NodeId } from "../core/types.ts";
 import { GraftError } from "../errors.ts";
@@ -18,6 +19,7 @@ import { appliedBy, subscriptionToAll, subscriptionToOne, subscriptionToOwnName 
 import type { Clock, Timer } from "../ports/clock.ts";
 import type { Codec } from "../ports/codec.ts";
 import type { LinkFrame, NatsLink } from "../ports/nats-link.ts";
+import { RETRY_WAIT_MS } from "../ports/nats-link.ts";
 import {
   ALL_HINTS,
   type DetectorReport,
@@ -29,9 +31,6 @@ import {
 } from "../ports/transport.ts";
 import { Endpoint, type EndpointStats, newEndpointStats } from "./endpoint.ts";
 import { FailureDetector } from "./failure-detector.ts";
-
-/** How long to wait before retrying an operation that the server refused. */
-export const RETRY_WAIT_MS = 3000;
 
 export interface LinkTransportOptions {
   readonly link: NatsLink;

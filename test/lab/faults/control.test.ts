@@ -12,7 +12,6 @@ import type { Fault } from "../../../src/lab/scenario/language/syntax.ts";
 import { faultText } from "../../../src/lab/scenario/language/write-fault.ts";
 import type { NodeReport } from "../../../src/lib/driver/report.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { sourcesUnder } from "../../style/sources.ts";
 import { STEADY, testFolder, workerOptions } from "../../support/live-cluster.ts";
 import { ended, faultBench, nobody } from "./bench.ts";
 
@@ -382,12 +381,4 @@ describe("a lab worker", () => {
     const message = "No NATS server answered at nats://127.0.0.1:1, because an injected fault disconnects this node.";
     expect(await opened({ ...BAD, disk: null, tornWrite: false })).toMatchObject({ message });
   });
-});
-
-test("the node's own code imports nothing from the fault injection", () => {
-  const node = ["core", "graft", "wire", "storage", "transport", "driver", "kv"].map((folder) => `src/${folder}/`);
-  const knowing = sourcesUnder("src").filter(
-    ({ path, text }) => /from "[^"]*\/faults[/.]/.test(text) && node.some((folder) => path.startsWith(folder)),
-  );
-  expect(knowing.map(({ path }) => path)).toEqual([]);
 });

@@ -1,10 +1,11 @@
 /** The transport of protocol `graft`, over a NATS link that the test controls. */
+
 import { describe, expect, test } from "vitest";
 import { encodeElection } from "../../../src/lib/compat/election-codec.ts";
 import { createElectionTransport } from "../../../src/lib/compat/election-transport.ts";
 import type { ElectionMessage } from "../../../src/lib/compat/ports.ts";
 import type { LinkFrame, LinkWatcher, NatsLink } from "../../../src/lib/ports/nats-link.ts";
-import { RETRY_WAIT_MS } from "../../../src/lib/transport/link-transport.ts";
+import { RETRY_WAIT_MS } from "../../../src/lib/ports/nats-link.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";
 
 class FakeLink implements NatsLink {

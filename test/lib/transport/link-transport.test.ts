@@ -1,6 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../../src/lib/ports/nats-link.ts";
-import { LinkTransport, RETRY_WAIT_MS } from "../../../src/lib/transport/link-transport.ts";
+import { RETRY_WAIT_MS } from "../../../src/lib/ports/nats-link.ts";
+import { LinkTransport } from "../../../src/lib/transport/link-transport.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { heartbeat, identityOf, Recorder } from "./node.ts";
 import { VirtualClock } from "./virtual-clock.ts";
